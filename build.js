@@ -154,7 +154,7 @@ export function declare(outdir) {
     if (needed.has(path) || !existsSync(path)) return;
     needed.add(path);
     for (const [, to] of readFileSync(path, "utf8").matchAll(/(?:from |import\()"(\.[^"]+)"/g))
-      need(join(dirname(path), to.replace(/\.js$/, ".d.ts")));
+      need(join(dirname(path), to.replace(/\.[jt]s$/, ".d.ts")));
   };
   need(join(outdir, "src/index.d.ts"));
   need(join(outdir, "src/browser.d.ts"));
