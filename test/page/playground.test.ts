@@ -1,49 +1,23 @@
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
-import { createServer, type Server } from "node:http";
-import type { AddressInfo } from "node:net";
+import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { extname, join } from "node:path";
+import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { writePlayground } from "../../build.js";
 import { hasBrowser, open } from "./browser.ts";
+import { serve } from "./serve.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "talus-playground-"));
-const servers: Server[] = [];
 beforeAll(async () => {
   if (hasBrowser) await writePlayground(folder);
 });
 afterAll(() => {
-  servers.forEach((server) => server.close());
   rmSync(folder, { recursive: true, force: true });
 });
-
-const types: Readonly<Record<string, string>> = {
-  ".html": "text/html",
-  ".js": "text/javascript",
-  ".css": "text/css",
-  ".json": "application/json",
-  ".wasm": "application/wasm",
-};
-
-/** Serves the folder, with headers that allow pages to share memory or without them; comes back with the address. */
-async function serve(isolated: boolean): Promise<string> {
-  const server = createServer((request, response) => {
-    const path = new URL(request.url ?? "/", "http://host").pathname.replace(/\/$/, "/index.html");
-    if (isolated) {
-      response.setHeader("cross-origin-opener-policy", "same-origin");
-      response.setHeader("cross-origin-embedder-policy", "require-corp");
-    }
-    response.setHeader("content-type", types[extname(path)] ?? "text/plain").end(readFileSync(join(folder, path)));
-  });
-  servers.push(server);
-  await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
-  return `http://127.0.0.1:${(server.address() as AddressInfo).port}/`; // of a server that listens
-}
 
 const own = { allowed: /^(blob:|data:|http:\/\/127\.0\.0\.1:)/ };
 
 test.runIf(hasBrowser)("mistakes are underlined, a check shows its trace, and a link has all of it", async () => {
-  const address = await serve(false);
+  const address = await serve(folder, false);
   const { page, complaints } = await open(address, own);
   await page.selectOption("select", { label: "BoundedQueue_Buggy" });
   await page.click(".cm-line >> nth=3");
@@ -84,7 +58,7 @@ Inductive == TypeOK
 
 test.runIf(hasBrowser)("only proofs about unbounded integers need Z3 and a page that can run it", async () => {
   const said = async (isolated: boolean, text: string | null): Promise<string> => {
-    const { page } = await open(await serve(isolated), own);
+    const { page } = await open(await serve(folder, isolated), own);
     await page.selectOption("select", { label: "Peterson" });
     if (text !== null) {
       await page.click(".cm-content");
