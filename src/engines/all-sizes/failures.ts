@@ -1,41 +1,46 @@
+import { absurd } from "../../base/invariant.ts";
 import { children } from "../../ir/children.ts";
 import type { Binding, Expr } from "../../ir/ir.ts";
 import { reaches } from "../../ir/reaches.ts";
 import { countedQuorums, isFromCounts } from "./counted-quorums.ts";
-import { all, any, type Formula, no, not } from "./formula.ts";
+import { all, any, type Formula, no, not, yes } from "./formula.ts";
 import { combinations, comparedCount, operand } from "./lift-builtin.ts";
-import { groundWays, type LiftedSet, test } from "./lifted.ts";
+import { groundWays, type LiftedSet, NotLifted, test } from "./lifted.ts";
 import { asFunction, type Lifter, type Scope } from "./lifter.ts";
 
 /** When evaluating the expression may fail. More than that is possible, as parts are asked that need not be
- *  evaluated. */
-export function failures(lifter: Lifter, e: Expr, scope: Scope): Formula {
+ *  evaluated. `isAction`: it is a conjunct of Init or Next, where TLC explores the disjuncts after a true one, too. */
+export function failures(lifter: Lifter, e: Expr, scope: Scope, isAction = false): Formula {
+  const branch = (x: Expr, inner: Scope = scope): Formula => failures(lifter, x, inner, isAction);
   const of = (x: Expr, inner: Scope = scope): Formula => failures(lifter, x, inner);
   const holds = (x: Expr): Formula => lifter.truth(x, scope);
-  if (e.kind === "literal" || lifter.isFixed(e)) return no; // its value is computed beforehand
+  if (e.kind === "literal") return no;
+  if (lifter.isFixed(e)) return lifter.tryConstant(e) === null ? yes : no;
   switch (e.kind) {
     case "variable":
       return no;
     case "local":
     case "apply-local": {
       const expansion = lifter.expansion(e.id, e.kind === "local" ? [] : e.arguments, scope);
-      return expansion === null ? no : of(expansion.body, expansion.scope);
+      return expansion === null ? no : branch(expansion.body, expansion.scope);
     }
     case "apply":
-      return of(lifter.evaluator.program.definitions[e.definition].body, lifter.applied(e, scope));
+      return branch(lifter.evaluator.program.definitions[e.definition].body, lifter.applied(e, scope));
     case "let":
-      return of(e.body, lifter.defined(e.definitions, scope));
+      return branch(e.body, lifter.defined(e.definitions, scope));
     case "prime":
       return of(e.body, { ...scope, primed: true });
     case "and":
-      return any(e.items.map((item, i) => all([...e.items.slice(0, i).map(holds), of(item)])));
+      return any(e.items.map((item, i) => all([...e.items.slice(0, i).map(holds), branch(item)])));
     case "or":
+      if (isAction) return any(e.items.map((item) => branch(item)));
       return any(e.items.map((item, i) => all([...e.items.slice(0, i).map((x) => not(holds(x))), of(item)])));
     case "map":
       requireComparable(lifter.set(e, scope));
       return inside(lifter, e.bindings, e.body, scope);
     case "exists":
     case "forall":
+      return inside(lifter, e.bindings, e.body, scope, isAction);
     case "function":
       return inside(lifter, e.bindings, e.body, scope);
     case "set":
@@ -46,16 +51,20 @@ export function failures(lifter: Lifter, e: Expr, scope: Scope): Formula {
         ? no
         : inside(lifter, [e.binding], e.body, scope);
     case "if":
-      return any([of(e.condition), all([holds(e.condition), of(e.then)]), all([not(holds(e.condition)), of(e.else)])]);
+      return any([
+        of(e.condition),
+        all([holds(e.condition), branch(e.then)]),
+        all([not(holds(e.condition)), branch(e.else)]),
+      ]);
     case "case": {
       const guards = e.arms.map((arm) => holds(arm.guard));
       const before = (i: number): readonly Formula[] => guards.slice(0, i).map(not);
       return any([
         ...e.arms.flatMap((arm, i) => [
           all([...before(i), of(arm.guard)]),
-          all([...before(i), guards[i], of(arm.value)]),
+          all([...before(i), guards[i], branch(arm.value)]),
         ]),
-        all([...before(guards.length), e.other === null ? "true" : of(e.other)]),
+        all([...before(guards.length), e.other === null ? "true" : branch(e.other)]),
       ]);
     }
     case "select": {
@@ -76,9 +85,25 @@ export function failures(lifter: Lifter, e: Expr, scope: Scope): Formula {
       return any([of(e.base), ...at]);
     }
     case "builtin":
-      return ofBuiltin(lifter, e, scope);
-    default:
+      return ofBuiltin(lifter, e, scope, isAction);
+    case "unchanged":
+      return any([of(e.body), of(e.body, { ...scope, primed: true })]);
+    case "box-action":
+    case "angle-action":
+      return any([branch(e.action), of({ kind: "unchanged", body: e.subscript, span: e.span })]);
+    case "tuple":
+    case "record":
+    case "product":
+    case "record-set":
       return any(children(e).map((x) => of(operand(x))));
+    case "choose":
+    case "enabled":
+    case "replaced":
+    case "temporal":
+    case "unbounded":
+      throw new NotLifted(`${e.kind} depends on the number of elements`);
+    default:
+      return absurd(e);
   }
 }
 
@@ -87,15 +112,17 @@ function requireComparable(set: LiftedSet, added: LiftedSet = set): void {
   added.sample((v) => set.has(v));
 }
 
-function inside(lifter: Lifter, bindings: readonly Binding[], body: Expr, scope: Scope): Formula {
+function inside(lifter: Lifter, bindings: readonly Binding[], body: Expr, scope: Scope, isAction = false): Formula {
   const sets = bindings.map((b) => failures(lifter, b.set, scope));
-  return any([...sets, lifter.bind(bindings, scope, (inner) => failures(lifter, body, inner))]);
+  return any([...sets, lifter.bind(bindings, scope, (inner) => failures(lifter, body, inner, isAction))]);
 }
 
 const countsElements = reaches((e) => e.kind === "builtin" && e.operator === "Cardinality");
 
-function ofBuiltin(lifter: Lifter, e: Extract<Expr, { kind: "builtin" }>, scope: Scope): Formula {
-  const args = e.arguments.map((a) => failures(lifter, operand(a), scope));
+function ofBuiltin(lifter: Lifter, e: Extract<Expr, { kind: "builtin" }>, scope: Scope, isAction: boolean): Formula {
+  const args = e.arguments.map((a, i) =>
+    failures(lifter, operand(a), scope, isAction && e.operator === "=>" && i === 1),
+  );
   const [a, b] = e.arguments.map(operand);
   if (e.operator === "\\union") requireComparable(lifter.set(a, scope), lifter.set(b, scope));
   if (e.operator === "UNION") requireComparable(lifter.set(e, scope));
@@ -103,7 +130,10 @@ function ofBuiltin(lifter: Lifter, e: Extract<Expr, { kind: "builtin" }>, scope:
   if (e.operator === "Assert") return any([args[0], not(lifter.truth(a, scope))]);
   const isCounting = countsElements(lifter.evaluator.program, e);
   if (isCounting && (isFromCounts(lifter, e, scope) || comparedCount(lifter, e, scope) !== null)) return any(args);
-  if (!e.arguments.every((x) => groundWays(lifter.value(operand(x), scope)) !== null)) return any(args);
+  if (!e.arguments.every((x) => groundWays(lifter.value(operand(x), scope)) !== null)) {
+    lifter.value(e, scope); // throws NotLifted unless the operator has an encoding for these operands
+    return any(args);
+  }
   const without = combinations(lifter, e, scope).filter(({ values }) => lifter.applyBuiltin(e, values) === null);
   return any([...args, ...without.map(({ when }) => when)]);
 }

@@ -18,7 +18,14 @@ export type ForAll =
 const unknown = (reason: string): Extract<ForAll, { kind: "unknown" }> => ({ kind: "unknown", reason });
 
 /** Asks a solver for quantified formulas whether Init => P, P /\ Next => P' and P => Safety hold with sets of any size,
- *  at least one element each; until `isOver`. */
+ *  at least one element each; until `isOver`.
+ *
+ *  Precondition: every counterexample to induction, at any size, is a model of the formulas. That requires:
+ *  - `open` comes from `freeSets`, so the sets are disjoint and no other constant has to grow with them;
+ *  - no ground value contains one of their elements (`Lifter.isFixed`, `isOpaque`);
+ *  - `Lifter.value` is exact wherever `failures` is false. Both list what they encode and throw NotLifted otherwise;
+ *  - `pick` (Skolemization) occurs only positively, `sample` (an under-approximation) only negatively;
+ *  - the problem has no CONSTRAINT or ACTION_CONSTRAINT. */
 export async function holdForAll(
   problem: Problem,
   candidate: NamedExpr,

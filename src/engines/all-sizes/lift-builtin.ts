@@ -25,6 +25,11 @@ type Builtin = Extract<Expr, { kind: "builtin" }>;
 /** Combinations of values that a built-in operator is applied to one by one. */
 const mostCombinations = 400;
 
+/** Whether the result may depend on more than the operands, or may be an element of a sized set although no operand is. */
+export const isOpaque = ({ operator, arguments: [name] }: Builtin): boolean =>
+  "effect" in builtins[operator] ||
+  (operator === "OutsideValue" && (name.kind !== "literal" || name.value === "TLCModelValue"));
+
 /** An operand that is not an operator. */
 export function operand(e: Argument): Expr {
   if (e.kind === "lambda") throw new NotLifted("an operator is passed on");
@@ -71,6 +76,7 @@ export function liftBuiltin(lifter: Lifter, e: Builtin, scope: Scope): Lifted {
     case "TLCEval":
       return value(0);
     case "IsFiniteSet":
+      set(0); // throws NotLifted for infinite sets and for other values
       return truth("true"); // there is any finite number of elements
     case "Assert":
       return truth("true"); // where it is false, that is a failure
@@ -91,7 +97,7 @@ const groundOr = (value: Value | null): Lifted => (value === null ? nothing : gr
 function overCombinations(lifter: Lifter, e: Builtin, scope: Scope): Lifted {
   const counted = comparedCount(lifter, e, scope);
   if (counted !== null) return truth(counted);
-  if ("effect" in builtins[e.operator]) throw new NotLifted(`${e.operator} has no fixed value`);
+  if (isOpaque(e)) throw new NotLifted(`${e.operator} has no fixed value`);
   return cases(
     combinations(lifter, e, scope).map(({ when, values }) => ({
       when,

@@ -6,9 +6,9 @@ import {
   KindMismatch,
   modelType,
   modelValue,
+  rangeList,
   strictEqual,
   type Value,
-  valueAt,
 } from "../../value/index.ts";
 import { all, any, choose, type Formula, iff, no, not, yes } from "./formula.ts";
 
@@ -22,9 +22,13 @@ export type Lifted =
   | { readonly kind: "truth"; readonly holds: Formula }
   | LiftedElement
   /** The value whose condition holds; exactly one does. */
-  | { readonly kind: "cases"; readonly ways: readonly Way[] }
+  | { readonly kind: "cases"; readonly ways: readonly Way<Single>[] }
   | LiftedSet
   | LiftedFunction;
+
+/** A value that is not split into cases. Code that branches on the kind of a value takes this type, and gets it from
+ *  `each`, `test` or `termOf`: otherwise "cases" would silently fall into its last branch. */
+export type Single = Exclude<Lifted, { readonly kind: "cases" }>;
 
 /** An element of a sized set, or a quorum. */
 export interface LiftedElement {
@@ -37,9 +41,9 @@ export interface LiftedElement {
   readonly isString: boolean;
 }
 
-export interface Way {
+export interface Way<T extends Lifted = Lifted> {
   readonly when: Formula;
-  readonly value: Lifted;
+  readonly value: T;
 }
 
 export interface LiftedSet {
@@ -79,7 +83,7 @@ export const truth = (holds: Formula): Lifted => ({ kind: "truth", holds });
 
 /** The value that has one of these cases; any value where none is possible. */
 export function cases(ways: readonly Way[]): Lifted {
-  const flat = ways.flatMap(({ when, value }): readonly Way[] =>
+  const flat = ways.flatMap(({ when, value }): readonly Way<Single>[] =>
     value.kind === "cases"
       ? value.ways.map((way) => ({ when: all([when, way.when]), value: way.value }))
       : [{ when, value }],
@@ -98,11 +102,11 @@ export function cases(ways: readonly Way[]): Lifted {
 }
 
 /** The function applied to the value, case by case. */
-export const each = (value: Lifted, f: (value: Lifted) => Lifted): Lifted =>
+export const each = (value: Lifted, f: (value: Single) => Lifted): Lifted =>
   value.kind === "cases" ? cases(value.ways.map(({ when, value: v }) => ({ when, value: f(v) }))) : f(value);
 
 /** The test of the value, case by case. */
-export function test(value: Lifted, f: (value: Lifted) => Formula): Formula {
+export function test(value: Lifted, f: (value: Single) => Formula): Formula {
   if (value.kind !== "cases") return f(value);
   const passes = value.ways.map((way) => f(way.value));
   const [first] = passes;
@@ -132,7 +136,7 @@ export function groundWays(value: Lifted): readonly { readonly when: Formula; re
 }
 
 /** One term for the value, by the term of each case. */
-export function termOf(value: Lifted, term: (value: Lifted) => Formula): Formula {
+export function termOf(value: Lifted, term: (value: Single) => Formula): Formula {
   if (value.kind !== "cases") return term(value);
   const terms = value.ways.map((way) => termOf(way.value, term));
   return terms.reduceRight((other, then, i) =>
@@ -140,15 +144,10 @@ export function termOf(value: Lifted, term: (value: Lifted) => Formula): Formula
   );
 }
 
-export function functionOf(value: Lifted): LiftedFunction | null {
+export function functionOf(value: Single): LiftedFunction | null {
   if (value.kind === "function") return value;
   if (value.kind !== "ground" || !isFunction(value.value)) return null;
-  const f = value.value;
-  const keys = domainList(f);
-  return withKeys(
-    keys,
-    keys.map((key) => ground(valueAt(f, [key]) ?? false)),
-  );
+  return withKeys(domainList(value.value), rangeList(value.value).map(ground));
 }
 
 /** A tuple, a record or any other function with these keys. */
@@ -221,8 +220,12 @@ export function noCode(reason: string): never {
 
 export const within = (a: LiftedSet, b: LiftedSet): Formula => not(a.some((v) => not(b.has(v))));
 
-export const isSet = (v: Lifted): boolean => kindOf(v) === "set";
-export const isModel = (v: Lifted): boolean => kindOf(v) === "model";
+export const isSet = (v: Single): boolean => kindOf(v) === "set";
+
+/** Membership in a set whose elements are of another kind: false for an untyped model value. Throws NotLifted for any other
+ *  value, for which TLC reports an error. */
+export const foreignMember = (v: Single): Formula =>
+  kindOf(v) === "model" && !isTyped(v) ? no : noCode("values of different kinds are compared");
 
 /** Are the values equal? */
 export function same(a: Lifted, b: Lifted): Formula {
@@ -244,7 +247,7 @@ export function same(a: Lifted, b: Lifted): Formula {
   if (kind === "boolean") return iff(truthOf(a), truthOf(b));
   if (kind === "set") return all([within(setOf(a), setOf(b)), within(setOf(b), setOf(a))]);
   const [f, g] = [functionOf(a), functionOf(b)];
-  if (f === null || g === null) return no;
+  if (f === null || g === null) throw new NotLifted(`values of the kind ${kind} cannot be compared`);
   const { keys } = f;
   if (keys === null) return all([same(f.domain, g.domain), not(f.domain.some((k) => not(same(f.at(k), g.at(k)))))]);
   if (g.keys !== null && (keys.length !== g.keys.length || !keys.every((k, i) => equalValues(k, (g.keys ?? [])[i]))))
@@ -264,13 +267,13 @@ function sameGround(a: Value, b: Value): Formula {
   }
 }
 
-const isTyped = (v: Lifted): boolean =>
+const isTyped = (v: Single): boolean =>
   v.kind === "ground" && typeof v.value === "object" && v.value.kind === "model" && modelType(v.value) !== null;
 
 type Kind = "model" | "boolean" | "number" | "string" | "set" | "function";
 
 /** Values of different kinds are not compared by TLC, apart from model values. */
-function kindOf(v: Lifted): Kind {
+function kindOf(v: Single): Kind {
   switch (v.kind) {
     case "truth":
       return "boolean";
@@ -279,8 +282,6 @@ function kindOf(v: Lifted): Kind {
     case "set":
     case "function":
       return v.kind;
-    case "cases":
-      return kindOf(v.ways[0].value);
     case "ground": {
       const { value } = v;
       if (typeof value === "object") return value.kind === "model" || value.kind === "set" ? value.kind : "function";

@@ -1,7 +1,6 @@
 import type { Evaluator } from "../../explicit/index.ts";
 import { EvaluationError } from "../../explicit/index.ts";
 import { freeLocals } from "../../ir/free-locals.ts";
-import { builtins } from "../../ir/builtins.ts";
 import type { Argument, Binding, DefId, Expr, LocalId, Parameter } from "../../ir/ir.ts";
 import { mentionedVariables } from "../../ir/mentioned-variables.ts";
 import { reaches } from "../../ir/reaches.ts";
@@ -10,7 +9,7 @@ import { all, any, type Formula, no, not, yes } from "./formula.ts";
 import { chosenFrom } from "./chosen-subsets.ts";
 import { countedQuorums } from "./counted-quorums.ts";
 import { type FreeSet, freeSets, type ListedQuorums, listedQuorums, mentions } from "./free-sets.ts";
-import { liftBuiltin } from "./lift-builtin.ts";
+import { isOpaque, liftBuiltin } from "./lift-builtin.ts";
 import {
   cases,
   each,
@@ -23,6 +22,7 @@ import {
   NotLifted,
   same,
   setOf,
+  type Single,
   truth,
   truthOf,
   withKeys,
@@ -81,9 +81,7 @@ export class Lifter {
     const dependsOn = (sets: readonly FreeSet[]): ((e: Argument) => boolean) => {
       const elements = new Set(sets.flatMap((s) => s.elements));
       const test = reaches(
-        (e) =>
-          (e.kind === "literal" && mentions(e.value, elements)) ||
-          (e.kind === "builtin" && "effect" in builtins[e.operator]),
+        (e) => (e.kind === "literal" && mentions(e.value, elements)) || (e.kind === "builtin" && isOpaque(e)),
       );
       return (e) => test(program, e);
     };
@@ -246,7 +244,7 @@ export class Lifter {
   /** Are there too many subsets to look at each, as in `{s \in SUBSET (Node \X Node \X Node) : ...}`? */
   #isLong(e: Expr): boolean {
     const whole = chosenFrom(e);
-    const value = whole === null ? null : this.#try(whole);
+    const value = whole === null ? null : this.tryConstant(whole);
     return typeof value === "object" && value?.kind === "set" && value.elements.length > mostChosen;
   }
 
@@ -258,12 +256,13 @@ export class Lifter {
     const known = this.#known.get(key);
     if (known !== undefined) return known;
     const literals = values.map((value): Expr => ({ kind: "literal", value, span: e.span }));
-    const value = this.#try({ ...e, arguments: literals });
+    const value = this.tryConstant({ ...e, arguments: literals });
     this.#known.set(key, value);
     return value;
   }
 
-  #try(e: Expr): Value | null {
+  /** The value of a constant expression; null if evaluating it fails. */
+  tryConstant(e: Expr): Value | null {
     try {
       return this.evaluator.constant(e);
     } catch (error) {
@@ -274,7 +273,7 @@ export class Lifter {
 
   /** The value of an expression that is fixed. */
   constant(e: Expr): Value {
-    const value = this.#try(e);
+    const value = this.tryConstant(e);
     if (value === null) throw new NotLifted("a constant expression has no value");
     return value;
   }
@@ -435,14 +434,16 @@ export class Lifter {
   }
 }
 
-export function asFunction(v: Lifted): LiftedFunction {
+export function asFunction(v: Single): LiftedFunction {
   const f = functionOf(v);
   if (f === null) throw new NotLifted("something else than a function is applied");
   return f;
 }
 
 /** The value, which a pattern of so many names fits. */
-function withLength(v: Lifted, length: number): Lifted {
-  if (asFunction(v).keys?.length !== length) throw new NotLifted("a value may not match the pattern of a tuple");
+function withLength(v: Single, length: number): Lifted {
+  const { keys } = asFunction(v);
+  if (keys?.length !== length || keys.some((key, i) => key !== i + 1))
+    throw new NotLifted("a value may not match the pattern of a tuple");
   return v;
 }

@@ -4,6 +4,7 @@ import {
   cases,
   type Declare,
   each,
+  foreignMember,
   functionOf,
   ground,
   type Lifted,
@@ -91,7 +92,7 @@ export function product(keys: readonly Value[], sets: readonly LiftedSet[]): Lif
     has: (value) =>
       test(value, (v) => {
         const f = functionOf(v);
-        if (f === null) return "false";
+        if (f === null) return foreignMember(v);
         if (f.keys === null) return all([same(f.domain, probe), ...sets.map((set, i) => set.has(part(v, i)))]);
         const fits = f.keys.length === keys.length && same(listed(f.keys.map(ground), null), probe) === "true";
         return fits ? all(sets.map((set, i) => set.has(part(v, i)))) : "false";
@@ -139,7 +140,7 @@ export function functions(domain: LiftedSet, range: LiftedSet): LiftedSet {
       test(value, (v) => {
         const f = functionOf(v);
         return f === null
-          ? "false"
+          ? foreignMember(v)
           : all([same(f.domain, domain), not(f.domain.some((key) => not(range.has(f.at(key)))))]);
       }),
     some: () => noCode("it is said of all functions of a set"),

@@ -1,10 +1,10 @@
-import type { Value } from "../../value/index.ts";
+import { exactText, type Value } from "../../value/index.ts";
 import { haveCommonMembers } from "./free-sets.ts";
 import { filtered } from "./sets.ts";
 import { all, any, call, type Formula, no, yes } from "./formula.ts";
 import {
   type Declare,
-  isModel,
+  foreignMember,
   isSet,
   type Lifted,
   type LiftedElement,
@@ -12,6 +12,7 @@ import {
   NotLifted,
   same,
   setOf,
+  type Single,
   termOf,
   test,
   within,
@@ -100,12 +101,14 @@ export class Vocabulary {
   /** Some subsets of that set. */
   quorums(of: string, quorums: Quorums): LiftedSet {
     const base = this.sized(of);
-    const key = `${of} ${quorums.kind === "listed" ? quorums.name : quorums.condition}`;
+    // LOCAL definitions of different modules may share a name
+    const parts = quorums.kind === "listed" ? [quorums.name, ...quorums.sets.map(exactText)] : [quorums.condition];
+    const key = [of, ...parts].join(" ");
     const known = this.#sets.get(key);
     if (known !== undefined) return known;
     const sort = `Q${this.#quorums.size}`;
     const membersOf = (term: Formula): LiftedSet =>
-      filtered(base, (v) => (v.kind === "element" ? call(`${sort}_has`, [term, v.term]) : no));
+      filtered(base, (v) => call(`${sort}_has`, [term, ...base.code().of(v)]));
     const set = this.#sort(sort, membersOf, (v) =>
       quorums.kind === "listed"
         ? set.some((q) => same(q, v))
@@ -127,10 +130,11 @@ export class Vocabulary {
     this.#lines.push(`(declare-sort ${sort} 0)`);
     const anyOne = this.declare([], sort)([]);
     const element = (term: Formula): Lifted => ({ kind: "element", sort, term, members: membersOf(term), isString });
-    const isOne = (v: Lifted): v is LiftedElement => v.kind === "element" && v.sort === sort;
-    const hasOther = (v: Lifted): Formula => {
+    const isOne = (v: Single): v is LiftedElement => v.kind === "element" && v.sort === sort;
+    const hasOther = (v: Single): Formula => {
       if (isString) return same(element(anyOne), v); // which says whether they can be compared
-      return hasSet === null || isModel(v) ? no : hasSet(v);
+      if (hasSet === null) return no; // an untyped model value differs from any other value
+      return isSet(v) ? hasSet(v) : foreignMember(v);
     };
     const some: LiftedSet["some"] = (check) => {
       const name = `x${++this.#names}`;

@@ -2,7 +2,7 @@ import type { Expr, VariableId } from "../../ir/ir.ts";
 import { all, any, type Formula, not } from "./formula.ts";
 import { failures } from "./failures.ts";
 import { operand } from "./lift-builtin.ts";
-import { type Lifted, same } from "./lifted.ts";
+import type { Lifted } from "./lifted.ts";
 import type { Lifter, Scope, State } from "./lifter.ts";
 
 /** The variables of both states, as far as they have values. */
@@ -28,7 +28,8 @@ type Then = (states: States) => Formula;
 export function take(lifter: Lifter, e: Expr, scope: Scope, taking: Taking, then: Then): Formula {
   const { program } = lifter.evaluator;
   const go = (x: Expr, inner: Scope, rest: Then = then): Formula => take(lifter, x, inner, taking, rest);
-  const failing = (x: Expr): Formula => (taking.orFails ? failures(lifter, x, scope) : "false");
+  const failing = (x: Expr, isAction = false): Formula =>
+    taking.orFails ? failures(lifter, x, scope, isAction) : "false";
   const states: States = { now: scope.now, next: scope.next };
   switch (e.kind) {
     case "and": {
@@ -70,7 +71,7 @@ export function take(lifter: Lifter, e: Expr, scope: Scope, taking: Taking, then
     }
     default:
   }
-  return any([failing(e), all([lifter.truth(e, scope), then(states)])]);
+  return any([failing(e, true), all([lifter.truth(e, scope), then(states)])]);
 }
 
 function withValue(states: States, { assigns }: Taking, variable: VariableId, value: Lifted): States {
@@ -102,7 +103,5 @@ function unchanged(
     return take(lifter, { kind: "unchanged", body: inner, span }, scope, taking, then);
   }
   const equal = { kind: "builtin", operator: "=", arguments: [{ kind: "prime", body, span }, body], span } as const;
-  if (body.kind === "variable") return take(lifter, equal, scope, taking, then);
-  const [before, after] = [lifter.value(body, scope), lifter.value(body, { ...scope, primed: true })];
-  return all([same(before, after), then({ now: scope.now, next: scope.next })]);
+  return take(lifter, equal, scope, taking, then);
 }

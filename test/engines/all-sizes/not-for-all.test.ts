@@ -90,7 +90,7 @@ test.each([
     "a number in place of a quorum",
     "Majority == {Q \\in SUBSET Node : 2 * Cardinality(Q) > Cardinality(Node)}\nNext == Join \\/ (AreFour /\\ k' = k /\\ in' = in /\\ k \\in Majority)\nInv == Types",
     `${nodes}CONSTANT Other = 0`,
-    "Node: the elements of something else than a set are asked for",
+    "Node: values of different kinds are compared",
   ],
 ])("%s", async (_, definitions, config, expected) => {
   expect(await answer(definitions, config)).toBe(expected);
