@@ -112,6 +112,8 @@ async function proveByProgress(
   const progress = progressLines(watched.monitor, task.problem, types, scope, watched.names);
   const more = progress === null ? null : watched.withLines(progress.lines);
   if (progress === null || more === null) return null;
+  // the sets were copied as text, and a name from an instantiated module may denote an infinite set here
+  if (finiteTypes(more.lowered, more.sources, createEvaluator(more.lowered.program)) === null) return null;
   const names = [...watched.names, ...more.lowered.names];
   const options = optionsOf(watched, property, task, [...watched.lines, ...progress.lines], names);
   const stated = statedPredicates(more.lowered);

@@ -23,7 +23,7 @@ export interface WatchedModel {
   /** The same with more lines; null where they cannot be read. */
   readonly withLines: (
     more: readonly string[],
-  ) => (Pick<WatchedModel, "problem"> & { readonly lowered: Lowered }) | null;
+  ) => (Pick<WatchedModel, "problem"> & Pick<Model, "sources"> & { readonly lowered: Lowered }) | null;
   /** Names that are taken in such a module. */
   readonly names: readonly string[];
   /** The configuration of a module that has `lines` and an inductive invariant. */
@@ -67,7 +67,11 @@ export async function watchedModels(
     const posed = (one: Model): ReturnType<WatchedModel["withLines"]> => {
       const { problem: found } = pose(one);
       if (found === null || one.lowered === null || hasErrors(one.diagnostics)) return null;
-      return { problem: { ...found, program: { ...found.program, name: model.name } }, lowered: one.lowered };
+      return {
+        problem: { ...found, program: { ...found.program, name: model.name } },
+        lowered: one.lowered,
+        sources: one.sources,
+      };
     };
     const read = readLines(lines);
     const watched = posed(read);

@@ -5,7 +5,7 @@ import { alternativesOf, conditionsOf } from "../liveness/conditions.ts";
 import type { Formula } from "../liveness/formula.ts";
 import { Translator } from "../liveness/translate.ts";
 import { NameSupply } from "../prove/name-supply.ts";
-import { conjunctsOf } from "./conjuncts.ts";
+import { conjunctsOf, type Quantified } from "./conjuncts.ts";
 import { type Course, courseOf } from "./course.ts";
 import { expressionText, type Scope } from "./expression-text.ts";
 import { type Condition, forAll, type MonitorContent, type MonitorNames, monitorLines } from "./monitor-lines.ts";
@@ -36,7 +36,12 @@ export interface Monitor {
 /** A property whose monitor cannot be written: the reason, as the end of a sentence. */
 export class NoMonitor extends Error {}
 
-/** The monitors for one property; all of them have to be proved. Throws NoMonitor, NotCheckable and EvaluationError. */
+/** The monitors for one property; all of them have to be proved. Throws NoMonitor, NotCheckable and EvaluationError.
+ *
+ *  Precondition: every fair behaviour that violates the property leads some monitor to a state that violates its goal. So
+ *  fairness and the negated property may be weakened (`isExact`), but never strengthened. The caller ensures that there is
+ *  no ACTION_CONSTRAINT, and that the certificate confines each variable to a finite set: otherwise a violation need not
+ *  be a lasso. */
 export function monitorsOf(
   problem: Problem,
   property: NamedExpr,
@@ -44,12 +49,13 @@ export function monitorsOf(
   evaluator: Evaluator,
 ): readonly Monitor[] {
   const { program } = problem;
-  return conjunctsOf(program, property.expr).flatMap(({ bindings, expr }) => {
+  const fairness = problem.fairness.flatMap((f) => conjunctsOf(program, f, evaluator));
+  return conjunctsOf(program, property.expr, evaluator).flatMap(({ bindings, expr }) => {
     const translator = new Translator(program, evaluator);
     const alternatives = alternativesOf(translator.translate(expr, false), translator.table);
     if (alternatives === null) throw new NoMonitor("it has too many alternatives");
     return alternatives.map((conditions) =>
-      new MonitorWriter(problem, scope, translator).write(courseOf(conditions), bindings),
+      new MonitorWriter(problem, scope, translator).write(courseOf(conditions), bindings, fairness),
     );
   });
 }
@@ -76,14 +82,14 @@ class MonitorWriter {
     this.#translator = translator;
   }
 
-  write(course: Course, chosen: readonly Binding[]): Monitor {
+  write(course: Course, chosen: readonly Binding[], fairness: readonly Quantified[]): Monitor {
     const { init, next } = this.#problem;
     if (init === null || next === null) throw new NoMonitor("there is no next-state relation");
     if (!course.isExact) this.#isExact = false;
     const { table } = this.#translator;
     const all = (wish: string, formulas: readonly Formula[]): string | null =>
       formulas.length === 0 ? null : this.#call(wish, table.and(formulas), chosen);
-    const fair = this.#problem.fairness.flatMap((f) => this.#fairness(f));
+    const fair = fairness.flatMap((f) => this.#fairness(f));
     const conditions: readonly Condition[] = [
       ...fair.flatMap((f) => (f.condition === null ? [] : [f.condition])),
       ...course.recurring.map((f) => this.#recurring([], f, chosen)),
@@ -123,22 +129,23 @@ class MonitorWriter {
   }
 
   /** What a conjunct of the fairness asks for in the end. A part that has no place here is left out. */
-  #fairness(formula: Expr): readonly Fair[] {
-    return conjunctsOf(this.#problem.program, formula).flatMap(({ bindings, expr }) => {
-      const found = this.#translator.translate(expr, true);
-      const items = found.kind === "and" ? found.items : [found];
-      const { recurring, persistent, strong, rest } = conditionsOf(items, this.#translator.table);
-      if (rest.kind !== "true") this.#isExact = false;
-      const keys = (): Condition["keys"] => bindings.map((b) => ({ name: b.variable.name, set: this.#set(b) }));
-      return [
-        ...strong.map((f) => ({ condition: this.#strong(bindings, f, bindings), persistent: null })),
-        ...recurring.map((f) => ({ condition: this.#recurring(bindings, f, bindings), persistent: null })),
-        ...persistent.map((f) => ({
-          condition: null,
-          persistent: forAll(keys(), this.#call("Lasting", f, bindings, bindings)),
-        })),
-      ];
-    });
+  #fairness({ bindings, expr }: Quantified): readonly Fair[] {
+    // the monitor binds these names in text that `saysTheSame` does not compare with the spec
+    if (new Set(bindings.map((b) => b.variable.name)).size < bindings.length)
+      throw new NoMonitor("nested quantifiers of a fairness condition bind the same name");
+    const found = this.#translator.translate(expr, true);
+    const items = found.kind === "and" ? found.items : [found];
+    const { recurring, persistent, strong, rest } = conditionsOf(items, this.#translator.table);
+    if (rest.kind !== "true") this.#isExact = false;
+    const keys = (): Condition["keys"] => bindings.map((b) => ({ name: b.variable.name, set: this.#set(b) }));
+    return [
+      ...strong.map((f) => ({ condition: this.#strong(bindings, f, bindings), persistent: null })),
+      ...recurring.map((f) => ({ condition: this.#recurring(bindings, f, bindings), persistent: null })),
+      ...persistent.map((f) => ({
+        condition: null,
+        persistent: forAll(keys(), this.#call("Lasting", f, bindings, bindings)),
+      })),
+    ];
   }
 
   #recurring(keys: readonly Binding[], f: Formula, scope: readonly Binding[]): Condition {

@@ -4,7 +4,8 @@ import type { Lowered } from "../../lower/lowered.ts";
 import type { Monitor } from "./monitor.ts";
 
 /** Whether the text of a monitor, which was read again, means what it is to mean. `expected`: the same monitor, made
- *  anew from the spec's formulas as they are in the program that was read. */
+ *  anew from the spec's formulas as they are in the program that was read. This checks printing and parsing only:
+ *  a fault in the reduction itself is in both monitors. */
 export function saysTheSame(monitor: Monitor, expected: Monitor, read: Lowered): boolean {
   return (
     monitor.lines.join("\n") === expected.lines.join("\n") &&
