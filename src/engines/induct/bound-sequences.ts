@@ -96,7 +96,7 @@ function upTo(length: number, set: Expr): Expr {
   return apply("UNION", { kind: "set", elements: lengths, span });
 }
 
-/** `bindings`: of the quantifiers around `e`. */
+/** The bounds that `e` implies; none for any form that is not listed here. `bindings`: of the quantifiers around `e`. */
 function boundsIn(machine: Machine, e: Expr, bindings: readonly Binding[]): readonly LengthBound[] {
   const { program } = machine;
   if (e.kind === "apply" && e.arguments.length === 0 && !program.definitions[e.definition].recursive)
@@ -127,9 +127,9 @@ function limitOf(
   const [length, bound] = backwards ? [right, left] : [left, right];
   if (!isLength(length)) return null;
   if (operator === "\\in") {
-    const numbers = [...(constantElements(machine, bound) ?? [])].map((s) =>
-      s.kind === "ground" && typeof s.value === "number" ? s.value : Infinity,
-    );
+    const lengths = constantElements(machine, bound);
+    if (lengths === null) return null;
+    const numbers = [...lengths].map((s) => (s.kind === "ground" && typeof s.value === "number" ? s.value : Infinity));
     return { length, most: Math.max(-1, ...numbers) };
   }
   const strict = operator === "<" || operator === ">";
@@ -143,15 +143,20 @@ function limitOf(
   return { length, most: strict ? value.value - 1 : value.value };
 }
 
-/** The part of a variable that `v[x]["field"][3]` is, for all values of the bound variables. */
+/** The part of a variable that `v[x]["field"][3]` is, for all values of the bound variables. Precondition: each bound
+ *  variable is used once (`v[x][x]` is only a diagonal), or is unused and ranges over a non-empty constant set. */
 function placeOf(
   machine: Machine,
   e: Expr,
   bindings: readonly Binding[],
 ): { readonly variable: VariableId; readonly place: ArgumentPath } | null {
-  if (e.kind === "variable") return { variable: e.variable, place: [] };
+  if (e.kind === "variable") {
+    const applies = bindings.every((b) => (constantElements(machine, b.set)?.size ?? 0) > 0);
+    return applies ? { variable: e.variable, place: [] } : null;
+  }
   if (e.kind !== "select") return null;
-  const inner = placeOf(machine, e.function, bindings);
+  const unused = bindings.filter((b) => !freeLocals(e.argument).has(b.variable.id));
+  const inner = placeOf(machine, e.function, unused);
   const keys = keysOf(machine, e.argument, bindings);
   return inner === null || keys === null ? null : { ...inner, place: [...inner.place, keys] };
 }

@@ -1,7 +1,8 @@
 import type { Expr, NamedExpr, Program, VariableId } from "../../ir/ir.ts";
 import { levelOf } from "../../lower/levels.ts";
+import type { FailureKind } from "../../symbolic/context.ts";
 import { type Machine, type Step, Unsupported, initialStep, predicate } from "../../symbolic/index.ts";
-import { TRUE, type Term, not } from "../../term/term-table.ts";
+import { FALSE, TRUE, type Term, not } from "../../term/term-table.ts";
 import { splitConjuncts } from "../split-conjuncts.ts";
 import { boundSequences, mentionsSequences } from "./bound-sequences.ts";
 
@@ -19,7 +20,10 @@ export interface CandidateStates {
  *  other conjuncts allow. All other conjuncts are evaluated on the state that was picked, as predicates: evaluated as
  *  Init is, both sides of `x = 0 \/ f[x] > 0` would have to make sense, and states would be lost. Where these conjuncts
  *  do not fix every variable the whole candidate is explored as Init is, and evaluated again. Throws `Unsupported`
- *  where that leaves a variable open. */
+ *  where that leaves a variable open.
+ *
+ *  Precondition of every proof by induction: no state in which the candidate is TRUE is missing. So it also throws where
+ *  picking a value may fail although the membership test succeeds; see `losesStates`. */
 export function candidateStates(machine: Machine, candidate: NamedExpr): CandidateStates {
   const { program } = machine;
   const conjuncts = splitConjuncts(program, candidate).map((c) => ({
@@ -36,10 +40,10 @@ export function candidateStates(machine: Machine, candidate: NamedExpr): Candida
     initialStep(machine, { kind: "and", items: parts.map(bounded), span: candidate.span });
   let step = explored([...constant, ...dependent]);
   if (openVariables(step).length > 0) step = explored([...constant, ...dependent, ...others]);
-  const wrong = step.failures.find((f) => f.guard === TRUE);
+  const wrong = step.failures.find((f) => f.guard === TRUE || (f.guard !== FALSE && losesStates[f.kind]));
   if (wrong !== undefined && wrong.kind !== "unassigned")
     throw new Unsupported(
-      `the elements of a set in ${candidate.name} cannot be listed: they cannot all be evaluated, or not compared`,
+      `the elements of a set in ${candidate.name} cannot be listed: ${wrong.kind === "infinite" ? "the set is infinite" : "they cannot all be evaluated, or not compared"}`,
       wrong.span,
     );
   refuseOpen(
@@ -47,12 +51,33 @@ export function candidateStates(machine: Machine, candidate: NamedExpr): Candida
     candidate,
     untypedVariables(program, candidate).map((v) => v.name),
   );
-  const holds = [...dependent, ...others].flatMap((c) => {
+  // after a failure the picked value may lie outside its set
+  const holds = [...(step.failures.length > 0 ? constant : []), ...dependent, ...others].flatMap((c) => {
     const { holds: truth, fails } = predicate(machine, c.expr, step.state, null);
     return [truth, not(fails)];
   });
   return { step, holds };
 }
+
+/** Whether a failure while picking a value can lose states. An infinite set is enumerated as empty, although it has members.
+ *  The other failures also occur when the candidate is evaluated as a predicate, or leave the other elements in place. */
+const losesStates: Readonly<Record<FailureKind, boolean>> = {
+  infinite: true,
+  unassigned: false, // `refuseOpen` reports it
+  apply: false,
+  assert: false,
+  case: false,
+  choose: false,
+  compare: false,
+  divide: false,
+  endless: false,
+  field: false,
+  head: false,
+  kind: false,
+  power: false,
+  subseq: false,
+  tail: false,
+};
 
 /** Variables that no conjunct of the candidate gives a set of values. */
 export function untypedVariables(program: Program, candidate: NamedExpr): Program["variables"] {

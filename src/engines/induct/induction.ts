@@ -100,7 +100,14 @@ export class Induction {
       problem.init !== null && problem.next !== null,
       "there is an initial predicate and a next-state relation",
     );
-    await this.#append(initialStep(machine, problem.init));
+    const initial = initialStep(machine, problem.init);
+    await this.#assert(initial.inputs);
+    // where Init cannot be evaluated, `initial` says nothing about the initial states
+    for (const target of expansionTargets(machine, problem, initial, true)) {
+      const conjunct = { ...options.candidate, name: "Init can be evaluated" };
+      this.#excludeOne({ kind: "initiation", conjunct, action: null, steps: 0 }, target, problem);
+    }
+    await this.#append(initial);
     const isPossible = !options.perAction || (await this.#check([])).kind !== "unsat";
     for (let k = 0; ; k++) {
       const asked = { kind: "initiation", action: null, steps: k } as const;
@@ -110,6 +117,7 @@ export class Induction {
       const before = this.#last();
       await this.#within(before, null);
       await this.#append(nextStep(machine, problem.next, before));
+      this.#checkStep(before, problem); // consecution covers only the steps from the k-th on
       await this.#within(before, this.#last());
     }
     await this.settle();
@@ -135,8 +143,7 @@ export class Induction {
       );
     }
     const before = this.#steps[this.#steps.length - 2].state;
-    if (options.complete) this.#exclude(stepTargets(machine, problem, before, this.#last()));
-    this.#outside(before);
+    this.#checkStep(before, this.#fromCandidate());
     await this.#within(before, this.#last());
     const possible = options.perAction ? await this.#actions() : new Map<string, Taken>();
     const actions = options.perAction ? [...possible] : [[null, { guard: TRUE, ways: [] }] as const];
@@ -181,9 +188,10 @@ export class Induction {
   }
 
   /** A state that is reached by a step outside of ACTION_CONSTRAINT is checked, but goes no further: P need not hold
-   *  there, Safety has to. */
-  #outside(before: StateSym): void {
+   *  there, Safety has to. Action properties have to hold of every step. `from`: the problem that replays the steps. */
+  #checkStep(before: StateSym, from: Problem): void {
     const { problem, machine, options } = this.#cx;
+    if (options.complete) this.#exclude(stepTargets(machine, problem, before, this.#last()), from);
     for (const constraint of checksOf(problem, "restriction", "step")) {
       const { holds } = predicate(machine, constraint.expr, before, this.#last());
       if (holds === TRUE) continue;
@@ -195,7 +203,7 @@ export class Induction {
             action: `~${constraint.name}`,
             steps: 0,
           };
-          this.#ask(question, broken, [not(holds)], this.#fromCandidate());
+          this.#ask(question, broken, [not(holds)], from);
         }
       }
     }
@@ -214,12 +222,17 @@ export class Induction {
   }
 
   /** A target of bounded checking as an obligation: nothing that is asserted so far makes it true. */
-  #exclude(targets: readonly Target[]): void {
-    for (const { claim, term, endless = FALSE } of targets) {
-      const question: Question = { kind: "safety", conjunct: this.#conjunctOf(claim), action: null, steps: 0 };
-      const claimOf = (): Wrong => claim;
-      this.#open.push({ question, bad: [term], splits: [], claimOf, endless, problem: this.#fromCandidate() });
-    }
+  #exclude(targets: readonly Target[], from: Problem = this.#fromCandidate()): void {
+    for (const target of targets)
+      this.#excludeOne(
+        { kind: "safety", conjunct: this.#conjunctOf(target.claim), action: null, steps: 0 },
+        target,
+        from,
+      );
+  }
+
+  #excludeOne(question: Question, { claim, term, endless = FALSE }: Target, problem: Problem): void {
+    this.#open.push({ question, bad: [term], splits: [], claimOf: () => claim, endless, problem });
   }
 
   #conjunctOf(claim: Wrong): NamedExpr {

@@ -1,0 +1,64 @@
+import { expect, test } from "vitest";
+import { induct } from "../../src/run/induct.ts";
+import { modelOfLines } from "./model-of-lines.ts";
+
+async function check(init: string, next: string, candidate: string): Promise<string> {
+  const lines = ["VARIABLES x, y", `Init == ${init}`, `Next == ${next}`, `Ind == y \\in 0..2 /\\ ${candidate}`];
+  return (await induct(modelOfLines(lines, "INIT Init NEXT Next"), { candidate: ["Ind"], workers: 1 })).verdict.kind;
+}
+
+// y leaves its range once x has two elements, so no candidate is an invariant
+test.each([
+  ["Len(x) <= 2", "violated"],
+  ["Len(x) \\in 0..2", "violated"],
+  ["\\A i \\in {1} : Len(x) <= 2", "violated"],
+  ["Len(x) \\in Nat", "unknown"],
+  ["Len(x) \\in 0..y", "unknown"],
+  ["Len(x) \\in 0..y /\\ Len(x) <= 2", "violated"],
+  ["\\A i \\in {} : Len(x) <= 1", "unknown"],
+  ["\\A i \\in y..1 : Len(x) <= 1", "unknown"],
+])("the length bound %s loses no state: %s", async (bound, expected) => {
+  const next = "IF Len(x) < 2 THEN x' = Append(x, 1) /\\ y' = 2 ELSE x' = x /\\ y' = 3";
+  expect(await check("x = <<>> /\\ y = 2", next, `x \\in Seq({1}) /\\ ${bound}`)).toBe(expected);
+});
+
+test.each([
+  ["\\A i \\in 1..2 : Len(x[i][i]) = 0", "unknown"],
+  ["\\A i, j \\in 1..2 : Len(x[i][j]) <= 1", "violated"],
+])("the length bound %s loses no state of a matrix: %s", async (bound, expected) => {
+  const init = "x = [i \\in 1..2 |-> [j \\in 1..2 |-> <<>>]] /\\ y = 0";
+  const next = "x' = [x EXCEPT ![1][2] = <<1>>] /\\ y' = 3 * Len(x[1][2])";
+  expect(await check(init, next, `x \\in [1..2 -> [1..2 -> Seq({1})]] /\\ ${bound}`)).toBe(expected);
+});
+
+test.each([
+  ['"a"', "x \\in STRING", "unknown"],
+  ['"a"', "x \\in IF y = 0 THEN STRING ELSE {}", "unknown"],
+  ['"a"', 'x \\in {"b"} \\union STRING', "unknown"],
+  ['"a"', 'IF y = 0 THEN x \\in STRING ELSE x = "b"', "unknown"],
+  ["{1}", "x \\subseteq Nat", "unknown"],
+  ["{1}", "x \\in {{}} \\union SUBSET Nat", "unknown"],
+  ["{[n |-> 1]}", "x \\subseteq [n : Nat]", "unknown"],
+  ["{1}", "x \\subseteq 0..3 /\\ x \\subseteq Nat", "violated"],
+  ["1", "x \\in {n + 1 : n \\in 0..3}", "violated"],
+  ["<<1>>", "(x = <<>> \\/ x \\in Seq({1}))", "unknown"],
+  ["1", "x \\in {n \\in 0..3 : 6 \\div n > 1}", "evaluation-error"],
+])("the state x = %s is not lost from %s: %s", async (value, type, expected) => {
+  const next = `x' = x /\\ y' = IF x = ${value} THEN 3 ELSE y`;
+  expect(await check(`x = ${value} /\\ y = 0`, next, type)).toBe(expected);
+});
+
+test.each([
+  ["y \\in 0..1 /\\ x = 1 \\div y", "evaluation-error"],
+  ["y \\in 0..1 /\\ (y = 1 \\/ x = 1)", "evaluation-error"],
+  ['y = 0 /\\ x = 0 /\\ Assert(y = 1, "no")', "assert"],
+  ["y \\in 0..1 /\\ y > 0 /\\ x = 1 \\div y", "proved"],
+])("the initial predicate %s gives %s", async (init, expected) => {
+  expect(await check(init, "UNCHANGED <<x, y>>", "x \\in 0..2")).toBe(expected);
+});
+
+test("k-induction checks a first step that violates an action constraint", async () => {
+  const lines = ["VARIABLE x", "Init == x = 0", "Next == x' = 5", "Kept == x' # 5", "Ind == x = 0", "Safe == x < 5"];
+  const model = modelOfLines(lines, "INIT Init NEXT Next INVARIANT Safe ACTION_CONSTRAINT Kept");
+  expect((await induct(model, { candidate: ["Ind"], length: 2, workers: 1 })).verdict.kind).toBe("violated");
+});
