@@ -76,6 +76,7 @@ function checkedFields(answer: Checked): Partial<Report> {
     reason: details.exported === undefined ? reasonOf(verdict) : null,
     invariant: proof?.invariant ?? null,
     ...(proof?.anySize === undefined || proof.anySize.sets.length === 0 ? {} : { anySize: proof.anySize }),
+    ...(proof?.restsOn === undefined ? {} : { restsOn: proof.restsOn }),
     complete: isComplete(verdict),
     within: ("within" in verdict ? (verdict.within ?? []) : []).map((r) => restrictionText([r])),
     ...(details.induction === undefined ? {} : notInductive(details.induction)),

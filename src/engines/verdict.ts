@@ -25,6 +25,8 @@ export type Verdict =
       readonly properties: readonly string[];
       readonly temporal?: readonly string[];
       readonly anySize?: AnySize;
+      /** Present if the certificate was validated for smaller constants only: `anySize` carries it over to the model. */
+      readonly restsOn?: "first-order-encoding";
       readonly within?: readonly Restriction[];
     }
   /** `property` is the name of an invariant or property; `conjunct` the text of the part that fails, when it has

@@ -157,13 +157,14 @@ async function proveGenerally(
   return { ...report, verdicts, certificate: general, stats: { ...report.stats, clauses: general.clauses } };
 }
 
-const withSize = (report: ProveReport, { anySize }: ProvedSizes): ProveReport => ({
+/** Adds the sets that may have any size to the proof in a report. */
+export const withSize = (report: ProveReport, { anySize }: ProvedSizes): ProveReport => ({
   ...report,
   verdicts: report.verdicts.map((v) => (v.kind === "proved" ? { ...v, anySize } : v)),
 });
 
 /** Null where there is no proof by an invariant that is inductive in one step. */
-async function sizesOf(
+export async function sizesOf(
   model: Model,
   problem: Problem,
   report: ProveReport,

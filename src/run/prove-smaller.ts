@@ -1,10 +1,15 @@
 import { type FreeSet, freeSets, haveCommonMembers, listedQuorums } from "../engines/all-sizes/free-sets.ts";
+import { checkAssumptions } from "../engines/check-assumptions.ts";
 import type { ProveReport } from "../engines/prove/prove-options.ts";
+import { settledAtFirst } from "../engines/prove/settled-at-first.ts";
+import { silentReporter } from "../engines/report.ts";
+import type { Verdict } from "../engines/verdict.ts";
+import { checksOf } from "../ir/checks-of.ts";
 import type { Problem, Program } from "../ir/ir.ts";
 import { type Model, pose } from "../model/index.ts";
 import type { Run } from "./options.ts";
 import type { ProveOptions } from "./prove.ts";
-import { proveModel } from "./prove-model.ts";
+import { proveModel, sizesOf, withSize } from "./prove-model.ts";
 import { printValue } from "../value/index.ts";
 import { recheckInModel } from "./recheck-in-model.ts";
 
@@ -28,7 +33,10 @@ const secondsForText = 20;
 const smallSizes = [3, 4];
 
 /** A proof for a large model by way of a smaller one: its certificate holds for all sizes, or for this one as well.
- *  Null: there is none. */
+ *  Null: there is none.
+ *
+ *  Precondition: the assumptions hold for the configured constants, the smaller model keeps every element that the spec
+ *  names, and listed quorums intersect pairwise in both models. Only the certificate carries over; see `transferred`. */
 export async function proveSmaller(
   model: Model,
   problem: Problem,
@@ -39,6 +47,7 @@ export async function proveSmaller(
 ): Promise<ProveReport | null> {
   const sized = largeConstants(problem.program);
   if (sized.length === 0 || options.profile === true) return null; // a profile is of one program
+  if (checkAssumptions(problem) !== null) return null;
   const { readModel } = await import("../model/read-model.ts"); // with the parser
   const names = sized.map((c) => c.name);
   let last: ProveReport | null = null;
@@ -53,13 +62,35 @@ export async function proveSmaller(
     last = await proveModel(smaller, posed, options, run, { workers, stop, isForAll: true });
     const proof = last.verdicts.find((v) => v.kind === "proved");
     if (proof === undefined) return null;
-    if (names.every((name) => proof.anySize?.sets.includes(name))) return last;
+    if (names.every((name) => proof.anySize?.sets.includes(name)))
+      return transferred(last, { anySize: proof.anySize, restsOn: "first-order-encoding" });
   }
   if (last?.certificate == null) return null;
   run.reporter.note("Checking the same invariant with all elements.");
   const limits = { signal: stop, timeoutSeconds: Math.min(run.left() ?? Infinity, secondsForText), workers };
   const { proved } = await recheckInModel(last.certificate, problem, model, limits, run.reporter);
-  return proved ? last : null;
+  if (!proved) return null;
+  if (checksOf(problem, "required", "initial state").length > 0) {
+    // a certificate does not cover these
+    const search = { ...limits, view: null, seed: options.seed ?? 1, solver: "auto", encoding: "auto" };
+    if ((await settledAtFirst(problem, search, silentReporter)) !== null) return null;
+  }
+  const report = transferred(last, {});
+  // other sets were generalized with the large ones fixed at the smaller size
+  const wasGeneral = last.verdicts.some((v) => v.kind === "proved" && (v.anySize?.sets.length ?? 0) > 0);
+  const sizes = wasGeneral ? await sizesOf(model, problem, report, secondsForText / 4, run) : null;
+  return sizes === null ? report : withSize(report, sizes);
+}
+
+/** The report of a smaller model without what is true at its size only: an action that is dead there may not be in the
+ *  configured model. */
+function transferred(
+  { verdicts, untaken: _, ...report }: ProveReport,
+  scope: Pick<Extract<Verdict, { kind: "proved" }>, "anySize" | "restsOn">,
+): ProveReport {
+  const scoped = (v: Verdict): Verdict =>
+    v.kind === "proved" ? { ...v, anySize: { sets: [], quorums: [] }, ...scope } : v;
+  return { ...report, verdicts: verdicts.map(scoped), warnings: [] };
 }
 
 /** Does the smaller program still speak of an element that its sets have lost? What is proved there need not hold where

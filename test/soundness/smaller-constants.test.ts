@@ -1,0 +1,41 @@
+import { expect, test } from "vitest";
+import type { ProveReport } from "../../src/engines/prove/prove-options.ts";
+import { pose } from "../../src/model/index.ts";
+import { begin } from "../../src/run/options.ts";
+import { proveSmaller } from "../../src/run/prove-smaller.ts";
+import { modelOfLines, nodes } from "./model-of-lines.ts";
+
+/** Proves a model of six nodes through smaller ones, without the direct search that `prove` runs in parallel. */
+function check(lines: readonly string[], config = ""): Promise<ProveReport | null> {
+  const model = modelOfLines(
+    ["CONSTANT Node", "VARIABLE in", "Init == in = {}", "Join(S) == \\E n \\in S : in' = in \\union {n}", ...lines],
+    `INIT Init NEXT Next INVARIANT Inv CHECK_DEADLOCK FALSE CONSTANT ${nodes(6)} ${config}`,
+  );
+  const run = begin({});
+  return proveSmaller(model, pose(model).problem ?? expect.unreachable("the model is valid"), {}, run, 1, run.signal);
+}
+
+const joining = ["Next == Join(Node)", "Inv == in \\subseteq Node"];
+
+test("an action that needs more nodes is not reported as dead", async () => {
+  const report = await check(["Reset == Cardinality(in) > 4 /\\ in' = {}", "Next == Join(Node) \\/ Reset", joining[1]]);
+  expect(report).toMatchObject({ verdicts: [{ kind: "proved", restsOn: "first-order-encoding" }], warnings: [] });
+  expect(report?.untaken).toBeUndefined();
+});
+
+test.each([
+  ["an assumption", "ASSUME Cardinality(Node) < 5", ""],
+  ["a property of initial states", "Few == Cardinality(Node \\ in) < 5", "PROPERTY Few"],
+])("%s that only the smaller models satisfy prevents the proof", async (_, line, config) => {
+  expect(await check([...joining, line], config)).toBeNull();
+});
+
+test("other sets are generalized at the configured number of nodes", async () => {
+  const inv = "Inv == Cardinality(Node) > 4 => Cardinality(in) <= 2";
+  const limited = await check(
+    ["CONSTANT Key", "Next == Join(Key)", `${inv} /\\ Cardinality(Node) < 7`],
+    "Key = {k1, k2}",
+  );
+  expect(limited?.verdicts).toMatchObject([{ kind: "proved", anySize: { sets: [] } }]);
+  expect(limited?.verdicts[0]).not.toHaveProperty("restsOn");
+});
