@@ -9,8 +9,9 @@ import { csvRead, csvRecords, deserialize, jsonDeserialize, ndJsonDeserialize } 
 import { ringPosition, svgElementText } from "./svg-text.ts";
 import { toJson, toJsonArray, toJsonObject } from "./to-json.ts";
 
-/** By the name of the operator that has the function as its meaning. */
-const functions: Readonly<Record<string, OutsideFunction>> = {
+/** By the name of the operator that has the function as its meaning. No result may contain a model value: symmetry
+ *  reduction relies on it. */
+const dataFunctions: Readonly<Record<string, OutsideFunction>> = {
   ToJson: ([value]) => toJson(value),
   ToJsonArray: ([value]) => toJsonArray(value),
   ToJsonObject: ([value]) => toJsonObject(value),
@@ -24,8 +25,15 @@ const functions: Readonly<Record<string, OutsideFunction>> = {
   ChiSquare: chiSquare,
   SVGElemToString: svgElementText,
   NodeOfRingNetwork: ringPosition,
+};
+
+const functions: Readonly<Record<string, OutsideFunction>> = {
+  ...dataFunctions,
   TLCModelValue: (args) => modelValue(stringArgument(args, 0, "the argument")),
 };
+
+/** Whether the function is known never to return a model value. */
+export const returnsPlainData = (name: string): boolean => Object.hasOwn(dataFunctions, name);
 
 function environmentRecord(environment: ReadonlyMap<string, string>): Value {
   withholdEnvironment(environment);

@@ -2,5 +2,5 @@
 // texts, files that a spec reads, the environment, numbers written as strings. Input: a name and evaluated arguments.
 // Output: a value, or a `Refusal` with its reason. Both evaluators call the same functions: they convert data and
 // decide nothing. Nothing is ever written. Start reading at `call-outside.ts`.
-export { callOutside, environmentValue, withholdEnvironment } from "./call-outside.ts";
+export { callOutside, returnsPlainData, environmentValue, withholdEnvironment } from "./call-outside.ts";
 export { nothingOutside, type Outside, Refusal } from "./outside.ts";

@@ -9,7 +9,7 @@ import { apply } from "./functions.ts";
 import { member } from "./member.ts";
 import type { Outcome } from "./outcome.ts";
 import { assume } from "./path.ts";
-import { lazyFunction } from "./lazy-function.ts";
+import { domainOfLazy, lazyFunction } from "./lazy-function.ts";
 import type { Sym } from "./sym.ts";
 
 type FunctionExpr = Extract<Expr, { kind: "function" }>;
@@ -35,12 +35,12 @@ export function appliedBody(
   if (f === null) return null;
   const { bindings, body } = f.expr;
   const x = evaluate(cx, e.argument);
-  const { env, domains } = lazyFunction({ ...cx, env: f.env }, f.expr);
-  const outer: Context = { ...cx, env };
+  const lazy = lazyFunction({ ...cx, env: f.env }, f.expr);
+  const outer: Context = { ...cx, env: lazy.env };
   const components = bindings.map(
     (_, i): Sym => (bindings.length === 1 ? x : apply(cx, x, cx.m.ground(i + 1), e.span)),
   );
-  const inDomain = cx.m.terms.all(domains.map((domain, i) => member(cx, components[i], domain, e.span)));
+  const inDomain = member(cx, x, domainOfLazy(cx, lazy), e.span);
   fail(cx, not(inDomain), "apply", e.span);
   let inside = under(outer, inDomain);
   if (inside === null) return { expr: body, env: outer.env, inDomain };

@@ -8,10 +8,10 @@ import { boundedFilter } from "./bounded-filter.ts";
 import { composition } from "./compose.ts";
 import { comprehensionOf } from "./comprehension.ts";
 import { type Context, type Failure, Unsupported, tooDeep, under } from "./context.ts";
-import { type Binding, type Environment, bind, bindArguments, bindDefinitions, lookup } from "./environment.ts";
+import { type Binding, type Environment, bindArguments, bindDefinitions, lookup } from "./environment.ts";
 import { equal } from "./equal.ts";
 import { freeLocals } from "../ir/free-locals.ts";
-import { afterChoice, refuseOrder } from "./first-choice.ts";
+import { afterChoice, doubt, refuseOrder, reorders } from "./first-choice.ts";
 import { isName } from "../ir/is-name.ts";
 import { mentionsPrime } from "../ir/mentions-prime.ts";
 import { bindVariable } from "./bindings.ts";
@@ -322,21 +322,24 @@ function forEach(
     const cells = elementsOf(at(ax, start), evaluate(at(ax, start), set), set.span);
     const { failures } = ax.cx;
     const before = failures.length;
+    const where = (list: readonly Outcome[], t: Term): readonly Outcome[] =>
+      list.flatMap((x) => {
+        const path = assume(ax.cx.m.terms, x.path, t);
+        return path === null ? [] : [{ ...x, path }];
+      });
+    const moving = reorders(ax.cx, cells);
     for (const cell of inTurn(cells)) {
-      const present = current.flatMap((x) => {
-        const path = assume(ax.cx.m.terms, x.path, cell.guard);
-        return path === null ? [] : [{ ...x, path }];
-      });
-      const absent = current.flatMap((x) => {
-        const path = assume(ax.cx.m.terms, x.path, not(cell.guard));
-        return path === null ? [] : [{ ...x, path }];
-      });
-      const env = bind(inside.cx.env, variable.id, { kind: "value", value: cell.value });
-      const cx =
-        variable.tuple === null
-          ? { ...inside.cx, env }
-          : { ...inside.cx, env: bindDefinitions(env, variable.tuple, start.path) };
-      current = [...descend({ ...inside, cx }, i + 1, present), ...absent];
+      const present = where(current, cell.guard);
+      for (const x of present) bindVariable(at(inside, x), variable, cell.value, set.span); // checks a tuple pattern
+      const { env } = bindVariable({ ...at(inside, start), failures: [] }, variable, cell.value, set.span);
+      const cx = { ...inside.cx, env };
+      if (moving.length > 0 && current !== o) {
+        // in a permuted state this element comes first, and may fail there
+        const asFirst: Context = { ...cx, failures: [] };
+        descend({ cx: asFirst, inputs: ax.inputs, init: ax.init }, i + 1, where(o, cell.guard));
+        for (const f of asFirst.failures) doubt(at(ax, start), moving, f.guard);
+      }
+      current = [...descend({ ...inside, cx }, i + 1, present), ...where(current, not(cell.guard))];
       if (joins(ax) && current.length > ax.cx.machine.limits.outcomes)
         current = joinOutcomes(ax.cx, ax.inputs, current);
     }

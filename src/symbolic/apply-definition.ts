@@ -17,7 +17,9 @@ import { reachesEnabled, readsRegisters } from "./static.ts";
 import type { Sym } from "./sym.ts";
 
 /** Applies an operator. NOTE(shared): it is evaluated once for the same arguments in one state, and under no condition, so
- *  that all uses share one formula. */
+ *  that all uses share one formula.
+ *  Precondition: the value depends only on the argument values and the current state. `isShareable` excludes primes,
+ *  TLCGet and parameters under ENABLED; `isRead` lists the allowed arguments. Anything else is evaluated per use. */
 export function applyDefinition(cx: Context, e: Extract<Expr, { kind: "apply" }>): Sym {
   const definition = cx.machine.program.definitions[e.definition];
   const computed = isShareable(cx, definition) ? sharedOrNull(cx, definition, e) : null;

@@ -15,13 +15,14 @@ import { type Arithmetic, arithmetic, lessOrEqual, negate } from "./integers.ts"
 import { onParts } from "./on-parts.ts";
 import { type BuiltinExpr, binary, called, operand, type Rule, ternary, unary, valueOf } from "./operands.ts";
 import { outsideValue } from "./outside.ts";
-import { partsOf } from "./parts.ts";
+import { isInteger, partsOf } from "./parts.ts";
 import { permutations } from "./permutations.ts";
 import { listed, listedInside } from "./pointwise.ts";
 import * as sequences from "./sequences.ts";
 import { difference, intersection, requireSet, union, unionOfCells, unionOfSets } from "./sets.ts";
 import { joinText, lengthOfText, onTextOr, subText, tailOfText } from "./strings.ts";
 import type { Sym } from "./sym.ts";
+import { doubtNames } from "./first-choice.ts";
 
 /** The guarded values of the built-in operators that are not predicates. */
 export const operators: { readonly [N in Exclude<BuiltinName, PredicateName>]: Rule<Sym> } = {
@@ -130,16 +131,11 @@ function evaluated(cx: Context, value: Sym, span: Span): Sym {
 /** Kept lazy where the bounds are not fixed; listed where both are ground and near. */
 function interval(cx: Context, low: Sym, high: Sym, span: Span): Sym {
   const lazy = cx.m.lazy({ kind: "interval", low, high });
-  if (
-    low.kind !== "ground" ||
-    high.kind !== "ground" ||
-    typeof low.value !== "number" ||
-    typeof high.value !== "number"
-  ) {
+  if (low.kind !== "ground" || high.kind !== "ground" || !isInteger(low.value) || !isInteger(high.value)) {
     lessOrEqual(cx, low, high, span); // what is not an integer fails here
     return lazy;
   }
-  if (high.value - low.value >= cx.machine.limits.expansion) return lazy;
+  if (BigInt(high.value) - BigInt(low.value) >= cx.machine.limits.expansion) return lazy;
   return setOfCells(cx, elementsOf(cx, lazy, span), span);
 }
 
@@ -186,6 +182,7 @@ function toText(cx: Context, value: Sym, span: Span): Sym {
   if (failures.length > 0) throw new Unsupported("ToString of a function some of whose values may be errors", span);
   const alternatives = alternativesOf(cx, s, cx.machine.limits.expansion);
   if (alternatives === null) throw new Unsupported("ToString of a value with too many possibilities", span);
+  doubtNames(cx, alternatives);
   const texts = new Map<Sym & { kind: "ground" }, Term>();
   for (const a of alternatives) {
     const text = cx.m.ground(exactText(a.value.value));

@@ -10,7 +10,9 @@ import type { Guarded, Sym } from "./sym.ts";
 /** Cardinality(s): a cell counts where it is present and no cell before it is the same element. Size: a sorting network
  *  over the cells. */
 export function cardinality(cx: Context, s: Sym, span: Span): Sym {
-  const cells = elementsOf(cx, s, span);
+  const all = elementsOf(cx, s, span);
+  // ground cells are not compared with earlier ones, so they must come first
+  const cells = [...all.filter((c) => c.value.kind === "ground"), ...all.filter((c) => c.value.kind !== "ground")];
   const counted = cells.map((c) => (c.value.kind === "ground" ? c.guard : withoutEarlier(cx, c, cells, span)));
   return countTrue(cx, counted);
 }

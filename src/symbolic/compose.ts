@@ -16,7 +16,7 @@ export function composition(ax: ActionContext, e: Builtin, start: Outcome): read
   const unassigned = start.values.map((): null => null);
   const labels = start.labels.length > 0 || ax.label === undefined ? start.labels : [{ guard: TRUE, value: ax.label }];
   // All states between are found before B is looked at, so that what fails in A is met in any case.
-  const before: ActionContext = { cx: at(ax, start), inputs: ax.inputs, init: false };
+  const before: ActionContext = { cx: at(ax, start), inputs: ax.inputs, init: false, underAll: ax.underAll === true };
   return few(ax, explore(before, first, { ...start, values: unassigned, labels: [] })).flatMap((between) =>
     explore({ ...inside, cx: { ...ax.cx, state: between.values, level: null } }, second, {
       ...between,
@@ -46,7 +46,7 @@ export function composed(cx: Context, first: Expr, second: Expr): Term {
       { ...at(ax, between), state: between.values, next: cx.next, level: null },
       not(terms.any(found)),
     );
-    if (here === null) break;
+    if (here === null) continue;
     const holds = evaluateBool(here, second);
     const t = terms.and(between.path.term, holds);
     if (t !== FALSE) found.push(t);

@@ -5,7 +5,7 @@ import type { Profiler } from "../profile/index.ts";
 import { FALSE, type Term, type TermTable, not } from "../term/term-table.ts";
 import type { Value } from "../value/value.ts";
 import type { Environment } from "./environment.ts";
-import { type Doubt, type Exchange, doubt } from "./first-choice.ts";
+import { type Doubt, type Exchange, doubt, reorders } from "./first-choice.ts";
 import { type Path, assume } from "./path.ts";
 import type { Sym } from "./sym.ts";
 import type { SymTable } from "./sym-table.ts";
@@ -187,9 +187,11 @@ export function onlyWhere(cx: Context, before: number, t: Term): void {
 }
 
 /** Whether `holds` is true of all items; it is asked of one item after the other up to the first of which it is false,
- *  as TLC compares what is in tuples. */
-export function inOrder<T>(cx: Context, items: readonly T[], holds: (item: T) => Term): Term {
+ *  as TLC compares what is in tuples. `keyOf` returns the value by which an item is sorted, if a permutation can
+ *  change the order. */
+export function inOrder<T>(cx: Context, items: readonly T[], holds: (item: T) => Term, keyOf?: (item: T) => Sym): Term {
   const all: Term[] = [];
+  let mayReorder: boolean | undefined;
   for (const item of items) {
     const before = cx.failures.length;
     const t = holds(item);
@@ -199,7 +201,17 @@ export function inOrder<T>(cx: Context, items: readonly T[], holds: (item: T) =>
         doubt(cx, cx.machine.exchanges, cx.m.terms.and(cx.failures[i].guard, not(reached)));
       onlyWhere(cx, before, reached);
     }
-    if (t === FALSE) return FALSE;
+    if (t === FALSE) {
+      // in a permuted state a later item comes first, and may fail
+      mayReorder ??=
+        keyOf !== undefined &&
+        cx.machine.exchanges.length > 0 &&
+        reorders(
+          cx,
+          items.map((x) => ({ value: keyOf(x) })),
+        ).length > 0;
+      if (!mayReorder) return FALSE;
+    }
     all.push(t);
   }
   return cx.m.terms.all(all);

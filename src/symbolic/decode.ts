@@ -8,6 +8,8 @@ import type { LabelSym } from "./outcome.ts";
 import type { Guarded, Sym } from "./sym.ts";
 import { type SymTable, fromBigInt } from "./sym-table.ts";
 import type { StateSym } from "./context.ts";
+import { isInteger } from "./parts.ts";
+import { intervalSize } from "../value/sizes.ts";
 
 /** The value that `s` is under `model`. Throws for infinite sets: no variable holds one where the spec is run by
  *  TLC. */
@@ -43,8 +45,8 @@ function decodeLazy(m: SymTable, set: Extract<Sym, { kind: "lazy" }>["set"], mod
   if (set.kind === "interval") {
     const low = decode(m, set.low, model);
     const high = decode(m, set.high, model);
-    invariant(typeof low === "number" && typeof high === "number", "an interval has integer bounds");
-    return makeSet(Array.from({ length: Math.max(0, high - low + 1) }, (_, i) => low + i));
+    invariant(isInteger(low) && isInteger(high), "an interval has integer bounds");
+    return makeSet(Array.from({ length: intervalSize(low, high) }, (_, i) => fromBigInt(BigInt(low) + BigInt(i))));
   }
   const elements = (s: Sym): readonly Value[] => {
     const v = decode(m, s, model);

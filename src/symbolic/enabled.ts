@@ -7,6 +7,7 @@ import { type Context, mayFail } from "./context.ts";
 import { bindArguments, lookup } from "./environment.ts";
 import { eliminate } from "./eliminate.ts";
 import { Inputs, type Outcome } from "./outcome.ts";
+import { doubt } from "./first-choice.ts";
 
 interface Ways {
   readonly outcomes: readonly Outcome[];
@@ -45,6 +46,7 @@ function enabledBy(cx: Context, { outcomes, trail }: Ways): Term {
   for (const { turns, failures } of trail) {
     if (failures.length === 0) continue;
     const found = terms.any(outcomes.filter((o) => precedes(o, turns)).map((o) => o.path.term));
+    for (const f of failures) doubt(cx, cx.machine.exchanges, terms.and(f.guard, found));
     for (const f of failures) cx.failures.push({ ...f, guard: terms.and(f.guard, not(found)) });
   }
   return terms.any(outcomes.map((o) => o.path.term));

@@ -166,14 +166,19 @@ export function within(
   s: Sym,
   span: Span,
 ): Term {
-  return inOrder(cx, cells, (c) => {
-    const inside = under(cx, c.guard);
-    return inside === null ? TRUE : cx.m.terms.implies(c.guard, member(inside, c.value, s, span));
-  });
+  return inOrder(
+    cx,
+    cells,
+    (c) => {
+      const inside = under(cx, c.guard);
+      return inside === null ? TRUE : cx.m.terms.implies(c.guard, member(inside, c.value, s, span));
+    },
+    (c) => c.value,
+  );
 }
 
-/** TLC compares a record with a record or the empty function only. The other way round it compares the sizes, and then the
- *  keys with the names of fields, from which only a model value differs without an error. */
+/** A record, which has only string keys, cannot be compared with a function that has a key of another sort. The other
+ *  way round, sizes are compared first. Untyped model values are comparable with strings. Mirrors `value/strict.ts`. */
 function refuseRecords(cx: Context, a: PlainSym, b: PlainSym, span: Span): void {
   const present = (f: PlainSym, is: (key: Value | undefined) => boolean): Term =>
     cx.m.terms.any(
@@ -183,16 +188,13 @@ function refuseRecords(cx: Context, a: PlainSym, b: PlainSym, span: Span): void 
     );
   const isField = (key: Value | undefined): boolean => typeof key === "string";
   const isOther = (key: Value | undefined): boolean => key !== undefined && !comparable(sortOf(key), "string");
-  fail(
-    cx,
-    cx.m.terms.and(
-      present(a, isField),
-      present(b, (key) => !isField(key)),
-    ),
-    "compare",
-    span,
+  const foreign = present(b, isOther);
+  if (foreign !== FALSE)
+    fail(cx, cx.m.terms.all([foreign, present(a, isField), not(present(a, (key) => !isField(key)))]), "compare", span);
+  const reversed = cx.m.terms.or(
+    cx.m.terms.and(present(a, isOther), present(b, isField)),
+    foreign === FALSE ? FALSE : cx.m.terms.and(foreign, present(a, isField)),
   );
-  const reversed = cx.m.terms.and(present(a, isOther), present(b, isField));
   if (reversed === FALSE) return;
   const sizes = [a, b].map((f) =>
     countTrue(
@@ -223,10 +225,15 @@ function equalFunctions(cx: Context, a: PlainSym, b: PlainSym, span: Span): Term
   if (inside === null) return FALSE;
   return terms.and(
     sameDomain,
-    inOrder(cx, common, ([c, d]) => {
-      const present = under(inside, c.guard);
-      return present === null ? TRUE : terms.implies(c.guard, equal(present, c.value, d.value, span));
-    }),
+    inOrder(
+      cx,
+      common,
+      ([c, d]) => {
+        const present = under(inside, c.guard);
+        return present === null ? TRUE : terms.implies(c.guard, equal(present, c.value, d.value, span));
+      },
+      ([c]) => c.key,
+    ),
   );
 }
 

@@ -1,3 +1,4 @@
+import { invariant } from "../base/invariant.ts";
 import type { Span } from "../base/span.ts";
 import { FALSE, TRUE, type Term, not } from "../term/term-table.ts";
 import { alternativesOf } from "./alternatives.ts";
@@ -6,13 +7,14 @@ import { type Context, type Failure, Unsupported, fail, under } from "./context.
 import type { LazySet } from "./lazy-set.ts";
 import { equal } from "./equal.ts";
 import { isInfinite, unlistedIn } from "./infinite.ts";
-import { lessOrEqual } from "./integers.ts";
+import { lessOrEqual, sortedIntegers } from "./integers.ts";
 import { member } from "./member.ts";
 import { scalarsOf } from "./merge.ts";
 import { mayBeMixed, requireAlike } from "./mixed.ts";
 import { type ValueSort, comparable, isScalar, isSet, partsOf, sortOf, sortOfPart } from "./parts.ts";
 import { emptyPath } from "./path.ts";
 import type { FunctionCell, Guarded, Lazy, PlainSym, Sym } from "./sym.ts";
+import { fromBigInt } from "./sym-table.ts";
 
 /** A set of the given cells. A value that is not ground is listed into ground cells where it may be few values only,
  *  so that sets over small universes are rows of bits with keys. Elements that occur twice share a cell. Elements of
@@ -135,11 +137,10 @@ function expandForm(cx: Context, set: LazySet, span: Span): PlainSym {
   const m = cx.m;
   switch (set.kind) {
     case "powerset":
-      return asSet(cx, powerset(cx, elementsOf(cx, set.base, span), span));
+      return asSet(powerset(cx, elementsOf(cx, set.base, span), span));
     case "functions": {
       const domain = listed(cx, elementsOf(cx, set.domain, span), cx.machine.limits.expansion, span);
       return asSet(
-        cx,
         products(
           cx,
           domain.map((d) => ({ key: d, values: elementsOf(cx, set.range, span) })),
@@ -149,7 +150,6 @@ function expandForm(cx: Context, set: LazySet, span: Span): PlainSym {
     }
     case "records":
       return asSet(
-        cx,
         products(
           cx,
           set.fields.map((f) => ({
@@ -161,7 +161,6 @@ function expandForm(cx: Context, set: LazySet, span: Span): PlainSym {
       );
     case "product":
       return asSet(
-        cx,
         products(
           cx,
           set.factors.map((f, i) => ({
@@ -172,13 +171,12 @@ function expandForm(cx: Context, set: LazySet, span: Span): PlainSym {
         ),
       );
     case "interval":
-      return asSet(cx, interval(cx, set.low, set.high, span));
+      return asSet(interval(cx, set.low, set.high, span));
     case "union":
-      return asSet(cx, setOfCells(cx, [...elementsOf(cx, set.left, span), ...elementsOf(cx, set.right, span)], span));
+      return asSet(setOfCells(cx, [...elementsOf(cx, set.left, span), ...elementsOf(cx, set.right, span)], span));
     case "difference": {
       const cells = elementsOf(cx, set.left, span);
       return asSet(
-        cx,
         m.set(
           cells.map((c) => ({
             value: c.value,
@@ -190,7 +188,7 @@ function expandForm(cx: Context, set: LazySet, span: Span): PlainSym {
     case "bounded":
       if (!isInfinite(set.set)) throw new Unsupported("a set of very many sets is too large to list", span);
       fail(cx, TRUE, "infinite", span);
-      return asSet(cx, m.set([]));
+      return asSet(m.set([]));
     case "intersection":
     case "filter":
     case "sequences":
@@ -199,12 +197,13 @@ function expandForm(cx: Context, set: LazySet, span: Span): PlainSym {
     case "reals":
     case "strings":
       fail(cx, TRUE, "infinite", span);
-      return asSet(cx, m.set([]));
+      return asSet(m.set([]));
   }
 }
 
-function asSet(cx: Context, s: Sym): PlainSym {
-  return s.kind === "union" ? asSet(cx, cx.m.set([])) : s;
+function asSet(s: Sym): PlainSym {
+  invariant(s.kind !== "union", "an enumerated set is not a union of kinds");
+  return s;
 }
 
 function powerset(cx: Context, base: readonly Guarded<Sym>[], span: Span): Sym {
@@ -266,14 +265,12 @@ function interval(cx: Context, low: Sym, high: Sym, span: Span): Sym {
   const lows = alternativesOf(cx, low, limit);
   const highs = alternativesOf(cx, high, limit);
   if (lows === null || highs === null) throw new Unsupported("an interval without known bounds cannot be listed", span);
-  const numbers = (list: readonly Guarded<Sym & { kind: "ground" }>[]): number[] =>
-    list.map((a) => a.value.value).filter((v): v is number => typeof v === "number");
-  const from = Math.min(...numbers(lows));
-  const to = Math.max(...numbers(highs));
-  if (to - from > limit) throw new Unsupported(`an interval of ${to - from + 1} integers is too large to list`, span);
+  const [from, to] = [sortedIntegers(lows).at(0), sortedIntegers(highs).at(-1)];
+  if (from === undefined || to === undefined) return cx.m.set([]); // `..` has failed on a bound that is no integer
+  if (to - from > limit) throw new Unsupported(`an interval of ${to - from + 1n} integers is too large to list`, span);
   const cells: Guarded<Sym>[] = [];
   for (let n = from; n <= to; n++) {
-    const value = cx.m.ground(n);
+    const value = cx.m.ground(fromBigInt(n));
     cells.push({ value, guard: cx.m.terms.and(lessOrEqual(cx, low, value, span), lessOrEqual(cx, value, high, span)) });
   }
   return cx.m.set(cells);

@@ -3,7 +3,7 @@ import type { ModelValue, Value } from "../value/value.ts";
 import type { Context, Machine } from "./context.ts";
 import type { Outcome } from "./outcome.ts";
 import { assume } from "./path.ts";
-import type { Guarded, Sym } from "./sym.ts";
+import type { Ground, Guarded, Sym } from "./sym.ts";
 
 /** NOTE(precedence): where two values are treated alike by everything that is evaluated, a behaviour stays one when they are
  *  exchanged in all of it. So it is enough to look at the behaviours in which \E of Next chooses the values of a group in the
@@ -87,7 +87,7 @@ export function refuseOrder(cx: Context, elements: readonly Guarded<Sym>[]): voi
 }
 
 /** The exchanges after which the elements of a set may come in another order. */
-export function reorders({ machine }: Context, elements: readonly Guarded<Sym>[]): readonly Exchange[] {
+export function reorders({ machine }: Context, elements: readonly { readonly value: Sym }[]): readonly Exchange[] {
   if (elements.length < 2) return [];
   return machine.exchanges.filter((exchange) => elements.some(({ value }) => mayMove(exchange, value)));
 }
@@ -97,6 +97,14 @@ export function doubt({ machine, path }: Context, exchanges: readonly Exchange[]
   if (exchanges.length === 0) return;
   const guard = machine.m.terms.and(path.term, when);
   if (guard !== FALSE) machine.doubts.push({ when: guard, exchanges });
+}
+
+/** Guards an operator that can read the names of model values: no permutation may change its operand. */
+export function doubtNames(cx: Context, operand: readonly Guarded<Ground>[]): void {
+  for (const exchange of cx.machine.exchanges) {
+    const changed = operand.filter(({ value }) => exchange.changes(value.value));
+    doubt(cx, [exchange], cx.m.terms.any(changed.map(({ guard }) => guard)));
+  }
 }
 
 function mayMove(exchange: Exchange, s: Sym): boolean {

@@ -174,7 +174,7 @@ function keysOf(cx: Context, written: Sym, guard: Term, span: Span): readonly Gu
   const keys = alternativesOf(cx, key, composite ? expansion : enumeration, guard);
   if (keys !== null) return keys;
   if (!composite) throw new Unsupported("a function whose domain has too many possible elements", span);
-  return [{ guard: TRUE, value: key }];
+  return partsOf(key); // a scalar alternative gets a ground key, which `keyHit` relies on
 }
 
 function listedKey(cx: Context, s: Sym, span: Span): Sym {

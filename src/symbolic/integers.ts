@@ -43,6 +43,15 @@ const integerAlternatives = (m: SymTable, p: PlainSym): Guarded<Ground>[] =>
 
 const big = (g: Ground): bigint => BigInt(g.value as number | bigint); // only integers are passed
 
+/** The integers among the alternatives, ascending. */
+export function sortedIntegers(alternatives: readonly Guarded<Ground>[]): readonly bigint[] {
+  return alternatives
+    .map((a) => a.value.value)
+    .filter(isInteger)
+    .map(BigInt)
+    .sort((a, b) => (a < b ? -1 : a > b ? 1 : 0));
+}
+
 /** a op b over TLA+'s integers; division by zero, `%` by a divisor that is not positive, and operands that are
  *  not integers are failures. */
 export function arithmetic(cx: Context, op: Arithmetic, a: Sym, b: Sym, span: Span): Sym {
@@ -143,6 +152,8 @@ function power(cx: Context, x: IntegerTerm, q: PlainSym, guard: Term, span: Span
   const results = integerAlternatives(m, q).map((a) => {
     const exponent = big(a.value);
     if (exponent < 0n) fail(cx, m.terms.and(guard, a.guard), "power", span);
+    if (exponent === 0n)
+      fail(cx, m.terms.all([guard, a.guard, m.integers.equal(x, m.integers.constant(0n))]), "power", span);
     if (exponent > 16n)
       throw new Unsupported("a power with an exponent above 16 of an integer that is not known", span);
     let result = m.integers.constant(1n);

@@ -235,10 +235,15 @@ function memberOfFunctions(cx: Context, f: PlainSym, domain: Sym, range: Sym, sp
   if (inside === null) return FALSE;
   return terms.and(
     sameDomain,
-    inOrder(cx, cells, (c) => {
-      const present = under(inside, c.guard);
-      return present === null ? TRUE : terms.implies(c.guard, member(present, c.value, range, span));
-    }),
+    inOrder(
+      cx,
+      cells,
+      (c) => {
+        const present = under(inside, c.guard);
+        return present === null ? TRUE : terms.implies(c.guard, member(present, c.value, range, span));
+      },
+      (c) => c.key,
+    ),
   );
 }
 

@@ -1,7 +1,8 @@
 import { cellsOfSet } from "./cells.ts";
-import { isSet, partsOf } from "./parts.ts";
+import { isInteger, isSet, partsOf } from "./parts.ts";
 import type { Sym } from "./sym.ts";
 import type { SymTable } from "./sym-table.ts";
+import { intervalSize } from "../value/sizes.ts";
 
 /** About how many elements a set may have, told without listing it; Infinity for an infinite one. An interval whose
  *  bounds are not fixed counts as empty. */
@@ -32,8 +33,11 @@ export function mostElements(m: SymTable, s: Sym): number {
         case "filter":
           return size(set.base);
         case "interval":
-          return set.low.kind === "ground" && set.high.kind === "ground"
-            ? Math.max(0, Number(set.high.value) - Number(set.low.value) + 1)
+          return set.low.kind === "ground" &&
+            set.high.kind === "ground" &&
+            isInteger(set.low.value) &&
+            isInteger(set.high.value)
+            ? intervalSize(set.low.value, set.high.value)
             : 0;
         default:
           return Infinity;

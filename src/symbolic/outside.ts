@@ -6,12 +6,14 @@ import { alternativesOf } from "./alternatives.ts";
 import { type Context, Unsupported, fail } from "./context.ts";
 import { mergeAll } from "./merge.ts";
 import type { Ground, Sym } from "./sym.ts";
+import { doubtNames } from "./first-choice.ts";
 
 /** A function of `src/outside`, computed for each value that the tuple of its arguments may have. */
 export function outsideValue(cx: Context, name: Sym, args: Sym, span: Span): Sym {
   invariant(name.kind === "ground" && typeof name.value === "string", "Outside is applied to a name");
   const alternatives = alternativesOf(cx, args, cx.machine.limits.expansion);
   if (alternatives === null) throw new Unsupported(`${name.value} of a value with too many possibilities`, span);
+  doubtNames(cx, alternatives);
   const results = new Map<Ground, Term>();
   for (const { guard, value } of alternatives) {
     invariant(typeof value.value === "object" && value.value.kind === "tuple", "Outside is applied to a sequence");

@@ -1,6 +1,7 @@
 import { TRUE } from "../term/term-table.ts";
 import type { Value } from "../value/value.ts";
 import type { FunctionCell, Guarded, PlainSym, Sym } from "./sym.ts";
+import { modelType } from "../value/construct.ts";
 
 /** The parts of a guarded value by class, with their guards. */
 export function partsOf(s: Sym): readonly Guarded<PlainSym>[] {
@@ -39,7 +40,7 @@ export function sortOf(v: Value): ValueSort {
     default:
       if (v.kind === "set") return "set";
       if (v.kind !== "model") return "function";
-      return /^[A-Za-z]_/.test(v.name) ? `model ${v.name.slice(0, 1)}` : "model";
+      return modelType(v) === null ? "model" : `model ${modelType(v)}`;
   }
 }
 

@@ -7,9 +7,11 @@ import { type Context, Unsupported } from "./context.ts";
 import { setOfCells } from "./expand.ts";
 import { mergeAll } from "./merge.ts";
 import type { Sym } from "./sym.ts";
+import { requireSet } from "./sets.ts";
 
 /** The bijections of a set to itself. */
 export function permutations(cx: Context, s: Sym, span: Span): Sym {
+  requireSet(cx, s, span);
   const sets = alternativesOf(cx, s, cx.machine.limits.expansion);
   if (sets === null) throw new Unsupported("Permutations of a set with too many possible values", span);
   return mergeAll(

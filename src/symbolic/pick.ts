@@ -6,7 +6,7 @@ import { elementsOf, listed, setOfCells } from "./expand.ts";
 import { isInfinite } from "./infinite.ts";
 import type { LazySet } from "./lazy-set.ts";
 import { alternativesOf } from "./alternatives.ts";
-import { lessOrEqual } from "./integers.ts";
+import { lessOrEqual, sortedIntegers } from "./integers.ts";
 import { member } from "./member.ts";
 import { merge, mergeAll } from "./merge.ts";
 import type { Inputs } from "./outcome.ts";
@@ -242,14 +242,8 @@ function pickSequence(cx: Context, inputs: Inputs, base: Sym, most: number, span
 function pickInterval(cx: Context, inputs: Inputs, low: Sym, high: Sym, span: Span): Guarded<Sym> {
   const lows = alternativesOf(cx, low, 4096);
   const highs = alternativesOf(cx, high, 4096);
-  const numbers = (list: readonly Guarded<Sym & { kind: "ground" }>[] | null): bigint[] =>
-    (list ?? [])
-      .map((a) => a.value.value)
-      .filter((v) => typeof v === "number" || typeof v === "bigint")
-      .map(BigInt)
-      .sort((a, b) => (a < b ? -1 : a > b ? 1 : 0));
-  const least = numbers(lows)[0];
-  const most = numbers(highs).at(-1);
+  const least = sortedIntegers(lows ?? []).at(0);
+  const most = sortedIntegers(highs ?? []).at(-1);
   if ((lows !== null && least === undefined) || (highs !== null && most === undefined))
     return { guard: FALSE, value: cx.m.ground(0) }; // no integers, an error that is noted
   if (least !== undefined && most !== undefined && most - least < 64n) {

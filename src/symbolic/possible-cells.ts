@@ -9,7 +9,9 @@ const few = 8;
 const mostExamples = 3;
 
 /** The elements that may exist where `cx` is evaluated: those of an inner quantifier often exclude the element of the outer
- *  one. Each question but the first covers all elements that no known behaviour has. */
+ *  one. Each question but the first covers all elements that no known behaviour has.
+ *  Precondition: the result is used only under `cx.path`. A cache must evaluate under a path that all its uses
+ *  imply. */
 export function possibleCells(cx: Context, cells: readonly Guarded<Sym>[]): readonly Guarded<Sym>[] {
   if (cx.path.parent === null) return cells;
   let unseen = cells.filter((c) => c.guard !== TRUE);

@@ -6,7 +6,7 @@ import { bagIn, isBag, isSubBag } from "./bags.ts";
 import { bindVariable } from "./bindings.ts";
 import { composed } from "./compose.ts";
 import { comprehensionOf } from "./comprehension.ts";
-import { type Context, fail, under } from "./context.ts";
+import { type Context, fail, isUnsupported, under } from "./context.ts";
 import { equal } from "./equal.ts";
 import { evaluate, evaluateBool, truth } from "./evaluate.ts";
 import { isInfinite } from "./infinite.ts";
@@ -39,14 +39,27 @@ export const predicates: { readonly [N in PredicateName]: Rule<Term> } = {
   PrintT: unary(() => TRUE), // nothing is printed, but it may fail
   Assert: (cx, e) => {
     const holds = truth(cx, valueOf(cx, e, 0), e.span);
+    evaluateForErrors(cx, operand(e, 1));
     fail(cx, not(holds), "assert", e.span);
     return holds;
   },
-  TLCSet: () => TRUE,
+  TLCSet: (cx, e) => {
+    for (const i of [0, 1]) evaluateForErrors(cx, operand(e, i));
+    return TRUE;
+  },
   IsABag: unary(isBag),
   BagIn: binary(bagIn),
   "\\sqsubseteq": binary(isSubBag),
 };
+
+/** Records the failures of an operand whose value is not needed. An unsupported one, such as TLCGet(1) + 1, is skipped. */
+function evaluateForErrors(cx: Context, e: Expr): void {
+  try {
+    evaluate(cx, e);
+  } catch (error) {
+    if (!isUnsupported(error)) throw error;
+  }
+}
 
 function negated(rule: Rule<Term>): Rule<Term> {
   return (cx, e) => not(rule(cx, e));
@@ -98,6 +111,10 @@ function isFiniteSet(cx: Context, s: Sym, span: Span): Term {
   return not(cx.m.terms.any(infinite));
 }
 
-/** An intersection or difference of infinite sets; TLC does not say whether it is finite. */
+/** A filter, intersection or difference of infinite sets; TLC does not say whether it is finite. */
 const mayBeFinite = (s: Sym): boolean =>
-  s.kind === "lazy" && (s.set.kind === "intersection" || (s.set.kind === "difference" && isInfinite(s.set.right)));
+  s.kind === "lazy" &&
+  (s.set.kind === "filter" ||
+    s.set.kind === "bounded" ||
+    s.set.kind === "intersection" ||
+    (s.set.kind === "difference" && isInfinite(s.set.right)));

@@ -8,7 +8,7 @@ import { type Context, Unsupported, fail, under } from "./context.ts";
 import { elementsOf } from "./expand.ts";
 import { less, lessOrEqual } from "./integers.ts";
 import { sequenceGuard } from "./member.ts";
-import { mergeAll } from "./merge.ts";
+import { merge, mergeAll } from "./merge.ts";
 import { isFunction, keyValue, partsOf } from "./parts.ts";
 import { listed } from "./pointwise.ts";
 import type { Ground, Guarded, Sym } from "./sym.ts";
@@ -194,35 +194,24 @@ function packed(cx: Context, items: Items): Sym {
   return sequenceOf(cx, result);
 }
 
-/** SortSeq(s, before): each element goes to the place that counts the elements before it; of equivalent ones the first
- *  comes first. */
+/** SortSeq(s, before) by insertion from the right, as in TLC. The algorithm matters where `before` is not a total
+ *  order. Cost: one evaluation of `before` for each pair of elements. */
 export function sortSequence(cx: Context, s: Sym, span: Span, before: (cx: Context, a: Sym, b: Sym) => Term): Sym {
   return onSequence(cx, s, span, (outer, items) => {
-    const { terms } = cx.m;
-    const places: Guarded<Sym>[][] = items.map(() => []);
-    items.forEach((item, i) => {
-      let rank: Term[] = [item.guard]; // rank[n]: the element is there, and n come before it so far
-      items.forEach((other, j) => {
-        if (i === j) return;
-        const both = terms.and(item.guard, other.guard);
-        const inside = under(outer, both);
-        if (inside === null) return;
-        const first = j < i ? not(before(inside, item.value, other.value)) : before(inside, other.value, item.value);
-        const counts = terms.and(other.guard, first);
-        const next: Term[] = [];
-        for (let n = 0; n <= rank.length; n++) {
-          const stay = n < rank.length ? terms.and(rank[n], not(counts)) : FALSE;
-          next.push(terms.or(stay, n > 0 ? terms.and(rank[n - 1], counts) : FALSE));
-        }
-        rank = next;
-      });
-      rank.forEach((guard, n) => {
-        if (guard !== FALSE && n < places.length) places[n].push({ guard, value: item.value });
-      });
+    const sorted = items.map(({ value }) => value);
+    items.forEach(({ guard, value }, i) => {
+      let moves = guard;
+      for (let at = i; at > 0; at--) {
+        const inside = under(outer, moves);
+        if (inside === null) break;
+        moves = cx.m.terms.and(moves, before(inside, value, sorted[at - 1]));
+        sorted[at] = merge(cx.m, moves, sorted[at - 1], sorted[at]);
+        sorted[at - 1] = merge(cx.m, moves, value, sorted[at - 1]);
+      }
     });
     return sequenceOf(
       cx,
-      places.map((p, n) => ({ guard: items[n].guard, value: p.length === 0 ? items[n].value : mergeAll(cx.m, p) })),
+      items.map(({ guard }, i) => ({ guard, value: sorted[i] })),
     );
   });
 }

@@ -5,7 +5,7 @@ import type { Value } from "../value/value.ts";
 import { alternativesOf } from "./alternatives.ts";
 import { type Context, Unsupported, fail, under } from "./context.ts";
 import { mergeAll } from "./merge.ts";
-import { partsOf } from "./parts.ts";
+import { isInteger, partsOf } from "./parts.ts";
 import type { Ground, Guarded, Sym } from "./sym.ts";
 
 type Operator = (inside: Context, s: Sym) => Sym;
@@ -84,8 +84,8 @@ export function tailOfText(cx: Context, text: Sym, span: Span): Sym {
 /** SubSeq on a string. */
 export function subText(cx: Context, text: Sym, first: Sym, last: Sym, span: Span): Sym {
   return onTexts(cx, [text, first, last], "subseq", span, (s, from, to) => {
-    if (typeof s !== "string" || typeof from !== "number" || typeof to !== "number") return null;
+    if (typeof s !== "string" || !isInteger(from) || !isInteger(to)) return null;
     if (from > to) return "";
-    return from >= 1 && to <= s.length ? s.slice(from - 1, to) : null;
+    return from >= 1 && to <= s.length ? s.slice(Number(from) - 1, Number(to)) : null;
   });
 }

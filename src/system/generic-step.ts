@@ -36,7 +36,9 @@ export interface Constrained {
   readonly wrong: { readonly state: readonly Target[]; readonly step: readonly Target[] };
 }
 
-/** Evaluates Next once from fresh bits for the shapes. */
+/** Evaluates Next once from fresh bits for the shapes.
+ *  Precondition: no shape is empty. The facts given to `Machine.suppose` are then satisfiable and mention only fresh
+ *  bits, so they prune nothing in other states. */
 export function genericStep(machine: Machine, problem: Problem, shapes: readonly Shape[]): GenericStep {
   invariant(problem.next !== null, "there is a next-state relation");
   const state = shapes.map((shape, v) =>

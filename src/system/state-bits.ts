@@ -114,7 +114,9 @@ function genericFunction(c: Collector, shape: FunctionShape, path: readonly Grou
 }
 
 /** What the bits of `genericValue` for `shape` are for the guarded value `s`, in the same order; anything where `s`
- *  does not fit the shape. */
+ *  does not fit the shape.
+ *  Precondition: the caller has shown that `s` fits (`buildSystem`), or makes a domain overflow a bad step
+ *  (`openSystem`). */
 export function extractBits(m: SymTable, shape: Shape, s: Sym): readonly Term[] {
   const bits: Term[] = [];
   extract(m, shape, [{ guard: TRUE, value: s }], TRUE, bits);

@@ -25,6 +25,11 @@ export function modelType(value: ModelValue): string | null {
   return value instanceof ModelNode ? ModelNode.type(value) : null; // they are all made here
 }
 
+/** n + 1, in normal form. */
+export function nextInteger(n: number | bigint): number | bigint {
+  return typeof n === "number" && n < Number.MAX_SAFE_INTEGER ? n + 1 : makeInteger(BigInt(n) + 1n);
+}
+
 /** The normal form of an integer: a number when it is exact as one. */
 export function makeInteger(value: bigint | number): number | bigint {
   if (typeof value === "number") {

@@ -14,3 +14,9 @@ export function isPowerTooLarge(base: bigint, exponent: bigint): boolean {
   const magnitude = base < 0n ? -base : base;
   return magnitude > 1n && exponent * BigInt(magnitude.toString(2).length - 1) > BigInt(mostBits);
 }
+
+/** The number of integers in low..high; rounded only if that number exceeds 2^53 - 1. */
+export function intervalSize(low: number | bigint, high: number | bigint): number {
+  const width = typeof low === "number" && typeof high === "number" ? high - low : Number(BigInt(high) - BigInt(low));
+  return Math.max(0, Math.min(width + 1, Number.MAX_VALUE));
+}

@@ -84,6 +84,13 @@ function strictEqualLists(a: readonly Value[], b: readonly Value[]): boolean {
   return true;
 }
 
+/** A function over a subset of `Node \union {"db"}` may have the normal form of a record, and must stay comparable
+ *  with the functions over other subsets. */
+function comparesWithStrings(key: Value): boolean {
+  const model = asModel(key);
+  return model === null ? typeof key === "string" : modelType(model) === null;
+}
+
 function equalFunctions(
   a: FunctionValue | RecordValue | TupleValue,
   b: FunctionValue | RecordValue | TupleValue,
@@ -91,6 +98,6 @@ function equalFunctions(
   const keys = domainList(a);
   const others = domainList(b);
   if (keys.length === 0 || others.length === 0) return keys.length === others.length;
-  if (a.kind === "record" && b.kind !== "record") throw new KindMismatch(a, b);
+  if (a.kind === "record" && b.kind !== "record" && !others.every(comparesWithStrings)) throw new KindMismatch(a, b);
   return strictEqualLists(keys, others) && strictEqualLists(rangeList(a), rangeList(b));
 }

@@ -59,7 +59,7 @@ export const functions: readonly Row[] = [
   ["DOMAIN [x \\in 0..2 |-> x]", "{0, 1, 2}"],
   // a function and a record: the sizes, then the keys
   ["[m \\in {m1, m2} |-> 1] = [a |-> 1, b |-> 1]", "FALSE"],
-  ["[a |-> 1, b |-> 1] = [m \\in {m1, m2} |-> 1]", "E508"],
+  ['[k \\in {"a", "b"} |-> 1] = [m \\in {m1, m2} |-> 1]', "FALSE"],
   ["[n \\in {3, 4} |-> 1] = [a |-> 1, b |-> 1]", "E508"],
   ["[n \\in {3} |-> 1] = [a |-> 1, b |-> 1]", "FALSE"],
   ["[m \\in {A_t1} |-> 1] = [a |-> 1]", "E509"],

@@ -4,7 +4,9 @@ import type { Term } from "../../term/term-table.ts";
 import { Feasibility } from "./feasibility.ts";
 
 /** What is asserted for good to a solver. The evaluator of the machine learns of it, and leaves out what cannot be the
- *  case any more: so whatever it makes from then on means something only together with these assertions. */
+ *  case any more: so whatever it makes from then on means something only together with these assertions.
+ *  Precondition: assertions are never retracted, and every term of this machine goes to this solver. Queries about a
+ *  shorter prefix must be asked before a step is asserted, because the step excludes behaviours that end earlier. */
 export class Assertions {
   readonly #machine: Machine;
   readonly #solver: Solver;

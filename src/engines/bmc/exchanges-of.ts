@@ -1,4 +1,5 @@
-import { createEvaluator } from "../../explicit/index.ts";
+import { noSpan } from "../../base/span.ts";
+import { Asymmetry, createEvaluator, EvaluationError, type Interchange } from "../../explicit/index.ts";
 import type { Problem } from "../../ir/ir.ts";
 import type { Exchange } from "../../symbolic/index.ts";
 import { equalValues } from "../../value/compare.ts";
@@ -7,9 +8,11 @@ import { asymmetricConstant } from "../explore/asymmetric-constant.ts";
 import { interchangeOf } from "../explore/group-interchange.ts";
 import { type Permutation, permute } from "../explore/symmetry.ts";
 import { interchangeable } from "../prove/symmetry.ts";
+import { NotCheckable, Translator } from "../liveness/translate.ts";
 
-/** The model values that no constant of the problem tells apart. Whether CHOOSE does is seen when it is evaluated. A
- *  declared SYMMETRY is not needed, nor believed. */
+/** The groups of model values whose symmetry the bounded search may break. Precondition: the problem is invariant under
+ *  all permutations of each group. This checks the static part; the search must also refute every `Doubt` before it
+ *  reports a depth as free of errors. A declared SYMMETRY is neither needed nor trusted. */
 export function exchangesOf(problem: Problem): readonly Exchange[] {
   const evaluator = createEvaluator(problem.program);
   const areAlike = (a: ModelValue, b: ModelValue): boolean =>
@@ -21,10 +24,31 @@ export function exchangesOf(problem: Problem): readonly Exchange[] {
       const [first, ...others] = values;
       const swaps = others.map((v) => swap(first, v));
       const interchange = interchangeOf(swaps);
-      if (interchange === undefined) return [];
+      if (interchange === undefined || !expandsSymmetrically(problem, interchange)) return [];
       const changes = (value: Value): boolean => swaps.some((s) => !equalValues(permute(value, s), value));
       return [{ values, moves: (value) => interchange.moves(value), changes }];
     });
+}
+
+/** The explicit evaluator expands the quantifiers and constants of temporal formulas, so they raise no `Doubt`. This
+ *  runs the expansion under that evaluator's guards, assuming that a permutation can produce any order. */
+function expandsSymmetrically({ program, liveness, fairness }: Problem, group: Interchange): boolean {
+  if (liveness.length === 0) return true;
+  const interchange: Interchange = {
+    moves: (value) => group.moves(value),
+    firsts: (values) => values,
+    orders: () => {
+      throw new Asymmetry("the fold over a set", noSpan);
+    },
+  };
+  const translator = new Translator(program, createEvaluator(program, { interchange }));
+  try {
+    for (const formula of [...fairness, ...liveness.map(({ expr }) => expr)]) translator.translate(formula, true);
+    return true;
+  } catch (error) {
+    if (error instanceof Asymmetry || error instanceof NotCheckable || error instanceof EvaluationError) return false;
+    throw error;
+  }
 }
 
 /** Of larger sets, not all pairs are compared. */

@@ -12,7 +12,9 @@ const patience = { questions: 256, worth: 4, hard: 32 };
 
 /** Answers at once whether conditions can hold together with what is known: by the models that were found before, or by
  *  a small solver of its own. What integers are compared with counts as free, so that the answer "no" is a proof and
- *  "yes" is not. */
+ *  "yes" is not.
+ *  Only an unsat answer prunes; an exhausted budget keeps the value. Precondition: every query that uses a pruned
+ *  value assumes all facts asserted here. */
 export class Feasibility {
   readonly #pool: ModelPool;
   readonly #sat = new Sat();

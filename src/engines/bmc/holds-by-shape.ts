@@ -6,7 +6,8 @@ import { TRUE } from "../../term/term-table.ts";
 class Refused extends Error {}
 
 /** Is an invariant true of every combination of the values in `state`, whatever is asserted of them? It is evaluated
- *  once more, and as soon as something is left out because no behaviour has it, the answer is no. */
+ *  once more, and as soon as something is left out because no behaviour has it, the answer is no.
+ *  The answer only selects a vacuity note; no verdict may depend on it. */
 export function holdsByShape(machine: Machine, invariant: NamedExpr, state: StateSym): boolean {
   const { feasible } = machine;
   const copy = [...state]; // nothing is remembered of it

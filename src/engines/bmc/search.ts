@@ -279,7 +279,7 @@ export class Search {
     };
     for (;;) {
       const found = await liveness.look(unrolled);
-      if (found === null) return true;
+      if (found === null) return this.#settleDoubts();
       if (found.kind === "unknown" && !("depth" in found)) return this.#stop(found);
       if (found.kind === "violated") this.verdicts.push(found);
       if (this.verdicts.length >= this.#options.maxErrors) return false;

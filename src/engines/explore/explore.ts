@@ -83,7 +83,8 @@ async function searchStates(
   if (problem.init === null || problem.next === null)
     return report([{ kind: "holds", depth: 0, complete: true }], warnings, nothing);
   try {
-    const apart = symmetry.length === 0 ? null : asymmetricConstant(problem, evaluator, symmetry);
+    // temporal properties get a search of their own, without symmetry
+    const apart = symmetry.length === 0 ? null : asymmetricConstant({ ...problem, liveness: [] }, evaluator, symmetry);
     if (apart !== null) throw apart;
     // where a property is about the search, the states are those that this one tells apart
     const isWhole = symmetry.length === 0 && (problem.view === null || asksForQueue(problem));

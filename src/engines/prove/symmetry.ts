@@ -54,7 +54,9 @@ export function interchangeable(program: Program): readonly (readonly ModelValue
   return groups;
 }
 
-/** The groups whose permutations map every state bit to a literal of another. `most`: more images are too many. */
+/** The groups whose permutations map every state bit to a literal of another. `most`: more images are too many.
+ *  Precondition: none. IC3 uses the groups only to guess clauses, and the certificate is validated without symmetry. A
+ *  search that skips behaviours needs `asymmetricConstant` instead. */
 export function symmetryOf(program: Program, system: TransitionSystem, most = mostImages): Symmetry {
   const renamer = new Renamer(system);
   const alike = [...interchangeable(program), ...stringSets(program).map(({ elements }) => elements)];

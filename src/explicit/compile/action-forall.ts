@@ -2,7 +2,7 @@ import type { Expr } from "../../ir/ir.ts";
 import { type ActionContext, allMaybe, type Continuation } from "./action-context.ts";
 import { compileAction } from "./action.ts";
 import { type Bound, bindVariable, compileBounds } from "./loops.ts";
-import { type CompileContext, keep, within } from "./context.ts";
+import { call, type CompileContext, keep, within } from "./context.ts";
 import { condition } from "./expr.ts";
 import { mayAssign } from "./may-assign.ts";
 
@@ -63,11 +63,12 @@ function elementsOf(
     const [bound] = compileBounds(e.bindings, context, "\\A");
     if (bound.interval !== null) {
       const { low, high } = bound.interval;
-      const length = keep(context, `${high} - ${low} + 1`, "int").code;
+      call(context, "requireEnumerable", ["null", low, high], bound.span, "value");
+      const length = keep(context, `intervalSize(${low}, ${high})`, "int").code;
       return {
         length,
         bind: (inner, place) =>
-          bindVariable(bound.variable, keep(inner, `${low} + (${place})`, "int").code, inner, "int"),
+          bindVariable(bound.variable, call(inner, "add", [low, place], bound.span, "int").code, inner, "int"),
       };
     }
     const list = keep(context, `${listed(bound, bound.set, context)}.elements`, "any").code;

@@ -63,16 +63,17 @@ export function loopOver(bound: Bound, context: CompileContext, searching: boole
   if (bound.interval !== null) {
     const name = base.fresh("x");
     const { low, high } = bound.interval;
+    call(context, "requireEnumerable", [searching ? "R.witnesses" : "null", low, high], bound.span, "value");
     if (searching) {
-      const [tried, n] = [base.fresh("w"), base.fresh("n")];
+      const [tried, i, n] = [base.fresh("w"), base.fresh("i"), base.fresh("n")];
       context.block.line(`const ${tried} = candidates(R.witnesses, ${low}, ${high});`);
-      const body = context.block.braced(`for (let ${n} = ${low} - ${tried}.length; ${n} <= ${high}; ${n}++)`);
-      body.line(`const ${name} = ${n} < ${low} ? ${tried}[${low} - ${n} - 1] : ${n};`);
+      const isCandidate = `${i} < ${tried}.length`;
+      const advance = `${isCandidate} ? ${i}++ : (${n} = nextInteger(${n}))`;
+      const body = context.block.braced(`for (let ${i} = 0, ${n} = ${low}; ${n} <= ${high}; ${advance})`);
+      body.line(`const ${name} = ${isCandidate} ? ${tried}[${i}] : ${n};`);
       return bindVariable(bound.variable, name, within(context, body), "int");
     }
-    const body = context.block.braced(
-      `for (let ${name} = ${bound.interval.low}; ${name} <= ${bound.interval.high}; ${name}++)`,
-    );
+    const body = context.block.braced(`for (let ${name} = ${low}; ${name} <= ${high}; ${name} = nextInteger(${name}))`);
     return bindVariable(bound.variable, name, within(context, body), "int");
   }
   const { block, name } = openLoop(bound.set, bound, context, searching);

@@ -1,4 +1,4 @@
-import { booleanSet, emptySet, emptyTuple, makeTuple, recordOfSorted } from "../../value/construct.ts";
+import { booleanSet, emptySet, emptyTuple, makeTuple, recordOfSorted, nextInteger } from "../../value/construct.ts";
 import { exactText } from "../../value/print.ts";
 import { listed } from "../../value/unlisted.ts";
 import type { Value } from "../../value/value.ts";
@@ -18,6 +18,7 @@ import * as sets from "./sets.ts";
 import { chosen, foldInAnyOrder, unmoved, withChosen } from "./interchange.ts";
 import { Thunk } from "./thunk.ts";
 import { evaluated, requireListed } from "./unlisted.ts";
+import { intervalSize } from "../../value/sizes.ts";
 
 /** An operation without a value, by the code of its message. */
 function failConstruct(code: "E507" | "E522" | "E523" | "E532", construct: string, site: Site): never {
@@ -45,9 +46,18 @@ function matchTuple(value: Value, size: number, pattern: string, site: Site): re
 }
 
 /** An end of an interval that is run through. */
-function intervalEnd(value: Outcome, site: Site): number {
-  const end = scalars.integer(value, "..", site);
-  if (typeof end === "number") return end;
+function intervalEnd(value: Outcome, site: Site): number | bigint {
+  return scalars.integer(value, "..", site);
+}
+
+/** Rejects a loop over more than 2^53 integers, unless a replay supplies witnesses. */
+function requireEnumerable(
+  witnesses: readonly Value[] | null,
+  low: number | bigint,
+  high: number | bigint,
+  site: Site,
+): void {
+  if (witnesses !== null || intervalSize(low, high) <= Number.MAX_SAFE_INTEGER) return;
   throw new Failure(site, (span) =>
     evaluationDiagnostic("E517", { set: "an interval", size: "too many", limit: Number.MAX_SAFE_INTEGER }, span),
   );
@@ -64,9 +74,9 @@ function memberOfInterval(value: Value, low: Outcome, high: Outcome, site: Site)
 const noCandidates: readonly number[] = [];
 
 /** What is tried before the elements of an interval when a witness is searched; nothing for a short one. */
-function candidates(witnesses: readonly Value[] | null, low: number, high: number): readonly number[] {
-  if (witnesses === null || high - low < 1024) return noCandidates;
-  return witnesses.filter((v) => typeof v === "number" && v >= low && v <= high) as number[]; // by the test
+function candidates(witnesses: readonly Value[] | null, low: number | bigint, high: number | bigint): readonly Value[] {
+  if (witnesses === null || intervalSize(low, high) <= 1024) return noCandidates;
+  return witnesses.filter((v) => (typeof v === "number" || typeof v === "bigint") && v >= low && v <= high);
 }
 
 /** Everything that generated code refers to by name. */
@@ -108,5 +118,8 @@ export const helpers = {
   failChoose,
   matchTuple,
   intervalEnd,
+  intervalSize,
+  nextInteger,
+  requireEnumerable,
   memberOfInterval,
 };

@@ -1,4 +1,11 @@
-import { functionOfSorted, makeTuple, modelType, recordOfSorted, setOfSorted } from "../../value/construct.ts";
+import {
+  functionOfSorted,
+  makeTuple,
+  modelType,
+  nextInteger,
+  recordOfSorted,
+  setOfSorted,
+} from "../../value/construct.ts";
 import { domainList, rangeList } from "../../value/apply.ts";
 import { equalValues } from "../../value/compare.ts";
 import type { SetValue, Value } from "../../value/value.ts";
@@ -7,6 +14,7 @@ import { strictCompare, strictEqual } from "../../value/strict.ts";
 import { comparing, Failure, show, type Site } from "./failure.ts";
 import { LazySet } from "./lazy.ts";
 import { memberOf } from "./members.ts";
+import { intervalSize } from "../../value/sizes.ts";
 
 export type AnySet = SetValue | LazySet;
 
@@ -56,27 +64,27 @@ function failMembership(value: Value, set: LazySet, site: Site): never {
 
 /** low..high, when it is too long to be listed at once. */
 export class Interval extends LazySet {
-  readonly low: number;
-  readonly high: number;
+  readonly low: number | bigint;
+  readonly high: number | bigint;
   readonly size: number;
-  constructor(low: number, high: number) {
+  constructor(low: number | bigint, high: number | bigint) {
     super();
     this.low = low;
     this.high = high;
-    this.size = Math.max(0, high - low + 1);
+    this.size = intervalSize(low, high);
   }
-  override count(): number {
-    return this.size;
+  override count(site: Site): number {
+    return counted(this, this.size, site);
   }
   text(): string {
     return `${this.low}..${this.high}`;
   }
   has(value: Value, site: Site): boolean {
-    if (typeof value === "number") return value >= this.low && value <= this.high;
-    return typeof value === "bigint" || this.size === 0 ? false : wrongKind(value, this, site);
+    if (typeof value === "number" || typeof value === "bigint") return value >= this.low && value <= this.high;
+    return this.size === 0 ? false : wrongKind(value, this, site);
   }
   protected *walk(): Iterable<Value> {
-    for (let i = this.low; i <= this.high; i++) yield i;
+    for (let i = this.low; i <= this.high; i = nextInteger(i)) yield i;
   }
 }
 

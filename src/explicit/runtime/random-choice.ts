@@ -1,4 +1,4 @@
-import { functionOfSorted, makeTuple, recordOfSorted, setOfSorted } from "../../value/construct.ts";
+import { functionOfSorted, makeInteger, makeTuple, recordOfSorted, setOfSorted } from "../../value/construct.ts";
 import { printValue } from "../../value/print.ts";
 import type { SetValue, Value } from "../../value/value.ts";
 import { evaluationDiagnostic } from "../catalogue.ts";
@@ -6,7 +6,7 @@ import { Failure, type Site } from "./failure.ts";
 import { finiteSet, set, showOutcome } from "./force.ts";
 import { LazySet, maxSetSize, type Outcome } from "./lazy.ts";
 import { FunctionSet, Interval, PowerSet, ProductSet, RecordSet, countOf } from "./lazy-sets.ts";
-import { integer } from "./scalars.ts";
+import { add, integer } from "./scalars.ts";
 import { makeSetOf } from "./sets.ts";
 
 type Random = () => number;
@@ -14,7 +14,8 @@ type Random = () => number;
 /** An element, drawn without listing the set where its parts can be drawn one by one. */
 export function randomElement(random: Random, from: Outcome, site: Site): Value {
   if (from instanceof LazySet) {
-    if (from instanceof Interval && from.size > 0) return from.low + Math.floor(random() * from.size);
+    if (from instanceof Interval && from.size > 0)
+      return add(from.low, makeInteger(BigInt(Math.floor(random() * from.size))), site);
     if (from instanceof PowerSet)
       return setOfSorted(finiteSet(from.base, "RandomElement", site).elements.filter(() => random() < 0.5));
     if (from instanceof RecordSet)

@@ -14,7 +14,7 @@ export function bool(value: Outcome, operator: string, site: Site): boolean {
   throw new Failure(site, (span) => evaluationDiagnostic("E510", { operator, value: showOutcome(value) }, span));
 }
 
-export function failInteger(value: Outcome, operator: string, site: Site): never {
+function failInteger(value: Outcome, operator: string, site: Site): never {
   throw new Failure(site, (span) => evaluationDiagnostic("E512", { operator, value: showOutcome(value) }, span));
 }
 

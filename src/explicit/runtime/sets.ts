@@ -20,7 +20,7 @@ import {
 import { checkKinds, memberOf, memberOfListed, mergeLists, selectLists } from "./members.ts";
 import { cachedOperation, keep, kept, slotOf } from "./operation-cache.ts";
 import { anyUnlisted } from "../../value/unlisted.ts";
-import { failInteger, integer } from "./scalars.ts";
+import { integer } from "./scalars.ts";
 
 /** The set of these values, in any order and with repetitions; the array now belongs to it. Refuses to mix kinds, as
  *  TLC does. */
@@ -163,12 +163,8 @@ const intervals = new Map<number, SetValue>();
 export function interval(a: Outcome, b: Outcome, site: Site): Outcome {
   const low = integer(a, "..", site);
   const high = integer(b, "..", site);
-  if (typeof low === "bigint" || typeof high === "bigint") {
-    if (low > high) return emptySet;
-    return failInteger(typeof low === "bigint" ? low : high, ".. over integers beyond 2^53", site);
-  }
   if (low > high) return emptySet;
-  if (high - low >= 64) return new Interval(low, high);
+  if (typeof low === "bigint" || typeof high === "bigint" || high - low >= 64) return new Interval(low, high);
   const key = low >= 0 && high < 1024 ? low * 1024 + high : -1;
   const known = intervals.get(key);
   if (known !== undefined) return known;
@@ -252,6 +248,7 @@ function isMadeOfFinite(s: AnySet): boolean {
 
 export function isFinite(value: Outcome, site: Site): boolean {
   const found = set(value, "IsFiniteSet", site);
-  if (found instanceof CombinedSet && found.mayBeFinite) found.expand(site); // fails
+  if ((found instanceof FilteredSet && !found.finite) || (found instanceof CombinedSet && found.mayBeFinite))
+    found.expand(site); // fails
   return isMadeOfFinite(found);
 }

@@ -1,0 +1,22 @@
+import { checkBounded } from "../../src/engines/bmc/index.ts";
+import { explore } from "../../src/engines/explore/explore.ts";
+import { silentReporter } from "../../src/engines/report.ts";
+import type { Verdict } from "../../src/engines/verdict.ts";
+import type { Problem } from "../../src/ir/ir.ts";
+
+const common = { seed: 0, timeoutSeconds: null, signal: new AbortController().signal };
+
+const firstProblem = (verdicts: readonly Verdict[]): Verdict["kind"] =>
+  (verdicts.find(({ kind }) => kind !== "holds") ?? verdicts[0]).kind;
+
+/** The verdict of the bounded search; "holds" only if nothing stays undecided. */
+export async function boundedVerdict(problem: Problem, length = 4): Promise<Verdict["kind"]> {
+  const options = { ...common, length, maxErrors: 1, view: null, solver: "auto", encoding: "auto" };
+  return firstProblem((await checkBounded(problem, options, silentReporter)).verdicts);
+}
+
+/** The verdict of the explicit search through all states. */
+export async function explicitVerdict(problem: Problem): Promise<Verdict["kind"]> {
+  const options = { ...common, depth: null, workers: 1, memoryBytes: null, now: () => 0 };
+  return firstProblem((await explore(problem, options, silentReporter)).verdicts);
+}
