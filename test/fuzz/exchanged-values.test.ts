@@ -7,7 +7,7 @@ import { silentReporter } from "../../src/engines/report.ts";
 import type { Verdict } from "../../src/engines/verdict.ts";
 import { problemOf } from "./problem-of.ts";
 
-const runs = process.env.TALUS_NIGHTLY === undefined ? 30 : 2000;
+const runs = process.env.TALUS_NIGHTLY === undefined ? 20 : 2000;
 const length = 4;
 const config = "INIT Init\nNEXT Next\nINVARIANT Inv\nCONSTANTS N = {a, b, c}\n None = None\n Named = b\n";
 

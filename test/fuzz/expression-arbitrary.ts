@@ -24,6 +24,19 @@ export function expressionArbitrary(): fc.Arbitrary<string> {
     const arithmetic = pick("+", "-", "*", "\\div", "%");
     const comparison = pick("<", "<=", ">", ">=", "=", "#");
     const leaf = { depthSize: "small", withCrossShrink: true, maxDepth: 4 } as const;
+    const offset = pick("(2^53 - 2)", "(2 - 2^53)", "(17 * 10^17)");
+    const keys = pick("{}", "{z}", "{N, z}", '{N, "x"}', "(IF b THEN {N} ELSE {z})", '({N, "x", "y"} \\ {z})');
+    const keyed = text(["[§ \\in ", " |-> ", "]"], keys, int);
+    // An offset is subtracted again, so that no enclosing interval is huge.
+    const farInterval = offset.chain((o) => text([`{§ - ${o} : § \\in (${o} + `, `)..(${o} + `, ")}"], int, int));
+    const edgeCase = fc.oneof(
+      farInterval,
+      text(["((", " + ", ") ", " ", ")"], offset, int, arithmetic, int),
+      text(["(", " = ", ")"], keyed, keyed),
+      text(["((", " @@ ", ") = ", ")"], keyed, keyed, keyed),
+      text(["ToString(<<", ", ", ">>)"], pick("m", "N"), keys),
+      text(["[", " -> ", "]"], pick("{}", "t"), pick("{}", "t", "{N}")),
+    );
     return {
       int: fc.oneof(
         leaf,
@@ -66,6 +79,7 @@ export function expressionArbitrary(): fc.Arbitrary<string> {
         text(["{", "}"], int),
         text(["{", ", ", "}"], int, int),
         text(["(", "..", ")"], int, int),
+        farInterval,
         text(["(", " ", " ", ")"], set, pick("\\union", "\\intersect", "\\"), set),
         text(["{§ \\in ", " : § ", " ", "}"], set, comparison, int),
         text(["{§ ", " ", " : § \\in ", "}"], arithmetic, int, set),
@@ -114,7 +128,7 @@ export function expressionArbitrary(): fc.Arbitrary<string> {
         record,
         text(["(IF ", " THEN ", " ELSE ", ")"], bool, mixed, mixed),
       ),
-      top: fc.oneof(int, bool, set, seq, fun, record, mixed),
+      top: fc.oneof(int, bool, set, seq, fun, record, mixed, { arbitrary: edgeCase, weight: 2 }),
     };
   });
   return top;

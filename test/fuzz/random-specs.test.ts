@@ -9,7 +9,7 @@ import { printValue } from "../../src/value/print.ts";
 import type { Value } from "../../src/value/value.ts";
 import { messageSpecArbitrary } from "./message-spec-arbitrary.ts";
 import { problemOf } from "./problem-of.ts";
-import { specArbitrary } from "./spec-arbitrary.ts";
+import { edgeCases, specArbitrary } from "./spec-arbitrary.ts";
 
 const runs = process.env.TALUS_NIGHTLY === undefined ? 50 : 1000;
 const depth = 3;
@@ -22,7 +22,7 @@ function line(k: number, states: readonly string[], fails: boolean, deadlocks: b
 }
 
 test.each([
-  ["", specArbitrary(), undefined],
+  ["", specArbitrary(edgeCases), undefined],
   [" of messages", messageSpecArbitrary(), undefined],
   [" of messages that are hardly ever listed", messageSpecArbitrary(), 1],
 ])(
@@ -60,7 +60,7 @@ const claims = {
   properties: ["TRUE", "x' # x + 2", "s \\subseteq s'", "Len(q') <= Len(q) + 1", "f'[q2] # y", "h # N => h'.o = h.o"],
 };
 const claimed = fc
-  .tuple(specArbitrary(), fc.constantFrom(...claims.invariants), fc.constantFrom(...claims.properties))
+  .tuple(specArbitrary(edgeCases), fc.constantFrom(...claims.invariants), fc.constantFrom(...claims.properties))
   .map(([spec, invariant, property]) =>
     spec.replace(/====$/, `Inv == ${invariant}\nStep == [][${property}]_vars\n====`),
   );

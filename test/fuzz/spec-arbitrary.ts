@@ -10,9 +10,26 @@ const operators = [
   "Late(v, e, n) == IF n = 0 THEN v = e ELSE Late(v, e, n - 1)",
 ];
 
+/** Further assignments by variable: integers beyond 2^53, empty sets, optional members, mixed domains, and strings of
+ *  model values. */
+export const edgeCases: Readonly<Record<string, readonly string[]>> = {
+  x: [
+    "\\E t \\in (2^60 + x)..(2^60 + 2) : x' = t - 2^60",
+    "x' = Cardinality((2^53 - 1)..(2^53 + y - 2))",
+    'x\' = IF ToString(p) = "p2" THEN 2 ELSE 0',
+  ],
+  y: [
+    'y\' = IF f @@ ("db" :> x) = [r \\in P \\union {"db"} |-> 0] THEN 1 ELSE 2',
+    "y' = Cardinality([s -> {}])",
+    "y' = IF (IF h = N THEN N ELSE h.o) \\in s THEN 1 ELSE 0",
+  ],
+  s: ["s' = UNION {{r} : r \\in {}}", "\\E o \\in s \\union {N} : s' = {o, p} \\ {N}"],
+  h: ["h' = [o |-> p, n |-> x] @@ (IF s = {} THEN <<>> ELSE [more |-> s])", "h' \\in [o : s, n : {y}] \\union {N}"],
+};
+
 /** Random small specs: a few variables of different kinds with finite ranges, actions that read and change them in the
  *  ways that specs do. */
-export function specArbitrary(): fc.Arbitrary<string> {
+export function specArbitrary(more: typeof edgeCases = {}): fc.Arbitrary<string> {
   const int = fc.constantFrom(
     "x",
     "y",
@@ -118,8 +135,11 @@ export function specArbitrary(): fc.Arbitrary<string> {
       ),
     ),
   };
+  const updates = Object.entries(assignments).map(([name, usual]) =>
+    name in more ? fc.oneof({ arbitrary: usual, weight: 2 }, fc.constantFrom(...more[name])) : usual,
+  );
   const action = fc
-    .tuple(fc.array(guard, { maxLength: 2 }), fc.tuple(...Object.values(assignments)))
+    .tuple(fc.array(guard, { maxLength: 2 }), fc.tuple(...updates))
     .map(([guards, sets]) => [...guards, ...sets].map((c) => `  /\\ ${c}`).join("\n"));
   const header = [
     "---- MODULE Spec ----",
