@@ -3,6 +3,7 @@ import { basename, dirname } from "node:path";
 import { type Diagnostic, hasErrors, paintFor, renderDiagnostic, renderDiagnostics } from "../diagnostic/index.ts";
 import { exitCodes } from "../answer/index.ts";
 import {
+  allWarnings,
   exitCodeOfSuite,
   githubAnnotations,
   isRecordable,
@@ -62,7 +63,8 @@ async function runOnce(settings: Settings, terminal: Terminal, signals: Signals)
   const errors = [...(recorded?.errors ?? []), ...writeReports(shown, settings, terminal), ...unwritten];
   if (json) terminal.print(`${JSON.stringify(suiteJson(shown))}\n`);
   else terminal.print(suiteText(shown, { color: terminal.color, brief: quiet }) + (recorded?.text ?? ""));
-  for (const error of errors) terminal.tell(`${renderDiagnostic(error, new Map(), { color: terminal.errorColor })}\n`);
+  for (const diagnostic of [...(json ? [] : allWarnings(shown)), ...errors])
+    terminal.tell(`${renderDiagnostic(diagnostic, suite.sources, { color: terminal.errorColor })}\n`);
   return errors.length > 0 ? exitCodes.usage.code : exitCodeOfSuite(shown);
 }
 
@@ -71,7 +73,7 @@ function refuse(suite: Suite, { json }: Settings, terminal: Terminal): number {
   if (json) terminal.print(`${JSON.stringify(suiteJson(suite))}\n`);
   else
     terminal.tell(
-      `${renderDiagnostics(suite.diagnostics, suite.sources, { color: terminal.errorColor, width: terminal.width })}\n`,
+      `${renderDiagnostics([...suite.diagnostics, ...allWarnings(suite)], suite.sources, { color: terminal.errorColor, width: terminal.width })}\n`,
     );
   return exitCodeOfSuite(suite);
 }
@@ -107,7 +109,7 @@ function record(suite: Suite): {
     ({ path, changed }) => `Written to ${path}: ${changed.length} ${changed.length === 1 ? "model" : "models"}\n`,
   );
   const models = suite.models.map((model) =>
-    isRecordable(model) ? { ...model, status: "passed" as const, differences: [] } : model,
+    isRecordable(model) ? { ...model, status: "passed" as const, differences: [], warnings: [] } : model,
   );
   return {
     suite: { ...suite, models },

@@ -32,9 +32,9 @@ export const engineCatalogue = {
   },
   W606: {
     severity: "warning",
-    text: (p: { names: readonly string[]; within: string }) =>
-      `no fair behaviour stays within ${p.within}: ${p.names.join(", ")} could not be violated`,
-    hint: "fairness asks for steps that the constraint cuts off; bound the spec itself, by guards in Next, to check what happens in the end",
+    text: (p: { names: readonly string[]; within: string | null }) =>
+      `${p.within === null ? "no behaviour is fair" : `no fair behaviour stays within ${p.within}`}: ${p.names.join(", ")} could not be violated`,
+    hint: "fairness demands steps that Next or a constraint forbids; make each fair action a part of Next, and bound the spec by guards",
   },
   W607: {
     severity: "warning",

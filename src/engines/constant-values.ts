@@ -27,10 +27,11 @@ export function constantValues(program: Program, limit = evaluations): (e: Expr)
   return remember(compute, new WeakMap());
 }
 
-class Spent extends Error {}
+/** Thrown when a `Budget` runs out. */
+export class Spent extends Error {}
 
 /** Ends the evaluation after so many expressions. */
-class Budget extends Profiler {
+export class Budget extends Profiler {
   #left: number;
 
   constructor(evaluations: number) {

@@ -13,9 +13,9 @@ export function noStates(problem: Problem, missing: "initial" | "expanded"): Dia
     : engineDiagnostic("W602", {}, checksOf(problem, "restriction", "state")[0]?.span ?? start);
 }
 
-/** The warning that the constraints have cut off every fair behaviour, so that the properties `names` could not be
- *  violated. */
-export function nothingFair(problem: Problem, names: readonly string[]): Diagnostic {
+/** W606: no behaviour is fair, so the properties `names` hold vacuously. `isCut`: a constraint has excluded steps. */
+export function nothingFair(problem: Problem, names: readonly string[], isCut = true): Diagnostic {
+  if (!isCut) return engineDiagnostic("W606", { names, within: null }, problem.fairness[0].span);
   const [first] = checksOf(problem, "restriction");
   return engineDiagnostic("W606", { names, within: restrictionText(constraintsOf(problem)) }, first.span);
 }

@@ -6,7 +6,7 @@ import { readModel } from "../model/read-model.ts";
 import { engines } from "../run/engines.ts";
 import { proveAgain } from "../run/prove-again.ts";
 import type { CaseMessage, CaseOrder } from "./case-messages.ts";
-import { foundOf } from "./found-of.ts";
+import { foundOf, withSize } from "./found-of.ts";
 import { inputsOf, WatchedEnvironment } from "./inputs.ts";
 
 // Entry of the thread of one model: reads it, asks an engine, and sends what that has found.
@@ -43,11 +43,12 @@ async function run(): Promise<void> {
     const run = {
       found: foundOf(answer),
       engine,
-      inputs: inputsOf(model.texts, environment),
       // it says nothing about properties with proofs of their own
       certificate: answer.details.liveness === undefined ? (answer.details.certificate ?? null) : null,
     };
-    send({ kind: "found", run });
+    send({ kind: "draft", run: { ...run, inputs: null } });
+    const found = await withSize(run.found, answer);
+    send({ kind: "found", run: { ...run, found, inputs: inputsOf(model.texts, environment) } });
   } catch (error) {
     if (error instanceof RangeError && /call stack/.test(error.message)) send({ kind: "too-deep" });
     else send({ kind: "bug", message: error instanceof Error ? error.message : String(error) });

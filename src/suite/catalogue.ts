@@ -18,6 +18,23 @@ export const suiteCatalogue = {
     hint: "keep one of them",
   },
   E746: { text: (p: { path: string }) => `there is no such file or folder: '${p.path}'` },
+  W740: { severity: "warning", text: (p: { path: string; reason: string }) => `'${p.path}' was left out: ${p.reason}` },
+  W741: {
+    severity: "warning",
+    text: (p: { model: string; reason: string }) => `${p.model} passes vacuously: ${p.reason}`,
+    hint: "if that is intended, `talus test --update` records it",
+  },
+  W742: {
+    severity: "warning",
+    text: (p: { model: string }) => `the size of ${p.model} is not recorded, so a smaller model would pass too`,
+    hint: "`talus test --update` records it",
+  },
+  W743: {
+    severity: "warning",
+    text: (p: { model: string; field: string }) =>
+      `'${p.field}' of ${p.model} was not compared: this run did not measure it`,
+    hint: "has the engine changed, or the model grown? `talus test --update` records what can be compared",
+  },
 } as const satisfies Catalogue;
 
 export const suiteDiagnostic = diagnosticsOf(suiteCatalogue);

@@ -5,6 +5,7 @@ import type { Lowered } from "../lower/lowered.ts";
 import type { Model } from "../model/index.ts";
 import type { Name } from "../syntax/tree.ts";
 import { hashValue, printValue, type Value } from "../value/index.ts";
+import { constantTruth } from "./constant-truth.ts";
 
 /** A part of what a model is checked for, as a configuration would say it, with its place. */
 export interface CheckedLine {
@@ -17,11 +18,15 @@ const longest = 200;
 
 /** What a model is checked for, section by section, each in the order of its names: behaviour, values of constants, what
  *  narrows the search, and what has to hold. A constant that is replaced by a definition is shown with the value of that,
- *  and an invariant that no state could violate as "(always TRUE)". */
+ *  and an invariant or property that nothing could violate as "(always TRUE)". */
 export function checkedLines({ config, lowered, request }: Model): readonly CheckedLine[] {
   if (lowered === null) return [];
   const valueOf = valuesIn(lowered);
-  const isTrue = (name: string): boolean => valueOf(name) === true;
+  const truthOf = constantTruth(lowered.program);
+  const isTrue = (name: string): boolean => {
+    const definition = lowered.find(name);
+    return definition?.parameters.length === 0 && truthOf(definition.body) === true;
+  };
   const list = (section: string, names: readonly (Name | null | undefined)[]): readonly CheckedLine[] =>
     names.flatMap((name) => (name == null ? [] : [{ text: `${section} ${name.text}`, span: name.span }])).sort(byText);
   const required = (section: string, names: readonly Name[] = []): readonly CheckedLine[] =>
@@ -76,7 +81,7 @@ function constantLines(
 const byText = (a: CheckedLine, b: CheckedLine): number => (a.text < b.text ? -1 : a.text > b.text ? 1 : 0);
 
 /** A long value by its beginning, and a number that another one hardly has. */
-function shortText(value: Value): string {
+export function shortText(value: Value): string {
   const text = printValue(value);
   return text.length <= longest ? text : `${text.slice(0, longest)}... (${(hashValue(value) >>> 0).toString(16)})`;
 }

@@ -1,5 +1,5 @@
 import type { Expectation } from "./expectation.ts";
-import type { Found, Place } from "./found.ts";
+import { type Found, type Place, vacuities } from "./found.ts";
 
 /** A way in which a run does not meet what is expected. */
 export interface Difference {
@@ -36,23 +36,59 @@ export function differences(expected: Expectation, found: Found): readonly Diffe
   const { verdict = "holds", property } = expected;
   const place = found.places[""] ?? null;
   if (isUndecided(expected, found)) return [{ message: `no verdict: ${found.headline}`, place }];
-  if (found.verdict === "unknown") return found.checked.length === 0 ? [] : checkedDifferences(expected, found);
+  const changed = (message: string): readonly Difference[] => [{ message, place }];
+  const smaller = sizeDifferences(expected, found).flatMap(changed);
+  if (found.verdict === "unknown")
+    return found.checked.length === 0 ? [] : [...smaller, ...checkedDifferences(expected, found)];
   if (found.verdict !== verdict)
     return [
       { message: `${found.headline.replace(/\.?$/, ".")} ${verdictWords(verdict, property)}`, place },
       ...(found.verdict === "error" ? [] : checkedDifferences(expected, found)), // a wrong model is not checked at all
     ];
-  const changed = (message: string): readonly Difference[] => [{ message, place }];
   return [
     ...(property !== undefined && found.property !== property
       ? changed(`${found.property ?? "no property"} is violated, not ${property}`)
       : []),
     ...stepDifferences(expected, found).flatMap(changed),
-    ...(expected.states !== undefined && found.states !== null && found.states < expected.states
-      ? changed(`fewer states were checked: ${count(found.states)}, before ${count(expected.states)}`)
-      : []),
+    ...smaller,
     ...untakenDifferences(expected, found),
     ...checkedDifferences(expected, found),
+  ];
+}
+
+/** Distinct states within so many steps; null where the run has not counted them. */
+export function statesWithin({ states, reachable }: Found, steps: number | "all"): number | null {
+  if (reachable === undefined) return steps === "all" ? states : null;
+  const total = reachable.complete ? (reachable.within.at(-1) ?? 0) : null;
+  return steps === "all" ? total : (reachable.within[steps] ?? total);
+}
+
+/** The reasons for holding vacuously that the entry does not accept. `"states": 0` accepts a model without states. */
+export function newlyVacuous({ vacuous = [], states }: Expectation, found: Found): readonly string[] {
+  const accepted = states === 0 ? [...vacuous, vacuities.W601, vacuities.W602] : vacuous;
+  return (found.vacuous ?? []).filter((reason) => !accepted.includes(reason));
+}
+
+/** Signs that the model has fewer behaviours than its entry records. */
+function sizeDifferences(expected: Expectation, found: Found): readonly string[] {
+  const { checked, vacuous, states = 0, reachable, bounds = [] } = expected;
+  const fewer = (what: string, steps: number | "all", before: number): readonly string[] => {
+    const now = statesWithin(found, steps);
+    const within = steps === "all" ? "" : ` within ${count(steps)} steps`;
+    return now !== null && now < before
+      ? [`fewer states ${what}${within}: ${count(now)}, before ${count(before)}`]
+      : [];
+  };
+  const isRecorded = checked !== undefined || vacuous !== undefined;
+  const gained = found.bounds?.filter((line) => !bounds.includes(line)) ?? [];
+  return [
+    ...(isRecorded ? newlyVacuous(expected, found) : []).map((reason) => `the model holds vacuously: ${reason}`),
+    ...fewer("were checked", "all", states),
+    ...(reachable === undefined ? [] : fewer("are reachable", reachable.steps, reachable.states)),
+    ...bounds.flatMap((line) => {
+      const now = gained.find((other) => sectionOf(other) === sectionOf(line));
+      return now === undefined || found.bounds?.includes(line) === true ? [] : [`changed: ${now}, before ${line}`];
+    }),
   ];
 }
 

@@ -30,6 +30,12 @@ export interface Expectation {
   readonly actions?: readonly string[];
   /** The checks of the model, line by line, see `checkedLines`. */
   readonly checked?: readonly string[];
+  /** Least number of states within so many steps, where the engine does not count `states`. */
+  readonly reachable?: { readonly steps: number | "all"; readonly states: number };
+  /** Definitions that must not change, where not all states are counted; see `boundLines`. */
+  readonly bounds?: readonly string[];
+  /** Accepted reasons for holding vacuously. */
+  readonly vacuous?: readonly string[];
 }
 
 /** The values that a field can hold, in words, and a test of them. */
@@ -41,6 +47,7 @@ export interface FieldKind {
 const text: FieldKind = { words: "a text", accepts: (v) => typeof v === "string" && v !== "" };
 const texts: FieldKind = { words: "a list of texts", accepts: (v) => Array.isArray(v) && v.every(text.accepts) };
 const count: FieldKind = { words: "a whole number", accepts: (v) => Number.isSafeInteger(v) && Number(v) >= 0 };
+const steps: FieldKind = { words: 'a whole number or "all"', accepts: (v) => v === "all" || count.accepts(v) };
 const oneOf = (choices: readonly string[]): FieldKind => ({
   words: `one of ${choices.join(", ")}`,
   accepts: (v) => choices.some((choice) => choice === v),
@@ -58,10 +65,17 @@ export const fields: Readonly<Record<keyof Expectation, FieldKind>> = {
   note: text,
   verdict: oneOf(foundVerdicts.filter((verdict) => verdict !== "unknown")),
   property: text,
-  steps: { words: 'a whole number or "all"', accepts: (v) => v === "all" || count.accepts(v) },
+  steps,
   states: count,
   actions: texts,
   checked: texts,
+  reachable: {
+    words: 'an object with "steps" and "states"',
+    accepts: (v) =>
+      v instanceof Object && "steps" in v && "states" in v && steps.accepts(v.steps) && count.accepts(v.states),
+  },
+  bounds: texts,
+  vacuous: texts,
 };
 
 /** Why no run could meet the expectation; null where one can. */

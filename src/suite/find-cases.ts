@@ -1,10 +1,11 @@
-import { posix } from "node:path";
+import { isAbsolute, posix } from "node:path";
 import { noSpan, type Span } from "../base/span.ts";
 import type { Diagnostic, Sources } from "../diagnostic/index.ts";
 import type { FileHost } from "../module/loaded.ts";
 import { suiteDiagnostic } from "./catalogue.ts";
 import type { Expectation } from "./expectation.ts";
-import { filesBelow, folderOf, foldersAround, kindOf } from "./find-files.ts";
+import { canonical, contains, filesBelow, folderOf, foldersAround, kindOf } from "./find-files.ts";
+import { leftOut, leftOutFolders, originalOf } from "./left-out.ts";
 import { expectationFile, type Expectations, readExpectations } from "./read-expectations.ts";
 import { readManifest } from "./read-manifest.ts";
 
@@ -29,44 +30,67 @@ export interface FoundCases {
   readonly expectations: readonly Expectations[];
   readonly sources: Sources;
   readonly diagnostics: readonly Diagnostic[];
+  /** Models that were left out (W740). */
+  readonly warnings: readonly Diagnostic[];
 }
 
 /** Finds the models in folders, or those of single modules and configurations. Where a folder has a manifest, that says
  *  which configurations are models; elsewhere all are. Raises E740 to E746. */
 export function findCases(paths: readonly string[], host: FileHost): FoundCases {
-  const given = paths.map((path) => {
-    const clean = posix.normalize(path.replaceAll("\\", "/")).replace(/(?<=.)\/$/, "");
-    return clean === "." ? "" : clean;
-  });
+  const given = paths.map((path) => canonical(path.replaceAll("\\", "/"), !paths.every(isAbsolute)));
   const missing = given.filter((path) => kindOf(path) === null);
   const sources = new Map<string, string>();
-  const nothing = { cases: [], expectations: [], sources };
+  const nothing = { cases: [], expectations: [], sources, warnings: [] };
   if (missing.length > 0)
     return { ...nothing, diagnostics: missing.map((path) => suiteDiagnostic("E746", { path }, noSpan)) };
-  const around = given.flatMap(foldersAround).map((folder) => posix.join(folder, expectationFile));
+  const around = given.flatMap(foldersAround);
   const files = new Set(
-    given.flatMap((path) =>
-      kindOf(path) === "folder" ? filesBelow(path, { deep: true }) : filesBelow(folderOf(path), { deep: false }),
-    ),
+    given
+      .flatMap((path) =>
+        kindOf(path) === "folder" ? filesBelow(path, { deep: true }) : filesBelow(folderOf(path), { deep: false }),
+      )
+      .filter((path) => /\.(?:tla|cfg|json)$/.test(path))
+      .map((path) => canonical(path)),
   );
   const read = (path: string): string => {
     const text = host.read(path) ?? "";
     sources.set(path, text);
     return text;
   };
-  const named = (name: string): readonly string[] => [...files].filter((path) => posix.basename(path) === name);
-  const expectationPaths = [
-    ...new Set([...named(expectationFile), ...around.filter((path) => kindOf(path) === "file")]),
-  ];
-  const readings = expectationPaths.sort().map((path) => readExpectations(path, read(path)));
+  const named = (name: string): readonly string[] => {
+    const above = around.map((folder) => posix.join(folder, name)).filter((path) => kindOf(path) === "file");
+    return [...new Set([...files, ...above])].filter((path) => posix.basename(path) === name).sort();
+  };
+  const readings = named(expectationFile).map((path) => readExpectations(path, read(path)));
   const expectations = readings.map((reading) => reading.expectations);
   const { cases, diagnostics } = joined(expectations, files, named("manifest.json"), read);
-  const isAsked = ({ config, spec }: Case): boolean =>
-    given.some((path) => path === "" || path === config || path === spec || config.startsWith(`${path}/`));
+  const isAsked = ({ config, spec }: Pick<Case, "config" | "spec">): boolean =>
+    given.some((path) => path === spec || contains(path, config));
   const asked = cases.filter(isAsked).sort((a, b) => (a.config < b.config ? -1 : 1));
   const found = [...readings.flatMap((reading) => reading.diagnostics), ...diagnostics];
   if (asked.length === 0 && found.length === 0) found.push(suiteDiagnostic("E740", { paths }, noSpan));
-  return { cases: asked, expectations, sources, diagnostics: found };
+  const configs = asked.map(({ config }) => config);
+  const copies = new Map(
+    asked.flatMap(({ config, expected }) => {
+      const original = expected === null ? originalOf(config, configs, host) : null;
+      return original === null ? [] : [[config, leftOut(config, `it is a copy of ${original}`)] as const];
+    }),
+  );
+  const orphans = [...files]
+    .filter((config) => config.endsWith(".cfg") && !configs.includes(config) && isAsked({ config, spec: null }))
+    .filter((config) => !hasModules(config, files) && /^\s*(?:SPECIFICATION|INIT)\s+\w/m.test(host.read(config) ?? ""));
+  const warnings = [
+    ...given.flatMap((path) => (kindOf(path) === "folder" ? leftOutFolders(path, new Set(configs)) : [])),
+    ...orphans.map((config) => leftOut(config, 'there is no module beside it; name one as "spec" in talus.json')),
+    ...copies.values(),
+  ];
+  return {
+    cases: asked.filter(({ config }) => !copies.has(config)),
+    expectations,
+    sources,
+    diagnostics: found,
+    warnings,
+  };
 }
 
 /** Each model once, with what is expected of it. */
@@ -85,14 +109,17 @@ function joined(
         diagnostics.push(
           suiteDiagnostic("E745", { model: config }, span, [{ message: "the other one", span: earlier }]),
         );
-      const spec = expected.spec === undefined ? moduleOf(config, files) : posix.join(folderOf(path), expected.spec);
+      const spec =
+        expected.spec === undefined
+          ? moduleOf(config, new Set(filesBelow(folderOf(config), { deep: false })))
+          : canonical(posix.join(folderOf(path), expected.spec));
       cases.set(config, { config, spec, expected, span, seconds: null });
     }
   const folders: string[] = [];
   for (const path of manifests) {
     const models = readManifest(path, read(path), files);
     if (models === null) continue;
-    folders.push(folderOf(path));
+    if (files.has(path)) folders.push(folderOf(path)); // a manifest above the given paths hides none of their models
     for (const { config, spec, expected, seconds } of models) {
       const own = cases.get(config);
       const { verdict = "holds", skip } = own?.expected ?? {};
@@ -108,7 +135,7 @@ function joined(
       cases.set(config, { config, spec, expected, span: null, ...own, seconds });
     }
   }
-  const isListed = (path: string): boolean => folders.some((folder) => folder === "" || path.startsWith(`${folder}/`));
+  const isListed = (path: string): boolean => folders.some((folder) => contains(folder, path));
   for (const config of files) {
     if (!config.endsWith(".cfg") || cases.has(config) || isListed(config) || !hasModules(config, files)) continue;
     cases.set(config, { config, spec: moduleOf(config, files), expected: null, span: null, seconds: null });

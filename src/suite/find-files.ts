@@ -1,7 +1,10 @@
 import { type Dirent, readdirSync, statSync } from "node:fs";
-import { posix } from "node:path";
+import { isAbsolute, posix, relative, resolve } from "node:path";
 
-/** Folders that hold no models of a repository: what tools have put there. */
+/** Whether models are looked for below this entry: any folder but hidden ones and installed packages. */
+export const isSearched = (entry: Dirent): boolean => entry.isDirectory() && !/^(?:\.|node_modules$)/.test(entry.name);
+
+/** Names of folders that tools usually write. */
 export const isToolFolder = (name: string): boolean => /^(?:\..*|node_modules|states|dist|build|target)$/.test(name);
 
 /** The files in a folder and below it, sorted, as paths that begin with that of the folder. Links to folders are not
@@ -11,7 +14,7 @@ export function filesBelow(folder: string, { deep }: { readonly deep: boolean })
     .flatMap((entry) => {
       const path = posix.join(folder, entry.name);
       if (!entry.isDirectory()) return [path];
-      return deep && !isToolFolder(entry.name) ? filesBelow(path, { deep }) : [];
+      return deep && isSearched(entry) ? filesBelow(path, { deep }) : [];
     })
     .sort();
 }
@@ -31,10 +34,22 @@ export function kindOf(path: string): "file" | "folder" | null {
   return found === undefined ? null : found.isDirectory() ? "folder" : "file";
 }
 
-/** The folders around a path, the nearest first; for a relative one up to the present folder, which is "". */
+/** The folders around a path up to the root of the file system, the nearest first, as `canonical` paths. */
 export function foldersAround(path: string): readonly string[] {
-  const folder = folderOf(path);
-  return folder === path ? [] : [folder, ...foldersAround(folder)];
+  const folder = canonical(posix.join(path, ".."));
+  return resolve(path, "..") === resolve(path) ? [] : [folder, ...foldersAround(folder)];
+}
+
+/** The shortest spelling of a path, with slashes: in `specs`, `../specs/A.cfg` is `A.cfg` and `.` is "". An absolute path
+ *  stays absolute unless `asRelative`. */
+export function canonical(path: string, asRelative = !isAbsolute(path)): string {
+  return (asRelative ? relative("", path) : resolve(path)).replaceAll("\\", "/");
+}
+
+/** Whether `path` is `folder` or lies below it. */
+export function contains(folder: string, path: string): boolean {
+  const route = relative(folder, path);
+  return route.split(/[/\\]/)[0] !== ".." && !isAbsolute(route);
 }
 
 /** The folder that a path is in; "" is the present one. */

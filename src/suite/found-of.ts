@@ -1,9 +1,11 @@
 import { type Checked, headline, toJson, toText } from "../answer/index.ts";
 import type { Span } from "../base/span.ts";
-import { positionOf, renderDiagnostics } from "../diagnostic/index.ts";
+import { type Diagnostic, positionOf, renderDiagnostics } from "../diagnostic/index.ts";
 import { namedActions } from "../engines/named-actions.ts";
+import { boundLines } from "./bound-lines.ts";
 import { checkedLines } from "./checked-lines.ts";
-import { type Found, foundVerdicts, type Place } from "./found.ts";
+import { countReachable } from "./count-reachable.ts";
+import { type Found, foundVerdicts, type Place, vacuities } from "./found.ts";
 
 /** An answer in the form that expectations are compared with. */
 export function foundOf(answer: Checked): Found {
@@ -32,6 +34,7 @@ export function foundOf(answer: Checked): Found {
         ? null
         : [...new Set(actions.filter(({ isTaken }) => isTaken).map(({ name }) => name))].sort(),
     checked: lines.map(({ text }) => text),
+    vacuous: vacuitiesIn(answer.warnings),
     headline: headline(verdict),
     text: textOf(answer),
     isCut: verdict.kind === "unknown" && (verdict.reason !== "incomplete" || details.walks !== undefined),
@@ -39,16 +42,33 @@ export function foundOf(answer: Checked): Found {
   };
 }
 
+/** Adds the size of the model to `foundOf(answer)` where the engine found no error and did not count the states. */
+export async function withSize(found: Found, { model, problem, warnings }: Checked): Promise<Found> {
+  if (problem === null || found.states !== null || !(found.verdict === "holds" || found.isCut)) return found;
+  const { warnings: more, ...reachable } = await countReachable(problem);
+  return { ...found, reachable, bounds: boundLines(model, problem), vacuous: vacuitiesIn([...warnings, ...more]) };
+}
+
+/** Only the first reason: without states there is no fair behaviour either. */
+function vacuitiesIn(warnings: readonly Diagnostic[]): readonly string[] {
+  return Object.entries(vacuities)
+    .flatMap(([code, reason]) => (warnings.some((d) => d.code === code) ? [reason] : []))
+    .slice(0, 1);
+}
+
 /** The actions of Next, and which of them were taken; null where that is not known. The explicit search has counted all
  *  of them, also those that `namedActions` cannot name before they are taken. */
 function actionsOf({
   problem,
+  warnings,
   details: { search, untaken },
 }: Checked): readonly { readonly name: string; readonly span: Span; readonly isTaken: boolean }[] | null {
   if (problem === null || problem.next === null) return null;
   const { program, init, next } = problem;
   const isUntaken = (name: string): boolean => untaken?.some((action) => action.name === name) === true;
   const named = namedActions(program, next).map(({ name, span }) => ({ name, span, isTaken: !isUntaken(name) }));
+  if (warnings.some(({ code }) => code === "W601" || code === "W602"))
+    return named.map((action) => ({ ...action, isTaken: false }));
   if (search === undefined) return untaken === undefined ? null : named;
   const initial = new Set(["Init", ...(init === null ? [] : namedActions(program, init)).map(({ name }) => name)]);
   const counted = search.actions.filter(({ name }) => !initial.has(name));

@@ -11,6 +11,12 @@ export interface Found {
   readonly actions: readonly string[] | null;
   /** The checks of the model, as lines of `checkedLines`. */
   readonly checked: readonly string[];
+  /** Reasons why the model holds vacuously. */
+  readonly vacuous?: readonly string[];
+  /** The size of a model without an error whose `states` are not known. */
+  readonly reachable?: Reachable;
+  /** The definitions that bound such a model, as lines of `boundLines`. */
+  readonly bounds?: readonly string[];
   /** A sentence for people. */
   readonly headline: string;
   /** The counterexample, or the errors of the model; empty where there are none. */
@@ -20,6 +26,21 @@ export interface Found {
   /** Where an action, a line of `checked`, or the error (under "") stands. */
   readonly places: Readonly<Record<string, Place>>;
 }
+
+/** The first levels of a breadth-first search. */
+export interface Reachable {
+  /** Distinct states within 0, 1, 2... steps. */
+  readonly within: readonly number[];
+  /** Whether there are no other states. */
+  readonly complete: boolean;
+}
+
+/** The entries of `Found.vacuous`, by the code of the warning. They are stored in `talus.json`. */
+export const vacuities = {
+  W601: "no initial state",
+  W602: "no initial state within the constraints",
+  W606: "no fair behaviour",
+} as const;
 
 export const foundVerdicts = [
   "holds",

@@ -5,7 +5,7 @@ export { filesBelow, kindOf } from "./find-files.ts";
 export { githubAnnotations, markdownSummary } from "./github.ts";
 export { junitXml } from "./junit-xml.ts";
 export { isRecordable, type RecordedFile, recordedFiles } from "./record.ts";
-export type { Suite, Tested } from "./suite.ts";
+export { allWarnings, type Suite, type Tested } from "./suite.ts";
 export { exitCodeOfSuite, suiteJson } from "./suite-json.ts";
 export { suiteText } from "./suite-text.ts";
 export { testModels, type TestOptions } from "./test-models.ts";

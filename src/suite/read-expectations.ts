@@ -3,7 +3,7 @@ import type { Span } from "../base/span.ts";
 import type { Diagnostic } from "../diagnostic/index.ts";
 import { suiteDiagnostic } from "./catalogue.ts";
 import { contradictionIn, type Expectation, fields } from "./expectation.ts";
-import { folderOf } from "./find-files.ts";
+import { canonical, folderOf } from "./find-files.ts";
 
 /** Name of the files that hold expectations. */
 export const expectationFile = "talus.json";
@@ -35,7 +35,7 @@ export function readExpectations(
   const diagnostics: Diagnostic[] = [];
   for (const [name, entry] of Object.entries(listed)) {
     const [span = start, again] = keysIn(text, path, name);
-    const model = posix.join(folderOf(path), name);
+    const model = canonical(posix.join(folderOf(path), name));
     if (again !== undefined) diagnostics.push(suiteDiagnostic("E745", { model }, again, [{ message: "here", span }]));
     const wrong = findingsOf(name, entry, span);
     diagnostics.push(...wrong);

@@ -1,6 +1,6 @@
 import { posix } from "node:path";
 import type { Expectation } from "./expectation.ts";
-import { folderOf } from "./find-files.ts";
+import { canonical, folderOf } from "./find-files.ts";
 import { isObject, jsonIn } from "./read-expectations.ts";
 
 /** A model of a manifest, with the seconds that it took elsewhere. */
@@ -33,7 +33,7 @@ export function readManifest(path: string, text: string, files: ReadonlySet<stri
   const folder = folderOf(path);
   const here = (name: unknown): string | null => {
     const parts = typeof name === "string" ? name.split("/") : [];
-    const candidates = parts.map((_, i) => posix.join(folder, ...parts.slice(i)));
+    const candidates = parts.map((_, i) => canonical(posix.join(folder, ...parts.slice(i))));
     return candidates.find((candidate) => files.has(candidate)) ?? null;
   };
   return manifest["modules"].filter(isObject).flatMap((module) => {

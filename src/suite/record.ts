@@ -1,6 +1,6 @@
 import { posix } from "node:path";
 import { type Expectation, fields } from "./expectation.ts";
-import { folderOf } from "./find-files.ts";
+import { contains, folderOf } from "./find-files.ts";
 import type { Found } from "./found.ts";
 import { expectationFile, isObject } from "./read-expectations.ts";
 import type { Suite, Tested } from "./suite.ts";
@@ -26,8 +26,8 @@ export function recordedFiles({ models, expectations }: Suite): readonly Recorde
   const known = new Map(expectations.map(({ path, text }) => [path, text]));
   const homeOf = (model: Tested): string => {
     if (model.span !== null) return model.span.file;
-    const around = [...known.keys()].filter((path) => isAbove(path, model.config));
-    return around.sort((a, b) => b.length - a.length).at(0) ?? expectationFile;
+    const around = [...known.keys()].filter((path) => contains(folderOf(path), model.config));
+    return around.sort((a, b) => posix.resolve(b).length - posix.resolve(a).length).at(0) ?? expectationFile;
   };
   const found = models.filter(isRecordable);
   return [...new Set(found.map(homeOf))].flatMap((path) => {
@@ -71,7 +71,10 @@ function recordOf({ spec, span, expected, engine, found }: Tested, path: string)
 }
 
 /** The expectation that this meets exactly. */
-export function expectationOf({ verdict, property, steps, states, actions, checked }: Found): Expectation {
+export function expectationOf(found: Found): Expectation {
+  const { verdict, property, steps, states, actions, checked, bounds = [], vacuous = [] } = found;
+  const { within = [], complete = false } = found.reachable ?? {};
+  const last = within.length - 1;
   return {
     verdict: verdict === "unknown" ? undefined : verdict, // a limit was reached, which is good enough
     property: property ?? undefined,
@@ -79,10 +82,8 @@ export function expectationOf({ verdict, property, steps, states, actions, check
     states: states ?? undefined,
     actions: actions === null || actions.length === 0 ? undefined : actions,
     checked: checked.length === 0 ? undefined : checked,
+    reachable: last < 0 ? undefined : { steps: complete ? "all" : last, states: within[last] },
+    bounds: complete || bounds.length === 0 ? undefined : bounds,
+    vacuous: vacuous.length === 0 ? undefined : vacuous,
   };
-}
-
-function isAbove(path: string, file: string): boolean {
-  const folder = folderOf(path);
-  return folder === "" ? !/^(?:\/|\.\.)/.test(file) : file.startsWith(`${folder}/`);
 }

@@ -23,12 +23,16 @@ const graceSeconds = 20;
 /** Checks one model in a thread of its own. A spent limit, memory included, is an `unknown`, and so is a bug of Talus: the
  *  other models have answers all the same. Comes back with `order.earlier` where that stands. */
 export function runCase(order: CaseOrder, signal: AbortSignal): Promise<CaseRun> {
-  const unanswered = (why: string, isCut: boolean): CaseRun => ({
-    found: nothingFound(why, isCut),
-    engine: order.engine ?? "explore",
-    inputs: null,
-    certificate: null,
-  });
+  let draft: CaseRun | null = null;
+  const unanswered = (why: string, isCut: boolean): CaseRun =>
+    isCut && draft !== null
+      ? draft
+      : {
+          found: nothingFound(why, isCut),
+          engine: order.engine ?? "explore",
+          inputs: null,
+          certificate: null,
+        };
   if (signal.aborted) return Promise.resolve(unanswered("Interrupted.", true));
   const worker = new Worker(workerFile("case-worker"), {
     workerData: order,
@@ -51,14 +55,16 @@ export function runCase(order: CaseOrder, signal: AbortSignal): Promise<CaseRun>
       void worker.terminate().then(settle); // a solver's threads would keep it alive
     };
     signal.addEventListener("abort", interrupt, { once: true });
-    worker.on("message", (message: CaseMessage) =>
-      end(() => {
-        if (message.kind === "found") resolve(message.run);
-        else if (message.kind === "confirmed" && order.earlier !== null) resolve(order.earlier);
-        else if (message.kind === "bug") fail(message.message);
-        else resolve(unanswered("Something in the spec is nested too deeply.", false));
-      }),
-    );
+    worker.on("message", (message: CaseMessage) => {
+      if (message.kind === "draft") draft = message.run;
+      else
+        end(() => {
+          if (message.kind === "found") resolve(message.run);
+          else if (message.kind === "confirmed" && order.earlier !== null) resolve(order.earlier);
+          else if (message.kind === "bug") fail(message.message);
+          else resolve(unanswered("Something in the spec is nested too deeply.", false));
+        });
+    });
     worker.on("error", (error: Error & { readonly code?: string }) =>
       end(() =>
         error.code === "ERR_WORKER_OUT_OF_MEMORY" ? resolve(unanswered("Memory ran out.", true)) : fail(error.message),

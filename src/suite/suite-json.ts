@@ -2,7 +2,7 @@ import { exitCodes, type Report } from "../answer/index.ts";
 import { exitCodeOfErrors } from "../answer/exit-code.ts";
 import { errorReport, reportOf } from "../answer/report.ts";
 import { diagnosticToJson } from "../diagnostic/index.ts";
-import type { Suite } from "./suite.ts";
+import { allWarnings, type Suite } from "./suite.ts";
 import { countsText, isRed } from "./suite-text.ts";
 
 /** 0 where every model is as expected, else that of the first of: wrong expectations, a failed model, an unknown. */
@@ -15,13 +15,14 @@ export function exitCodeOfSuite({ models, diagnostics }: Suite): number {
 /** The suite as the object that `--json` prints, with an entry for each model. */
 export function suiteJson(suite: Suite): Report {
   const { models, diagnostics, sources } = suite;
-  const warnings = diagnostics.map((d) => diagnosticToJson(d, sources));
+  const warnings = [...diagnostics, ...allWarnings(suite)].map((d) => diagnosticToJson(d, sources));
   if (diagnostics.length > 0) return { ...errorReport("test", diagnostics[0].message), warnings };
   const code = exitCodeOfSuite(suite);
   return {
     ...reportOf("test", ""),
     verdict: code === 0 ? "accepted" : code === exitCodes.unknown.code ? "unknown" : "rejected",
     reason: code === 0 ? null : countsText(models),
+    warnings,
     models: models.map(({ config, spec, status, engine, found, differences, seconds, isKnown }) => ({
       config,
       spec,

@@ -12,6 +12,8 @@ export interface Tested extends Case {
   readonly found: Found;
   readonly engine: EngineName;
   readonly differences: readonly Difference[];
+  /** Reservations about a model that has passed. */
+  readonly warnings?: readonly Diagnostic[];
   /** Of the run; of an earlier one where its result was known. */
   readonly seconds: number;
   readonly isKnown: boolean;
@@ -24,5 +26,12 @@ export interface Suite {
   readonly expectations: readonly Expectations[];
   /** Errors in the expectations; if there are any, no model was checked. */
   readonly diagnostics: readonly Diagnostic[];
+  /** Models that were left out. */
+  readonly warnings?: readonly Diagnostic[];
   readonly sources: Sources;
+}
+
+/** The warnings of a suite and of its models. */
+export function allWarnings({ warnings = [], models }: Suite): readonly Diagnostic[] {
+  return [...warnings, ...models.flatMap((model) => model.warnings ?? [])];
 }

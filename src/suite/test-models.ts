@@ -11,6 +11,7 @@ import { nothingFound } from "./found.ts";
 import { KnownResults } from "./known-results.ts";
 import { type CaseRun, runCase } from "./run-case.ts";
 import type { Suite, Tested } from "./suite.ts";
+import { warningsOf } from "./warnings-of.ts";
 
 export interface TestOptions {
   /** Folders, configurations and modules whose models are checked. Default: the present folder. */
@@ -109,5 +110,12 @@ function unrun(one: Case): Tested {
 function judge(one: Case, { found, engine }: CaseRun): Omit<Tested, "seconds" | "isKnown"> {
   const list: readonly Difference[] = differences(one.expected ?? {}, found);
   const status = list.length === 0 ? "passed" : isUndecided(one.expected ?? {}, found) ? "unknown" : "failed";
-  return { ...one, status, found, engine, differences: list };
+  return {
+    ...one,
+    status,
+    found,
+    engine,
+    differences: list,
+    warnings: status === "passed" ? warningsOf(one, found) : [],
+  };
 }

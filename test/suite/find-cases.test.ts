@@ -150,7 +150,7 @@ test.each<[string, Parameters<typeof check>, readonly string[]]>([
     "unknown fields",
     [{ ...lock, "talus.json": expecting(["Lock.cfg", { state: 3 }]) }],
     [
-      "talus.json:3: E743 unknown field 'state': the fields are spec, engine, length, walks, timeout, partial, skip, note, verdict, property, steps, states, actions, checked",
+      "talus.json:3: E743 unknown field 'state': the fields are spec, engine, length, walks, timeout, partial, skip, note, verdict, property, steps, states, actions, checked, reachable, bounds, vacuous",
     ],
   ],
   [

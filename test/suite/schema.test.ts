@@ -25,6 +25,9 @@ const values = [
   [""],
   [3],
   {},
+  { steps: "all", states: 3 },
+  { steps: 2 },
+  { steps: 2, states: "all" },
   null,
 ];
 

@@ -96,6 +96,7 @@ test.each<[string, Parameters<typeof check>[0], readonly string[]]>([
     "an initial predicate that is never true",
     inSpec("taken = 0", "taken = 0 /\\ Most = 4"),
     [
+      "Lock.tla:13: the model holds vacuously: no initial state",
       "Lock.tla:13: fewer states were checked: 0, before 10",
       "Lock.tla:11: the action Audit is never taken any more",
       "Lock.tla:9: the action Free is never taken any more",
@@ -112,6 +113,7 @@ test.each<[string, Parameters<typeof check>[0], readonly string[]]>([
     "a new constraint",
     inConfig("PROPERTY", "CONSTRAINT Few\nPROPERTY"),
     [
+      "Lock.tla:13: the model holds vacuously: no fair behaviour",
       "Lock.tla:13: fewer states were checked: 4, before 10",
       "Lock.tla:11: the action Audit is never taken any more",
       "Lock.tla:10: the action Reset is never taken any more",
@@ -122,6 +124,7 @@ test.each<[string, Parameters<typeof check>[0], readonly string[]]>([
     "a new action constraint",
     inConfig("PROPERTY", "ACTION_CONSTRAINT Quiet\nPROPERTY"),
     [
+      "Lock.tla:13: the model holds vacuously: no fair behaviour",
       "Lock.tla:13: fewer states were checked: 4, before 10",
       "Lock.tla:11: the action Audit is never taken any more",
       "Lock.tla:10: the action Reset is never taken any more",

@@ -84,7 +84,7 @@ export class LivenessSearch {
 
   /** The verdicts for the graph when it grows no more, after a search that `holds`. Where that is not complete, states
    *  that were not expanded only stutter, and `holds` speaks for the behaviours that repeat themselves within its depth.
-   *  `isCut`: a constraint has kept a state or a step out; `warn` is told if that has left no fair behaviour. */
+   *  `isCut`: a constraint has kept a state or a step out. `warn` is called if no behaviour is fair. */
   async conclude(
     holds: Extract<Verdict, { kind: "holds" }>,
     isCut: boolean,
@@ -96,7 +96,8 @@ export class LivenessSearch {
     try {
       const verdicts = await this.#judge();
       if (verdicts.length > 0) return verdicts.map((v) => (v.kind === "unknown" ? { ...v, depth } : v));
-      if (complete && isCut && !(await this.#hasFairBehaviour())) warn(nothingFair(this.#problem, names));
+      const mayBeUnfair = isCut || (this.#problem.fairness.length > 0 && this.#graph.size > 0);
+      if (complete && mayBeUnfair && !(await this.#hasFairBehaviour())) warn(nothingFair(this.#problem, names, isCut));
       return [{ ...holds, temporal: names }];
     } catch (error) {
       if (error instanceof LimitReached) return [error.verdict(depth)];
