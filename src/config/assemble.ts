@@ -152,6 +152,9 @@ class Assembler {
     const { init, next } = this.#overrides;
     const base =
       init !== undefined && next !== undefined ? { init: null, next: null, fairness: [] } : this.#configured(wanted);
+    const spec = this.#config?.specification;
+    if (wanted.fairly && spec != null && (init ?? next) !== undefined)
+      this.diagnostics.push(configDiagnostic("W338", { name: spec.text }, spec.span));
     return {
       init: init === undefined ? base.init : this.#action("initial predicate", this.#given(init), 1),
       next: next === undefined ? base.next : this.#action("next-state relation", this.#given(next), 2),

@@ -158,6 +158,17 @@ export const catalogue = {
     severity: "warning",
     text: (p: { section: string }) => `${p.section} is ignored: it only steers TLC's simulation`,
   },
+  W337: {
+    severity: "warning",
+    text: (p: { name: string }) => `this value is ignored, because '${p.name}' is also replaced with '<-'`,
+    hint: "keep one of the two",
+  },
+  W338: {
+    severity: "warning",
+    text: (p: { name: string }) =>
+      `--init and --next replace the specification '${p.name}', so temporal properties are checked without fairness`,
+    hint: "define a specification with that initial predicate or next-state relation, and name it under SPECIFICATION",
+  },
   W307: {
     severity: "warning",
     text: (p: { what: string }) => `TLC reads no ${p.what} here`,

@@ -95,6 +95,10 @@ class ConfigParser {
         configDiagnostic("E315", {}, specification.span, [{ message: "the other one", span: other.span }]),
       );
     }
+    for (const assignment of this.#constants.values()) {
+      const { text: name, span } = assignment.name;
+      if (this.#replacements.has(targetOf(assignment))) this.reader.report(configDiagnostic("W337", { name }, span));
+    }
     const single = (field: SingleSection): Name | null => this.#singles.get(field) ?? null;
     const list = (field: ListSection): readonly Name[] => [...(this.#lists.get(field)?.values() ?? [])];
     return {

@@ -5,7 +5,9 @@ import type { Argument, Binding, Expr, LocalDefinition, LocalId, Parameter, Prog
  *  as its arguments; only a LET's definitions are in each other's scope. */
 export type Frame =
   | { readonly kind: "definitions"; readonly definitions: readonly LocalDefinition[]; readonly isLet: boolean }
-  | { readonly kind: "forall"; readonly bindings: readonly Binding[] };
+  | { readonly kind: "forall"; readonly bindings: readonly Binding[] }
+  /** The formula is not required where `condition` holds. */
+  | { readonly kind: "unless"; readonly condition: Expr };
 
 /** A part of a larger formula in its scope, outermost frame first. */
 export interface Part {
@@ -25,6 +27,10 @@ export function close(part: Part): Expr {
     if (frame.kind === "forall") {
       for (const binding of frame.bindings) mention(binding.set);
       return { kind: "forall", bindings: frame.bindings, body, span: body.span };
+    }
+    if (frame.kind === "unless") {
+      mention(frame.condition);
+      return { kind: "or", items: [frame.condition, body], span: body.span };
     }
     const definitions = frame.isLet
       ? neededOfLet(frame.definitions, mentioned)
@@ -64,12 +70,19 @@ export function unfold(program: Program, part: Part): Part | null {
       if (found === null || found.definition.recursive) return null;
       const args = expr.kind === "local" ? [] : expr.arguments;
       // Arguments belong to the scope of the call; keeping all frames serves them and the body, because ids are unique.
-      const scope = args.length === 0 ? found.scope : frames;
+      const scope = args.length === 0 ? [...found.scope, ...guardOf(frames.slice(found.scope.length), expr)] : frames;
       return { expr: found.definition.body, frames: withArguments(scope, found.definition.parameters, args) };
     }
     default:
       return null;
   }
+}
+
+/** A name that is defined outside of a `\A` unfolds to a formula outside of it, which is still required only if the set is
+ *  not empty. Returns that condition for the frames that are `left`. */
+function guardOf(left: readonly Frame[], { span }: Expr): readonly Frame[] {
+  if (left.every(({ kind }) => kind === "definitions")) return [];
+  return [{ kind: "unless", condition: close({ expr: { kind: "literal", value: false, span }, frames: left }) }];
 }
 
 /** The part under all layers of naming. */

@@ -89,7 +89,10 @@ class Splitter {
     } else if (expr.kind === "temporal" && expr.operator === "always")
       this.#always({ expr: expr.arguments[0] ?? expr, frames }, whole);
     else if (expr.kind === "and")
-      for (const item of expr.items) this.#always({ expr: item, frames }, close({ expr: item, frames }));
+      for (const item of expr.items) {
+        const boxed: Expr = { kind: "temporal", operator: "always", arguments: [item], span: item.span };
+        this.#always({ expr: item, frames }, close({ expr: boxed, frames }));
+      }
     else {
       const level = levelOf(this.#program, close({ expr, frames }));
       if (level <= 1) this.diagnostics.push(configDiagnostic("E329", {}, expr.span));

@@ -4,11 +4,11 @@ import type { Name } from "../syntax/tree.ts";
 import type { Value } from "../value/value.ts";
 import type { Scopes } from "./build-scope.ts";
 import { lowerDiagnostic, withNearest } from "./catalogue.ts";
-import { exported, type ModuleScope } from "./module-scope.ts";
+import { exported, isClosed, type ModuleScope } from "./module-scope.ts";
 import { nearest } from "../base/nearest.ts";
 import { canonicalName } from "./operator-names.ts";
 import { ConstantOverrides, type Override } from "./overrides.ts";
-import { innermost, type ModuleSymbol, signatureOf } from "./symbol.ts";
+import { innermost, type InstanceSite, type ModuleSymbol, signatureOf } from "./symbol.ts";
 
 type Assignments = Pick<Config, "constants" | "replacements">;
 type Case = Extract<Override, { kind: "value" }>["cases"][number];
@@ -39,7 +39,14 @@ export function configOverrides(
       if (symbol.kind === "variable") diagnostics.push(lowerDiagnostic("E396", { name: name.text }, name.span));
       else if (cases.some((entry) => (entry.arguments?.length ?? 0) !== takes))
         diagnostics.push(lowerDiagnostic("E395", { name: name.text }, name.span));
-      else overrides.set(symbol, { kind: "value", cases, everywhere: module !== null, ...qualified(name), span });
+      else
+        overrides.set(symbol, {
+          kind: "value",
+          cases,
+          everywhere: module !== null,
+          path: follow(root, name).path,
+          span,
+        });
     }
   }
   for (const { name, module, target, span } of config.replacements) {
@@ -64,7 +71,7 @@ export function configOverrides(
           kind: "redirect",
           target: goal,
           everywhere: module !== null,
-          ...qualified(name),
+          path: follow(root, name).path,
           span,
         });
     }
@@ -72,8 +79,23 @@ export function configOverrides(
   return { overrides, diagnostics };
 }
 
-function qualified(name: Name): { readonly qualified?: true } {
-  return name.text.includes("!") ? { qualified: true } : {};
+/** The symbol that `I!J!Op` names in `scope`, and the instances on the way. */
+function follow(
+  scope: ModuleScope,
+  name: Name,
+): { readonly symbol: ModuleSymbol | null; readonly path: readonly InstanceSite[] } {
+  const [first, ...rest] = name.text.split("!");
+  const path: InstanceSite[] = [];
+  let symbol = scope.entries.get(canonicalName(first ?? ""))?.symbol ?? null;
+  for (const step of rest) {
+    const instance = symbol === null ? null : innermost(symbol);
+    if (instance?.kind !== "instance") return { symbol: null, path };
+    // an instance that is declared in a module without parameters is the same however it is reached
+    if (isClosed(instance.site.home)) path.length = 0;
+    path.push(instance.site);
+    symbol = exported(instance.site.target, canonicalName(step));
+  }
+  return { symbol, path };
 }
 
 /** The model values that occur in the config, in order of appearance. */
@@ -131,12 +153,7 @@ function symbolsOf(
     );
     return [];
   }
-  const [first, ...rest] = name.text.split("!");
-  let symbol = scope.entries.get(canonicalName(first ?? ""))?.symbol ?? null;
-  for (const step of rest) {
-    const instance = symbol === null ? null : innermost(symbol);
-    symbol = instance?.kind === "instance" ? exported(instance.site.target, canonicalName(step)) : null;
-  }
+  const { symbol } = follow(scope, name);
   if (symbol === null || symbol.kind === "instance") {
     const [near] = nearest(name.text, scope.entries.keys());
     diagnostics?.push(withNearest(lowerDiagnostic(unknown, { name: name.text }, name.span), near));
