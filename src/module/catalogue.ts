@@ -40,7 +40,24 @@ export const moduleCatalogue = {
     severity: "warning",
     text: (p: { name: string }) =>
       `the translation of the PlusCal algorithm '${p.name}' was changed by hand; it is checked as it stands`,
-    hint: "change the algorithm and translate it again, or remove the checksums",
+    hint: "change the algorithm instead; talus translate --force then replaces the translation",
+  },
+  W210: {
+    severity: "warning",
+    text: (p: { name: string; option: string }) =>
+      `the translation assumes the option ${p.option}, which the PlusCal algorithm '${p.name}' does not state; the translation is checked, and the result may not hold for the algorithm`,
+    hint: "if you removed 'fair' or an option, run talus translate; otherwise state the option: (* PlusCal options (...) *)",
+  },
+  W211: {
+    severity: "warning",
+    text: (p: { reason: string }) =>
+      `the PlusCal algorithm does not translate, so the translation in the file is checked instead: ${p.reason}`,
+  },
+  W212: {
+    severity: "warning",
+    text: (p: { name: string; path: string; placeholder: boolean }) =>
+      `Talus does not run the Java override of '${p.name}' in ${p.path}; ${p.placeholder ? "its TLA+ definition is a placeholder, so a result that needs it is 'unknown'" : "its TLA+ definition is used"}`,
+    hint: "define the operator in TLA+ as the Java code does, or replace it in the configuration: Op <- MyOp",
   },
 } as const satisfies Catalogue;
 

@@ -1,61 +1,83 @@
-/** How the translation in a file compares with the one that its algorithm has now. */
+import type { ExprNode, Unit } from "../syntax/tree.ts";
+
+/** How the translation in a file compares with a fresh translation of its algorithm. */
 export interface Comparison {
-  /** Names that both define alike, but for layout and the forms that versions of the translator give to UNCHANGED. */
+  /** Definitions with the same syntax tree in both, up to the form of UNCHANGED and the positions in assertion messages. */
   readonly alike: ReadonlySet<string>;
-  /** Whether that is so for all that the algorithm says. */
-  readonly sameSteps: boolean;
+  /** Definitions of the fresh translation that the file lacks or defines with another meaning. */
+  readonly different: readonly string[];
 }
 
-/** The form of these depends on the version of the translator, and on options that it was called with. */
-const frame: ReadonlySet<string> = new Set(["vars", "Next", "Spec", "Termination", "Terminating"]);
+/** Compares syntax trees, so layout and parentheses count exactly where they change the parse. Any difference counts unless
+ *  `normalForm` lists it as an equivalence. */
+export function compareDefinitions(fresh: readonly Unit[], written: readonly Unit[]): Comparison {
+  const [ours, theirs] = [definitionsOf(fresh), definitionsOf(written)];
+  const same = (name: string, acrossVersions: boolean): boolean =>
+    normalForm(name, ours, acrossVersions) === normalForm(name, theirs, acrossVersions);
+  const names = [...ours.keys()];
+  const alike = new Set(names.filter((name) => same(name, false)));
+  // older translators omit these; Terminating is compared as a part of Next
+  const omitted = (name: string): boolean => (name === "Terminating" || name === "Termination") && !theirs.has(name);
+  return { alike, different: names.filter((name) => !alike.has(name) && !omitted(name) && !same(name, true)) };
+}
 
-export function compareDefinitions(now: string, written: string): Comparison {
-  const there = definitionsOf(written);
-  const here = [...definitionsOf(now)];
-  const inOneRow = (body = ""): string => body.replaceAll("\n", "");
-  // older versions set fewer parentheses, and people take out what only prints
-  const roughly = (body = ""): string => inOneRow(body.replace(/\/\\PrintT\(.*$/gm, "")).replace(/[()]/g, "");
-  const alike = new Set(here.flatMap(([name, body]) => (inOneRow(there.get(name)) === inOneRow(body) ? [name] : [])));
-  const sameInit = conjunctsOf(there.get("Init")) === conjunctsOf(definitionsOf(now).get("Init"));
-  return {
-    alike,
-    sameSteps: here.every(
-      ([name, body]) => roughly(there.get(name)) === roughly(body) || frame.has(name) || (name === "Init" && sameInit),
-    ),
+function definitionsOf(units: readonly Unit[]): ReadonlyMap<string, Unit> {
+  return new Map(units.flatMap((unit) => ("name" in unit && unit.name !== null ? [[unit.name.text, unit]] : [])));
+}
+
+/** Translator versions write the conjuncts, disjuncts or elements of these in different orders. */
+const unordered: ReadonlySet<string> = new Set(["Init", "Next", "Spec", "vars"]);
+
+/** A definition as text, without spans and with junctions flattened. `acrossVersions` also ignores the order in `unordered`
+ *  definitions, whether Terminating is inlined, and conjuncts that only print. */
+function normalForm(name: string, definitions: ReadonlyMap<string, Unit>, acrossVersions: boolean): string {
+  const terminating = definitions.get("Terminating");
+  const sorted = (texts: readonly string[]): readonly string[] =>
+    acrossVersions && unordered.has(name) ? texts.toSorted() : texts;
+  const itemsOf = (e: ExprNode, operator: "and" | "or"): readonly ExprNode[] => {
+    if (e.kind === "junction" && (e.operator === operator || e.items.length === 1))
+      return e.items.flatMap((item) => itemsOf(item, operator));
+    if (!acrossVersions) return [e];
+    if (operator === "and" && calledName(e) === "PrintT") return [];
+    return name === "Next" && calledName(e) === "Terminating" && terminating?.kind === "operator"
+      ? [terminating.body]
+      : [e];
   };
-}
-
-/** The bodies of definitions by name, without blanks and comments; rows stay apart. */
-function definitionsOf(text: string): ReadonlyMap<string, string> {
-  const starts = /^(\w+)(?:\(\w+\))? *==|^(?:VARIABLE|CONSTANT)/gm;
-  const found = [...text.replace(/\(\*[^]*?\*\)|\\\*.*/g, "").matchAll(starts)];
-  return new Map(
-    found.flatMap(({ 1: name, 0: head, index, input }, i): readonly (readonly [string, string])[] =>
-      name === undefined ? [] : [[name, unchangedAlike(input.slice(index + head.length, found[i + 1]?.index))]],
-    ),
-  );
-}
-
-/** `UNCHANGED x`, `UNCHANGED << x >>` and `x' = x` are one. */
-function unchangedAlike(body: string): string {
-  const kept = (names: string): string => {
-    const sorted = names.split(/[\s,]+/).filter((name) => name !== "");
-    return `UNCHANGED:${sorted.sort().join(",")}\n`;
+  const junction = (e: ExprNode, operator: "and" | "or"): string => {
+    const items = itemsOf(e, operator);
+    const kept = operator === "and" ? items.flatMap(unchangedBy).sort() : [];
+    const others = operator === "and" ? items.filter((item) => unchangedBy(item).length === 0) : items;
+    const texts = [...sorted(others.map(text)), ...kept.map((variable) => `UNCHANGED ${variable}`)];
+    return texts.length === 1 ? texts[0] : `${operator}(${texts.join()})`;
   };
-  return body
-    .replace(/UNCHANGED\s*<<([^>]*)>>/g, (_, names: string) => kept(names))
-    .replace(/UNCHANGED +(\w+)|\b(\w+)' *= *\2 *$/gm, (_, a?: string, b?: string) => kept(a ?? b ?? ""))
-    .replace(/"Failure of assertion at [^"]*"/g, "") // lines move
-    .replace(/[^\S\n]+/g, "")
-    .replace(/\n+/g, "\n")
-    .trim();
+  const text = (node: unknown): string => {
+    if (typeof node !== "object" || node === null) return JSON.stringify(node ?? null);
+    const e = node as ExprNode; // other nodes match none of the kinds below
+    if (e.kind === "junction") return junction(e, e.operator);
+    if (unchangedBy(e).length > 0) return junction(e, "and");
+    if (e.kind === "string" && e.value.startsWith("Failure of assertion at ")) return "assertion";
+    if (e.kind === "tuple" && name === "vars") return `<<${sorted(e.elements.map(text)).join()}>>`;
+    const fields = Object.entries(node).filter(([key]) => key !== "span");
+    return `{${fields.map(([key, value]) => `${key}:${text(value)}`).join()}}`;
+  };
+  return text(definitions.get(name));
 }
 
-/** In any order: the translator wrote that of `pc` last, and later first. */
-function conjunctsOf(body = ""): string {
-  return body
-    .split("\n")
-    .map((row) => row.replace(/^\/\\/, ""))
-    .sort()
-    .join("\n");
+function calledName(e: ExprNode): string | null {
+  return e.kind === "name" && e.path.length === 1 ? e.path[0].name.text : null;
+}
+
+/** The names in `UNCHANGED x`, `UNCHANGED << x, y >>` or `x' = x`; none for any other formula. */
+function unchangedBy(e: ExprNode): readonly string[] {
+  if (e.kind !== "operator-application") return [];
+  const plain = (one: ExprNode): string | null =>
+    one.kind === "name" && one.path[0].arguments.length === 0 ? calledName(one) : null;
+  const [left, right] = e.arguments;
+  if (e.operator.text === "UNCHANGED") {
+    const names = (left.kind === "tuple" ? left.elements : [left]).map(plain);
+    return names.every((name) => name !== null) ? names : [];
+  }
+  if (e.operator.text !== "=" || left.kind !== "operator-application" || left.operator.text !== "'") return [];
+  const name = plain(right);
+  return name !== null && name === plain(left.arguments[0]) ? [name] : [];
 }

@@ -1,11 +1,10 @@
 import type { Span } from "../base/span.ts";
 import { type Diagnostic, hasErrors } from "../diagnostic/diagnostic.ts";
 import {
-  checksumOf,
   findAlgorithm,
   hasTranslation,
   type Found,
-  linesOf,
+  type Options,
   printed,
   translate,
   type Translation,
@@ -15,6 +14,7 @@ import { type ModuleNode, parse, parseExpression, type ParseResult, parseUnits, 
 import { moduleDiagnostic } from "./catalogue.ts";
 import { compareDefinitions } from "./compare-definitions.ts";
 import { relocate } from "./relocate.ts";
+import { translationStatus } from "./translation-status.ts";
 
 export interface ParsedFile extends ParseResult {
   /** The text of a translation that was made of the file, the `file` of the spans that are in it, and what the algorithm says
@@ -22,30 +22,55 @@ export interface ParsedFile extends ParseResult {
   readonly translated?: { readonly file: string; readonly text: string; readonly algorithm: Algorithm };
 }
 
+type FreshUnits = ReturnType<typeof parseUnits> & Required<Pick<ParsedFile, "translated">>;
+
 /** The modules of a file. A PlusCal algorithm counts as the definitions that it means, with spans in the algorithm, where
  *  the file has no translation of it, or one that is older than the algorithm (W207). Another translation stands as it is,
- *  also if it was changed by hand (W208); definitions that the algorithm has as well get their place in the algorithm. */
+ *  with a warning if it was edited (W208), needs an option (W210), or the algorithm does not translate (W211); definitions
+ *  that the algorithm has as well get their place in the algorithm. */
 export function parseFile(text: string, file: string): ParsedFile {
   const found = findAlgorithm(text);
   if (found === null) return parse(text, file);
   const { translation: old } = found;
   if (old?.body == null || !hasTranslation(text, found)) return withoutTranslation(text, file, found);
-  const written = text.slice(old.body.start, old.body.end);
+  const { start, end } = old.body;
+  const parsed = parse(text, file);
   // whoever made the translation may have had labels added
-  const { translation, diagnostics } = translate(text, file, found, { addLabels: true });
-  if (translation === null) return withFindings(parse(text, file), diagnostics);
+  const translateWith = (options: Partial<Options>): ReturnType<typeof translate> =>
+    translate(text, file, found, { ...options, addLabels: true });
+  const { translation, diagnostics } = translateWith({});
+  if (translation === null) return withFindings(parsed, diagnostics.map(asWarning));
+  const fresh = unitsOf(translation);
+  if (hasErrors(fresh.diagnostics)) return withFindings(parsed, [...diagnostics, ...fresh.diagnostics].map(asWarning));
   const name = translation.name.text;
-  const { alike, sameSteps } = compareDefinitions(linesOf(translation.definitions).join("\n"), written);
-  const sums = sumsOf(old.head.text, written);
-  if (isNewer(found, translation, sums, sameSteps)) {
-    const blank = written.replace(/[^\r\n]/g, " ");
-    const rest = parse(text.slice(0, old.body.start) + blank + text.slice(old.body.end), file);
+  const units = unitsBetween(parsed.modules, start, end);
+  const { alike, different } = compareDefinitions(fresh.units, units);
+  const written = { head: old.head.text, text: text.slice(start, end), units, different };
+  const status = translationStatus(found, translation, written, (options) => translateWith(options).translation);
+  if (status.kind === "stale") {
+    const rest = parse(text.slice(0, start) + written.text.replace(/[^\r\n]/g, " ") + text.slice(end), file);
     const warning = moduleDiagnostic("W207", { name }, translation.name.span);
-    return withFindings(withUnits(rest, translation, old.head.start), [...diagnostics, warning]);
+    return withFindings(withUnits(rest, fresh, old.head.start), [...diagnostics, warning]);
   }
   const span = { file, start: old.head.start, end: old.head.start + old.head.text.length };
-  const byHand = sums.changedByHand ? [moduleDiagnostic("W208", { name }, span)] : [];
-  return withFindings(withPlaces(parse(text, file), translation, alike), [...diagnostics, ...byHand]);
+  const replaced = new Set(units.filter((unit) => unit.kind === "operator" && alike.has(unit.name.text)));
+  return withFindings(withPlaces(parsed, fresh, replaced), [
+    ...diagnostics,
+    ...(status.kind === "edited" ? [moduleDiagnostic("W208", { name }, span)] : []),
+    ...(status.kind === "option" ? [moduleDiagnostic("W210", { name, option: status.option }, span)] : []),
+  ]);
+}
+
+/** An error in an algorithm does not block the translation in the file: to TLA+, the algorithm is a comment. */
+function asWarning(diagnostic: Diagnostic): Diagnostic {
+  const { severity, message, span } = diagnostic;
+  return severity === "error" ? { ...diagnostic, ...moduleDiagnostic("W211", { reason: message }, span) } : diagnostic;
+}
+
+function unitsBetween(units: readonly Unit[], start: number, end: number): readonly Unit[] {
+  return units
+    .flatMap((unit) => (unit.kind === "module" ? unitsBetween(unit.units, start, end) : [unit]))
+    .filter(({ span }) => start <= span.start && span.start < end);
 }
 
 /** An algorithm outside of the module is not checked (W209), and neither is one without a place for its translation in a
@@ -57,10 +82,13 @@ function withoutTranslation(text: string, file: string, found: Found): ParsedFil
   const place = translation?.name.span ?? { file, start: found.start, end: found.start };
   if (rest.modules.length > 0 && !rest.modules.some((module) => isInside(module, at)))
     return withFindings(rest, [moduleDiagnostic("W209", undefined, place)]);
-  const hasVariables = rest.modules.some(({ units }) => units.some(({ kind }) => kind === "variables"));
-  if (found.translation === null && hasVariables)
+  // after a BEGIN TRANSLATION that has no end, variables belong to a translation
+  const own = rest.modules
+    .flatMap(({ units }) => units)
+    .filter(({ span }) => found.translation === null || span.start >= at);
+  if (found.translation?.body == null && own.some(({ kind }) => kind === "variables"))
     return withFindings(rest, [moduleDiagnostic("W206", undefined, place)]);
-  return withFindings(translation === null ? rest : withUnits(rest, translation, at), diagnostics);
+  return withFindings(translation === null ? rest : withUnits(rest, unitsOf(translation), at), diagnostics);
 }
 
 function isInside({ span }: ModuleNode, at: number): boolean {
@@ -72,8 +100,8 @@ function withFindings(result: ParsedFile, more: readonly Diagnostic[]): ParsedFi
 }
 
 /** The definitions of an algorithm between the units of the module around `at`. */
-function withUnits({ modules, diagnostics }: ParseResult, translation: Translation, at: number): ParsedFile {
-  const { units, diagnostics: findings, translated } = unitsOf(translation);
+function withUnits({ modules, diagnostics }: ParseResult, fresh: FreshUnits, at: number): ParsedFile {
+  const { units, diagnostics: findings, translated } = fresh;
   return {
     translated,
     modules: modules.map((module) => {
@@ -87,12 +115,12 @@ function withUnits({ modules, diagnostics }: ParseResult, translation: Translati
 }
 
 /** The modules with the definitions of the algorithm in place of those that are alike. */
-function withPlaces(result: ParseResult, translation: Translation, alike: ReadonlySet<string>): ParsedFile {
-  const { units, translated } = unitsOf(translation);
+function withPlaces(result: ParseResult, fresh: FreshUnits, alike: ReadonlySet<Unit>): ParsedFile {
+  const { units, translated } = fresh;
   const ours = new Map(units.flatMap((unit) => (unit.kind === "operator" ? [[unit.name.text, unit] as const] : [])));
   const steps: Algorithm["steps"][number][] = [];
   const placed = (unit: Unit): Unit => {
-    const own = unit.kind === "operator" && alike.has(unit.name.text) ? ours.get(unit.name.text) : undefined;
+    const own = unit.kind === "operator" && alike.has(unit) ? ours.get(unit.name.text) : undefined;
     if (own === undefined || unit.kind !== "operator" || own.body.span.file === translated.file) return own ?? unit;
     steps.push({ algorithm: own.body.span, translation: unit.body.span });
     return own;
@@ -108,7 +136,7 @@ function withPlaces(result: ParseResult, translation: Translation, alike: Readon
 
 /** The definitions of an algorithm. A step has its place there; definitions that no part of the algorithm stands for, such as
  *  Next, have that of its name. What is written nowhere, such as UNCHANGED, has its place in the text of the translation. */
-function unitsOf(translation: Translation): ReturnType<typeof parseUnits> & Required<Pick<ParsedFile, "translated">> {
+function unitsOf(translation: Translation): FreshUnits {
   const { name, definitions, owners } = translation;
   const file = `<translation of ${name.span.file}>`;
   const { text, placeOf } = printed(definitions, file);
@@ -145,36 +173,4 @@ function mistakesIn({ expressions, define }: Translation, file: string): readonl
     return block.length === 0 ? [] : relocate(read(text, "").diagnostics, placeOf);
   };
   return [...findings(define, parseUnits), ...expressions.flatMap((one) => findings(one, parseExpression))];
-}
-
-/** What the line before a translation notes of it. */
-interface Sums {
-  /** The checksum of the algorithm; null where there is none, "any" where people say that they know of changes. */
-  readonly algorithm: string | null;
-  readonly changedByHand: boolean;
-}
-
-function sumsOf(head: string, written: string): Sums {
-  const lines = written.split(/\r?\n/).slice(0, -1); // the checksum leaves out their ends
-  const ofText = noted("tla\\+?", head) ?? "any";
-  return {
-    algorithm: noted("p(?:lus)?cal", head),
-    changedByHand: ofText !== "any" && ofText !== checksumOf(lines.join("")),
-  };
-}
-
-/** "12ab" for `chksum(what) = "12ab"`, "any" for `chksum(what) \in STRING`; null where there is neither. */
-function noted(what: string, head: string): string | null {
-  const found = new RegExp(`ch(?:ec)?ksum\\(${what}\\)\\s*(?:=\\s*"([0-9a-f]+)"|\\\\in)`, "i").exec(head);
-  return found === null ? null : (found[1]?.toLowerCase() ?? "any");
-}
-
-/** Whether an algorithm was changed after its translation was made. The noted checksum tells, for any options that the
- *  translator may have been called with. Without one the steps tell, and for a fair algorithm, whose checksum is always the
- *  same. */
-function isNewer({ fair }: Found, { checksum }: Translation, sums: Sums, sameSteps: boolean): boolean {
-  if (sums.algorithm === "any") return false;
-  if (sums.algorithm === null || fair) return !sums.changedByHand && !sameSteps;
-  const fairness = ["", "weak", "strong", "next"] as const;
-  return fairness.every((one) => checksum(one) !== sums.algorithm);
 }

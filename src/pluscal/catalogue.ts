@@ -70,8 +70,24 @@ export const plusCalCatalogue = {
     text: (p: { option: string }) => `'${p.option}' is not an option of PlusCal`,
     hint: "the options are -wf, -sf, -wfNext, -nof, -termination, -noDoneDisjunct, -label, -labelRoot and -lineWidth",
   },
+  W141: {
+    severity: "warning",
+    text: (p: { name: string }) =>
+      `this tail call does not restore the parameters of the recursive procedure '${p.name}': an outer call continues with the values of the inner one`,
+    hint: "the standard PlusCal translator does the same; put a label before 'return'",
+  },
+  W142: {
+    severity: "warning",
+    text: (p: { name: string; other: string }) =>
+      `every process chooses '${p.name}' using the '${p.other}' of one fixed process, so initial states may be missing`,
+    hint: "the standard PlusCal translator does the same; choose the value in a first step, using 'with'",
+  },
   E156: { text: (p: { opening: string }) => `this '${p.opening}' is not closed before the expression ends` },
   E158: { text: () => "'=' compares; an assignment is written ':='" },
+  E159: {
+    text: (p: { name: string }) => `'${p.name}' belongs to a procedure, so it cannot be initialized with \\in`,
+    hint: "choose the value in the procedure's first step, using 'with'",
+  },
   E157: {
     text: () => "the algorithm has no variables",
     hint: "declare at least one under 'variables'",

@@ -4,6 +4,7 @@
 // atomic steps, the `write-*` files write these. Start reading at `translate.ts`.
 export { checksumOf } from "./checksum.ts";
 export { findAlgorithm, type Found, hasTranslation } from "./find-algorithm.ts";
+export type { Options } from "./options.ts";
 export { linesOf, printed } from "./print.ts";
 export { readAlgorithm, translate, type Translation } from "./translate.ts";
 export { withTranslation } from "./with-translation.ts";

@@ -1,7 +1,8 @@
 import type { Span } from "../base/span.ts";
 import type { Token } from "./block.ts";
 import { parseRelation, parseStatements, type Syntax } from "./parse-statement.ts";
-import { TokenReader } from "./reader.ts";
+import { plusCalDiagnostic } from "./catalogue.ts";
+import { Refusal, TokenReader } from "./reader.ts";
 import { type Algorithm, callsOf, type Macro, type Procedure, type Process, type Variable } from "./tree.ts";
 
 /** Reads an algorithm from its name on; `tokens` may go on behind it. `end` is the place of what follows them; `fairBody`
@@ -123,6 +124,8 @@ function parseProcedure(syntax: Syntax): Procedure {
   const name = reader.name("the name of the procedure");
   const parameters = parseParameters(reader, () => parseVariable(reader));
   const variables = startsVariables(reader) ? parseVariables(reader) : [];
+  const chosen = [...parameters, ...variables].find(({ relation }) => relation !== "=")?.name;
+  if (chosen !== undefined) throw new Refusal(plusCalDiagnostic("E159", { name: chosen.text }, chosen.span));
   const body = parseBody(syntax, "procedure");
   return { at, name, parameters, variables, body, calls: callsOf(body) };
 }

@@ -204,7 +204,11 @@ function parseAssignments(reader: TokenReader, first: Token): readonly Assignmen
   const assignments: Assignment[] = [];
   for (let variable = first; ; variable = reader.name("a variable")) {
     const part = reader.expression(true);
-    const equals = part.find(({ text }) => text === "=");
+    let depth = 0; // an index may compare
+    const equals = part.find(({ text }) => {
+      depth += text === "[" ? 1 : text === "]" ? -1 : 0;
+      return text === "=" && depth === 0;
+    });
     if (equals !== undefined) throw new Refusal(plusCalDiagnostic("E158", undefined, equals.span));
     reader.take(":=", "≔");
     assignments.push({ variable, part, value: reader.expression() });

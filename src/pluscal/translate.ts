@@ -7,6 +7,7 @@ import { checkReferences } from "./check-references.ts";
 import { checksumOfAlgorithm } from "./checksum-of-algorithm.ts";
 import { expandMacros } from "./expand-macros.ts";
 import type { Found } from "./find-algorithm.ts";
+import { knownTraps } from "./known-traps.ts";
 import { type Options, readOptions } from "./options.ts";
 import { parseAlgorithm } from "./parse-algorithm.ts";
 import { Refusal } from "./reader.ts";
@@ -27,13 +28,18 @@ export interface Translation {
   /** The expressions of the algorithm as written, and the text of `define`. */
   readonly expressions: readonly Block[];
   readonly define: Block;
+  /** Whether the algorithm or its options say anything about fairness. */
+  readonly statesFairness: boolean;
+  /** Whether Next is the algorithm's only step, and not a disjunction of named steps. */
+  readonly nextIsStep: boolean;
   /** What the translator of TLA+ notes as `chksum(pcal)`, where it is called with this fairness; that of the options if left
    *  out. Cost: half of the translation. */
   readonly checksum: (fairness?: Options["fairness"]) => string;
 }
 
 /** Translates the algorithm of a file. `commandLine` counts before the options in the file. `translation` is null where it has errors (E14x, E15x); warnings are W14x.
- *  The state graph is that of the translation by TLA+'s own translator. Cost: linear in the length of the algorithm. */
+ *  The state graph is that of the translation by TLA+'s own translator, including the faults that `knownTraps` reports.
+ *  Precondition, as there: process identifiers are distinct. Cost: linear in the length of the algorithm. */
 export function translate(
   text: string,
   file: string,
@@ -60,12 +66,18 @@ export function translate(
         report: renamed.report,
         expressions: expressionsOf(parsed),
         define: parsed.definitions,
+        statesFairness:
+          parsed.fair ||
+          parsed.fairBody ||
+          options.fairness !== "" ||
+          (parsed.processes ?? []).some(({ fairness }) => fairness !== "none"),
+        nextIsStep: !form.withPc && parsed.processes === null,
         owners: ownersIn(renamed.algorithm, form.withPc),
         definitions: writeAlgorithm(withFairness(renamed.algorithm, options.fairness), form, options),
         checksum: (fairness = options.fairness) =>
           checksumOfAlgorithm(withFairness(rename(algorithm, true).algorithm, fairness), form.withPc),
       },
-      diagnostics: warnings,
+      diagnostics: [...warnings, ...knownTraps(algorithm)],
     };
   } catch (error) {
     if (error instanceof Refusal) return failed([error.diagnostic]);

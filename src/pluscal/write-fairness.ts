@@ -1,5 +1,5 @@
 import { noSpan } from "../base/span.ts";
-import { beside, type Block, spaced, word } from "./block.ts";
+import { below, beside, type Block, spaced, word } from "./block.ts";
 import type { Options } from "./options.ts";
 import { type Algorithm, allStatements, type Procedure, type Process } from "./tree.ts";
 import { bullets } from "./write-step.ts";
@@ -25,7 +25,8 @@ function ofProcess(process: Process, strength: "weak" | "strong", procedures: re
   const { relation, id } = process;
   const text = (words: string): Block => word(words, noSpan);
   const inSet = relation === "\\in";
-  const self = inSet ? text("self") : id;
+  const named = !inSet && id.some(({ row }) => row > 0); // as the standard translator does
+  const self = inSet || named ? text("self") : id;
   const formulas = (part: Process | Procedure, parameter: Block): readonly Block[] => {
     const labels = allStatements(part.body).flatMap(({ label }) => (label === null ? [] : [label]));
     const without = labels.filter((label) => label.fairness === "-").map((label) => `"${label.name}"`);
@@ -55,6 +56,7 @@ function ofProcess(process: Process, strength: "weak" | "strong", procedures: re
   const row = all.reduce((before, one) => spaced(before, text("/\\"), one));
   const width = [...(inSet ? id : []), ...row].reduce((sum, token) => sum + token.text.length, 0);
   const body = width <= 60 ? row : bullets("/\\", all, noSpan);
+  if (named) return below(spaced(text("LET self =="), id), spaced(text("IN"), body));
   return inSet ? spaced(text("\\A self \\in"), id, text(":"), body) : body;
 }
 

@@ -36,7 +36,7 @@ const translation = lines(
   "        /\\ TRUE",
   '        /\\ pc\' = "Done"',
   "        /\\ UNCHANGED x",
-  "Next == Go \\/ Stop",
+  'Next == Go \\/ Stop \\/ (pc = "Done" /\\ UNCHANGED vars)',
   "Spec == Init /\\ [][Next]_vars",
 );
 const between = (text: string, head = ""): string => `\\* BEGIN TRANSLATION${head}\n${text}\n\\* END TRANSLATION`;

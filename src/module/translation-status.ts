@@ -1,0 +1,84 @@
+import { checksumOf, type Found, linesOf, type Options, type Translation } from "../pluscal/index.ts";
+import { parseUnits } from "../syntax/index.ts";
+import type { ExprNode, Unit } from "../syntax/tree.ts";
+import { compareDefinitions } from "./compare-definitions.ts";
+
+/** How the translation in a file relates to its algorithm. Only a stale one is replaced by a fresh translation. */
+export type TranslationStatus =
+  | { readonly kind: "current" | "stale" | "edited" }
+  /** It is the translation under an option that the file does not state. */
+  | { readonly kind: "option"; readonly option: string };
+
+/** The translation in a file. */
+export interface WrittenTranslation {
+  /** The line with BEGIN TRANSLATION. */
+  readonly head: string;
+  readonly text: string;
+  readonly units: readonly Unit[];
+  /** Definitions in which it differs from a fresh translation. */
+  readonly different: readonly string[];
+}
+
+/** Decides which side changed. "current" requires equal syntax trees, or a checksum that the user has switched off with
+ *  `\in STRING`. A matching checksum is not enough: it misses indentation, most options, and all of a `--fair` algorithm.
+ *  `translateWith` translates the algorithm under other options. */
+export function translationStatus(
+  found: Found,
+  fresh: Translation,
+  written: WrittenTranslation,
+  translateWith: (options: Partial<Options>) => Translation | null,
+): TranslationStatus {
+  const ofAlgorithm = noted("p(?:lus)?cal", written.head);
+  const ofText = noted("tla\\+?", written.head);
+  const untouched = ofText === checksumOf(written.text.replace(/\r?\n/g, ""));
+  const edited = ofText !== null && ofText !== "any" && !untouched;
+  if (ofAlgorithm === "any") return { kind: edited ? "edited" : "current" };
+  const hasChecksum = ofAlgorithm !== null && !found.fair;
+  if (hasChecksum && (["", "weak", "strong"] as const).every((one) => fresh.checksum(one) !== ofAlgorithm))
+    return { kind: "stale" };
+  if (edited) return { kind: "edited" };
+  if (written.different.length === 0) return { kind: "current" };
+  const differences = (options: Partial<Options>): readonly string[] => {
+    const { definitions } = translateWith(options) ?? fresh;
+    return compareDefinitions(parseUnits(linesOf(definitions).join("\n"), "").units, written.units).different;
+  };
+  const sameSteps = written.different.every((name) => frame.has(name) && !(name === "Next" && fresh.nextIsStep));
+  const candidates = sameSteps ? commandLines.filter(([, { fairness }]) => !(fairness && fresh.statesFairness)) : [];
+  const [option] = candidates.find(([, options]) => differences(options).length === 0) ?? [];
+  if (option !== undefined) return { kind: "option", option };
+  if (untouched) return { kind: "stale" };
+  if (hasChecksum) return { kind: ofText === "any" ? "current" : "edited" };
+  // No checksum tells. Keep what no translator writes: dropping a disjunct that was added to Next would hide behaviours.
+  const ownNext =
+    sameSteps && [true, false].every((stutterWhenDone) => differences({ stutterWhenDone }).includes("Next"));
+  const ownSpec = written.units.some((u) => u.kind === "operator" && u.name.text === "Spec" && !isGenerated(u.body));
+  return { kind: ownNext || ownSpec ? "edited" : "stale" };
+}
+
+/** The definitions that translator options change, and that people extend. */
+const frame: ReadonlySet<string> = new Set(["vars", "Next", "Spec"]);
+
+/** Options on the translator's command line leave no mark in the file: translating with -wf gives the same text, checksums
+ *  included, as translating `fair process` and then deleting `fair`. */
+const commandLines: readonly (readonly [string, Partial<Options>])[] = [
+  ["-wf", { fairness: "weak" }],
+  ["-sf", { fairness: "strong" }],
+  ["-wfNext", { fairness: "next" }],
+  ["-noDoneDisjunct", { stutterWhenDone: false }],
+];
+
+/** Whether a formula has the form of a translator's Spec. */
+function isGenerated(e: ExprNode): boolean {
+  const isName = (one: ExprNode, name: string): boolean => one.kind === "name" && one.path[0].name.text === name;
+  if (e.kind === "junction") return e.operator === "and" && e.items.every(isGenerated);
+  if (e.kind === "quantifier" || e.kind === "let") return isGenerated(e.body);
+  if (e.kind === "operator-application") return e.operator.text === "[]" && isGenerated(e.arguments[0]);
+  if (e.kind === "box-action") return isName(e.action, "Next");
+  return e.kind === "fairness" || isName(e, "Init");
+}
+
+/** "12ab" for `chksum(what) = "12ab"`, "any" for `chksum(what) \in STRING`; null where there is neither. */
+function noted(what: string, head: string): string | null {
+  const found = new RegExp(`ch(?:ec)?ksum\\(${what}\\)\\s*(?:=\\s*"([0-9a-f]+)"|\\\\in)`, "i").exec(head);
+  return found === null ? null : (found[1]?.toLowerCase() ?? "any");
+}

@@ -1,0 +1,89 @@
+import { describe, expect, test } from "vitest";
+import { exitCodeOf, explore, memoryHost, readModel } from "../../src/index.ts";
+import { findAlgorithm, type Options, translate, withTranslation } from "../../src/pluscal/index.ts";
+
+const moduleOf = (algorithm: string, property: string): string =>
+  `---- MODULE M ----\nEXTENDS Integers, Sequences, TLC\n(* ${algorithm} *)\nP == ${property}\n====\n`;
+
+function translated(text: string, options: Partial<Options> = {}): string {
+  const found = findAlgorithm(text);
+  const translation = found === null ? null : translate(text, "M.tla", found, options).translation;
+  if (found === null || translation === null) throw new Error("the algorithm does not translate");
+  return withTranslation(text, found, translation);
+}
+
+/** The diagnostics about the algorithm and the module, then the exit code. */
+async function check(text: string): Promise<string> {
+  const host = memoryHost({ "M.tla": text, "M.cfg": "SPECIFICATION Spec PROPERTY P" });
+  const model = await readModel({ spec: "M.tla" }, host);
+  return [...model.diagnostics.map(({ code }) => code), exitCodeOf(await explore(model, { workers: 1 }))].join(" ");
+}
+
+const withoutChecksums = (text: string): string => text.replace(/\(chksum.*/, "");
+const waiting = `M { variable x = 0;
+fair+ process (w = 1) { a: await x = 1 }
+fair process (t = 2) { b: while (TRUE) { x := 1 - x } } }`;
+const done = '<>(pc[1] = "Done")';
+const bullets = "M { variable x = FALSE; { a: x :=\n  /\\ FALSE\n  /\\ TRUE\n     \\/ TRUE } }";
+
+describe.each([
+  ["checksums", "--algorithm", (text: string) => text],
+  ["a fair algorithm", "--fair algorithm", (text: string) => text],
+  ["no checksums", "--algorithm", withoutChecksums],
+])("an edit after translating, with %s", (_, start, prepare) => {
+  test.each([
+    ["parentheses", "M { variable x = 5; { a: x := x - (6 - 2) } }", "[](x >= 0)", "(6 - 2)", "6 - 2", "W207 12"],
+    ["a blank in a string", 'M { variable x = ""; { a: x := "a b" } }', '[](x # "ab")', "a b", "ab", "W207 12"],
+    ["indentation", bullets, "[](~x)", "     \\/", " \\/", "W207 12"],
+    [
+      "a definition",
+      "M { variable x = 0; define { F(i, j) == i } { a: x := F(0, 1) } }",
+      "[](x = 0)",
+      "== i",
+      "== j",
+      "W207 12",
+    ],
+    ["fair+ to fair", waiting, done, "fair+", "fair", "W207 13"],
+    ["one fair of two", waiting, done, "fair+", "", "W207 13"],
+    ["an unfair label", waiting, done, "a:", "a:-", "W207 13"],
+    ["-nof", waiting, done, "EXTENDS", "(* PlusCal options (-nof) *) EXTENDS", "W207 13"],
+    ["layout", waiting, done, "await x = 1", "await\n x=1", "0"],
+    ["Next", waiting, "[](x < 2)", "Next == ", "Next == (x' = 2 /\\ pc' = pc) \\/ ", "W208 12"],
+    ["Spec", waiting, "[](x < 2)", "[Next]", "[Next \\/ (x' = 2 /\\ pc' = pc)]", "W208 12"],
+    ["a dialect", waiting, done, "x = 0;", "x = 0; channels c;", "W211 0"],
+    ["a broken expression", waiting, done, "1 - x", "1 -", "W211 0"],
+    ["a label inside with", waiting, done, "await", "with (i = 1) c: await", "W211 0"],
+    ["a lost end marker", waiting, done, "END TRANSLATION", "", "W206 0"],
+  ])("%s", async (_, algorithm, property, from, to, expected) => {
+    const text = prepare(translated(moduleOf(`${start} ${algorithm}`, property)));
+    expect(await check(text)).toBe("0");
+    expect(await check(text.replace(from, to))).toBe(expected);
+  });
+});
+
+test("deleting the last fair cannot be told from translating with -wf", async () => {
+  const fair = moduleOf("--algorithm M { fair process (w \\in 1..2) { a: skip } }", "Termination");
+  const edited = translated(fair).replace("fair ", "");
+  expect(edited).toBe(translated(fair.replace("fair ", ""), { fairness: "weak" }));
+  expect(await check(edited)).toBe("W210 0");
+  expect(await check(translated(edited))).toBe("13");
+});
+
+test("another module of the file keeps its own definitions", async () => {
+  const text = translated(moduleOf("--algorithm M { variable x = 0; { a: x := 1 } }", "LET I == INSTANCE N IN I!Init"));
+  expect(await check(`${text}---- MODULE N ----\nVARIABLES x, pc\nInit == x = 7\n====`)).toBe("13");
+});
+
+const walk = (label: string): string => `procedure Leaf() { l: return }
+procedure Walk(d = 0) { w: if (d = 0) { call Leaf(); ${label} return }; v: call Walk(d - 1); u: assert d = 1; return }
+{ m: call Walk(1) }`;
+
+test.each([
+  [walk(""), "W141 14"],
+  [walk("r:"), "0"],
+  ["procedure L() { l: return } procedure W(d = 0) { w: call L(); return } { m: call W(1) }", "0"],
+  ["process (p \\in 1..2) variables u = self, y \\in 1..u; { a: assert y = 1 }", "W142 0"],
+  ["process (p \\in 1..2) variables u = 2, y \\in 1..u; { a: assert y = 1 }", "14"],
+  ["procedure Q() variable v \\in {1, 2}; { q: return } { a: call Q() }", "E159 150"],
+  ["variable f = <<0, 0>>; { a: f[IF f[1] = 0 THEN 2 ELSE 1] := 1; assert f = <<0, 1>> }", "0"],
+])("%s", async (body, expected) => expect(await check(moduleOf(`--algorithm M { ${body} }`, "[]TRUE"))).toBe(expected));
