@@ -1,4 +1,6 @@
 import type { Model } from "../model/index.ts";
+import { directoryOf, fileName } from "../base/path.ts";
+import { isJavaFile } from "../module/java-overrides.ts";
 import type { FileHost } from "../module/loaded.ts";
 import { reachable } from "../ir/reachable.ts";
 import { hashOf, WatchedEnvironment } from "../suite/inputs.ts";
@@ -23,7 +25,10 @@ export function bundleOf(model: Model): Bundle {
     for (const { body } of program.definitions)
       for (const e of reachable(body))
         if (e.kind === "literal" && typeof e.value === "string") program.outside.read(e.value); // `texts` keeps it
-  const texts = [...model.texts].sort(([a], [b]) => (a < b ? -1 : 1));
+  // absent Java overrides are left out, so that they do not change the hash
+  const texts = [...model.texts]
+    .filter(([path, text]) => text !== null || !isJavaFile(path))
+    .sort(([a], [b]) => (a < b ? -1 : 1));
   const text = plainJson(Object.fromEntries(texts));
   return { hash: hashOf(text), text };
 }
@@ -43,8 +48,10 @@ export function bundleHost({ text }: Bundle): { readonly host: FileHost; readonl
   return {
     host: {
       environment,
+      list: (directory) =>
+        [...texts.keys()].filter((path) => isJavaFile(path) && directoryOf(path) === directory).map(fileName),
       read: (path) => {
-        if (!texts.has(path)) unknown ??= `the file "${path}"`;
+        if (!texts.has(path) && !isJavaFile(path)) unknown ??= `the file "${path}"`;
         const found = texts.get(path);
         return typeof found === "string" ? found : null;
       },

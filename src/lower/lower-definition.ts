@@ -30,9 +30,23 @@ export function lowerDefinition(lowering: Lowering, symbol: DefinedSymbol, conte
       };
       if (node.kind === "function") return lowerFunction(lowering, frame, node);
       if (node.kind === "statement") return { kind: "literal", value: true, span: node.span };
-      return lowerExpr(lowering, declareParameters(lowering, frame, parameters, own), node.body);
+      const body = lowerExpr(lowering, declareParameters(lowering, frame, parameters, own), node.body);
+      return node.kind === "operator" && lowering.placeholders.has(node) ? unsupported(name.text, body) : body;
     },
   });
+}
+
+/** An expression with the level of `body` that no engine can evaluate, so that every result that needs it is `unknown`. */
+function unsupported(name: string, body: Expr): Expr {
+  const { span } = body;
+  const value = `${name}, which is a placeholder for a Java override,`;
+  const fail = (): Expr => ({
+    kind: "builtin",
+    operator: "NotSupported",
+    arguments: [{ kind: "literal", value, span }],
+    span,
+  });
+  return { kind: "if", condition: fail(), then: body, else: fail(), span };
 }
 
 /** `frame` with the parameters of an operator bound. */

@@ -30,7 +30,7 @@ export function lower(
   const root = scopes.rootScope();
   const given =
     config === null ? { overrides: new ConstantOverrides(), diagnostics: [] } : configOverrides(scopes, root, config);
-  const lowering = new Lowering(scopes, root, given.overrides);
+  const lowering = new Lowering(scopes, root, given.overrides, loaded.placeholders);
   for (const declared of root.declarations) if (declared.kind === "variable") lowering.variableFor(declared);
   for (const declared of root.declarations)
     if (declared.kind === "constant") resolveSymbol(lowering, declared, lowering.root);

@@ -1,6 +1,7 @@
 import type { Span } from "../base/span.ts";
 import type { Diagnostic } from "../diagnostic/diagnostic.ts";
 import type { DefId, Expr, LocalId, Parameter, UnknownId, Variable, VariableId } from "../ir/ir.ts";
+import type { OperatorDefinition } from "../syntax/tree.ts";
 import { lowerDiagnostic } from "./catalogue.ts";
 import type { Scopes } from "./build-scope.ts";
 import { type Captured, type InstanceContext, composeRenaming, type LoweringFrame } from "./context.ts";
@@ -27,6 +28,8 @@ export interface Entry {
 export class Lowering {
   readonly scopes: Scopes;
   readonly overrides: ConstantOverrides;
+  /** See `LoadedModules`. */
+  readonly placeholders: ReadonlySet<OperatorDefinition>;
   readonly root: InstanceContext;
   readonly entries: Entry[] = [];
   readonly variables: Variable[] = [];
@@ -45,7 +48,13 @@ export class Lowering {
   /** Constants without a value that a definition was made for. */
   readonly unassigned: { readonly entry: Entry; readonly symbol: DeclaredSymbol }[] = [];
 
-  constructor(scopes: Scopes, root: ModuleScope, overrides: ConstantOverrides) {
+  constructor(
+    scopes: Scopes,
+    root: ModuleScope,
+    overrides: ConstantOverrides,
+    placeholders: ReadonlySet<OperatorDefinition> = new Set(),
+  ) {
+    this.placeholders = placeholders;
     this.scopes = scopes;
     this.overrides = overrides;
     this.root = plainContext(root, "", null);

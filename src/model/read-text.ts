@@ -27,6 +27,8 @@ export function readText(path: string, most = largestMegabytes * 2 ** 20): ReadT
         text: null,
         reason: `it is larger than ${Math.round(most / 2 ** 20)} MB, the most that Talus reads of one file`,
       };
+    // a Java class is searched for the names of overridden operators: one character for each byte
+    if (path.endsWith(".class")) return { text: Buffer.from(bytes).toString("latin1"), reason: null };
     const text = new TextDecoder(encodingOf(bytes)).decode(bytes);
     return text.includes("\0") ? { text: null, reason: "it is not a text in UTF-8" } : { text, reason: null };
   } catch (error) {

@@ -6,6 +6,7 @@ import type { Algorithm } from "../trace/algorithm.ts";
 import type { ModuleNode, Name } from "../syntax/tree.ts";
 import { moduleDiagnostic } from "./catalogue.ts";
 import { instancedModules } from "./instanced-modules.ts";
+import { javaOverrides } from "./java-overrides.ts";
 import { libraryModules } from "./library/index.ts";
 import { type FileHost, isThere, type LoadResult, type ParseFile } from "./loaded.ts";
 import { outsideOf } from "./outside-of.ts";
@@ -26,13 +27,14 @@ export function load(
   const root = loader.loadRoot(rootPath);
   const { sources, modules, diagnostics, algorithms } = loader;
   const failed = diagnostics.some(({ severity }) => severity === "error");
-  const partial = root === null ? null : { root, modules, sources, outside: outsideOf(rootPath, host) };
+  const { placeholders, diagnostics: overridden } = javaOverrides(modules.values(), host);
+  const partial = root === null ? null : { root, modules, sources, placeholders, outside: outsideOf(rootPath, host) };
   return {
     loaded: failed ? null : partial,
     partial,
     sources,
     algorithms,
-    diagnostics,
+    diagnostics: [...diagnostics, ...overridden],
   };
 }
 

@@ -1,7 +1,7 @@
 import type { Outside } from "../outside/outside.ts";
 import type { Diagnostic } from "../diagnostic/diagnostic.ts";
 import type { Algorithm } from "../trace/algorithm.ts";
-import type { ModuleNode } from "../syntax/tree.ts";
+import type { ModuleNode, OperatorDefinition } from "../syntax/tree.ts";
 import type { ParsedFile } from "./parse-file.ts";
 
 /** The root module and every module that it reaches by EXTENDS or INSTANCE, by name. Nested modules stay inside their
@@ -13,6 +13,8 @@ export interface LoadedModules {
   readonly sources: ReadonlyMap<string, string>;
   /** What expressions of the spec read: files as they are named, else beside the root module. */
   readonly outside: Outside;
+  /** Definitions that only stand in for a Java override, and so have no value. */
+  readonly placeholders?: ReadonlySet<OperatorDefinition>;
 }
 
 /** Access to files, so that passes stay pure: text of a file, or null where there is none. */
