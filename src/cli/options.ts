@@ -252,6 +252,13 @@ export const options = {
     choices: ["auto", "mixed", "bits", "integers"],
     commands: ["check", "prove", "induct", "export", "compare", "explain", "split"],
   },
+  "no-cross-check": {
+    group: "How",
+    value: null,
+    text: "skip the cross-check, which tests (it does not prove) a symbolic result on sampled behaviours",
+    default: null,
+    commands: ["check", "prove", "induct", "explain"],
+  },
   seed: {
     group: "How",
     value: "N",

@@ -32,6 +32,7 @@ export function readOptions(spec: string, given: GivenOptions, operands: Operand
     temporal: list("temporal"),
     safety: list("safety"),
     constantInit: text("cinit"),
+    crossCheck: given["no-cross-check"] === undefined,
     deadlock: given["no-deadlock"] === undefined,
     length: count("length", text("length") ?? options.length.default, 0),
     assumed: Math.max(1, count("length", text("length") ?? "1", 0)),

@@ -43,6 +43,7 @@ async function run(): Promise<void> {
       ...(left === null ? {} : { timeoutSeconds: left }),
       signal: interruption.signal,
       poll,
+      ...(options.crossCheck ? {} : { crossCheck: false }),
       onProgress: (progress) => send({ kind: "step", progress }),
       onNote: (text) => send({ kind: "note", text }),
       onProfile: (profile) => send({ kind: "profile", forms: profileForms(profile, model, order) }),

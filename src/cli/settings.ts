@@ -24,6 +24,7 @@ export interface Settings extends Operands {
   readonly length: number;
   /** What `--length` says to `induct`: states in a row that the invariant is assumed in. */
   readonly assumed: number;
+  readonly crossCheck: boolean;
   readonly maxErrors: number;
   readonly view: string | null;
   /** Of `explore`: the greatest number of steps, null for all. */

@@ -4,10 +4,10 @@ import type { Problem } from "../ir/ir.ts";
 import { perProgram } from "../ir/per-program.ts";
 import type { Wrong } from "../ir/wrong.ts";
 import type { Trace } from "../trace/trace.ts";
-import { printValue } from "../value/print.ts";
 import type { Value } from "../value/value.ts";
 import { errorVerdict } from "./error-verdict.ts";
 import { falseConjunct } from "./false-conjunct.ts";
+import { statesText } from "./states-text.ts";
 import type { Verdict } from "./verdict.ts";
 import { kindOfProperty } from "./verdict-words.ts";
 
@@ -46,7 +46,7 @@ export function confirm(
     };
   if (!replayed.ok)
     throw new ReplayRefused(
-      `a counterexample of the symbolic engine does not replay: ${replayed.reason}\n${textOf(trace)}`,
+      `a counterexample of the symbolic engine does not replay: ${replayed.reason}\n${statesText(trace)}`,
       trace,
     );
   const depth = trace.states.length - 2;
@@ -81,13 +81,4 @@ export function confirm(
       };
     }
   }
-}
-
-function textOf(trace: Trace): string {
-  return trace.states
-    .map(
-      (s, i) =>
-        `State ${i + 1}${s.action === null ? "" : ` (${s.action.name})`}:\n${trace.variables.map((v, j) => `  ${v} = ${printValue(s.values[j])}`).join("\n")}`,
-    )
-    .join("\n");
 }

@@ -24,6 +24,8 @@ export interface CheckOptions {
   readonly signal: AbortSignal;
   /** Look for signs that the check could not have found anything, and warn of them; absent: no. */
   readonly findVacuous?: boolean;
+  /** Test a "no error" against sampled behaviours (`cross-check`); absent: yes. */
+  readonly crossCheck?: boolean;
   /** Measures what expressions cost; absent: nothing does. */
   readonly profiler?: Profiler;
 }

@@ -14,12 +14,15 @@ import { asCalled, Asymmetry, type Interchange } from "./runtime/interchange.ts"
 import { shown } from "./runtime/unlisted.ts";
 import { Machine, type Phase, type Registers, type Surroundings } from "./runtime/machine.ts";
 import type { Outcome } from "./runtime/lazy.ts";
+import type { Sampler } from "./runtime/sampler.ts";
 
 export interface EvaluatorOptions extends Partial<Surroundings> {
   /** Measures each expression that is evaluated; the code is slower then. */
   readonly profiler?: Profiler;
   /** Values that may be exchanged: Asymmetry is thrown where something depends on their order. */
   readonly interchange?: Interchange | undefined;
+  /** Searches find some of the states, in random order, and evaluations can be `metered`. */
+  readonly sampler?: Sampler;
 }
 
 /** A state that an action leads to. */
@@ -78,7 +81,12 @@ class CompiledEvaluator implements Evaluator {
 
   constructor(program: Program, options: EvaluatorOptions) {
     this.program = program;
-    this.#base = new CodeBase(new Analysis(program), options.profiler !== undefined, options.interchange !== undefined);
+    this.#base = new CodeBase(
+      new Analysis(program),
+      options.profiler !== undefined,
+      options.interchange !== undefined,
+      options.sampler !== undefined,
+    );
     this.#machine = new Machine(program, this.#base.spans, {
       print: options.print ?? (() => undefined),
       warn: options.warn ?? (() => undefined),
@@ -89,6 +97,7 @@ class CompiledEvaluator implements Evaluator {
     });
     this.#machine.profiler = options.profiler ?? null;
     this.#machine.interchange = options.interchange ?? null;
+    this.#machine.sampler = options.sampler ?? null;
     this.#machine.profiled = this.#base.profiled ?? [];
     this.#code = new CompiledCode(this.#base, this.#machine);
   }

@@ -30,6 +30,7 @@ export type JobOptions = Pick<
   | "besideSearch"
   | "besideOthers"
   | "findVacuous"
+  | "crossCheck"
   | "memoryMegabytes"
 > &
   Partial<Induction & Share> & { readonly timeoutSeconds: number };
@@ -49,8 +50,8 @@ export function newJob(job: Omit<Job, "talus">): Job {
 
 /** What an engine is told, as far as a job can have it; walks without an end are many. */
 export function optionsFor(options: PlainOptions, timeoutSeconds: number): JobOptions {
-  const { length, walks, walkLength, seed, encoding, besideSearch, besideOthers } = options;
-  const known = { length, walkLength, seed, encoding, besideSearch, besideOthers };
+  const { length, walks, walkLength, seed, encoding, besideSearch, besideOthers, crossCheck } = options;
+  const known = { length, walkLength, seed, encoding, besideSearch, besideOthers, crossCheck };
   return {
     ...Object.fromEntries(Object.entries(known).filter(([, value]) => value !== undefined)),
     ...(walks === undefined ? {} : { walks: Math.min(walks, Number.MAX_SAFE_INTEGER) }),
@@ -89,6 +90,7 @@ const optionFields: Readonly<Record<keyof JobOptions, Kind>> = {
   besideSearch: "boolean",
   besideOthers: "boolean",
   findVacuous: "boolean",
+  crossCheck: "boolean",
   memoryMegabytes: "number",
   candidate: "strings",
   safety: "strings",

@@ -108,6 +108,7 @@ export async function search(
         maxErrors: options.maxErrors ?? 1,
         view: viewed?.expr ?? problem.view,
         seed: options.seed ?? 1,
+        crossCheck: run.crossCheck,
         findVacuous: options.findVacuous ?? true,
         solver,
         encoding: options.encoding ?? "auto",

@@ -86,7 +86,7 @@ const oneByOne: typeof atOnce = { explore: 0, walks: 0, bounded: 0.8, proof: 1 }
 /** What each engine is told. Walks go on for as long as the run. */
 export function ordersFor(options: CheckOptions): Readonly<Record<EngineName, PlainOptions>> {
   const { length, view, solver, encoding, seed, findVacuous, workers = availableParallelism() } = options;
-  const common = { seed, encoding, besideOthers: true };
+  const common = { seed, encoding, crossCheck: options.crossCheck, besideOthers: true };
   const free = Math.max(0, workers - engineNames.length); // for the two engines that can use more than one thread
   return {
     bounded: { ...common, length, view, solver, findVacuous },

@@ -1,4 +1,5 @@
 import { within } from "../base/within.ts";
+import { isDisagreement } from "../engines/cross-check/disagreement.ts";
 import type { ProveReport } from "../engines/prove/prove-options.ts";
 import { secondsAlone } from "./workers.ts";
 
@@ -55,8 +56,8 @@ export async function firstDecided(
     const found = isDecided(report) || !mayHelp ? null : await other;
     return isDecided(found) ? found : report;
   };
-  // an error in the second way matters only where the first one has no verdict
-  const soon = other.catch(() => null);
+  // an error in the second way matters only where the first one has no verdict, or if it casts doubt on both
+  const soon = other.catch((error: unknown) => (isDisagreement(String(error)) ? Promise.reject(error) : null));
   try {
     const decided = await Promise.race([one.then(orOther), soon.then((report) => (isDecided(report) ? report : one))]);
     if (!isDecided(decided) || !(await within(0, goesOn, false))) return decided;

@@ -4,6 +4,7 @@ import { assemble } from "../config/assemble.ts";
 import { type Diagnostic, hasErrors } from "../diagnostic/index.ts";
 import { asOperand } from "../engines/as-operand.ts";
 import { checkAssumptions } from "../engines/check-assumptions.ts";
+import { sampleOf } from "../engines/cross-check/index.ts";
 import type { CheckReport } from "../engines/report.ts";
 import { checkInductive, type InductReport } from "../engines/induct/check-inductive.ts";
 import { untypedVariables } from "../engines/induct/candidate-states.ts";
@@ -18,6 +19,7 @@ import type { NamedExpr, Problem } from "../ir/ir.ts";
 import { type Model, overridesOf, pose, resolve } from "../model/index.ts";
 import { runDiagnostic, unusableSolver } from "./catalogue.ts";
 import { checked } from "./checked.ts";
+import { crossChecked } from "./cross-checked.ts";
 import { givenFor, including } from "../model/read-model.ts";
 import { begin, type ProfileOptions, type Run, type RunOptions } from "./options.ts";
 import { provedSizes } from "./proved-sizes.ts";
@@ -89,10 +91,18 @@ export async function induct(given: Model, options: InductOptions): Promise<Chec
   const verdicts = [anySize === undefined ? verdict : { ...verdict, anySize }];
   const theorem = anySize === undefined ? null : theoremOf(model, problem, candidate.name, safety, anySize);
   const report = { ...base, warnings: isProved ? empty : [], verdicts, stats, solver };
-  return checked("induct", model, problem, report, diagnostics, run, {
-    induction,
-    ...(theorem === null ? {} : { theorem }),
-  });
+  return checked(
+    "induct",
+    model,
+    problem,
+    crossChecked(problem, report, run, requiring(problem, [candidate, ...safety])),
+    diagnostics,
+    run,
+    {
+      induction,
+      ...(theorem === null ? {} : { theorem }),
+    },
+  );
 }
 
 /** What is wrong with the question, or worth knowing, before anything is decided. */
@@ -127,6 +137,7 @@ async function decide(
           ...(share === undefined ? {} : { share }),
           candidate,
           safety,
+          sample: run.crossCheck && share === undefined ? sampleOf(problem) : undefined,
           complete: false,
           perAction: true,
           length,
@@ -148,10 +159,13 @@ async function decide(
 
 /** For which other constants the candidate is an inductive invariant, too. */
 async function anySizeOf({ problem, candidate, safety }: Task, run: Run): Promise<AnySize> {
-  const restrictions = problem.checks.filter((c) => c.role === "restriction");
-  const implied = safety.map((p) => ({ ...p, role: "required" as const, about: "state" as const }));
-  const asked = { ...problem, checkDeadlock: false, checks: [...restrictions, ...implied] };
-  return (await provedSizes(asked, candidate, run)).anySize;
+  return (await provedSizes(requiring(problem, safety), candidate, run)).anySize;
+}
+
+/** The problem that checks these invariants and nothing else. */
+function requiring(problem: Problem, invariants: readonly NamedExpr[]): Problem {
+  const required = invariants.map((p) => ({ ...p, role: "required" as const, about: "state" as const }));
+  return { ...problem, checkDeadlock: false, checks: [...checksOf(problem, "restriction"), ...required] };
 }
 
 function emptyFindings({ hasInitialState, impossible }: InductReport, problem: Problem): readonly Diagnostic[] {

@@ -18,6 +18,8 @@ export interface RunOptions {
   readonly onNote?: (text: string) => void;
   /** Called where an engine computes for long without a pause: a chance to abort `signal`. */
   readonly poll?: () => void;
+  /** Test each symbolic "no error" against a sample of real behaviours; a disagreement throws. Default true. */
+  readonly crossCheck?: boolean;
 }
 
 /** Options of the commands that can say where the cost sits. */
@@ -41,6 +43,7 @@ export interface EngineOptions {
 
 /** A command under way. */
 export interface Run {
+  readonly crossCheck: boolean;
   readonly reporter: Reporter;
   readonly signal: AbortSignal;
   /** Seconds since 1970. */
@@ -68,6 +71,7 @@ export function begin(options: RunOptions & ProfileOptions): Run {
   const now = (): number => Date.now() / 1000;
   let profiler: Profiler | undefined;
   return {
+    crossCheck: options.crossCheck ?? true,
     reporter: { step: (progress) => options.onProgress?.(progress), note: (text) => options.onNote?.(text) },
     signal,
     now,

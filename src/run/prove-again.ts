@@ -9,6 +9,6 @@ export async function proveAgain(model: Model, certificate: Certificate, options
   const run = begin(options);
   const { problem } = pose(model);
   if (problem === null) return false;
-  const limits = { signal: run.signal, timeoutSeconds: run.left() };
+  const limits = { crossCheck: run.crossCheck, signal: run.signal, timeoutSeconds: run.left() };
   return (await recheckInModel(certificate, problem, model, limits, run.reporter)).proved;
 }

@@ -16,7 +16,7 @@ export type ProofWay = "guards" | "smaller";
 export interface ProofOrder {
   readonly way: ProofWay;
   readonly model: ModelCopy;
-  readonly options: Pick<ProveOptions, "encoding" | "seed" | "timeoutSeconds" | "workers">;
+  readonly options: Pick<ProveOptions, "encoding" | "seed" | "crossCheck" | "timeoutSeconds" | "workers">;
 }
 
 /** Whether another thread can read the files of the model. */
@@ -37,7 +37,7 @@ export async function proveInThread(
   const order: ProofOrder = {
     way,
     model: copy,
-    options: { encoding, seed, workers, timeoutSeconds: run.left() ?? undefined },
+    options: { encoding, seed, crossCheck: run.crossCheck, workers, timeoutSeconds: run.left() ?? undefined },
   };
   const result = await askThread("prove-worker", order, heapForHelper(), signal, (text) => reporter.note(text));
   if (result?.kind === "answer") return reportOf(revived(result.answer));

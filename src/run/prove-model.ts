@@ -151,7 +151,7 @@ async function proveGenerally(
   const general =
     certificate === null ? null : await generalCertificate(model, problem, certificate, sets, seconds, run);
   if (general === null) return null;
-  const limits = { signal: run.signal, timeoutSeconds: run.left() };
+  const limits = { signal: run.signal, timeoutSeconds: run.left(), crossCheck: run.crossCheck };
   if (!(await recheckInModel(general, problem, model, limits, silentReporter)).proved) return null;
   const verdicts = report.verdicts.map((v) => (v.kind === "proved" ? { ...v, invariant: general.text } : v));
   return { ...report, verdicts, certificate: general, stats: { ...report.stats, clauses: general.clauses } };

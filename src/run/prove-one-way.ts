@@ -43,6 +43,7 @@ export function engineOptions(
 ): EngineProveOptions {
   return {
     ...common,
+    crossCheck: options.crossCheck,
     workers: searching,
     view: problem.view,
     seed: options.seed ?? 1,
@@ -50,7 +51,8 @@ export function engineOptions(
     encoding: options.encoding ?? "auto",
     names: model.lowered?.names ?? [],
     expressions: writtenExpressions(model),
-    recheck: (certificate, limits) => recheckInModel(certificate, problem, model, { ...limits, workers }, reporter),
+    recheck: (certificate, limits) =>
+      recheckInModel(certificate, problem, model, { ...limits, workers, crossCheck: options.crossCheck }, reporter),
   };
 }
 

@@ -4,6 +4,7 @@ import { type Model, pose } from "../model/index.ts";
 import { certificateText } from "./certificate-text.ts";
 import { theoremOfCertificate } from "./theorem-of.ts";
 import { checked } from "./checked.ts";
+import { crossChecked } from "./cross-checked.ts";
 import type { Certificate } from "../engines/prove/certificate-module.ts";
 import type { ProveReport } from "../engines/prove/prove-options.ts";
 import { firstDecided, rest } from "./first-decided.ts";
@@ -50,10 +51,18 @@ export async function prove(model: Model, options: ProveOptions = {}): Promise<C
     return { ...refusalsOf({ ...problem, liveness, postcondition }), diagnostics: [] };
   };
   const answer = (whole: WithBehaviours, details: Checked["details"]): Checked =>
-    checked("prove", model, problem, judge(whole.report, refusals(whole.report)), diagnostics, run, {
-      ...details,
-      ...(whole.certificates.length === 0 ? {} : { liveness: whole.certificates }),
-    });
+    checked(
+      "prove",
+      model,
+      problem,
+      judge(crossChecked(problem, whole.report, run), refusals(whole.report)),
+      diagnostics,
+      run,
+      {
+        ...details,
+        ...(whole.certificates.length === 0 ? {} : { liveness: whole.certificates }),
+      },
+    );
   const detailsOf = (certificate: Certificate): Checked["details"] => ({
     certificate: { ...certificate, config: certificateText(certificate, problem, model).config },
   });

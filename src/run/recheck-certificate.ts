@@ -1,6 +1,7 @@
 import { hasErrors } from "../diagnostic/index.ts";
 import { InternalError, invariant } from "../base/invariant.ts";
 import { directoryOf, inDirectory } from "../base/path.ts";
+import { type Sample, sampleFor } from "../engines/cross-check/index.ts";
 import { type InductReport, checkInductive } from "../engines/induct/check-inductive.ts";
 import type { RecheckLimits } from "../engines/prove/prove-options.ts";
 import type { Reporter } from "../engines/report.ts";
@@ -20,7 +21,7 @@ export async function recheckCertificate(
   text: CertificateText,
   problem: Problem,
   host: FileHost,
-  limits: RecheckLimits & { readonly workers?: number },
+  limits: RecheckLimits & { readonly workers?: number; readonly sample?: Sample | undefined },
   reporter: Reporter,
 ): Promise<InductReport> {
   const { candidate, again } = readCertificate(text, host);
@@ -60,6 +61,7 @@ export async function recheckCertificate(
       unfolds: true,
       isProving: true,
       ...limits,
+      sample: limits.sample && sampleFor(again, limits.sample),
     },
     reporter,
   ).catch((error: unknown) => unchecked(candidate, error));

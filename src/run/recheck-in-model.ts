@@ -1,3 +1,4 @@
+import { sampleOf } from "../engines/cross-check/index.ts";
 import type { InductReport } from "../engines/induct/check-inductive.ts";
 import type { Certificate } from "../engines/prove/certificate-module.ts";
 import type { RecheckLimits } from "../engines/prove/prove-options.ts";
@@ -21,5 +22,6 @@ export async function recheckInModel(
   const named = { ...problem, checks: problem.checks.map((c) => ({ ...c, name: nameOf(c.name) })) };
   const text = certificateText(certificate, problem, model);
   const request = { ...text.request, constants };
-  return recheckCertificate({ ...text, request }, named, model.host, limits, reporter);
+  const sample = limits.crossCheck === false ? undefined : sampleOf(problem);
+  return recheckCertificate({ ...text, request }, named, model.host, { ...limits, sample }, reporter);
 }

@@ -27,6 +27,7 @@ export async function withinRanges(
       solver: "auto",
       encoding: "auto",
       timeoutSeconds: Math.min(mostSeconds, (options.timeoutSeconds ?? Infinity) / 4),
+      crossCheck: options.crossCheck,
       signal: options.signal,
     },
     { ...reporter, step: (progress) => reporter.step({ ...progress, done: false }) },

@@ -10,3 +10,6 @@ export const isSolverName = (name: string): name is SolverName => solverNames.so
 
 /** Whether the solver that a report names is a program alone, whose answers nothing has confirmed. */
 export const isProgram = (name: string): boolean => programNames.some((known) => known === name);
+
+/** Whether the solver that a report names decides unbounded integers. */
+export const knowsIntegers = (name: string): boolean => /^(z3|cvc5)/.test(name);

@@ -79,7 +79,7 @@ async function searchWith(
     depth: search.depth,
     engine: "bmc",
     solver: solver.name,
-    stats: { ...counts, solverSeconds: seconds, terms: machine.m.terms.size },
+    stats: { ...counts, ...search.crossCheck?.confirm(search), solverSeconds: seconds, terms: machine.m.terms.size },
   };
 }
 

@@ -27,6 +27,7 @@ import type { CheckOptions, Reporter } from "../report.ts";
 import type { Untaken } from "../untaken.ts";
 import type { Verdict } from "../verdict.ts";
 import { Assertions } from "./assertions.ts";
+import { BoundedCrossCheck } from "./bounded-cross-check.ts";
 import { incompleteChoice } from "./incomplete-choice.ts";
 import { differs } from "./differs.ts";
 import { PossibleSearch, type Witness } from "./possible.ts";
@@ -49,6 +50,7 @@ export class Search {
   untaken: readonly Untaken[] | undefined;
   /** Steps that were searched completely. */
   depth = -1;
+  readonly crossCheck: BoundedCrossCheck | null;
   readonly #problem: Problem;
   readonly #machine: Machine;
   readonly #solver: Solver;
@@ -74,6 +76,7 @@ export class Search {
           )
         : null;
     this.#assertions = new Assertions(machine, solver);
+    this.crossCheck = options.crossCheck === false ? null : new BoundedCrossCheck(problem, machine, solver, options);
     this.#possible = new PossibleSearch(problem, machine);
     this.#liveness = problem.liveness.length === 0 ? null : new BoundedLiveness(problem, machine, options.seed);
   }
@@ -111,6 +114,7 @@ export class Search {
       if (following !== null && !(await this.#enumerate(k, ofExpansion, blocked))) return;
       if (!(await this.#repetitions(allowed))) return this.#safetyFirst(k, following, allowed);
       if (!(await this.#witnesses(k, wanted))) return;
+      await this.crossCheck?.unrolled(this.#steps.map((s) => s.state));
       this.depth = k;
       this.#progress(k, "solve", true);
       if (following === null) return this.#finish(k, expands); // below the bound: nothing is expanded any more

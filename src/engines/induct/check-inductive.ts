@@ -5,6 +5,7 @@ import type { NamedExpr, Problem } from "../../ir/ir.ts";
 import { createSolver, isProgram, isSolverName, Lanes, LemmaLog, type Solver } from "../../solver/index.ts";
 import { fewUnfoldings, isUnsupported } from "../../symbolic/index.ts";
 import { createMachine } from "../create-machine.ts";
+import { type Disagreement, type Sample, testInvariant } from "../cross-check/index.ts";
 import type { NamedAction } from "../named-actions.ts";
 import type { Reporter } from "../report.ts";
 import { Induction } from "./induction.ts";
@@ -45,6 +46,8 @@ export interface InductOptions {
   readonly secondsAlone?: number;
   /** Decides these obligations only; absent: all. */
   readonly share?: Share;
+  /** Real behaviours: if all obligations hold, the candidate must hold in them and the encoding must admit them. */
+  readonly sample?: Sample | undefined;
 }
 
 export interface InductReport {
@@ -120,7 +123,14 @@ async function checkWithin(
     } finally {
       solvers.dispose();
     }
-    return { result, obligations, solver: solvers.name, seconds: solvers.seconds, terms: machine.m.terms.size };
+    return {
+      result,
+      obligations,
+      lost: induction.lost,
+      solver: solvers.name,
+      seconds: solvers.seconds,
+      terms: machine.m.terms.size,
+    };
   };
   const initiation = run("initiation", (induction) => induction.initiation());
   if (slots.size === 1) await initiation;
@@ -129,9 +139,14 @@ async function checkWithin(
   const parts = await Promise.all([initiation, consecution, run("safety", (induction) => induction.safety())]);
   const obligations = parts.flatMap((part) => part.obligations);
   invariant(obligations.length > 0, "an induction proof has obligations");
+  const proved = obligations.every((o) => o.answer === "holds");
+  if (proved && options.sample !== undefined) {
+    testInvariant(problem, options.sample, options.candidate);
+    for (const { lost } of parts) if (lost !== null) throw lost;
+  }
   return {
     obligations,
-    proved: obligations.every((o) => o.answer === "holds"),
+    proved,
     hasInitialState: parts[0].result ?? true,
     impossible: parts[1].result ?? [],
     // one answer without a second one is enough
@@ -147,6 +162,7 @@ async function checkWithin(
 interface Part<T> {
   /** Null where something is not supported. */
   readonly result: T | null;
+  readonly lost: Disagreement | null;
   readonly obligations: readonly Obligation[];
   readonly solver: string;
   readonly seconds: number;

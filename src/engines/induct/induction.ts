@@ -3,6 +3,7 @@ import { checksOf } from "../../ir/checks-of.ts";
 import type { Check, NamedExpr, Problem } from "../../ir/ir.ts";
 import type { Wrong } from "../../ir/wrong.ts";
 import type { Lanes } from "../../solver/lanes.ts";
+import { knowsIntegers } from "../../solver/names.ts";
 import type { Answer, CheckLimits, Solver } from "../../solver/solver.ts";
 import {
   type Machine,
@@ -24,6 +25,7 @@ import type { Trace } from "../../trace/trace.ts";
 import type { Assignment } from "../../../encodings/integer-encoding.ts";
 import { differs } from "../bmc/differs.ts";
 import { confirm } from "../confirm.ts";
+import { coveringPaths, type Disagreement, lostPath, pathsIn } from "../cross-check/index.ts";
 import { type NamedAction, namedActions } from "../named-actions.ts";
 import type { Reporter } from "../report.ts";
 import { splitConjuncts } from "../split-conjuncts.ts";
@@ -84,6 +86,8 @@ interface Asked extends Claim {
 export class Induction {
   /** In the order in which they were asked. */
   readonly obligations: Obligation[] = [];
+  /** A sampled path that the encoding excludes; that is expected where the candidate is not an invariant. */
+  lost: Disagreement | null = null;
   readonly #cx: InductionContext;
   readonly #steps: Step[] = [];
   #open: Asked[] = [];
@@ -121,6 +125,7 @@ export class Induction {
       await this.#within(before, this.#last());
     }
     await this.settle();
+    await this.#crossCheck("initial");
     return isPossible;
   }
 
@@ -154,6 +159,7 @@ export class Induction {
       }
     }
     await this.settle();
+    await this.#crossCheck("anywhere");
     if (!options.perAction || (options.share?.rest ?? 0) > 0) return []; // another job looks at the actions
     const impossible: NamedAction[] = [];
     for (const action of namedActions(problem.program, problem.next)) {
@@ -185,6 +191,16 @@ export class Induction {
     await this.#assert(expansion.inputs);
     this.#exclude(expansionTargets(machine, problem, expansion, !options.complete));
     await this.settle();
+  }
+
+  async #crossCheck(from: "initial" | "anywhere"): Promise<void> {
+    const { machine, options, solvers } = this.#cx;
+    if (options.sample === undefined || this.obligations.some((o) => o.answer !== "holds")) return;
+    const states = this.#steps.map((s) => s.state);
+    this.lost = await lostPath(
+      { machine, states, hasIntegers: knowsIntegers(solvers.name), check: (...query) => solvers.check(...query) },
+      coveringPaths(pathsIn(options.sample, states.length, from)),
+    );
   }
 
   /** A state that is reached by a step outside of ACTION_CONSTRAINT is checked, but goes no further: P need not hold

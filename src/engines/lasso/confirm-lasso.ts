@@ -1,8 +1,8 @@
 import { createLevelled, type Moment } from "../../explicit/index.ts";
 import type { NamedExpr, Problem } from "../../ir/ir.ts";
 import type { Trace } from "../../trace/trace.ts";
-import { printValue } from "../../value/print.ts";
 import { ReplayRefused } from "../confirm.ts";
+import { statesText } from "../states-text.ts";
 import type { Verdict } from "../verdict.ts";
 import { judgeLasso, truthOverLasso } from "./judge-lasso.ts";
 
@@ -38,11 +38,5 @@ export function confirmLasso(
 }
 
 function disagreement(property: NamedExpr, trace: Trace, why: string): ReplayRefused {
-  const states = trace.states.map(
-    (s, i) => `State ${i + 1}:\n${trace.variables.map((v, j) => `  ${v} = ${printValue(s.values[j])}`).join("\n")}`,
-  );
-  return new ReplayRefused(
-    `a counterexample to ${property.name} is wrong: ${why}\n${states.join("\n")}\nBack to state ${(trace.loop ?? 0) + 1}`,
-    trace,
-  );
+  return new ReplayRefused(`a counterexample to ${property.name} is wrong: ${why}\n${statesText(trace)}`, trace);
 }

@@ -36,24 +36,51 @@ export function satisfies(
   evaluator: Evaluator,
   atLevel: (level: number) => void,
 ): boolean {
-  return new LassoSemantics(lasso, program, evaluator, atLevel).truth({ expr: formula, frames: [] })(0);
+  return lassoEvaluator(program, evaluator, atLevel, witnessesIn)(lasso, formula);
+}
+
+/** Candidates for an \E over an infinite set, from the values of a state or step. Without them it has no value. */
+type Witnesses = (values: readonly Value[]) => readonly Value[] | undefined;
+
+/** Returns `satisfies` for many behaviours: each formula is compiled once. */
+export function lassoEvaluator(
+  program: Program,
+  evaluator: Evaluator,
+  atLevel: (level: number) => void,
+  witnesses: Witnesses = () => undefined,
+): (lasso: Lasso, formula: Expr) => boolean {
+  const semantics = new LassoSemantics(program, evaluator, atLevel, witnesses);
+  const truthOf = remember((expr: Expr) => semantics.truth({ expr, frames: [] }));
+  return (lasso, formula) => {
+    semantics.load(lasso);
+    return truthOf(formula)(0);
+  };
 }
 
 class LassoSemantics {
-  readonly #lasso: Lasso;
+  #lasso: Lasso = { states: [], loop: 0 };
+  readonly #known: Map<number, boolean>[] = [];
   readonly #program: Program;
   readonly #evaluator: Evaluator;
   readonly #atLevel: (level: number) => void;
+  readonly #witnesses: Witnesses;
 
-  constructor(lasso: Lasso, program: Program, evaluator: Evaluator, atLevel: (level: number) => void) {
-    this.#lasso = lasso;
+  constructor(program: Program, evaluator: Evaluator, atLevel: (level: number) => void, witnesses: Witnesses) {
+    this.#witnesses = witnesses;
     this.#program = program;
     this.#evaluator = evaluator;
     this.#atLevel = atLevel;
   }
 
+  load(lasso: Lasso): void {
+    this.#lasso = lasso;
+    for (const known of this.#known) known.clear();
+  }
+
   truth(part: Part): TruthAt {
-    return remember(this.#meaning(part));
+    const known = new Map<number, boolean>();
+    this.#known.push(known);
+    return remember(this.#meaning(part), known);
   }
 
   #meaning(part: Part): TruthAt {
@@ -152,7 +179,7 @@ class LassoSemantics {
     return (place) => {
       const values = this.#lasso.states[place];
       this.#atLevel(place + 1);
-      return this.#boolean(expr, this.#evaluator.state(expr, values, witnessesIn(values)));
+      return this.#boolean(expr, this.#evaluator.state(expr, values, this.#witnesses(values)));
     };
   }
 
@@ -161,7 +188,7 @@ class LassoSemantics {
       const values = this.#lasso.states[place];
       const next = this.#lasso.states[place + 1 < this.#lasso.states.length ? place + 1 : this.#lasso.loop];
       this.#atLevel(place + 1);
-      return this.#boolean(expr, this.#evaluator.step(expr, values, next, witnessesIn([...values, ...next])));
+      return this.#boolean(expr, this.#evaluator.step(expr, values, next, this.#witnesses([...values, ...next])));
     };
   }
 

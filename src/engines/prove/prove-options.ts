@@ -34,7 +34,7 @@ export interface ProveOptions extends Omit<CheckOptions, "length" | "maxErrors">
   readonly about?: CertificateSubject;
 }
 
-export interface RecheckLimits {
+export interface RecheckLimits extends Pick<CheckOptions, "crossCheck"> {
   /** How integers become formulas; absent: "auto". */
   readonly encoding?: string;
   readonly timeoutSeconds: number | null;

@@ -424,7 +424,7 @@ class Proof {
     this.#reporter.note(`Something bad is reachable in up to ${depth + 1} steps: looking for a shortest behaviour.`);
     const report = await checkBounded(
       this.#given,
-      { ...this.#options, length: depth + 1, maxErrors: 1, timeoutSeconds: this.#secondsLeft() },
+      { ...this.#options, length: depth + 1, maxErrors: 1, crossCheck: false, timeoutSeconds: this.#secondsLeft() },
       this.#reporter,
     );
     if (report.verdicts[0].kind === "holds")

@@ -1,5 +1,6 @@
 import type { Problem } from "../../ir/ir.ts";
 import { checkBounded } from "../bmc/check-bounded.ts";
+import { sampleOf, testClaim } from "../cross-check/index.ts";
 import { type CheckOptions, type CheckReport, type Reporter, silentReporter } from "../report.ts";
 
 /** The report where the initial states by themselves decide the problem: false assumptions, errors in Init, properties of
@@ -9,9 +10,10 @@ export async function settledAtFirst(
   options: Omit<CheckOptions, "length" | "maxErrors">,
   reporter: Reporter,
 ): Promise<CheckReport | null> {
-  const limits = { length: 0, maxErrors: 1, findVacuous: true };
+  const limits = { length: 0, maxErrors: 1, findVacuous: true, crossCheck: false };
   const report = await checkBounded(problem, { ...options, ...limits }, { ...silentReporter, note: reporter.note });
   const [first] = report.verdicts;
   const noStates = first.kind === "holds" && first.complete; // nothing is reachable
+  if (noStates && options.crossCheck !== false) testClaim(problem, sampleOf(problem), { maxSteps: first.depth });
   return first.kind !== "holds" || noStates || problem.init === null || problem.next === null ? report : null;
 }

@@ -9,7 +9,7 @@ import { composedAction } from "./compose.ts";
 import { inlineArguments, namedBy } from "./arguments.ts";
 import { call, emptyEnvironment, keep, type Piece } from "./context.ts";
 import { compile, condition, fail } from "./expr.ts";
-import { compileBounds, loopOver } from "./loops.ts";
+import { disjunctBlocks, openChoices } from "./action-choice.ts";
 import { joined } from "./join-paths.ts";
 import { selectedAction } from "./action-select.ts";
 import { forAllActions } from "./action-forall.ts";
@@ -22,7 +22,9 @@ export function compileAction(e: Expr, context: ActionContext, next: Continuatio
       return conjunction(e.items, closeLabel(context), next);
     case "or":
       return joined(context, next, (each) =>
-        e.items.forEach((item) => compileAction(item, { ...context, block: context.block.braced("") }, each)),
+        disjunctBlocks(e.items.length, context).forEach((block, i) =>
+          compileAction(e.items[i], { ...context, block }, each),
+        ),
       );
     case "exists":
       return someAction(e, context, next);
@@ -94,10 +96,7 @@ function continueWith(items: readonly Expr[], context: ActionContext, next: Cont
 }
 
 function someAction(e: Extract<Expr, { kind: "forall" | "exists" }>, context: ActionContext, next: Continuation): void {
-  const bounds = compileBounds(e.bindings, context, "\\E");
-  let inner: ActionContext = { ...context, block: context.block.braced("") };
-  // TLC's order: the first variable changes fastest
-  for (const bound of bounds.toReversed()) inner = { ...inner, ...loopOver(bound, inner, false) };
+  let inner = openChoices(e.bindings, context);
   const { label } = context;
   if (label !== null && label.open && !label.fixed) {
     const bound = e.bindings.flatMap((b) => {

@@ -5,7 +5,7 @@ import { isName } from "../../ir/is-name.ts";
 import { letContext } from "./apply.ts";
 import { inlineArguments, namedBy } from "./arguments.ts";
 import { compile } from "./expr.ts";
-import { openLoop } from "./loops.ts";
+import { openChoice } from "./action-choice.ts";
 
 /** The variable that `e` gives a value to when it stands on the left of `=` or `\in`: x' in an action, x in Init. Null
  *  for all else. */
@@ -95,7 +95,7 @@ export function assignFrom(
     `const ${elements} = set(${wrap === "none" ? operand : `powerSet(${operand}, ${site})`}, "\\\\in", ${site});`,
   );
   const choose = (from: ActionContext): void => {
-    const loop = openLoop(elements, { span: set.span, listed: false }, from, false);
+    const loop = openChoice(elements, set.span, from);
     loop.block.line(`${slot} = ${loop.name};`);
     next.generate({ ...withAssigned(from, variable), block: loop.block.child() });
     loop.block.line(`${slot} = undefined;`);
@@ -109,7 +109,7 @@ export function assignFrom(
   const closure = home.braced(`const ${rest} = () =>`, "};");
   next.generate({ ...withAssigned(context, variable), block: closure });
   const open = block.braced(`if (${slot} === undefined)`);
-  const loop = openLoop(elements, { span: set.span, listed: false }, { ...context, block: open }, false);
+  const loop = openChoice(elements, set.span, { ...context, block: open });
   loop.block.line(`${slot} = ${loop.name}; ${rest}(); ${slot} = undefined;`);
   block.line(`else if (${test}) ${rest}();`);
 }

@@ -17,6 +17,7 @@ import { type Interchange, Asymmetry } from "./interchange.ts";
 import type { Outcome } from "./lazy.ts";
 import { randomElement, randomSetOfSubsets, randomSubset } from "./random-choice.ts";
 import { randomFrom } from "./random.ts";
+import type { Sampler } from "./sampler.ts";
 import { requireListed } from "./unlisted.ts";
 
 /** What is being evaluated: decides how an unassigned variable is reported. */
@@ -64,6 +65,8 @@ export class Machine {
   profiled: readonly Expr[] = [];
   /** The values that may be exchanged, where the code was generated to look out for them. */
   interchange: Interchange | null = null;
+  /** Resolves the choices of actions, where the code was generated for that. */
+  sampler: Sampler | null = null;
   /** States between two actions of a composition that a search has found, which TLC counts. */
   between = 0;
   /** The states before the compositions that are under way, innermost last. */

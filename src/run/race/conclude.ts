@@ -2,6 +2,8 @@ import type { Checked } from "../../answer/index.ts";
 import { InternalError } from "../../base/invariant.ts";
 import { noSpan } from "../../base/span.ts";
 import type { Diagnostic } from "../../diagnostic/index.ts";
+import { isDisagreement } from "../../engines/cross-check/disagreement.ts";
+import { isCounterexample } from "../../engines/verdict.ts";
 import type { Abilities, Model, Posed } from "../../model/index.ts";
 import { aliasOf } from "../apply-alias.ts";
 import { runDiagnostic } from "../catalogue.ts";
@@ -25,6 +27,8 @@ export function conclude(model: Model, posed: Posed, states: readonly EngineStat
   const best = bestOf(states, run.signal.aborted ? "interrupted" : "timeout");
   const bug = states.find(({ failure }) => failure?.kind === "bug")?.failure;
   if (best.engine === null && bug != null) throw new InternalError(bug.message);
+  const refuted = states.find(({ failure }) => failure !== null && isDisagreement(failure.message))?.failure;
+  if (refuted != null && !isCounterexample(best.verdict)) throw new InternalError(refuted.message);
   return {
     ...best,
     command: "check",

@@ -1,0 +1,58 @@
+import type { Problem } from "../../ir/ir.ts";
+import type { Machine, StateSym } from "../../symbolic/index.ts";
+import type { Solver } from "../../solver/solver.ts";
+import { knowsIntegers } from "../../solver/names.ts";
+import type { Trace } from "../../trace/trace.ts";
+import {
+  coveringPaths,
+  type Disagreement,
+  type Encoding,
+  lostPath,
+  type Sample,
+  sampleBehaviours,
+  testClaim,
+} from "../cross-check/index.ts";
+import type { CheckOptions, CheckReport } from "../report.ts";
+
+/** The cross-check of one bounded search. A walk is tested against the unrolling when that has the walk's length: later
+ *  steps exclude behaviours that end earlier. A disagreement is held back until the search claims success, because the
+ *  search may still find a violation, or restart without symmetry breaking. */
+export class BoundedCrossCheck {
+  readonly #problem: Problem;
+  readonly #machine: Machine;
+  readonly #solver: Solver;
+  readonly #sample: Sample;
+  readonly #paths: readonly Trace[];
+  #lost: Disagreement | null = null;
+
+  constructor(problem: Problem, machine: Machine, solver: Solver, { length }: CheckOptions) {
+    this.#problem = problem;
+    this.#machine = machine;
+    this.#solver = solver;
+    this.#sample = sampleBehaviours(problem, length);
+    this.#paths = coveringPaths(this.#sample.walks);
+  }
+
+  /** Call after each depth, before the constraints on the last of `states` are asserted. */
+  async unrolled(states: readonly StateSym[]): Promise<void> {
+    const machine = this.#machine;
+    const hasIntegers = knowsIntegers(this.#solver.name);
+    // The solver for pruning has the same assertions and has most guards encoded already, but it knows no integers.
+    const check: Encoding["check"] = async (assumptions, limits) =>
+      hasIntegers
+        ? this.#solver.check(assumptions, limits)
+        : { kind: machine.feasible(assumptions, true) ? "sat" : "unsat" };
+    const paths = this.#paths.filter((path) => path.states.length === states.length);
+    const groups = machine.exchanges.map(({ values }) => values);
+    this.#lost ??= await lostPath({ machine, groups, states, hasIntegers, check }, paths);
+  }
+
+  /** Throws `Disagreement` if the search found no error and the sample contradicts it. Returns the counts to report. */
+  confirm({ verdicts: [verdict], untaken }: Pick<CheckReport, "verdicts" | "untaken">): Record<string, number> {
+    if (verdict.kind !== "holds") return {};
+    const { temporal, complete, depth } = verdict;
+    testClaim(this.#problem, this.#sample, { temporal, untaken, maxSteps: complete ? depth : Infinity });
+    if (this.#lost !== null) throw this.#lost;
+    return { crossCheckedStates: this.#sample.states };
+  }
+}

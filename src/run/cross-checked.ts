@@ -1,0 +1,35 @@
+import { freeSets } from "../engines/all-sizes/free-sets.ts";
+import { checkAssumptions } from "../engines/check-assumptions.ts";
+import { sampleBehaviours, sampleOf, testClaim } from "../engines/cross-check/index.ts";
+import type { CheckReport } from "../engines/report.ts";
+import type { Problem } from "../ir/ir.ts";
+import { makeSet, modelValue } from "../value/index.ts";
+import type { Run } from "./options.ts";
+
+/** Returns the report after its proof, if it has one, passed the cross-check on the model as the user configured it;
+ *  throws `Disagreement` otherwise. `claimed`: the same model with only the checks that the proof covers. */
+export function crossChecked<R extends CheckReport>(problem: Problem, report: R, run: Run, claimed = problem): R {
+  const proof = report.verdicts.find((v) => v.kind === "proved");
+  if (proof === undefined || !run.crossCheck) return report;
+  const sample = sampleOf(problem);
+  testClaim(claimed, sample, { temporal: proof.temporal, untaken: report.untaken });
+  const larger = enlarged(claimed, proof.anySize?.sets ?? []);
+  if (larger !== null) testClaim(larger, sampleBehaviours(larger), {});
+  return { ...report, stats: { ...report.stats, crossCheckedStates: sample.states } };
+}
+
+/** The problem with one more element in each of these sets, to test a proof for any size. Null if there are none, or
+ *  if the assumptions exclude that size. */
+function enlarged(problem: Problem, names: readonly string[]): Problem | null {
+  if (names.length === 0) return null;
+  const definitions = problem.program.definitions.slice();
+  for (const { name, definition, elements } of freeSets(problem.program)) {
+    if (!names.includes(name)) continue;
+    const added = `another ${name}`; // not an identifier, so no configuration has it
+    const value = makeSet([...elements, typeof elements[0] === "string" ? added : modelValue(added)]);
+    const { span } = definitions[definition].body;
+    definitions[definition] = { ...definitions[definition], body: { kind: "literal", value, span } };
+  }
+  const larger = { ...problem, program: { ...problem.program, definitions }, checkDeadlock: false };
+  return checkAssumptions(larger) === null ? larger : null;
+}

@@ -1,0 +1,149 @@
+import { describe, expect, test } from "vitest";
+import { createMachine } from "../../src/engines/create-machine.ts";
+import { lostPath, pathsIn, sampleBehaviours, testClaim } from "../../src/engines/cross-check/index.ts";
+import { checkInductive } from "../../src/engines/induct/check-inductive.ts";
+import { namedActions } from "../../src/engines/named-actions.ts";
+import { silentReporter } from "../../src/engines/report.ts";
+import { check, induct, memoryHost, prove } from "../../src/index.ts";
+import { readModel } from "../../src/model/read-model.ts";
+import { pose } from "../../src/model/index.ts";
+import { crossChecked } from "../../src/run/cross-checked.ts";
+import { begin } from "../../src/run/options.ts";
+import { createSolver } from "../../src/solver/index.ts";
+import { initialStep } from "../../src/symbolic/index.ts";
+import { modelValue } from "../../src/value/index.ts";
+
+function modelOf(body: string, config = "") {
+  const behaviour = config.includes("SPECIFICATION") ? "" : "INIT Init NEXT Next";
+  const head = "EXTENDS Integers, Sequences, FiniteSets, TLC\nCONSTANTS S, A, B\nVARIABLE x";
+  const files = {
+    "M.tla": `---- MODULE M ----\n${head}\n${body}\n====`,
+    "M.cfg": `CONSTANTS S = {a, b, c} A = a B = b ${behaviour} ${config}`,
+  };
+  return readModel({ spec: "M.tla" }, memoryHost(files));
+}
+
+function problemOf(body: string, config = "") {
+  const { problem, diagnostics } = pose(modelOf(body, config));
+  if (problem?.init == null || problem.next === null) throw new Error(JSON.stringify(diagnostics));
+  return { ...problem, init: problem.init, next: problem.next };
+}
+
+function claimNoError(body: string, config = "", length = Infinity) {
+  const problem = problemOf(`Init == x = 0\n${body}`, config);
+  const sample = sampleBehaviours(problem, length);
+  expect(sample.states).toBeGreaterThan(0);
+  testClaim(problem, sample, { temporal: problem.liveness.map((p) => p.name) });
+}
+
+const ring = "Next == x' = (x + 1) % 4";
+const fair = "Spec == Init /\\ [][Next]_x /\\ WF_x(Next)";
+const live = "SPECIFICATION Spec PROPERTY P";
+
+test.each([
+  [`${ring}\nP == x < 3`, "INVARIANT P", "P is violated"],
+  [`${ring}\nP == [][x' > x]_x`, "PROPERTY P", "P is violated"],
+  [`${ring}\nP == x = 1`, "PROPERTY P", "P is violated"],
+  [`${ring}\nP == <<1, 2>>[x + 1] > 0`, "INVARIANT P", "not in its domain"],
+  [`${ring}\nP == x < 2`, "INVARIANT P CONSTRAINT P", "P is violated"],
+  [`${ring} /\\ Assert(x < 2, "two")`, "", "Assert failed"],
+  [`${ring} /\\ x < 2`, "", "a deadlock is reachable"],
+  ["Next == x' \\in 0..10^15\nP == x < 10^15", "INVARIANT P", "P is violated"],
+  ["Next == \\E n \\in Int : x' = n\nP == x >= 0", "INVARIANT P", "P is violated"],
+  ["Next == \\E s \\in Seq(Nat \\ {0}) : x' = Len(s)\nP == x < 2", "INVARIANT P", "P is violated"],
+  ["Next == \\E f \\in [1..30 -> [n: 0..1]] : x' = f[1].n\nP == x = 0", "INVARIANT P", "P is violated"],
+  ["Rare == x' = -1\nNext == Rare \\/ x' \\in 1..10^6\nP == x >= 0", "INVARIANT P", "P is violated"],
+  [`${ring}\n${fair}\nP == <>[](x = 3)`, live, "a fair behaviour violates P"],
+  [`${ring}\nSpec == Init /\\ [][Next]_x\nP == x = 1 ~> x = 2`, live, "a fair behaviour violates P"],
+])("a false claim is refuted: %s", (body, config, reason) => {
+  expect(() => claimNoError(body, config)).toThrow(reason);
+});
+
+test.each([
+  ["beyond a constraint", `${ring}\nC == x < 2\nP == x < 3`, "INVARIANT P CONSTRAINT C"],
+  ["beyond an action constraint", `${ring}\nC == x' < 2\nP == x < 3`, "INVARIANT P ACTION_CONSTRAINT C"],
+  ["a choice that sampling misses", "Next == \\E n \\in 0..10^9 : n = 7654321 /\\ x' = n", ""],
+  ["ENABLED over a wide set", `${ring}\nP == ENABLED (\\E n \\in 0..999 : n = 654 /\\ x' = n)`, "INVARIANT P"],
+  ["a filter", "Next == x' \\in {n \\in Nat : n % 2 = 0}\nP == x % 2 = 0", "INVARIANT P"],
+  ["an unfair lasso", `${ring}\n${fair}\nP == []<>(x = 3)`, live],
+  ["a witness in an infinite set", `${ring}\n${fair}\nP == []<>(\\E n \\in Nat : n = x + 9)`, live],
+  ["an invariant that would take years", `${ring}\nP == \\A s \\in SUBSET (1..60) : x - 9 \\notin s`, "INVARIANT P"],
+  ["a value that doubles", "Next == x' = <<x, x>>", ""],
+])("no false alarm: %s", (_, body, config) => {
+  expect(() => claimNoError(body, config)).not.toThrow();
+});
+
+test("errors beyond the bound do not count", () => {
+  expect(() => claimNoError(`${ring}\nP == x < 3`, "INVARIANT P", 2)).not.toThrow();
+  expect(() => claimNoError(`${ring}\nP == x < 3`, "INVARIANT P", 3)).toThrow("P is violated");
+});
+
+test("claims about dead actions and about the end of all behaviours are tested", () => {
+  const problem = problemOf("Init == x = 0\nUp == x < 2 /\\ x' = x + 1\nBack == x = 2 /\\ x' = 0\nNext == Up \\/ Back");
+  const sample = sampleBehaviours(problem);
+  const back = namedActions(problem.program, problem.next)[1];
+  expect(() => testClaim(problem, sample, { untaken: [{ ...back, steps: 2 }] })).not.toThrow();
+  expect(() => testClaim(problem, sample, { untaken: [{ ...back, steps: 3 }] })).toThrow("Back is taken");
+  expect(() => testClaim(problem, sample, { untaken: [{ ...back, steps: null }] })).toThrow("Back is taken");
+  expect(() => testClaim(problem, sample, { maxSteps: 2 })).toThrow("goes on");
+});
+
+test("a proof for any size is tested with one more element", () => {
+  const problem = problemOf(
+    "Init == x = {}\nNext == \\E s \\in S : x' = x \\cup {s}\nP == Cardinality(x) < 4",
+    "INVARIANT P",
+  );
+  const claim = (sets: string[]) => () => {
+    const proof = { kind: "proved", invariant: "P", properties: ["P"], anySize: { sets, quorums: [] } } as const;
+    const rest = { warnings: [], stats: { solverSeconds: 0, terms: 0 }, depth: 0, engine: "", solver: "" };
+    crossChecked(problem, { ...rest, verdicts: [proof] }, begin({}));
+  };
+  expect(claim([])).not.toThrow();
+  expect(claim(["S"])).toThrow("P is violated");
+});
+
+describe("the encoding must admit real states", () => {
+  test.each([
+    ["x \\in 0..3", "x \\in 0..3", false, true],
+    ["x \\in 0..3", "x \\in 0..2", false, false],
+    ["x \\in SUBSET {1, 2}", "x \\in {{}, {1}, {2}}", false, false],
+    ["x \\in {<<>>, <<1>>}", "x \\in {<<1>>, <<1, 2>>}", false, false],
+    ["x = 5000", "x \\in 0..4999", false, false],
+    ["x = (B :> {A})", "x = (A :> {B})", false, false],
+    ["x = (B :> {A})", "x = (A :> {B})", true, true],
+    ["x = (B :> {A})", "x = (A :> {A})", true, false],
+  ])("%s in %s, permuted: %s", async (real, encoded, isPermuted, isAdmitted) => {
+    const [source, target] = [real, encoded].map((init) => problemOf(`Init == ${init}\nNext == x' = x`));
+    const machine = createMachine(target.program, "mixed");
+    const step = initialStep(machine, target.init);
+    const solver = await createSolver("sat", machine.m.terms);
+    for (const t of [...step.inputs, step.taken]) solver.assert(t);
+    const groups = isPermuted ? [["a", "b", "c"].map(modelValue)] : [];
+    const encoding = { machine, groups, states: [step.state], hasIntegers: false, check: solver.check.bind(solver) };
+    const lost = await lostPath(encoding, pathsIn(sampleBehaviours(source, 0), 1, "initial"));
+    expect(lost === null).toBe(isAdmitted);
+  });
+
+  test.each([
+    ["x' = (x + 2) % 4", "the encoding excludes"],
+    ["x' = x + 1", "P is violated"],
+  ])("an induction that has lost the step %s is refuted", async (step, reason) => {
+    const problem = problemOf(`Init == x = 0\n${ring}\nP == x \\in 0..3`, "INVARIANT P");
+    const sample = sampleBehaviours(problemOf(`Init == x = 0\nNext == ${step}`));
+    const task = { candidate: problem.checks[0], safety: [], complete: true, perAction: true, length: 1, maxErrors: 1 };
+    const means = { view: null, solver: "auto", encoding: "auto", timeoutSeconds: null, signal: begin({}).signal };
+    await expect(checkInductive(problem, { ...task, ...means, sample }, silentReporter)).rejects.toThrow(reason);
+  });
+});
+
+test.each([true, false])("every symbolic success is cross-checked, on by default: %s", async (isOn) => {
+  const model = modelOf(`Init == x = 0\n${ring}\nP == x \\in 0..3`, "INVARIANT P");
+  const options = isOn ? {} : { crossCheck: false };
+  const answers = [
+    await check(model, { ...options, engines: ["bounded"] }),
+    await prove(model, options),
+    await induct(model, { ...options, candidate: ["P"] }),
+  ];
+  expect(answers.map((a) => a.verdict.kind)).toEqual(["holds", "proved", "proved"]);
+  expect(answers.map((a) => a.stats.crossCheckedStates > 0)).toEqual([isOn, isOn, isOn]);
+});
