@@ -10,10 +10,12 @@ export default defineConfig({
   ],
   test: {
     include: ["test/**/*.test.ts"],
-    globalSetup: ["test/build-workers.ts", "test/build-talus.ts"],
+    globalSetup: "test/build-talus.ts",
     setupFiles: "test/random-seed.ts",
     testTimeout: 120_000,
     hookTimeout: 120_000,
     maxWorkers: 2,
+    isolate: false, // importing the source again for each file takes longer than most tests
+    experimental: { fsModuleCache: true },
   },
 });

@@ -21,6 +21,8 @@ export default async function buildTalus(project: TestProject): Promise<() => vo
     bundle(dist).catch((error: unknown) => console.warn(`Talus was not built: ${String(error).split("\n")[0]}`));
   writeFileSync(join(dist, "start.mjs"), 'import { main } from "./main.js"; await main(process.argv.slice(2));');
   await build();
+  // Tests that import the source start its workers from here, see `workerFile`.
+  process.env.TALUS_WORKERS_FOLDER = dist;
   project.onTestsRerun(build);
   project.provide("dist", dist);
   return () => rmSync(dist, { recursive: true, force: true });

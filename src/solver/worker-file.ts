@@ -1,11 +1,9 @@
-import { existsSync } from "node:fs";
-import { fileURLToPath } from "node:url";
+import { pathToFileURL } from "node:url";
 
 /** The bundle of the worker thread `name`: beside this file in `dist/`; where the source itself is run (tests), where
- *  `test/build-workers.ts` puts it. */
+ *  `test/build-talus.ts` puts it. */
 export function workerFile(name: string): URL {
-  const bundled = new URL(`./${name}.js`, import.meta.url);
-  return existsSync(fileURLToPath(bundled))
-    ? bundled
-    : new URL(`../../node_modules/.cache/talus-workers/${name}.js`, import.meta.url);
+  return import.meta.url.endsWith(".ts")
+    ? pathToFileURL(`${process.env.TALUS_WORKERS_FOLDER}/${name}.js`)
+    : new URL(`./${name}.js`, import.meta.url);
 }

@@ -1,6 +1,6 @@
 import { execFileSync } from "node:child_process";
 import { build } from "esbuild";
-import { describe, expect, test } from "vitest";
+import { describe, expect, inject, test } from "vitest";
 import { z3Solver } from "../../src/solver/index.ts";
 import { TermTable } from "../../src/term/term-table.ts";
 import { pigeonhole } from "./circuits.ts";
@@ -45,7 +45,7 @@ describe("embedded Z3", () => {
       solver.check([]).then((answer) => console.log(answer.kind, answer.detail ?? ""));`;
     const root = new URL("../..", import.meta.url).pathname;
     // beside the bundles of the workers, where a built program looks for them
-    const outfile = `${root}node_modules/.cache/talus-workers/program-of-a-test.mjs`;
+    const outfile = `${inject("dist")}/program-of-a-test.mjs`;
     await build({
       stdin: { contents: script, resolveDir: root },
       bundle: true,
