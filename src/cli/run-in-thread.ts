@@ -1,4 +1,4 @@
-import { timerMilliseconds } from "../base/timer-milliseconds.ts";
+import { timerMilliseconds } from "../runtime/timer-milliseconds.ts";
 import { totalmem } from "node:os";
 import { Worker } from "node:worker_threads";
 import { InternalError } from "../base/invariant.ts";

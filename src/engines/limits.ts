@@ -1,4 +1,4 @@
-import { nextTurn } from "../base/next-turn.ts";
+import { nextTurn } from "../runtime/next-turn.ts";
 import type { Verdict } from "./verdict.ts";
 
 /** What ends a search before it is done. */

@@ -21,7 +21,7 @@ export interface EvaluatorOptions extends Partial<Surroundings> {
   readonly profiler?: Profiler;
   /** Values that may be exchanged: Asymmetry is thrown where something depends on their order. */
   readonly interchange?: Interchange | undefined;
-  /** Searches find some of the states, in random order, and evaluations can be `metered`. */
+  /** Searches find some of the states, in random order. */
   readonly sampler?: Sampler;
 }
 

@@ -21,4 +21,3 @@ export { replay, type Replayed } from "./replay.ts";
 export { type Interchange, Asymmetry } from "./runtime/interchange.ts";
 export { witnessesIn } from "./witnesses.ts";
 export { Sampler } from "./runtime/sampler.ts";
-export { metered, spend, type WorkBudget } from "./runtime/work.ts";

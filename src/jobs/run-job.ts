@@ -1,4 +1,4 @@
-import { timerMilliseconds } from "../base/timer-milliseconds.ts";
+import { timerMilliseconds } from "../runtime/timer-milliseconds.ts";
 import { totalmem } from "node:os";
 import type { Verdict } from "../engines/verdict.ts";
 import { askThread } from "../run/race/ask-thread.ts";

@@ -1,4 +1,4 @@
-import { within } from "../base/within.ts";
+import { within } from "../runtime/within.ts";
 import { isDisagreement } from "../engines/cross-check/disagreement.ts";
 import type { ProveReport } from "../engines/prove/prove-options.ts";
 import { secondsAlone } from "./workers.ts";

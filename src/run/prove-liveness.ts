@@ -1,5 +1,5 @@
 import type { Details } from "../answer/index.ts";
-import { nextTurn } from "../base/next-turn.ts";
+import { nextTurn } from "../runtime/next-turn.ts";
 import { ReplayRefused } from "../engines/confirm.ts";
 import { confirmLasso } from "../engines/lasso/index.ts";
 import { NotCheckable } from "../engines/liveness/translate.ts";

@@ -1,4 +1,4 @@
-import { nextTurn } from "../base/next-turn.ts";
+import { nextTurn } from "../runtime/next-turn.ts";
 import type { ProveReport } from "../engines/prove/prove-options.ts";
 import { silentReporter } from "../engines/report.ts";
 import type { Problem } from "../ir/ir.ts";

@@ -2,7 +2,7 @@ import { MessageChannel, Worker } from "node:worker_threads";
 import { InternalError } from "../base/invariant.ts";
 import type { HelperThread, StartHelper } from "../engines/explore/helpers.ts";
 import { copyOf, type Model } from "../model/index.ts";
-import { workerFile } from "../solver/worker-file.ts";
+import { workerFile } from "../runtime/worker-file.ts";
 import type { ExploreWorkerData } from "./explore-worker.ts";
 
 /** Starts helper threads of a search that get a copy of the model; undefined where only this thread can read its

@@ -1,6 +1,6 @@
 import type { Checked, Followed } from "../answer/index.ts";
 import { unknownProcess } from "./unknown-process.ts";
-import { nextTurn } from "../base/next-turn.ts";
+import { nextTurn } from "../runtime/next-turn.ts";
 import { noSpan } from "../base/span.ts";
 import type { Diagnostic } from "../diagnostic/index.ts";
 import { Follower, type FollowOptions, followTogether, type LineAnswer } from "../engines/follow/index.ts";

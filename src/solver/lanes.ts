@@ -1,4 +1,4 @@
-import { nextTurn } from "../base/next-turn.ts";
+import { nextTurn } from "../runtime/next-turn.ts";
 import type { Term } from "../term/term-table.ts";
 import type { Slots } from "../base/slots.ts";
 import type { Answer, CheckLimits, Solver } from "./solver.ts";

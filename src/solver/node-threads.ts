@@ -1,11 +1,11 @@
 import { Worker, type WorkerOptions } from "node:worker_threads";
 import type { TermTable } from "../term/term-table.ts";
-import { heapForHelper } from "./heap-limit.ts";
+import { heapForHelper } from "../runtime/heap-limit.ts";
 import type { SatOptions } from "./sat-solver.ts";
 import type { Solver } from "./solver.ts";
 import type { SatStart, Z3Start } from "./thread-protocol.ts";
 import { type SolverThread, ThreadSolver } from "./thread-solver.ts";
-import { workerFile } from "./worker-file.ts";
+import { workerFile } from "../runtime/worker-file.ts";
 import { z3Module } from "./z3-module.ts";
 
 export interface Z3Options {

@@ -2,7 +2,7 @@ import { Worker } from "node:worker_threads";
 import type { QuantifiedSolver } from "./quantified.ts";
 import { defaultMegabytes } from "./node-threads.ts";
 import type { Z3Start } from "./thread-protocol.ts";
-import { workerFile } from "./worker-file.ts";
+import { workerFile } from "../runtime/worker-file.ts";
 import { z3Module } from "./z3-module.ts";
 
 /** How much Z3 may do for one question, in its own unit: a few seconds. */

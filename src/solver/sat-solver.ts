@@ -1,5 +1,5 @@
 import { invariant } from "../base/invariant.ts";
-import { nextTurn } from "../base/next-turn.ts";
+import { nextTurn } from "../runtime/next-turn.ts";
 import { type ProofSink, Sat, type SatAnswer } from "../sat/index.ts";
 import { Evaluator } from "../term/evaluate.ts";
 import { FALSE, not, TRUE, type Term, type TermTable } from "../term/term-table.ts";

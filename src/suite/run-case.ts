@@ -1,8 +1,8 @@
-import { timerMilliseconds } from "../base/timer-milliseconds.ts";
+import { timerMilliseconds } from "../runtime/timer-milliseconds.ts";
 import { Worker } from "node:worker_threads";
 import type { EngineName } from "../answer/index.ts";
 import type { Certificate } from "../engines/prove/certificate-module.ts";
-import { workerFile } from "../solver/worker-file.ts";
+import { workerFile } from "../runtime/worker-file.ts";
 import type { CaseMessage, CaseOrder } from "./case-messages.ts";
 import { type Found, nothingFound } from "./found.ts";
 import type { Inputs } from "./inputs.ts";

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { availableParallelism, totalmem } from "node:os";
 import { hasErrors } from "../diagnostic/index.ts";
 import { diskHost } from "../model/disk-host.ts";
-import { workerFile } from "../solver/worker-file.ts";
+import { workerFile } from "../runtime/worker-file.ts";
 import type { CaseOrder } from "./case-messages.ts";
 import { type Difference, differences, isUndecided } from "./differences.ts";
 import { type Case, findCases } from "./find-cases.ts";

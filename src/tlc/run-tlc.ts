@@ -1,4 +1,4 @@
-import { timerMilliseconds } from "../base/timer-milliseconds.ts";
+import { timerMilliseconds } from "../runtime/timer-milliseconds.ts";
 import { spawn } from "node:child_process";
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

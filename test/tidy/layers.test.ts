@@ -7,6 +7,7 @@ import { sourceFiles } from "./sources.ts";
  *  in. */
 const layers: readonly (string | readonly string[])[] = [
   "src/base",
+  "src/runtime",
   "src/diagnostic",
   "src/value",
   "src/outside",

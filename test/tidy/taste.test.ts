@@ -16,7 +16,7 @@ function find(pattern: RegExp): readonly string[] {
 }
 
 test("no pass reads the clock, chance or the process", () => {
-  const allowed = /^src\/(cli|run|suite|solver|model\/disk-host)/;
+  const allowed = /^src\/(cli|run|runtime|suite|solver|model\/disk-host)/;
   const impure = /\bMath\.random\b|\bDate\.now\b|\bnew Date\b|\bprocess\.(?:env|argv|exit|std)/;
   const stopwatch = /\bperformance\.now\b/; // engines measure their limits
   expect(find(impure).filter((line) => !allowed.test(line))).toEqual([]);

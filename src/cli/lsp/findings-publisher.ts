@@ -1,5 +1,5 @@
 import { type Connection, type Diagnostic as Shown, DiagnosticSeverity } from "vscode-languageserver/node";
-import { nextTurn } from "../../base/next-turn.ts";
+import { nextTurn } from "../../runtime/next-turn.ts";
 import type { Diagnostic } from "../../diagnostic/index.ts";
 import { findingsOf, rememberParsed } from "../../language/index.ts";
 import { reportBug } from "../bug-report.ts";

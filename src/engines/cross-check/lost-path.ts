@@ -6,7 +6,7 @@ import type { Trace } from "../../trace/trace.ts";
 import type { Value } from "../../value/value.ts";
 import { keyOf } from "../named-actions.ts";
 import { hashOf } from "../state-map.ts";
-import { budget } from "./budget.ts";
+import { tuning } from "../../runtime/index.ts";
 import { Disagreement } from "./disagreement.ts";
 import { Matcher } from "./matcher.ts";
 import { type Sample, statesWithin } from "./sample.ts";
@@ -29,8 +29,8 @@ export async function lostPath(encoding: Encoding, paths: readonly Trace[]): Pro
   const { m } = encoding.machine;
   const matcher = new Matcher(m, encoding.groups ?? []);
   const limits = {
-    conflicts: budget.conflicts,
-    ...(encoding.hasIntegers ? { milliseconds: budget.z3Milliseconds } : {}),
+    conflicts: tuning.crossCheck.conflicts,
+    ...(encoding.hasIntegers ? { milliseconds: tuning.crossCheck.z3Milliseconds } : {}),
   };
   const marks = { seen: new Uint8Array(0) };
   const isSupported = (t: Term): boolean => {
@@ -58,10 +58,10 @@ export function coveringPaths(paths: readonly Trace[]): readonly Trace[] {
   for (const path of distinct.toReversed()) {
     const { size } = actions;
     for (const { action } of path.states.slice(1)) if (action !== null) actions.add(keyOf(action));
-    if (actions.size > size && chosen.size < budget.maxPaths) chosen.add(path);
+    if (actions.size > size && chosen.size < tuning.crossCheck.maxPaths) chosen.add(path);
   }
-  const stride = Math.max(1, Math.floor(distinct.length / budget.minPaths));
-  for (let i = 0; i < distinct.length && chosen.size < budget.minPaths; i += stride) chosen.add(distinct[i]);
+  const stride = Math.max(1, Math.floor(distinct.length / tuning.crossCheck.minPaths));
+  for (let i = 0; i < distinct.length && chosen.size < tuning.crossCheck.minPaths; i += stride) chosen.add(distinct[i]);
   return [...chosen];
 }
 

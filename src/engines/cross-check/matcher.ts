@@ -5,7 +5,7 @@ import type { Guarded, Sym } from "../../symbolic/sym.ts";
 import type { SymTable } from "../../symbolic/sym-table.ts";
 import { FALSE, not, type Term, TRUE } from "../../term/term-table.ts";
 import { domainList, equalValues, isFunction, rangeList, type Value } from "../../value/index.ts";
-import { budget } from "./budget.ts";
+import { tuning } from "../../runtime/index.ts";
 
 /** Encodes that guarded values are given concrete values, after a permutation within each of `groups` that the solver
  *  chooses. It does not use the symbolic evaluator's equality, which is under test. A lazy set or function matches any
@@ -91,7 +91,7 @@ export class Matcher {
     same: (cell: C, value: Value, index: number) => Term,
   ): Term {
     const { terms } = this.#m;
-    if (cells.length * values.length > budget.comparisons) return TRUE;
+    if (cells.length * values.length > tuning.crossCheck.comparisons) return TRUE;
     const rows: Term[][] = [];
     for (const cell of cells) {
       const row = values.map((value, i) => same(cell, value, i));

@@ -1,17 +1,8 @@
-import {
-  createLevelled,
-  EvaluationError,
-  type Levelled,
-  metered,
-  Sampler,
-  spend,
-  truthOf,
-  type WorkBudget,
-} from "../../explicit/index.ts";
+import { createLevelled, EvaluationError, type Levelled, Sampler, truthOf } from "../../explicit/index.ts";
 import type { Expr, NamedExpr, Problem } from "../../ir/ir.ts";
 import type { TraceState } from "../../trace/trace.ts";
 import { domainList, isFunction, rangeList, type Value } from "../../value/index.ts";
-import { budget } from "./budget.ts";
+import { metered, spend, ticks, tuning } from "../../runtime/index.ts";
 
 type State = readonly Value[];
 
@@ -30,7 +21,7 @@ const enough = new Error("one state is enough");
 export class Probe {
   readonly sampler = new Sampler(1);
   readonly levelled: Levelled;
-  readonly #work: WorkBudget = { ticks: budget.ticks };
+  #ticksLeft: number = tuning.crossCheck.ticks;
   readonly #tooCostly = new Set<Expr>();
 
   constructor({ program, checkDeadlock }: Problem) {
@@ -39,8 +30,8 @@ export class Probe {
 
   /** Runs an evaluation of `expr`. An expression that has exceeded its budget is not evaluated again. */
   attempt<T>(expr: Expr, run: () => T | EvaluationError): Probed<T> {
-    if (this.#tooCostly.has(expr)) return undefined;
-    const result = metered(this.#work, budget.ticksAtOnce, () => {
+    if (this.#ticksLeft <= 0 || this.#tooCostly.has(expr)) return undefined;
+    const { result, ticks } = metered(tuning.crossCheck.ticksAtOnce, () => {
       try {
         return run();
       } catch (error) {
@@ -48,6 +39,7 @@ export class Probe {
         throw error;
       }
     });
+    this.#ticksLeft -= ticks;
     if (result === undefined) this.#tooCostly.add(expr);
     return result instanceof EvaluationError && !definiteErrors.has(result.diagnostic.code) ? undefined : result;
   }
@@ -85,9 +77,9 @@ export class Probe {
 
 /** A value that doubles with each step costs one tick to make, so its size is charged too. */
 function spendSize(value: Value): void {
-  spend(
-    typeof value === "bigint" ? value.toString(32).length : typeof value === "string" ? 1 + (value.length >> 5) : 1,
-  );
+  const size =
+    typeof value === "bigint" ? value.toString(32).length : typeof value === "string" ? 1 + (value.length >> 5) : 1;
+  spend(size * ticks.explicitStep);
   if (typeof value !== "object") return;
   if (value.kind === "set") value.elements.forEach(spendSize);
   if (value.kind === "function") domainList(value).forEach(spendSize);

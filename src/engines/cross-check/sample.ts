@@ -6,7 +6,7 @@ import type { Expr, Problem } from "../../ir/ir.ts";
 import { splitNext } from "../../ir/split-next.ts";
 import type { Trace, TraceState } from "../../trace/trace.ts";
 import { StateMap } from "../state-map.ts";
-import { budget } from "./budget.ts";
+import { tuning } from "../../runtime/index.ts";
 import { Probe } from "./probe.ts";
 
 /** A behaviour from an initial state. As in TLC, only its last state and step may be outside the constraints. */
@@ -30,8 +30,8 @@ export function sampleBehaviours(problem: Problem, length = Infinity): Sample {
   if (init === null || next === null) return { walks: [], states: 0 };
   const walker = new Walker(problem, init, next);
   const walks: Walk[] = [];
-  for (let left: number = budget.states; left > 0; ) {
-    const walk = walker.walk(Math.min(length, budget.length));
+  for (let left: number = tuning.crossCheck.states; left > 0; ) {
+    const walk = walker.walk(Math.min(length, tuning.crossCheck.length));
     left -= Math.max(minWalkCost, walk.states.length);
     if (walk.states.length > 0 || walk.end instanceof EvaluationError) walks.push(walk);
   }

@@ -2,7 +2,7 @@ import type { Expr, NamedExpr, Problem } from "../../ir/ir.ts";
 import type { Trace } from "../../trace/trace.ts";
 import { lassoEvaluator, NoMeaning } from "../lasso/evaluate-lasso.ts";
 import { hashOf, sameState } from "../state-map.ts";
-import { budget } from "./budget.ts";
+import { tuning } from "../../runtime/index.ts";
 import { Disagreement } from "./disagreement.ts";
 import { Probe } from "./probe.ts";
 import { type Sample, statesWithin, type Walk } from "./sample.ts";
@@ -18,7 +18,7 @@ export function testLassos(problem: Problem, { walks }: Sample, property: NamedE
     probe.attempt(formula, () => satisfies({ states: states.map((s) => s.values), loop }, formula)) === truth;
   // Cycles and final states are the likeliest to be fair; stuttering elsewhere is fair only where fairness is missing.
   const lassos = [walks.flatMap(closedLassos), walks.flatMap(stutteringLassos)].flatMap((all) =>
-    [...probe.sampler.shuffled(all)].slice(0, budget.lassos / 2),
+    [...probe.sampler.shuffled(all)].slice(0, tuning.crossCheck.lassos / 2),
   );
   try {
     for (const lasso of lassos)

@@ -1,4 +1,4 @@
-import { nextTurn } from "../../base/next-turn.ts";
+import { nextTurn } from "../../runtime/next-turn.ts";
 import { InternalError, invariant } from "../../base/invariant.ts";
 import { checksOf } from "../../ir/checks-of.ts";
 import type { Problem } from "../../ir/ir.ts";

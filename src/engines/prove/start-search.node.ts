@@ -1,7 +1,7 @@
 // Starts further searches. A browser gets `start-search.browser.ts` in place of this file.
 import { Worker } from "node:worker_threads";
-import { heapForHelper } from "../../solver/heap-limit.ts";
-import { workerFile } from "../../solver/worker-file.ts";
+import { heapForHelper } from "../../runtime/heap-limit.ts";
+import { workerFile } from "../../runtime/worker-file.ts";
 import type { SearchOrder, SentResult } from "./search-together.ts";
 
 /** Starts a search in a thread of its own; the function that comes back ends it. A thread that fails tells nothing. */

@@ -1,4 +1,4 @@
-import { nextTurn } from "../../base/next-turn.ts";
+import { nextTurn } from "../../runtime/next-turn.ts";
 import type { Check, Problem } from "../../ir/ir.ts";
 import type { BadTerm, TransitionSystem } from "../../system/transition-system.ts";
 import { FALSE } from "../../term/term-table.ts";

@@ -1,12 +1,11 @@
+import { ticks } from "../../runtime/tuning.ts";
+
+/** The heads of loops and functions: generated code counts its work there. */
+const repeats = /^(for|function) |=>$/;
+
 /** Statements of generated code, in order; a nested block can be filled in later. */
 export class Block {
   readonly #parts: (string | Block)[] = [];
-  readonly #isMetered: boolean;
-
-  /** `isMetered`: entering a braced block spends a tick, see `runtime/work.ts`. */
-  constructor(isMetered = false) {
-    this.#isMetered = isMetered;
-  }
 
   line(text: string): void {
     this.#parts.push(text);
@@ -14,14 +13,14 @@ export class Block {
 
   /** A place in the middle of this block. */
   child(): Block {
-    const block = new Block(this.#isMetered);
+    const block = new Block();
     this.#parts.push(block);
     return block;
   }
 
   /** The same, for the body of a statement such as `if (...) {`. */
   braced(head: string, tail = "}"): Block {
-    this.line(`${head} {${this.#isMetered ? " spend(1);" : ""}`);
+    this.line(`${head} {${repeats.test(head) ? ` spend(${ticks.explicitStep});` : ""}`);
     const block = this.child();
     this.line(tail);
     return block;

@@ -32,7 +32,7 @@ export class CodeBase {
   readonly profiled: Expr[] | null;
   /** Whether the code looks out for what depends on the order of values that may be exchanged. */
   readonly watched: boolean;
-  /** Whether the code leaves the choices of actions to a sampler, and counts its work. */
+  /** Whether the code leaves the choices of actions to a sampler. */
   readonly sampled: boolean;
   readonly #constantIndex = new Map<number, number[]>();
   readonly #fieldLists = new Map<string, readonly string[]>();
@@ -133,14 +133,13 @@ export class Unit {
   /** Whether successors are reported with the arguments of their action. */
   readonly labelled: boolean;
   readonly head = new Block();
-  readonly body: Block;
+  readonly body = new Block();
   readonly #imported = new Set<string>();
   readonly #made: string[] = [];
   readonly #queue: (() => void)[] = [];
 
   constructor(base: CodeBase, options: { readonly traced: boolean; readonly labelled: boolean }) {
     this.base = base;
-    this.body = new Block(base.sampled);
     this.traced = options.traced;
     this.labelled = options.labelled;
   }

@@ -19,7 +19,7 @@ import { chosen, foldInAnyOrder, unmoved, withChosen } from "./interchange.ts";
 import { Thunk } from "./thunk.ts";
 import { evaluated, requireListed } from "./unlisted.ts";
 import { intervalSize } from "../../value/sizes.ts";
-import { spend } from "./work.ts";
+import { spend } from "../../runtime/work.ts";
 
 /** An operation without a value, by the code of its message. */
 function failConstruct(code: "E507" | "E522" | "E523" | "E532", construct: string, site: Site): never {

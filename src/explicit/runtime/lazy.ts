@@ -6,7 +6,7 @@ import { attempt } from "./demand.ts";
 import { comparing, Failure, type Site } from "./failure.ts";
 import type { LazyFunction } from "./lazy-function.ts";
 import { UnlistedSet } from "./unlisted.ts";
-import { spend } from "./work.ts";
+import { spend, ticks } from "../../runtime/index.ts";
 
 /** What an expression of compiled code yields: a value, or something that becomes one only where it must. */
 export type Outcome = Value | LazySet | LazyFunction;
@@ -84,8 +84,8 @@ export abstract class LazySet {
     const list: Value[] = [];
     if (this.finite && this.ordered && this.exact && this.size > maxSetSize) failSize(this.text(), this.size, site);
     if (!this.finite) throw new Failure(site, (span) => evaluationDiagnostic("E514", { set: this.text() }, span));
-    spend(this.size);
     for (const element of this.walk(site)) {
+      spend(ticks.explicitStep);
       list.push(element);
       if (list.length > maxSetSize) failSize(this.text(), this.size, site);
     }

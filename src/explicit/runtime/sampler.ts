@@ -18,7 +18,7 @@ import {
 } from "./lazy-sets.ts";
 import { randomFrom } from "./random.ts";
 import { makeSetOf } from "./sets.ts";
-import { spend } from "./work.ts";
+import { spend, ticks } from "../../runtime/index.ts";
 
 /** A lazy set of up to this size is enumerated; a larger one is sampled. */
 const maxEnumerated = 128;
@@ -72,7 +72,7 @@ export class Sampler {
 
   /** Undefined: this attempt found no member. */
   #draw(set: AnySet, site: Site): Value | undefined {
-    spend(1);
+    spend(ticks.explicitStep);
     if (set.kind === "set" || set.size === 0) return this.#pick(elementsOf(set, site));
     if (set instanceof Interval) return this.#between(BigInt(set.low), BigInt(set.high));
     if (set instanceof InfiniteSet) {

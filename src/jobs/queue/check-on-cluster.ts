@@ -1,5 +1,5 @@
 import type { Checked } from "../../answer/index.ts";
-import { within } from "../../base/within.ts";
+import { within } from "../../runtime/within.ts";
 import type { Model } from "../../model/index.ts";
 import { check, type CheckOptions, isForBounded } from "../../run/check.ts";
 import { whenReady } from "../../run/race/when-ready.ts";

@@ -1,6 +1,6 @@
 import type { Redis } from "ioredis";
 import { version } from "../../answer/version.ts";
-import { within } from "../../base/within.ts";
+import { within } from "../../runtime/within.ts";
 
 /** Jobs of one version of Talus: workers of another one leave them alone. */
 export const queueName = `jobs-${version}`;

@@ -1,4 +1,4 @@
-import { timerMilliseconds } from "../../base/timer-milliseconds.ts";
+import { timerMilliseconds } from "../../runtime/timer-milliseconds.ts";
 import type { EngineName } from "../../answer/index.ts";
 import { invariant } from "../../base/invariant.ts";
 import type { Reporter, StepProgress } from "../../engines/report.ts";

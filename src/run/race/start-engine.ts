@@ -5,7 +5,7 @@ import type { StepProgress } from "../../engines/report.ts";
 import type { Verdict } from "../../engines/verdict.ts";
 import type { ModelCopy } from "../../model/index.ts";
 import { withholdEnvironment } from "../../outside/index.ts";
-import { workerFile } from "../../solver/worker-file.ts";
+import { workerFile } from "../../runtime/worker-file.ts";
 import { reviveTrace } from "../../trace/index.ts";
 import { modelValue } from "../../value/index.ts";
 import type { EngineMessage, EngineOrder, PlainOptions, SentAnswer } from "./engine-messages.ts";

@@ -1,0 +1,37 @@
+import { timerMilliseconds } from "./timer-milliseconds.ts";
+
+/** Returns a function that gives the wall-clock seconds since now. For reports only: decisions use `workwatch`. */
+export function stopwatch(): () => number {
+  const start = performance.now();
+  return () => (performance.now() - start) / 1000;
+}
+
+/** Returns the seconds since 1970. */
+export const epochSeconds = (): number => Date.now() / 1000;
+
+/** A time limit that the user has set. */
+export interface Deadline {
+  /** Returns the seconds that are left, or null without a limit. At least a millisecond: some solvers read 0 as no limit. */
+  readonly left: () => number | null;
+  readonly expired: () => boolean;
+  /** Calls `action` when the time is over; returns a function that cancels that. */
+  readonly onExpiry: (action: () => void) => () => void;
+}
+
+/** Returns the deadline so many seconds from now; null: no limit. */
+export function deadlineIn(seconds: number | null): Deadline {
+  if (seconds === null) return { left: () => null, expired: () => false, onExpiry: () => () => {} };
+  const elapsed = stopwatch();
+  const left = (): number => Math.max(0.001, seconds - elapsed());
+  const expired = (): boolean => elapsed() >= seconds;
+  const onExpiry = (action: () => void): (() => void) => {
+    let timer: ReturnType<typeof setTimeout>;
+    // a timer may fire a little early, and cannot wait for more than 24 days
+    const wait = (): void => {
+      timer = setTimeout(() => (expired() ? action() : wait()), timerMilliseconds(left() * 1000));
+    };
+    wait();
+    return () => clearTimeout(timer);
+  };
+  return { left, expired, onExpiry };
+}

@@ -1,0 +1,8 @@
+// runtime: counted work, the wall clock, and the scheduler; the only place that starts a worker or computes a deadline.
+// Invariant: without a time limit and Ctrl-C, no decision reads the clock, so a run does the same under any load.
+// Start reading at `work.ts`, then `budget.ts` and `scheduler.ts`. All tuning constants are in `tuning.ts`.
+// Files named `*.node.ts` need Node and are imported directly.
+export { type Budget, budgetOf, checkpoint, every, linkedSignal, workwatch } from "./budget.ts";
+export { type Deadline, deadlineIn, epochSeconds, stopwatch } from "./clock.ts";
+export { ticks, tuning } from "./tuning.ts";
+export { metered, spend, ticksPerSecond } from "./work.ts";

@@ -1,0 +1,44 @@
+import { linkedSignal } from "./budget.ts";
+import type { Listener, Running } from "./executor.ts";
+import { nextTurn } from "./next-turn.ts";
+import { Account, currentAccount, switchTo, ticksOf, ticksPerSecond } from "./work.ts";
+
+/** A computation that reports by events, failures included: it never rejects. */
+export type Body<Event> = (emit: (event: Event) => void, signal: AbortSignal) => Promise<void>;
+
+/** Runs `body` in this thread, as a coroutine that is suspended at its first `checkpoint` beyond each allowance. It
+ *  keeps the thread while it waits for anything else, such as Z3, so all work until it is suspended is its own. */
+export function runInline<Event>(body: Body<Event>, listener: Listener<Event>, signal: AbortSignal): Running {
+  const outer = currentAccount();
+  const account = new Account(outer);
+  const worked = (): number => ticksOf(account) / ticksPerSecond;
+  const stopped = new AbortController();
+  const suspended: (() => void)[] = [];
+  let allowed = 0;
+  let done: Promise<void> | null = null;
+  let isOver = false;
+  const giveWay = (): Promise<void> => {
+    if (isOver || worked() < allowed) return nextTurn();
+    switchTo(outer);
+    listener.worked(worked());
+    return new Promise((resume) => suspended.push(resume));
+  };
+  const allow = (seconds: number): void => {
+    if (isOver || seconds <= allowed) return;
+    allowed = seconds;
+    if (done === null || suspended.length > 0) switchTo(account);
+    for (const resume of suspended.splice(0)) resume();
+    done ??= body((event) => listener.emit(event, worked()), linkedSignal(signal, stopped.signal, giveWay)).then(() => {
+      isOver = true;
+      switchTo(outer);
+      listener.ended();
+    });
+  };
+  const stop = async (): Promise<void> => {
+    if (done === null) return;
+    stopped.abort();
+    allow(Infinity);
+    await done;
+  };
+  return { isInline: true, allow, stop };
+}

@@ -1,0 +1,181 @@
+import { checkpoint } from "./budget.ts";
+import type { Deadline } from "./clock.ts";
+import type { Listener, Running } from "./executor.ts";
+import { tuning } from "./tuning.ts";
+
+/** A task for the scheduler. */
+export interface Entry<Event> {
+  readonly start: (listener: Listener<Event>) => Running;
+  /** Seconds of the schedule before it starts; it starts sooner if nothing else runs. */
+  readonly delay: number;
+  /** Returns its claim on the processors, relative to the others; above 0. */
+  readonly weight: () => number;
+  readonly onEvent: (event: Event) => void;
+}
+
+export interface SchedulerOptions {
+  /** Tasks that may work at the same time. */
+  readonly workers: number;
+  readonly signal: AbortSignal;
+  readonly deadline: Deadline;
+}
+
+interface Task<Event> {
+  readonly entry: Entry<Event>;
+  readonly startsAt: number;
+  running: Running | null;
+  /** Work seconds that it has reported, and that it owes by the end of the round. */
+  worked: number;
+  owed: number;
+  hasEnded: boolean;
+  readonly pending: { readonly event: Event; readonly at: number }[];
+}
+
+/** Runs tasks in parallel with an outcome that does not depend on their speed. NOTE(rounds): in each round every task
+ *  owes its share of work. When all have done theirs, the events that they emitted within that work are delivered, in
+ *  the order in which the tasks were added, and only then can the run end. A worker may run ahead while a processor is
+ *  free; its later events wait for their round. Precondition: each task is deterministic and counts all its work. */
+export class Scheduler<Event> {
+  readonly #options: SchedulerOptions;
+  readonly #tasks = new Set<Task<Event>>();
+  readonly #cancelled: Running[] = [];
+  #rounds = 0;
+  #wake: () => void = () => {};
+
+  constructor(options: SchedulerOptions) {
+    this.#options = options;
+  }
+
+  /** The time of the schedule: about the seconds that the finished rounds take on an idle machine. */
+  get seconds(): number {
+    return this.#rounds * tuning.scheduler.round;
+  }
+
+  /** Adds a task, also during a run; returns a function that cancels it. */
+  add(entry: Entry<Event>): () => void {
+    const startsAt = this.seconds + entry.delay;
+    const task: Task<Event> = { entry, startsAt, running: null, worked: 0, owed: 0, hasEnded: false, pending: [] };
+    this.#tasks.add(task);
+    return () => {
+      if (this.#tasks.delete(task) && task.running !== null) this.#cancelled.push(task.running);
+    };
+  }
+
+  /** Runs until `seconds` reaches `endsAt()`, or no task is left, and stops all tasks. If the deadline or the signal
+   *  comes first, all events so far are delivered, whatever their round. */
+  async run(endsAt: () => number): Promise<void> {
+    const { signal, deadline } = this.#options;
+    const wake = (): void => this.#wake();
+    const cancelTimer = deadline.onExpiry(wake);
+    signal.addEventListener("abort", wake);
+    const isCut = (): boolean => signal.aborted || deadline.expired();
+    const isOver = (): boolean => isCut() || this.#tasks.size === 0 || this.seconds >= endsAt();
+    try {
+      while (!isOver()) {
+        this.#beginRound();
+        while (!isOver() && this.#isWaiting(endsAt())) {
+          await new Promise<void>((resolve) => {
+            this.#wake = resolve;
+            this.#dispatch();
+          });
+          this.#deliver(() => -Infinity);
+        }
+        if (isOver()) break;
+        this.#rounds++;
+        this.#deliver((task) => task.owed);
+        for (const running of this.#cancelled.splice(0)) await running.stop();
+        await checkpoint(signal);
+      }
+    } finally {
+      cancelTimer();
+      signal.removeEventListener("abort", wake);
+      await this.#stopAll();
+    }
+    if (isCut()) this.#deliver(() => Infinity);
+  }
+
+  get #started(): readonly Task<Event>[] {
+    return [...this.#tasks].filter((task) => task.running !== null);
+  }
+
+  #beginRound(): void {
+    const all = [...this.#tasks];
+    const now =
+      this.#started.length > 0 ? this.seconds : Math.max(this.seconds, Math.min(...all.map((t) => t.startsAt)));
+    for (const task of all) if (task.running === null && task.startsAt <= now) this.#start(task);
+    const inline = this.#started.filter((task) => task.running?.isInline);
+    const apart = this.#started.filter((task) => !task.running?.isInline);
+    owe(inline, 1);
+    // With one worker the schedule is that of two, at half the speed: the search is as thorough.
+    owe(apart, Math.max(2, this.#options.workers) - Math.min(1, inline.length));
+  }
+
+  #start(task: Task<Event>): void {
+    task.running = task.entry.start({
+      emit: (event, at = -Infinity) => {
+        task.pending.splice(task.pending.findLastIndex((other) => other.at <= at) + 1, 0, { event, at });
+        if (at === -Infinity) this.#wake();
+      },
+      worked: (seconds) => {
+        task.worked = seconds;
+        this.#wake();
+      },
+      ended: () => {
+        task.hasEnded = true;
+        task.worked = Infinity;
+        this.#wake();
+      },
+    });
+    if (!task.running.isInline) task.owed = -tuning.scheduler.warmUp;
+  }
+
+  /** Whether a task still owes work, or nothing but an event from elsewhere can end the run. */
+  #isWaiting(end: number): boolean {
+    const isUncounted = (task: Task<Event>): boolean =>
+      task.worked === Infinity && !task.hasEnded && task.pending.length === 0;
+    return this.#started.some(owesWork) || (end === Infinity && [...this.#tasks].every(isUncounted));
+  }
+
+  /** Gives the processors to the tasks that are furthest behind. */
+  #dispatch(): void {
+    const working = this.#started.filter((task) => task.worked < Infinity);
+    const inline = working.find((task) => task.running?.isInline && owesWork(task));
+    const free = this.#options.workers - (inline === undefined ? 0 : 1);
+    const lead = (task: Task<Event>): number => (task.worked - task.owed) / task.entry.weight();
+    const apart = working.filter((task) => !task.running?.isInline).sort((a, b) => lead(a) - lead(b));
+    for (const [rank, task] of apart.entries()) task.running?.allow(rank < free ? Infinity : 0);
+    inline?.running?.allow(inline.owed);
+  }
+
+  #deliver(before: (task: Task<Event>) => number): void {
+    for (const task of this.#started) {
+      const count = task.pending.findLastIndex(({ at }) => at < before(task) || at === -Infinity) + 1;
+      for (const { event } of task.pending.splice(0, count)) if (this.#tasks.has(task)) task.entry.onEvent(event);
+      if (task.hasEnded && task.pending.length === 0) this.#tasks.delete(task);
+    }
+  }
+
+  /** Inline tasks end one after the other, beginning with the one that has the thread. */
+  async #stopAll(): Promise<void> {
+    const tasks = this.#started.toSorted((a, b) => Number(owesWork(b)) - Number(owesWork(a)));
+    const all = [...tasks.flatMap((task) => task.running ?? []), ...this.#cancelled];
+    const workers = Promise.all(all.filter((running) => !running.isInline).map((running) => running.stop()));
+    for (const running of all) if (running.isInline) await running.stop();
+    await workers;
+  }
+}
+
+const owesWork = <Event>(task: Task<Event>): boolean => task.worked < task.owed;
+
+/** Divides one round of so many processors by weight. No task can use more than one; the others share its surplus. */
+function owe<Event>(tasks: readonly Task<Event>[], processors: number): void {
+  const weighed = tasks.map((task) => ({ task, weight: task.entry.weight() })).sort((a, b) => b.weight - a.weight);
+  let total = weighed.reduce((sum, { weight }) => sum + weight, 0);
+  let left = processors;
+  for (const { task, weight } of weighed) {
+    const share = Math.min(1, (left * weight) / total);
+    task.owed += share * tuning.scheduler.round;
+    left -= share;
+    total -= weight;
+  }
+}

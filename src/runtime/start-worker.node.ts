@@ -1,0 +1,32 @@
+import { Worker } from "node:worker_threads";
+import { workerFile } from "./worker-file.ts";
+
+export interface WorkerOptions {
+  /** Limit of the heap. Absent: that of Node. */
+  readonly megabytes?: number | undefined;
+  /** Keep the worker's standard output and error from the terminal, as Z3 writes there. Default false. */
+  readonly isMuted?: boolean;
+}
+
+/** Recursive operators nest deeply. */
+const stackSizeMb = 64;
+
+/** Starts the bundle `name`, or a file, as a worker thread with `data` as its `workerData`. */
+export function startWorker(
+  name: string | URL,
+  data: unknown,
+  { megabytes, isMuted = false }: WorkerOptions = {},
+): Worker {
+  return new Worker(typeof name === "string" ? workerFile(name) : name, {
+    workerData: data,
+    resourceLimits: { stackSizeMb, ...(megabytes === undefined ? {} : { maxOldGenerationSizeMb: megabytes }) },
+    stdout: isMuted,
+    stderr: isMuted,
+    execArgv: [],
+  });
+}
+
+/** Whether a worker's error is that its heap is full. */
+export function isOutOfMemory(error: unknown): boolean {
+  return error instanceof Error && "code" in error && error.code === "ERR_WORKER_OUT_OF_MEMORY";
+}

@@ -1,0 +1,74 @@
+/** NOTE(work): effort is counted in ticks, as in CaDiCaL: each hot loop spends a fixed number per unit of its work
+ *  (`ticks` in `tuning.ts`). A work second is this many, about one second on an idle core. The count is module state,
+ *  one per thread, so that a hot loop pays one subtraction and needs no parameter. */
+export const ticksPerSecond = 100_000_000;
+
+/** Ticks between two settlements, at which budgets expire and a worker may be paused. */
+const quantum = 200_000;
+
+/** The work of one task, with that of the tasks it runs in the same thread. */
+export class Account {
+  readonly parent: Account | null;
+  ticks = 0;
+  /** Called at each settlement. One may block the thread, or throw to abandon the work. */
+  readonly observers = new Set<() => void>();
+
+  constructor(parent: Account | null) {
+    this.parent = parent;
+  }
+}
+
+let current = new Account(null);
+const meter = { left: quantum };
+
+/** Counts work; `ticks` is a non-negative integer. Work of a known size is best counted before it is done. */
+export function spend(ticks: number): void {
+  meter.left -= ticks;
+  if (meter.left < 0) settle();
+}
+
+function settle(): void {
+  book();
+  for (let account: Account | null = current; account !== null; account = account.parent)
+    for (const observer of account.observers) observer();
+}
+
+function book(): void {
+  for (let account: Account | null = current; account !== null; account = account.parent)
+    account.ticks += quantum - meter.left;
+  meter.left = quantum;
+}
+
+/** Returns the account that `spend` charges. */
+export const currentAccount = (): Account => current;
+
+/** Charges work to `account` from now on. */
+export function switchTo(account: Account): void {
+  book();
+  current = account;
+}
+
+/** Returns the exact ticks of the current account, or of one above it. */
+export const ticksOf = (account: Account): number => account.ticks + quantum - meter.left;
+
+/** Thrown through a computation to abandon it. Code that catches errors must pass it on. */
+export class OutOfWork extends Error {}
+
+/** Runs a synchronous computation, and abandons it at the first settlement beyond `maxTicks`: `result` is undefined
+ *  then. Work that was counted in advance and never done is not charged. */
+export function metered<T>(maxTicks: number, run: () => T): { readonly result?: T; readonly ticks: number } {
+  const [outer, own] = [current, new Account(null)];
+  own.observers.add(() => {
+    if (own.ticks > maxTicks) throw new OutOfWork();
+  });
+  switchTo(own);
+  try {
+    return { result: run(), ticks: ticksOf(own) };
+  } catch (error) {
+    if (error instanceof OutOfWork) return { ticks: maxTicks };
+    throw error;
+  } finally {
+    switchTo(outer);
+    spend(Math.min(own.ticks, maxTicks));
+  }
+}
