@@ -48,6 +48,10 @@ export interface StepProgress {
   readonly states?: StateProgress;
   /** True when the step is finished: no violation up to and including `depth`. */
   readonly done?: boolean;
+  /** In a portfolio: the engine that reports. */
+  readonly engine?: string;
+  /** In a portfolio: this engine has stopped, and reports no more. */
+  readonly ended?: true;
 }
 
 /** What an explicit search has done so far. */

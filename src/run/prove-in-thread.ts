@@ -2,7 +2,7 @@ import { InternalError, invariant } from "../base/invariant.ts";
 import type { ProveReport } from "../engines/prove/prove-options.ts";
 import type { Reporter } from "../engines/report.ts";
 import { copyOf, type Model, type ModelCopy } from "../model/index.ts";
-import { heapForHelper } from "../runtime/heap-limit.ts";
+import { heapForHelper } from "../runtime/memory.node.ts";
 import type { Run } from "./options.ts";
 import type { ProveOptions } from "./prove.ts";
 import { askThread } from "./race/ask-thread.ts";

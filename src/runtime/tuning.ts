@@ -16,6 +16,18 @@ export const tuning = {
     slice: 0.02,
   },
 
+  /** In megabytes. */
+  memory: {
+    /** The default budget as a part of the machine or container: the rest is for Z3 and for other programs. */
+    defaultShare: 0.6,
+    /** Resident memory beyond the budget, as the guide states it: two Node processes, code, stacks, young objects. */
+    overhead: 300,
+    /** The smallest heap in which a worker can load the checker and a spec. */
+    minHeap: 48,
+    /** V8 collects a larger heap too slowly. */
+    maxHeap: 8192,
+  },
+
   crossCheck: {
     /** States in all walks together: about as costly as compiling a small spec. */
     states: 240,

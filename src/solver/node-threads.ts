@@ -1,6 +1,6 @@
 import { Worker, type WorkerOptions } from "node:worker_threads";
 import type { TermTable } from "../term/term-table.ts";
-import { heapForHelper } from "../runtime/heap-limit.ts";
+import { heapForHelper } from "../runtime/memory.node.ts";
 import type { SatOptions } from "./sat-solver.ts";
 import type { Solver } from "./solver.ts";
 import type { SatStart, Z3Start } from "./thread-protocol.ts";

@@ -1,6 +1,6 @@
 // Starts further searches. A browser gets `start-search.browser.ts` in place of this file.
 import { Worker } from "node:worker_threads";
-import { heapForHelper } from "../../runtime/heap-limit.ts";
+import { heapForHelper } from "../../runtime/memory.node.ts";
 import { workerFile } from "../../runtime/worker-file.ts";
 import type { SearchOrder, SentResult } from "./search-together.ts";
 
