@@ -26,6 +26,7 @@ export {
   version,
   type Written,
 } from "./answer/index.ts";
+export type { Obligation } from "./answer/obligation.ts";
 export type { Diagnostic } from "./diagnostic/index.ts";
 export type { Verdict } from "./engines/verdict.ts";
 export { diskHost } from "./model/disk-host.ts";

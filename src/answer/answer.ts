@@ -5,19 +5,20 @@ import type { ChoicesResult, Explained, SearchEnd, WhyFair } from "../engines/ex
 import type { CoverGoal, CoverReport } from "../engines/cover/index.ts";
 import type { Circuit } from "../engines/export/index.ts";
 import type { Refusal } from "../engines/follow/index.ts";
-import type { Obligation } from "../engines/induct/obligation.ts";
+import type { Obligation as InductionObligation } from "../engines/induct/obligation.ts";
 import type { Profile } from "../engines/profile/index.ts";
 import type { Certificate } from "../engines/prove/certificate-module.ts";
 import type { TheoremModule } from "../engines/theorem/theorem-module.ts";
 import type { TraceReplay } from "../engines/replay/index.ts";
 import type { Restriction } from "../engines/restriction.ts";
 import type { Untaken } from "../engines/untaken.ts";
-import type { Verdict } from "../engines/verdict.ts";
+import type { Counterexample, Verdict } from "../engines/verdict.ts";
 import type { NamedExpr, Problem } from "../ir/ir.ts";
 import type { EngineName } from "./engine-names.ts";
 import type { Model } from "../model/index.ts";
 import type { Trace } from "../trace/index.ts";
 import type { Value } from "../value/value.ts";
+import type { Obligation } from "./obligation.ts";
 
 export type ExportFormat = "aiger" | "smtlib";
 
@@ -64,6 +65,8 @@ export interface Checked extends Common {
   readonly verdict: Verdict;
   /** More counterexamples, and what is known besides. */
   readonly others: readonly Verdict[];
+  /** Everything that the run was asked to check, each with its result. Absent where the model has errors. */
+  readonly obligations?: readonly Obligation[];
   /** Steps that were searched completely; -1 when not even the initial states were. */
   readonly depth: number;
   readonly engine: string | null;
@@ -101,7 +104,10 @@ export interface Details {
     readonly constants: readonly string[];
     readonly verdict: Verdict;
     readonly depth: number;
+    readonly obligations?: readonly Obligation[];
   }[];
+  /** Of `check` with a `length`: an error beyond that bound. It is not the verdict. */
+  readonly beyond?: Counterexample;
   /** Of `check` with several engines: what each of them has found out. */
   readonly engines?: readonly EngineSummary[];
   /** Of `check` with several engines, where there is a counterexample: whether none has fewer steps; false: not known. */
@@ -187,7 +193,7 @@ export interface Induction {
   readonly safety: readonly NamedExpr[];
   /** States in a row that the candidate is assumed in. */
   readonly length: number;
-  readonly obligations: readonly Obligation[];
+  readonly obligations: readonly InductionObligation[];
   /** What the obligations say nothing about: there is no initial state, or an action is never possible. */
   readonly empty: readonly Diagnostic[];
   /** Conjuncts that the candidate needs to say what the variables may be, as TLA+ text. */
@@ -220,6 +226,8 @@ export interface Covered extends Common {
   readonly kind: "covered";
   readonly goal: CoverGoal;
   readonly report: CoverReport;
+  /** Goals are missing, but the search was not exhaustive, because the spec depends on this. */
+  readonly sampled?: string;
 }
 
 /** Whether the checkers agree. */

@@ -7,7 +7,7 @@ import type { Answer } from "./answer.ts";
 export const exitCodes = {
   ok: {
     code: 0,
-    text: "no violation within the bound, or proved; as in TLC also where there was nothing to check, which a warning says (W310, W311, W601 to W603)",
+    text: "every required check holds within the bound, or is proved; as in TLC also where there was nothing to check, which a warning says (W310, W311, W601 to W603)",
   },
   assumption: { code: 10, text: "an ASSUME is false, or fails to evaluate" },
   deadlock: { code: 11, text: "deadlock" },
@@ -20,7 +20,10 @@ export const exitCodes = {
     text: "an action property `[][A]_v`, a property of whole behaviours (liveness), or a state predicate under PROPERTY, is violated",
   },
   assert: { code: 14, text: "an Assert in the spec failed" },
-  unknown: { code: 20, text: "unknown: a limit was reached, the run was interrupted, or the method does not apply" },
+  unknown: {
+    code: 20,
+    text: "unknown: a limit was reached, the run was interrupted, the method does not apply, or a required check was left open",
+  },
   disagree: {
     code: 21,
     text: "`compare`: the checkers disagree; `replay`, `trace`: the spec does not allow the trace, or the log; `test`: a model is not as expected",

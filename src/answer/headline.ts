@@ -8,12 +8,15 @@ import type { Trace } from "../trace/trace.ts";
 export function headline(verdict: Verdict, { brief = false }: { readonly brief?: boolean } = {}): string {
   switch (verdict.kind) {
     case "holds":
+      if (verdict.isProved === true) return proof(verdict);
+      if (verdict.sampled !== undefined)
+        return `No error in the visited states${within(verdict)}.${exception(verdict)}`;
       if (verdict.depth < 0) return "Nothing was checked: no state satisfies the initial predicate.";
       return verdict.complete
         ? `No error in any reachable state${within(verdict)}: each is reached within ${steps(verdict.depth)}.${temporal(verdict)}${exception(verdict)}`
         : `No error up to ${steps(verdict.depth)}${within(verdict)} (bound reached: longer behaviours were not checked).${temporal(verdict)}${exception(verdict)}`;
     case "proved":
-      return `No error in any reachable state${within(verdict)} (proved without a bound).${provedTemporal(verdict)}`;
+      return proof(verdict);
     case "violated":
       return violation(verdict);
     case "deadlock":
@@ -50,7 +53,11 @@ function temporal(verdict: Extract<Verdict, { kind: "holds" }>): string {
     : ` No behaviour${within(verdict)} that repeats itself within ${steps(depth)} violates ${names.join(" or ")}.`;
 }
 
-function provedTemporal(verdict: Extract<Verdict, { kind: "proved" }>): string {
+function proof(verdict: Extract<Verdict, { kind: "proved" | "holds" }>): string {
+  return `No error in any reachable state${within(verdict)} (proved without a bound).${provedTemporal(verdict)}`;
+}
+
+function provedTemporal(verdict: Extract<Verdict, { kind: "proved" | "holds" }>): string {
   const { temporal: names = [] } = verdict;
   return names.length === 0
     ? ""
@@ -60,13 +67,16 @@ function provedTemporal(verdict: Extract<Verdict, { kind: "proved" }>): string {
 /** What a search that found nothing has left out. */
 function exception({
   except,
+  sampled,
   within: restrictions = [],
 }: {
   readonly except?: string;
+  readonly sampled?: string;
   readonly within?: readonly Restriction[];
 }): string {
   const view = restrictions.find((r) => r.kind === "VIEW");
-  return `${except === undefined ? "" : ` Not looked at: ${except}.`}${view === undefined ? "" : ` Of the states that VIEW ${view.name} does not tell apart, only one was looked at.`}`;
+  const sample = sampled === undefined ? "" : ` The search is not exhaustive: the spec depends on ${sampled}.`;
+  return `${sample}${except === undefined ? "" : ` Not looked at: ${except}.`}${view === undefined ? "" : ` Of the states that VIEW ${view.name} does not tell apart, only one was looked at.`}`;
 }
 
 /** `7 steps`, `1 step`. */

@@ -78,8 +78,29 @@ function checkedFields(answer: Checked): Partial<Report> {
     ...(proof?.anySize === undefined || proof.anySize.sets.length === 0 ? {} : { anySize: proof.anySize }),
     ...(proof?.restsOn === undefined ? {} : { restsOn: proof.restsOn }),
     complete: isComplete(verdict),
+    ...("sampled" in verdict ? { sampled: verdict.sampled } : {}),
+    ...checksField(answer.obligations),
+    ...beyondField(answer),
     within: ("within" in verdict ? (verdict.within ?? []) : []).map((r) => restrictionText([r])),
     ...(details.induction === undefined ? {} : notInductive(details.induction)),
+  };
+}
+
+/** The field is not called `obligations`: that is the list of `induct`'s solver queries. */
+function checksField(obligations: Checked["obligations"]): Partial<Report> {
+  return obligations === undefined ? {} : { checks: obligations.map(({ result, ...one }) => ({ ...one, ...result })) };
+}
+
+function beyondField({ details: { beyond }, shown, model }: Checked): Partial<Report> {
+  if (beyond === undefined) return {};
+  return {
+    beyond: {
+      verdict: beyond.kind === "assert" ? "violated" : beyond.kind,
+      depth: beyond.trace.states.length - 1,
+      property: propertyOf(beyond),
+      reason: reasonOf(beyond),
+      trace: toItf(shown(beyond.trace), { source: model.request.spec, description: headline(beyond) }, model),
+    },
   };
 }
 
@@ -166,7 +187,12 @@ function detailFields({ details, model }: Checked): Partial<Report> {
   };
 }
 
-function sweptJson({ constants, verdict, depth }: NonNullable<Checked["details"]["sweep"]>[number]): unknown {
+function sweptJson({
+  constants,
+  verdict,
+  depth,
+  obligations,
+}: NonNullable<Checked["details"]["sweep"]>[number]): unknown {
   const trace = traceOf(verdict);
   return {
     constants,
@@ -175,6 +201,7 @@ function sweptJson({ constants, verdict, depth }: NonNullable<Checked["details"]
     depth: Math.max(0, trace === null ? depth : trace.states.length - 1),
     property: propertyOf(verdict),
     reason: reasonOf(verdict),
+    ...checksField(obligations),
   };
 }
 
@@ -264,13 +291,14 @@ function followedFields({ result, lines, trace, model }: Followed): Partial<Repo
   };
 }
 
-function coveredFields({ report, model }: Covered): Partial<Report> {
+function coveredFields({ report, model, sampled }: Covered): Partial<Report> {
   const { behaviours, missing, cut, depth } = report;
   return {
     verdict: cut === null ? "covered" : "unknown",
     depth,
     engine: "explicit",
-    complete: cut === null,
+    complete: cut === null && sampled === undefined,
+    ...(sampled === undefined ? {} : { sampled }),
     reason: cut === null ? null : cutText(report),
     tests: behaviours.map(({ trace, covers }) => ({
       covers: covers.map((goal) => goalText(goal, model)),

@@ -40,10 +40,11 @@ export const commands: Readonly<Record<CommandName, Command>> = {
     summary: "find an error, or the strongest reason why there is none",
     about: [
       "Unrolls Next step by step and asks a solver whether a bad state can be reached: a violated invariant or",
-      "property, a deadlock, a failing Assert, an expression that cannot be evaluated. A counterexample is a shortest",
-      "one, and is shown only after a second, independent evaluator has replayed it. Beside this bounded search run the",
-      "engines of `talus explore`, `talus simulate` and `talus prove`; the strongest answer counts. Without --timeout, they",
-      "have as long again as the bounded search took, at least 5 seconds and at most 60.",
+      "property, a deadlock, a failing Assert, an expression that cannot be evaluated. The explicit evaluator replays",
+      "the solver's counterexamples. The engines of `talus explore`, `talus simulate` and `talus prove` run beside this",
+      "bounded search, and the strongest answer counts. Without --timeout, they have as long again as the bounded search",
+      "took, at least 5 seconds and at most 60. A trace is a shortest one unless the answer says otherwise. With --length,",
+      "only an error within that bound is the verdict, and a longer one is a warning; without it, any error is the verdict.",
     ],
     examples: [
       "talus check Spec.tla",
@@ -57,6 +58,7 @@ export const commands: Readonly<Record<CommandName, Command>> = {
       const options: CheckOptions = {
         ...common,
         ...searchOf(settings),
+        beyondLength: settings.beyondLength,
         engines: engines ?? undefined,
         workers: workers ?? undefined,
         memoryMegabytes: memoryMegabytes ?? undefined,
@@ -75,7 +77,7 @@ export const commands: Readonly<Record<CommandName, Command>> = {
     summary: "prove invariants and liveness for any number of steps, or find a counterexample",
     about: [
       "Turns the spec into a finite transition system and looks for an inductive invariant with IC3. A proof comes with",
-      "the invariant as a TLA+ module (--out writes it), and counts only after that module's text was checked independently.",
+      "the invariant as a TLA+ module (--out writes it), and counts only after that module was parsed again and validated.",
     ],
     examples: ["talus prove Spec.tla", "talus prove Spec.tla --inv Agreement --out proof"],
     ask: async (model, { seed, encoding, profile, workers }, common) => {

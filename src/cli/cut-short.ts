@@ -5,6 +5,9 @@ import type { Outcome } from "./outcome.ts";
 import type { ProfileForms } from "./profile-forms.ts";
 import type { RunOrder } from "./run-messages.ts";
 import { unanswered } from "./unanswered.ts";
+import { restricted } from "../engines/restriction.ts";
+import { decideObligations } from "../run/obligations/decide-obligations.ts";
+import type { Scope } from "./scope-of.ts";
 
 export type LimitReason = Extract<Verdict, { kind: "unknown" }>["reason"];
 
@@ -13,6 +16,7 @@ export interface KnownSoFar {
   readonly terms: number;
   readonly states: StateProgress | null;
   readonly solver: string | null; // as its steps named it
+  readonly scope?: Scope | null;
   /** With `--profile`: what it has measured. */
   readonly profile: ProfileForms | null;
 }
@@ -25,16 +29,21 @@ export function outcomeOfCutShort(reason: LimitReason, known: KnownSoFar, order:
     memory: "the checker's memory",
     incomplete: "something in the spec is nested too deeply",
   }[reason];
-  const outcome = unanswered(
-    order,
-    { kind: "unknown", depth: known.depth, reason, detail },
-    {
-      depth: known.depth,
-      engine: engines[order.command] ?? order.command,
-      solver: known.solver ?? order.options.solver,
-      stats: { solverSeconds: 0, terms: known.terms, ...known.states },
-    },
+  const { command, options } = order;
+  const { obligations, within = [], sampled = null } = known.scope ?? {};
+  // the steps of an induction, or of one model in a sweep, are not a depth of the whole run
+  const depth = command === "induct" || options.sweep.length > 0 ? -1 : known.depth;
+  const verdict = restricted(
+    { kind: "unknown", depth, reason, detail, ...(sampled === null ? {} : { sampled }) },
+    within,
   );
+  const outcome = unanswered(order, verdict, {
+    depth,
+    obligations: obligations && decideObligations(obligations, { command, verdict, others: [], details: {} }),
+    engine: engines[order.command] ?? order.command,
+    solver: known.solver ?? order.options.solver,
+    stats: { solverSeconds: 0, terms: known.terms, ...known.states },
+  });
   const { profile, states } = known;
   const seconds = outcome.json.stats.wallSeconds;
   const summary =

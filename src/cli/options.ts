@@ -128,6 +128,13 @@ export const options = {
     alias: "k",
     commands: ["check", "induct", "compare", "explain", "simulate", "dfs", "split"],
   },
+  "beyond-length": {
+    group: "How",
+    value: null,
+    text: "make an error beyond --length the verdict, not a warning, as it is when --length is not given",
+    default: null,
+    commands: ["check", "split"],
+  },
   engine: {
     group: "How",
     value: "NAME,...",

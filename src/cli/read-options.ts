@@ -35,6 +35,7 @@ export function readOptions(spec: string, given: GivenOptions, operands: Operand
     crossCheck: given["no-cross-check"] === undefined,
     deadlock: given["no-deadlock"] === undefined,
     length: count("length", text("length") ?? options.length.default, 0),
+    beyondLength: given["beyond-length"] !== undefined || text("length") === null,
     assumed: Math.max(1, count("length", text("length") ?? "1", 0)),
     maxErrors: count("max-error", text("max-error") ?? options["max-error"].default, 1),
     view: text("view"),

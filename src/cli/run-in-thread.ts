@@ -91,6 +91,7 @@ async function cutShort(reason: LimitReason, known: KnownSoFar, order: RunOrder)
 
 function learn(known: KnownSoFar, message: RunMessage): KnownSoFar {
   if (message.kind === "profile") return { ...known, profile: message.forms };
+  if (message.kind === "scope") return { ...known, scope: message.scope };
   if (message.kind !== "step") return known;
   const { depth, terms, done, states, solver } = message.progress;
   return {
@@ -114,6 +115,7 @@ function receive(
     case "note":
       return reporter.note(message.text);
     case "draft":
+    case "scope":
     case "profile":
       return;
     case "outcome":

@@ -5,6 +5,7 @@ import type { StepProgress } from "../engines/report.ts";
 import type { Settings } from "./settings.ts";
 import type { Outcome } from "./outcome.ts";
 import type { ProfileForms } from "./profile-forms.ts";
+import type { Scope } from "./scope-of.ts";
 
 /** What the checking thread is started with. */
 export interface RunOrder {
@@ -27,6 +28,7 @@ export type RunMessage =
   | { readonly kind: "note"; readonly text: string }
   /** What to show where the run is cut short from now on, and after which time it is. */
   | { readonly kind: "draft"; readonly outcome: Outcome; readonly milliseconds: number }
+  | { readonly kind: "scope"; readonly scope: Scope | null }
   /** What `--profile` has measured so far. */
   | { readonly kind: "profile"; readonly forms: ProfileForms }
   /** What has to be removed where the thread cannot do so itself. */

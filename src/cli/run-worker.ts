@@ -9,6 +9,7 @@ import { outcomeOf } from "./outcome.ts";
 import { profileForms } from "./profile-forms.ts";
 import { requestOf } from "./request-of.ts";
 import type { RunMessage, RunOrder, RunRequest } from "./run-messages.ts";
+import { scopeOf } from "./scope-of.ts";
 
 // Entry of the checking thread: reads the model, asks the command's question, and sends the answer in the forms that are
 // shown. The work happens here, so that the main thread can always show progress, obey Ctrl-C and the time limit, and
@@ -37,6 +38,7 @@ async function run(): Promise<void> {
     const model =
       (await row.read?.(options)) ??
       readModel(requestOf(command, options), texts === undefined ? diskHost() : memoryHost(texts, diskHost()));
+    send({ kind: "scope", scope: scopeOf(model, order) });
     const { timeoutSeconds: limit } = options;
     const left = limit === null ? null : Math.max(0.001, limit - (Date.now() - order.startedAt) / 1000);
     const answer = await row.ask(model, options, {

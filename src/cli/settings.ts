@@ -22,6 +22,8 @@ export interface Settings extends Operands {
   readonly constantInit: string | null;
   readonly deadlock: boolean; // false: --no-deadlock was given
   readonly length: number;
+  /** Of `check` and `split`: an error beyond `length` is the verdict. True also where no `--length` was written. */
+  readonly beyondLength: boolean;
   /** What `--length` says to `induct`: states in a row that the invariant is assumed in. */
   readonly assumed: number;
   readonly crossCheck: boolean;

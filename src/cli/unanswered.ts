@@ -10,7 +10,7 @@ import type { RunOrder } from "./run-messages.ts";
 export function unanswered(
   order: RunOrder,
   verdict: Verdict,
-  known: Partial<Pick<Checked, "depth" | "engine" | "solver" | "stats">> = {},
+  known: Partial<Pick<Checked, "depth" | "engine" | "solver" | "stats" | "obligations">> = {},
 ): Outcome {
   const diagnostics: readonly Diagnostic[] = verdict.kind === "error" ? verdict.diagnostics : [];
   const model = unreadModel(requestOf(order.command, order.options), diagnostics);

@@ -26,9 +26,9 @@ export const engineCatalogue = {
   },
   N604: {
     severity: "note",
-    text: (p: { names: readonly string[] }) =>
-      `${p.names.join(", ")} could not have been violated: true of every combination of the values that the variables take`,
-    hint: "usual for a type invariant; otherwise it says less than it seems",
+    text: (p: { names: readonly string[]; steps: number | null }) =>
+      `${p.names.join(", ")} could not have been violated${p.steps === null ? "" : ` within ${p.steps} ${p.steps === 1 ? "step" : "steps"}`}: true of every combination of the values that the variables take${p.steps === null ? "" : " up to that bound"}`,
+    hint: "usual for a type invariant; otherwise try a larger bound or weaker constraints, or see whether it says less than it seems",
   },
   W606: {
     severity: "warning",

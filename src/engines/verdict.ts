@@ -12,6 +12,10 @@ export type Verdict =
       readonly complete: boolean;
       readonly temporal?: readonly string[];
       readonly except?: string;
+      /** The search was not exhaustive, because the spec depends on this: "random values". */
+      readonly sampled?: string;
+      /** Complete by a proof, so `depth` is the bound that was asked for and not the diameter. */
+      readonly isProved?: true;
       readonly within?: readonly Restriction[];
       // complete: no state is left beyond the bound; temporal: properties of whole behaviours that hold; except: what was
       // left out
@@ -58,6 +62,7 @@ export type Verdict =
       readonly detail: string;
       readonly span?: Span;
       readonly otherwise?: "no error" | "no error up to depth";
+      readonly sampled?: string;
       readonly within?: readonly Restriction[];
     }
   /** The input is wrong: a config that names nothing, an expression that cannot be evaluated at all. */

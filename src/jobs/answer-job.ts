@@ -18,7 +18,13 @@ export async function answerJob(
   const lacking = missing();
   if (lacking === null) return answer;
   const detail = `the spec reads ${lacking}, which jobs do not have`;
-  return { ...answer, verdict: { kind: "unknown", depth: -1, reason: "incomplete", detail }, others: [], details: {} };
+  return {
+    ...answer,
+    verdict: { kind: "unknown", depth: -1, reason: "incomplete", detail },
+    others: [],
+    obligations: undefined,
+    details: {},
+  };
 }
 
 /** Asks about a model what the job does. */

@@ -2,6 +2,7 @@ import { revived } from "../run/race/start-engine.ts";
 import type { SentAnswer } from "../run/race/engine-messages.ts";
 import { isObject } from "../suite/read-expectations.ts";
 import { plainJson } from "./plain-json.ts";
+import type { Verdict } from "../engines/verdict.ts";
 
 /** An answer as JSON, with large integers and maps in objects of one field. */
 export function answerToText(answer: SentAnswer): string {
@@ -10,6 +11,32 @@ export function answerToText(answer: SentAnswer): string {
     if (value instanceof Map) return { $map: [...value] };
     return value;
   });
+}
+
+/** The fields that merging reads, for each kind of verdict, with their types. */
+const verdictFields: Readonly<Record<Verdict["kind"], Readonly<Record<string, string>>>> = {
+  holds: { depth: "number", complete: "boolean" },
+  proved: { invariant: "string", properties: "object" },
+  violated: { of: "string", property: "string", trace: "object" },
+  deadlock: { trace: "object" },
+  assumption: { name: "string", diagnostic: "object" },
+  assert: { diagnostic: "object", trace: "object" },
+  "evaluation-error": { in: "string", diagnostic: "object", trace: "object" },
+  unknown: { depth: "number", reason: "string", detail: "string" },
+  error: { diagnostics: "object" },
+};
+
+function isVerdict(value: unknown): boolean {
+  if (!isObject(value)) return false;
+  const fields = Object.entries(verdictFields).find(([kind]) => kind === value["kind"])?.[1];
+  return (
+    fields !== undefined &&
+    Object.entries(fields).every(([name, type]) => typeof value[name] === type && value[name] !== null)
+  );
+}
+
+function isAnswer({ verdict, others, warnings, stats }: Readonly<Record<string, unknown>>): boolean {
+  return Array.isArray(others) && [verdict, ...others].every(isVerdict) && Array.isArray(warnings) && isObject(stats);
 }
 
 /** The answer that `answerToText` has written; null for any other text. */
@@ -21,7 +48,7 @@ export function answerIn(text: string): SentAnswer | null {
       if (Array.isArray(value["$map"])) return new Map(value["$map"] as [unknown, unknown][]); // see above
       return value;
     });
-    return isObject(read) && isObject(read["verdict"]) ? revived(read as unknown as SentAnswer) : null;
+    return isObject(read) && isAnswer(read) ? revived(read as unknown as SentAnswer) : null;
   } catch {
     return null;
   }

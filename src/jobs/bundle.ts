@@ -6,6 +6,7 @@ import { reachable } from "../ir/reachable.ts";
 import { hashOf, WatchedEnvironment } from "../suite/inputs.ts";
 import { isObject, jsonIn } from "../suite/read-expectations.ts";
 import { plainJson } from "./plain-json.ts";
+import { isAlwaysBuiltIn } from "../module/standard-modules.ts";
 
 /** All texts that a model is read from, so that it can be read where its files are not. */
 export interface Bundle {
@@ -51,7 +52,9 @@ export function bundleHost({ text }: Bundle): { readonly host: FileHost; readonl
       list: (directory) =>
         [...texts.keys()].filter((path) => isJavaFile(path) && directoryOf(path) === directory).map(fileName),
       read: (path) => {
-        if (!texts.has(path) && !isJavaFile(path)) unknown ??= `the file "${path}"`;
+        // a certificate may extend a standard module that the spec does not; no file can replace one
+        const isStandard = isAlwaysBuiltIn(/(\w+)\.tla$/.exec(path)?.[1] ?? "");
+        if (!texts.has(path) && !isStandard && !isJavaFile(path)) unknown ??= `the file "${path}"`;
         const found = texts.get(path);
         return typeof found === "string" ? found : null;
       },

@@ -23,6 +23,7 @@ export interface Job {
 export type JobOptions = Pick<
   PlainOptions,
   | "length"
+  | "bound"
   | "walks"
   | "walkLength"
   | "seed"
@@ -50,8 +51,8 @@ export function newJob(job: Omit<Job, "talus">): Job {
 
 /** What an engine is told, as far as a job can have it; walks without an end are many. */
 export function optionsFor(options: PlainOptions, timeoutSeconds: number): JobOptions {
-  const { length, walks, walkLength, seed, encoding, besideSearch, besideOthers, crossCheck } = options;
-  const known = { length, walkLength, seed, encoding, besideSearch, besideOthers, crossCheck };
+  const { length, bound, walks, walkLength, seed, encoding, besideSearch, besideOthers, crossCheck } = options;
+  const known = { length, bound, walkLength, seed, encoding, besideSearch, besideOthers, crossCheck };
   return {
     ...Object.fromEntries(Object.entries(known).filter(([, value]) => value !== undefined)),
     ...(walks === undefined ? {} : { walks: Math.min(walks, Number.MAX_SAFE_INTEGER) }),
@@ -83,6 +84,7 @@ const requestFields: Readonly<Record<keyof ModelRequest, Kind>> = {
 
 const optionFields: Readonly<Record<keyof JobOptions, Kind>> = {
   length: "number",
+  bound: "number",
   walks: "number",
   walkLength: "number",
   seed: "number",

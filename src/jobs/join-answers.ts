@@ -6,6 +6,8 @@ import type { SentAnswer } from "../run/race/engine-messages.ts";
 import { strengthOf } from "../run/race/engine-state.ts";
 import type { Job } from "./job.ts";
 import { joinObligations } from "./join-obligations.ts";
+import { allUnchecked, mergeObligations } from "../answer/obligation.ts";
+import { ofModel } from "../run/race/findings-of.ts";
 
 /** A job with its answer. */
 export interface Answered {
@@ -14,7 +16,8 @@ export interface Answered {
 }
 
 /** The answer of jobs that are a whole together: the shortest of their violations; else there is no error where none of
- *  them has left out anything, or none up to the bound that all have reached. */
+ *  them has left out anything, or none up to the bound that all have reached. Precondition: the parts are all that
+ *  `splitterOf` made of one job, each with an answer, if only `unknown`. */
 export function joinAnswers(parts: readonly Answered[]): SentAnswer {
   const [{ job, answer: only }, ...others] = parts;
   if (job.engine === "induction") return joinObligations(parts.map(({ answer }) => answer));
@@ -24,10 +27,22 @@ export function joinAnswers(parts: readonly Answered[]): SentAnswer {
     .filter(({ verdict }) => strengthOf(verdict) === "violated")
     .sort((a, b) => stepsOf(a.verdict) - stepsOf(b.verdict))
     .at(0);
-  if (violated !== undefined) return violated;
+  const lists = answers.flatMap((answer) => (answer.obligations === undefined ? [] : [answer.obligations]));
+  const obligations = lists.length === answers.length ? mergeObligations(lists, "weakest") : undefined;
+  if (violated !== undefined) return { ...violated, obligations };
   const verdict = common(answers.map((answer) => answer.verdict));
   const depth = "depth" in verdict ? Math.max(0, verdict.depth) : 0;
-  return { ...only, verdict, depth, others: [], warnings: [], details: walksIn(answers) };
+  const warnings = answers.flatMap((answer) => answer.warnings.filter(({ code }) => ofModel.has(code)));
+  const beyond = answers.flatMap(({ details }) => details.beyond ?? []).at(0);
+  return {
+    ...only,
+    verdict,
+    depth,
+    others: [],
+    obligations,
+    warnings,
+    details: { ...walksIn(answers), ...(beyond === undefined ? {} : { beyond }) },
+  };
 }
 
 /** Whether more time would help. */
@@ -37,6 +52,7 @@ export const hasReachedItsLimit = ({ verdict }: SentAnswer): boolean =>
 /** What a job that was cut short and its parts know together. */
 export function strongerOf(whole: SentAnswer, parts: SentAnswer): SentAnswer {
   if (whole.details.induction !== undefined) return joinObligations([parts], whole);
+  if (strengthOf(whole.verdict) === "violated") return whole;
   return parts.verdict.kind === "unknown" && reach(parts.verdict) < reach(whole.verdict) ? whole : parts;
 }
 
@@ -66,7 +82,8 @@ export function ofPart({ request }: Job, answer: SentAnswer): SentAnswer {
   if (!isOfValue || steps < 1 || steps > (request.first?.length ?? 0))
     return { ...answer, details: { ...details, isShortest: false } };
   const detail = "an action has no value on one of the first steps";
-  return { ...answer, verdict: { kind: "unknown", depth: -1, reason: "incomplete", detail } };
+  const obligations = answer.obligations && allUnchecked(answer.obligations, detail);
+  return { ...answer, obligations, verdict: { kind: "unknown", depth: -1, reason: "incomplete", detail } };
 }
 
 /** States of the trace; 0 where there is none. */
@@ -79,21 +96,25 @@ function common(verdicts: readonly Verdict[]): Verdict {
   const within = restrictionsIn(verdicts);
   const restriction = within.length === 0 ? {} : { within };
   const depth = Math.min(...verdicts.map(reach));
-  const unknown = verdicts.find((verdict) => strengthOf(verdict) === "unknown");
+  const excepting = verdicts.find((verdict) => verdict.kind === "unknown" && verdict.otherwise !== undefined);
+  const unknown = excepting ?? verdicts.find((verdict) => strengthOf(verdict) === "unknown");
   if (unknown !== undefined) {
     const open = unknown.kind === "unknown" ? unknown : { reason: "incomplete" as const, detail: refusalIn(unknown) };
-    return { kind: "unknown", depth, reason: open.reason, detail: open.detail, ...restriction };
+    const otherwise = excepting === undefined || depth < 0 ? {} : { otherwise: "no error up to depth" as const };
+    return { kind: "unknown", depth, reason: open.reason, detail: open.detail, ...otherwise, ...restriction };
   }
+  const temporal = [...new Set(verdicts.flatMap((verdict) => ("temporal" in verdict ? (verdict.temporal ?? []) : [])))];
   const proofs = verdicts.flatMap((verdict) => (verdict.kind === "proved" ? [verdict] : []));
   if (proofs.length === verdicts.length)
     return {
       kind: "proved",
       invariant: proofs.map(({ invariant }) => invariant).join("\n"),
       properties: proofs.flatMap(({ properties }) => properties),
+      ...(temporal.length === 0 ? {} : { temporal }),
       ...restriction,
     };
   const searched = verdicts.flatMap((verdict) => (verdict.kind === "holds" ? [verdict] : []));
-  const temporal = [...new Set(searched.flatMap((verdict) => verdict.temporal ?? []))];
+  const sampled = searched.find((verdict) => verdict.sampled !== undefined)?.sampled;
   const except = searched.find((verdict) => verdict.except !== undefined)?.except;
   const complete = depth === Infinity;
   return {
@@ -102,6 +123,7 @@ function common(verdicts: readonly Verdict[]): Verdict {
     depth: complete ? Math.max(...searched.map((verdict) => verdict.depth)) : depth,
     ...(temporal.length === 0 ? {} : { temporal }),
     ...(except === undefined ? {} : { except }),
+    ...(sampled === undefined ? {} : { sampled }),
     ...restriction,
   };
 }

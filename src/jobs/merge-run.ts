@@ -5,7 +5,7 @@ import { type Model, pose } from "../model/index.ts";
 import { readModel } from "../model/read-model.ts";
 import { unreadModel } from "../model/unread-model.ts";
 import { begin, type Run, type RunOptions } from "../run/options.ts";
-import { checkAbilities, conclude } from "../run/race/conclude.ts";
+import { checkAbilities, conclude, hidesStates } from "../run/race/conclude.ts";
 import type { SentAnswer } from "../run/race/engine-messages.ts";
 import { afterEvent, newState, strengthOf } from "../run/race/engine-state.ts";
 import { joinSweep, type Swept, withConstants } from "../run/sweep.ts";
@@ -15,6 +15,11 @@ import { jobFile, type ListedJob, type ReadFile, readAnswer, readBundle, readRun
 import { concludeInduction } from "./conclude-induction.ts";
 import { type Answered, hasReachedItsLimit, joinAnswers, strongerOf } from "./join-answers.ts";
 import { unanswered } from "./run-job.ts";
+import type { Job } from "./job.ts";
+import { reportBound } from "../run/length-bound.ts";
+import { markSampled } from "../run/mark-sampled.ts";
+import { decideObligations } from "../run/obligations/decide-obligations.ts";
+import { listObligations } from "../run/obligations/list-obligations.ts";
 
 /** The model that the jobs of a folder are about, read from their texts; with E750 where there are none. */
 export function modelOfRun(read: ReadFile): Model {
@@ -32,22 +37,32 @@ export async function mergeRun(model: Model, read: ReadFile, options: RunOptions
   if ("code" in listed) return mergeJobs(model, [], run);
   const none = unanswered("incomplete", "a job has no answer");
   const answers = listed.jobs.map(({ job }, i) => readAnswer(jobFile(i + 1), job, read));
-  const whole = (i: number): SentAnswer => {
-    const own = answers[i] ?? none;
-    const parts = listed.jobs.flatMap(({ job, of }, part) => (of === i ? [{ job, answer: whole(part) }] : []));
+  const whole = (i: number, about: Model): SentAnswer => {
+    const own = withObligations(answers[i] ?? none, listed.jobs[i].job, about);
+    const parts = listed.jobs.flatMap(({ job, of }, part) => (of === i ? [{ job, answer: whole(part, about) }] : []));
     return parts.length === 0 ? own : strongerOf(own, joinAnswers(parts));
   };
   const merging = listed.combinations.map(async (constants, combination): Promise<Swept> => {
-    const jobs = listed.jobs.flatMap((one, i) =>
-      one.combination === combination && one.of === null ? [{ job: one.job, answer: whole(i) }] : [],
-    );
     const own = constants.length === 0 ? model : readModel(withConstants(model.request, constants), model.host);
+    const jobs = listed.jobs.flatMap((one, i) =>
+      one.combination === combination && one.of === null ? [{ job: one.job, answer: whole(i, own) }] : [],
+    );
     return { constants, answer: await mergeJobs(own, jobs, run) };
   });
   const merged = await Promise.all(merging);
   const answer = merged.length === 1 && merged[0].constants.length === 0 ? merged[0].answer : joinSweep(merged);
   const isOpen = merged.some(({ answer: { verdict } }) => ["bounded", "unknown"].includes(strengthOf(verdict)));
   return isOpen ? { ...answer, warnings: [...answer.warnings, ...openJobs(listed.jobs, answers)] } : answer;
+}
+
+/** The answer with the obligations of its job. They are derived here and not read from the file, so a missing answer and
+ *  one from an earlier release have them, too. */
+function withObligations(answer: SentAnswer, { engine, request }: Job, model: Model): SentAnswer {
+  const part = { ...model, request };
+  const problem = engine === "induction" ? null : pose(part, { traceInvariants: true }).problem;
+  if (problem === null) return { ...answer, obligations: undefined };
+  const marked = markSampled(answer, problem);
+  return { ...marked, obligations: decideObligations(listObligations("check", part, problem), marked) };
 }
 
 /** One answer of the jobs about one model. */
@@ -60,9 +75,9 @@ async function mergeJobs(model: Model, jobs: readonly Answered[], run: Run): Pro
     const own = jobs.filter(({ job }) => job.engine === engine);
     if (own.length === 0) return [];
     const event = { kind: "answer", answer: joinAnswers(own) } as const;
-    return [afterEvent(newState(engine, posed.problem?.view != null), event, 0)];
+    return [afterEvent(newState(engine, posed.problem !== null && hidesStates(posed.problem)), event, 0)];
   });
-  return conclude(model, posed, states, run);
+  return reportBound(conclude(model, posed, states, run), jobs.at(0)?.job.options.bound);
 }
 
 /** Jobs that more can be known of: without an answer, or at their limit. */

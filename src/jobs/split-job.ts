@@ -1,5 +1,5 @@
 import { builtin } from "../ir/builtins.ts";
-import { checksOf } from "../ir/checks-of.ts";
+import type { Diagnostic } from "../diagnostic/index.ts";
 import type { Expr, Problem } from "../ir/ir.ts";
 import { reaches } from "../ir/reaches.ts";
 import { splitNext } from "../ir/split-next.ts";
@@ -13,13 +13,14 @@ const mostSteps = 3;
 /** Splits jobs of a model: first by invariant, where the engine does more work for more of them, then by the next of the
  *  first actions. The jobs that come back answer the job together; none where it cannot be split. */
 export function splitterOf(model: Model): (job: Job) => readonly Job[] {
-  const { problem } = pose(model, checkAbilities);
+  const { problem, diagnostics } = pose(model, checkAbilities);
   return (job) => {
     if (job.engine === "induction") return halvesOf(job);
     if (problem === null) return [];
     const invariants = job.request.invariants ?? model.config?.invariants.map(({ text }) => text) ?? [];
     const isSymbolic = job.engine === "bounded" || job.engine === "proof";
-    if (isSymbolic && invariants.length > 1) return byInvariant(job, invariants);
+    if (isSymbolic && invariants.length > 1 && keepsBehaviours(problem, diagnostics))
+      return byInvariant(job, invariants);
     return isSymbolic || job.engine === "explore" ? byAction(job, problem) : [];
   };
 }
@@ -44,6 +45,13 @@ export function smallerJobs(job: Job, split: (job: Job) => readonly Job[]): read
 
 export function withTwiceTheTime(job: Job): Job {
   return { ...job, options: { ...job.options, timeoutSeconds: 2 * job.options.timeoutSeconds } };
+}
+
+/** Precondition of `byInvariant`: dropping the properties and the deadlock check leaves the same spec. It does not where a
+ *  temporal property made Spec the default in place of Init and Next (N303), or where a formula can read the options. */
+function keepsBehaviours(problem: Problem, diagnostics: readonly Diagnostic[]): boolean {
+  if (problem.liveness.length > 0 && diagnostics.some(({ code }) => code === "N303")) return false;
+  return !hasEffects(problem);
 }
 
 /** A job for each invariant, and one for all that is checked besides. */
@@ -75,18 +83,38 @@ function byAction(job: Job, problem: Problem): readonly Job[] {
 
 /** Whether an expression depends on the course of a search, or on chance. */
 const asksForSearch = reaches(
-  (e) => e.kind === "builtin" && (/^TLC[GS]et/.test(e.operator) || builtin(e.operator).effect === "random"),
+  (e) => e.kind === "builtin" && builtin(e.operator).effect !== undefined && !harmless.includes(e.operator),
 );
 
-/** Whether all that is checked is about single states and steps: then there is no error in the whole where there is none
- *  in the parts. What is asked of all states together is not. */
+/** The only effects that do not depend on how a search is split. */
+const harmless: readonly string[] = ["Print", "PrintT", "Assert"];
+
+function hasEffects({ program, init, next, checks }: Problem): boolean {
+  const formulas: readonly (Expr | null)[] = [
+    init,
+    next,
+    ...[...checks, ...program.assumptions].map(({ expr }) => expr),
+  ];
+  return formulas.some((e) => e !== null && asksForSearch(program, e));
+}
+
+/** Precondition of `byAction`: every check is about single states and steps, and a search keeps the very states that it
+ *  finds. Then the whole has no error if no part has one. */
 function isSumOfParts({ engine, request }: Job, problem: Problem): boolean {
-  const { program, init, next, liveness, view, postcondition, checks } = problem;
-  const isWhole =
-    (request.properties?.length !== 0 && liveness.length > 0) ||
-    view !== null ||
-    (postcondition !== null && engine !== "bounded") ||
-    checksOf(problem, "possible").length > 0;
-  const formulas: readonly (Expr | null)[] = [init, next, ...checks.map(({ expr }) => expr)];
-  return !isWhole && !formulas.some((e) => e !== null && asksForSearch(program, e));
+  // a new field of `Problem` does not compile until it is judged here
+  const blocks: Readonly<Record<keyof Problem, boolean>> = {
+    program: false,
+    init: false,
+    next: false,
+    checks: problem.checks.some(({ role }) => role !== "required" && role !== "restriction"),
+    liveness: problem.liveness.length > 0 && request.properties?.length !== 0,
+    fairness: false,
+    view: problem.view !== null,
+    alias: false,
+    symmetry: problem.symmetry !== null && engine !== "bounded",
+    postcondition: problem.postcondition !== null && engine !== "bounded",
+    periodic: false,
+    checkDeadlock: false,
+  };
+  return !Object.values(blocks).includes(true) && !hasEffects(problem);
 }

@@ -8,7 +8,7 @@ import { type Induction, type Job, newJob, optionsFor } from "./job.ts";
 import { fileOfBundle, fileOfJob, fileOfRun, type ListedJob } from "./job-files.ts";
 import { splitterOf, spread } from "./split-job.ts";
 
-export interface SplitOptions extends Pick<CheckOptions, "engines" | "length" | "encoding" | "seed"> {
+export interface SplitOptions extends Pick<CheckOptions, "engines" | "length" | "beyondLength" | "encoding" | "seed"> {
   /** Values of constants to check one after the other, each with jobs of its own. */
   readonly combinations?: readonly Combination[];
   /** An induction to check in place of the model's behaviours. */

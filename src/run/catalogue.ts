@@ -54,6 +54,16 @@ export const runCatalogue = {
     text: (p: { path: string }) => `the translation in '${p.path}' was changed by hand`,
     hint: "--force writes a new one over it",
   },
+  E730: {
+    text: (p: { name: string; option: string }) =>
+      `'${p.name}' is not a state predicate, which ${p.option} of talus induct needs`,
+    hint: "`talus check` and `talus prove` take an action with --inv",
+  },
+  W731: {
+    severity: "warning",
+    text: (p: { bound: number; error: string }) => `the spec has an error beyond --length ${p.bound}: ${p.error}`,
+    hint: "--beyond-length makes it the verdict and shows the trace; --json has the trace under 'beyond'",
+  },
   W714: {
     severity: "warning",
     text: (p: { names: readonly string[] }) => `no sample is known for ${p.names.join(", ")}`,

@@ -5,7 +5,7 @@ import { copyOf, type Model, pose } from "../model/index.ts";
 import type { BoundedOptions } from "./bounded.ts";
 import { engines } from "./engines.ts";
 import { begin } from "./options.ts";
-import { checkAbilities, conclude } from "./race/conclude.ts";
+import { checkAbilities, conclude, hidesStates } from "./race/conclude.ts";
 import type { PlainOptions } from "./race/engine-messages.ts";
 import { type EngineState, strengthOf } from "./race/engine-state.ts";
 import { race } from "./race/race.ts";
@@ -13,11 +13,15 @@ import { engineStarter, type StartEngine } from "./race/start-engine.ts";
 import { startTwice } from "./race/start-twice.ts";
 import { whenReady } from "./race/when-ready.ts";
 import { refused } from "./refused.ts";
+import { reportBound } from "./length-bound.ts";
 
 export interface CheckOptions extends BoundedOptions {
   /** Engines to run side by side. Default: all; only "bounded" where an option is given that the others do not have
    *  (`maxErrors`, `view`, `solver`, `profile`). One alone answers as its own command does. */
   readonly engines?: readonly EngineName[];
+  /** A `length` bounds every engine: a longer violation is a warning (W731) with its trace in `details.beyond`. True: it
+   *  is the verdict, as it is without a `length`. Default false. */
+  readonly beyondLength?: boolean;
   /** Threads to use. Default: one for each processor. */
   readonly workers?: number;
   /** Memory for states and formulas, shared by the engines. Default: most of the machine's. */
@@ -39,14 +43,15 @@ export async function check(model: Model, options: CheckOptions = {}): Promise<C
   if (problem === null) return refused("check", model, posed.diagnostics, run);
   const copy = copyOf(model);
   const { elsewhere, turn } = options;
+  const bound = boundOf(options);
   if ((names.length === 1 && elsewhere === undefined) || problem.init === null || copy === null)
-    return { ...(await engines[names[0]](model, options)), command: "check" };
+    return reportBound({ ...(await engines[names[0]](model, { ...options, bound })), command: "check" }, bound);
   const began = performance.now();
   const starter = engineStarter(copy, Math.max(512, megabytesOf(options) / names.length));
   const here = turn === undefined ? starter : whenReady(turn.then(() => starter));
   const states = await race({
     engines: names,
-    hasView: problem.view !== null,
+    hasView: hidesStates(problem),
     orders: ordersFor(options),
     delays: options.workers === undefined && availableParallelism() >= names.length ? atOnce : oneByOne,
     start: elsewhere === undefined ? here : startTwice(here, elsewhere),
@@ -60,7 +65,7 @@ export async function check(model: Model, options: CheckOptions = {}): Promise<C
         );
     },
   });
-  const concluded = conclude(model, posed, states, run);
+  const concluded = reportBound(conclude(model, posed, states, run), bound);
   const laterSeconds = Math.max(0, (performance.now() - began) / 1000 - knownAfter(concluded.verdict, states));
   const answer: Checked = { ...concluded, stats: run.measured({ ...concluded.stats, laterSeconds }) };
   if (options.explain !== true) return answer;
@@ -86,14 +91,28 @@ const oneByOne: typeof atOnce = { explore: 0, walks: 0, bounded: 0.8, proof: 1 }
 /** What each engine is told. Walks go on for as long as the run. */
 export function ordersFor(options: CheckOptions): Readonly<Record<EngineName, PlainOptions>> {
   const { length, view, solver, encoding, seed, findVacuous, workers = availableParallelism() } = options;
-  const common = { seed, encoding, crossCheck: options.crossCheck, besideOthers: true };
+  const bound = boundOf(options);
+  // without the bounded search, nothing else would end the run at the bound
+  const limit = bound === undefined ? {} : { bound, looksBeyond: options.engines?.includes("bounded") ?? true };
+  const common = { ...limit, seed, encoding, crossCheck: options.crossCheck, besideOthers: true };
   const free = Math.max(0, workers - engineNames.length); // for the two engines that can use more than one thread
   return {
     bounded: { ...common, length, view, solver, findVacuous },
-    explore: { length, seed, workers: 1 + Math.ceil(free / 2), memoryMegabytes: megabytesOf(options) / 4 },
-    walks: { seed, walks: Infinity, besideSearch: true },
+    explore: {
+      ...limit,
+      besideOthers: true,
+      length,
+      seed,
+      workers: 1 + Math.ceil(free / 2),
+      memoryMegabytes: megabytesOf(options) / 4,
+    },
+    walks: { ...limit, seed, walks: Infinity, besideSearch: true },
     proof: { ...common, workers: 1 + Math.floor(free / 2) },
   };
+}
+
+function boundOf({ length, beyondLength = false }: CheckOptions): number | undefined {
+  return beyondLength ? undefined : length;
 }
 
 function megabytesOf({ memoryMegabytes = (totalmem() / 2 ** 20) * 0.6 }: CheckOptions): number {

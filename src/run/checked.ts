@@ -4,10 +4,15 @@ import { searchEnd, whyFair } from "../engines/explain/index.ts";
 import type { CheckReport } from "../engines/report.ts";
 import type { Verdict } from "../engines/verdict.ts";
 import type { Problem } from "../ir/ir.ts";
-import type { Model } from "../model/index.ts";
+import { type Model, pose } from "../model/index.ts";
 import { aliasOf } from "./apply-alias.ts";
 import type { Run } from "./options.ts";
 import { unchecked } from "./unchecked.ts";
+import type { Obligation } from "../answer/obligation.ts";
+import { markSampled } from "./mark-sampled.ts";
+import { decideObligations } from "./obligations/decide-obligations.ts";
+import { forInduction, listObligations } from "./obligations/list-obligations.ts";
+import { requireObligations } from "./obligations/require-obligations.ts";
 
 /** The answer that an engine's report gives. `report.verdicts` has what matters most in front, see `judge`; `found` are
  *  the findings about the model. */
@@ -21,7 +26,7 @@ export function checked(
   details: Details = {},
 ): Checked {
   const [verdict, ...others] = report.verdicts;
-  return {
+  const answer: Checked = {
     kind: "checked",
     command,
     model,
@@ -41,6 +46,21 @@ export function checked(
       profile: run.profile(problem.program),
     },
   };
+  if (command === "export") return answer;
+  const marked = markSampled(answer, problem);
+  const listed = { ...marked, obligations: decideObligations(askedOf(answer, problem), marked) };
+  return run.isPartial ? listed : requireObligations(listed);
+}
+
+function askedOf({ command, model, details: { induction } }: Checked, problem: Problem): readonly Obligation[] {
+  // `prove --inv` has removed the temporal properties from its problem
+  const posed = command === "prove" ? (pose(model).problem ?? problem) : problem;
+  const listed = listObligations(command, model, posed);
+  if (induction === undefined) return listed;
+  return forInduction(listed, {
+    candidate: induction.candidate.name,
+    safety: induction.safety.map(({ name }) => name),
+  });
 }
 
 /** Why the spec allows a behaviour as a whole that violates a property. */

@@ -1,6 +1,7 @@
 import type { Checked, EngineName } from "../answer/index.ts";
 import type { Model } from "../model/index.ts";
 import type { BoundedOptions } from "./bounded.ts";
+import { withinBound } from "./length-bound.ts";
 
 /** What `check` passes on to the engines; each takes what it knows. */
 export interface EngineOptions extends BoundedOptions {
@@ -14,13 +15,40 @@ export interface EngineOptions extends BoundedOptions {
   readonly besideSearch?: boolean;
   /** Memory for the states of the explicit search. */
   readonly memoryMegabytes?: number;
+  /** Only an error within so many steps is the verdict. Absent: an error at any depth is. */
+  readonly bound?: number;
+  /** With `bound`: go on beyond it, for a complete answer or a warning. Default false; a proof always does. */
+  readonly looksBeyond?: boolean;
+  /** Takes an answer before the last: that the bound holds, or that there is an error beyond it. */
+  readonly onBound?: (answer: Checked) => void;
 }
 
 /** Asks one engine. Its code is loaded when it is called. */
 export const engines: Readonly<Record<EngineName, (model: Model, options: EngineOptions) => Promise<Checked>>> = {
   bounded: async (model, options) => (await import("./bounded.ts")).bounded(model, options),
-  explore: async (model, options) => (await import("./explore.ts")).explore(model, options),
-  walks: async (model, { walkLength: length, ...options }) =>
-    (await import("./simulate.ts")).simulate(model, { ...options, length }),
-  proof: async (model, options) => (await import("./prove.ts")).prove(model, options),
+  explore: async (model, options) => {
+    const { explore } = await import("./explore.ts");
+    return withinBound(
+      options,
+      (own) => explore(model, own),
+      (own) => explore(model, { ...own, depth: own.bound }),
+    );
+  },
+  walks: async (model, options) => {
+    const { simulate } = await import("./simulate.ts");
+    const { walkLength, bound = Infinity } = options;
+    return withinBound(
+      options,
+      (own) => simulate(model, { ...own, length: walkLength }),
+      (own) => simulate(model, { ...own, length: Math.min(bound, walkLength ?? bound) }),
+    );
+  },
+  proof: async (model, options) => {
+    const { prove } = await import("./prove.ts");
+    return withinBound(
+      { ...options, looksBeyond: true },
+      (own) => prove(model, own),
+      (own) => engines.bounded(model, { ...own, length: own.bound }),
+    );
+  },
 };

@@ -41,9 +41,13 @@ export async function explore(model: Model, options: ExploreOptions = {}): Promi
   const startHelper = startExploreHelper(model, 4096);
   const workers = workersFor(options.workers ?? (dependsOnOrder(problem) ? 1 : undefined), memoryMegabytes);
   const { onBound, length: steps = defaultLength } = options;
-  const refusals = refusalsOf({ ...withoutChecks(problem, "possible"), liveness: [], postcondition: null });
-  const answer = (judged: CheckReport, details: Details): Checked =>
-    checked("explore", model, problem, judged, diagnostics, run, details);
+  const refusals = refusalsOf({
+    ...withoutChecks(problem, "possible"),
+    liveness: [],
+    postcondition: problem.init === null ? problem.postcondition : null,
+  });
+  const answer = (judged: CheckReport, details: Details, isPartial = run.isPartial): Checked =>
+    checked("explore", model, problem, judged, diagnostics, { ...run, isPartial }, details);
   const report = await run.engine(problem.program, (common) =>
     exploreProblem(
       problem,
@@ -57,7 +61,7 @@ export async function explore(model: Model, options: ExploreOptions = {}): Promi
         memoryBytes: Math.floor(memoryMegabytes * 2 ** 20),
         ...(onBound === undefined
           ? {}
-          : { bound: { steps, tell: (seen) => onBound(answer(judge(seen, refusals), {})) } }),
+          : { bound: { steps, tell: (seen) => onBound(answer(judge(seen, refusals), {}, true)) } }),
       },
       run.reporter,
     ),

@@ -1,5 +1,5 @@
 import type { Checked, Induction } from "../answer/index.ts";
-import { noSpan } from "../base/span.ts";
+import { noSpan, type Span } from "../base/span.ts";
 import { assemble } from "../config/assemble.ts";
 import { type Diagnostic, hasErrors } from "../diagnostic/index.ts";
 import { asOperand } from "../engines/as-operand.ts";
@@ -216,7 +216,14 @@ function taskOf(
   const candidates = named(options.candidate);
   const safety = options.safety === undefined ? null : named(options.safety);
   const view = resolve(lowered, "view", options.view ?? null);
-  const all = [...found, ...view.diagnostics, ...candidates.diagnostics, ...(safety?.diagnostics ?? [])];
+  const all = [
+    ...found,
+    ...view.diagnostics,
+    ...candidates.diagnostics,
+    ...(safety?.diagnostics ?? []),
+    ...notOfStates("--inv", options.candidate, candidates.problem),
+    ...notOfStates("--safety", options.safety ?? [], safety?.problem ?? null),
+  ];
   const diagnostics = [...new Map(all.map((d) => [JSON.stringify(d), d])).values()];
   const wanted = candidates.problem === null ? [] : namedIn(candidates.problem, options.candidate);
   if (wanted.length === 0 || hasErrors(diagnostics)) return { task: null, diagnostics };
@@ -235,6 +242,15 @@ function taskOf(
       : namedIn(safety.problem, options.safety ?? []);
   const task = { problem, constantInit, candidate, safety: goals, view: view.expr ?? problem.view };
   return { task, diagnostics };
+}
+
+/** E730 for each name that `namedIn` would leave out. */
+function notOfStates(option: string, names: readonly string[], problem: Problem | null): readonly Diagnostic[] {
+  if (problem === null) return [];
+  const spanOf = (name: string): Span => problem.checks.find((check) => check.name === name)?.span ?? noSpan;
+  return names
+    .filter((name) => namedIn(problem, [name]).length === 0)
+    .map((name) => runDiagnostic("E730", { name, option }, spanOf(name)));
 }
 
 /** Those that were named, without what the configuration's properties add. */

@@ -44,6 +44,8 @@ export interface EngineOptions {
 /** A command under way. */
 export interface Run {
   readonly crossCheck: boolean;
+  /** Other engines share the question, so this one may leave obligations to them. */
+  readonly isPartial: boolean;
   readonly reporter: Reporter;
   readonly signal: AbortSignal;
   /** Seconds since 1970. */
@@ -62,7 +64,7 @@ export interface Run {
 }
 
 /** Starts the clock of a command. */
-export function begin(options: RunOptions & ProfileOptions): Run {
+export function begin(options: RunOptions & ProfileOptions & { readonly besideOthers?: boolean }): Run {
   const startedAt = performance.now();
   const spent = (): number => (performance.now() - startedAt) / 1000;
   const { timeoutSeconds: limit = null } = options;
@@ -72,6 +74,7 @@ export function begin(options: RunOptions & ProfileOptions): Run {
   let profiler: Profiler | undefined;
   return {
     crossCheck: options.crossCheck ?? true,
+    isPartial: options.besideOthers === true,
     reporter: { step: (progress) => options.onProgress?.(progress), note: (text) => options.onNote?.(text) },
     signal,
     now,

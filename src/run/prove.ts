@@ -33,7 +33,7 @@ export interface ProveOptions extends RunOptions, ProfileOptions {
 }
 
 /** Proves that nothing bad can happen in any number of steps, or finds a counterexample. The inductive invariant is in
- *  `details.certificate`; it counts only after its text was checked independently. */
+ *  `details.certificate`; it counts only after its text was parsed again and validated. */
 export async function prove(model: Model, options: ProveOptions = {}): Promise<Checked> {
   const run = begin(options);
   const { problem: posed, diagnostics } = pose(model);

@@ -3,6 +3,8 @@ import type { Model, ModelRequest } from "../model/index.ts";
 import { readModel } from "../model/read-model.ts";
 import { begin, type RunOptions } from "./options.ts";
 import { type Strength, strengthOf } from "./race/engine-state.ts";
+import { allUnchecked, mergeObligations } from "../answer/obligation.ts";
+import { requireObligations } from "./obligations/require-obligations.ts";
 
 /** Values of constants, as in `ModelRequest`. */
 export type Combination = readonly string[];
@@ -46,7 +48,27 @@ const order: readonly Strength[] = ["violated", "unknown", "bounded", "complete"
 /** The answer that says least good of the model, with all verdicts in `details.sweep`. */
 export function joinSweep(answers: readonly Swept[]): Checked {
   const rank = ({ answer }: Swept): number => order.indexOf(strengthOf(answer.verdict));
-  const [{ answer }] = [...answers].sort((a, b) => rank(a) - rank(b));
-  const swept = answers.map(({ constants, answer: { verdict, depth } }) => ({ constants, verdict, depth }));
-  return { ...answer, details: { ...answer.details, sweep: swept } };
+  const isClean = ({ answer }: Swept): number => Number(answer.details.beyond === undefined);
+  const [{ answer }] = [...answers].sort((a, b) => rank(a) - rank(b) || isClean(a) - isClean(b));
+  const swept = answers.map(({ constants, answer: { verdict, depth, obligations } }) => ({
+    constants,
+    verdict,
+    depth,
+    obligations,
+  }));
+  const ofRejected = allUnchecked(
+    swept.flatMap((one) => one.obligations ?? []),
+    "a model of the sweep has errors",
+  );
+  const obligations = mergeObligations(
+    swept.map((one) => one.obligations ?? ofRejected),
+    "weakest",
+  );
+  const longer = answers.flatMap(({ constants, answer: { warnings } }) =>
+    warnings
+      .filter(({ code }) => code === "W731")
+      .map((one) => ({ ...one, message: `with ${constants.join(", ")}, ${one.message}` })),
+  );
+  const warnings = [...answer.warnings.filter(({ code }) => code !== "W731"), ...longer];
+  return requireObligations({ ...answer, obligations, warnings, details: { ...answer.details, sweep: swept } });
 }

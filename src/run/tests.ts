@@ -6,6 +6,7 @@ import { type Model, pose } from "../model/index.ts";
 import { runDiagnostic } from "./catalogue.ts";
 import { begin, type RunOptions } from "./options.ts";
 import { refused } from "./refused.ts";
+import { hiddenInput } from "../engines/explore/hidden-input.ts";
 
 export interface TestsOptions extends RunOptions {
   /** The parts of the spec that the behaviours must cover. Default "actions". */
@@ -32,7 +33,17 @@ export async function tests(model: Model, options: TestsOptions = {}): Promise<C
       cover({ ...problem, init, next }, { ...common, goal, length, most, sources }, run.reporter),
     );
     const stats = run.measured({ distinct: report.states });
-    return { kind: "covered", command: "tests", model, goal, report, warnings: diagnostics, stats };
+    const sampled = report.missing.length === 0 ? null : hiddenInput(problem);
+    return {
+      kind: "covered",
+      command: "tests",
+      model,
+      goal,
+      report,
+      ...(sampled === null ? {} : { sampled }),
+      warnings: diagnostics,
+      stats,
+    };
   } catch (error) {
     if (error instanceof EvaluationError) return refused("tests", model, [...diagnostics, error.diagnostic], run);
     throw error;

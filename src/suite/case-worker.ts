@@ -31,7 +31,9 @@ async function run(): Promise<void> {
         timeoutSeconds: order.timeoutSeconds,
         memoryMegabytes: order.memoryMegabytes,
         workers: 1, // other models have the other processors
-        ...(order.length === null ? {} : { length: order.length, walkLength: order.length }),
+        ...(order.length === null
+          ? {}
+          : { length: order.length, walkLength: order.length, bound: order.length, looksBeyond: true }),
         ...(order.walks === null ? {} : { walks: order.walks }),
       });
     let engine = order.engine ?? "explore";

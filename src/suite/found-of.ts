@@ -27,7 +27,12 @@ export function foundOf(answer: Checked): Found {
   return {
     verdict: known,
     property: report.property,
-    steps: isHolding && report.complete ? "all" : isHolding || "trace" in verdict ? report.depth : null,
+    steps:
+      isHolding && (report.complete || details.search?.whole === true)
+        ? "all"
+        : isHolding || "trace" in verdict
+          ? report.depth
+          : null,
     states: isHolding && details.search?.whole === true ? details.search.distinct : null,
     actions:
       actions === null || !isHolding
@@ -105,6 +110,7 @@ function textOf(answer: Checked): string {
   const { verdict, model } = answer;
   switch (verdict.kind) {
     case "holds":
+      return answer.details.beyond === undefined ? "" : `Warning, beyond the bound: ${headline(answer.details.beyond)}`;
     case "proved":
     case "unknown":
       return "";

@@ -37,12 +37,12 @@ const marks = (paint: Paint): Readonly<Record<Tested["status"], (text: string) =
 });
 
 /** The result in a few words. */
-export function resultWords({ verdict, property, steps, states, headline }: Found): string {
+export function resultWords({ verdict, property, steps, states, headline, text }: Found): string {
   const after = steps === 0 ? "in the initial state" : `after ${steps} ${steps === 1 ? "step" : "steps"}`;
   switch (verdict) {
     case "holds":
       if (states !== null) return `no error in ${states.toLocaleString("en")} ${states === 1 ? "state" : "states"}`;
-      return steps === "all" ? "no error" : `no error up to ${steps} steps`;
+      return steps === "all" ? "no error" : `no error up to ${steps} steps${text === "" ? "" : `. ${text}`}`;
     case "violated":
       return `${property ?? "an Assert"} violated ${after}`;
     case "deadlock":

@@ -27,6 +27,8 @@ function verdictOf(text: string): Verdict {
       return { kind: "holds", depth, complete: true };
     case "viewed":
       return { kind: "holds", depth, complete: true, within: [{ kind: "VIEW", name: "V" }] };
+    case "sampled":
+      return { kind: "holds", depth, complete: false, sampled: "random values" };
     case "refused":
       return { kind: "error", diagnostics: [] };
     case "proved":
@@ -57,6 +59,7 @@ function eventOf(text: string): EngineEvent {
   if (what === "step")
     return { kind: "progress", progress: { depth: Number(number), done: true, seconds: 0, terms: 0 } };
   if (what === "memory" || what === "bug") return { kind: "failure", failure: what, message: "" };
+  const error = verdictOf(`wrong ${number}`);
   const answer: SentAnswer = {
     kind: "checked",
     command: "check",
@@ -69,6 +72,19 @@ function eventOf(text: string): EngineEvent {
     stats: {},
     details: {},
   };
+  // an error beyond the bound; an error that a job found in a part; a proof that leaves the postcondition open
+  if (what === "beyond" && "trace" in error)
+    return { kind: "bound", answer: { ...answer, details: { beyond: error } } };
+  if (what === "part") return { kind: "answer", answer: { ...answer, verdict: error, details: { isShortest: false } } };
+  if (text === "proved partly") {
+    const open = {
+      kind: "postcondition",
+      name: "P",
+      required: true,
+      result: { status: "unchecked", reason: "" },
+    } as const;
+    return { kind: "answer", answer: { ...answer, obligations: [open] } };
+  }
   return { kind: what === "passed" ? "bound" : "answer", answer };
 }
 
@@ -163,6 +179,30 @@ test.each<{ readonly what: string; readonly script: Script; readonly verdict: st
 
 test.each<{ readonly what: string; readonly script: Script; readonly verdict: string; readonly seconds: number }>([
   { what: "all states", script: { explore: [[3, "all 12"]] }, verdict: "holds 12", seconds: 3 },
+  {
+    what: "a proof waits for the postcondition",
+    script: { proof: [[3, "proved partly"]], explore: [[20, "all 4"]] },
+    verdict: "holds 4",
+    seconds: 20,
+  },
+  {
+    what: "an error beyond the bound waits for the bound",
+    script: { walks: [[1, "beyond 30"]], bounded: [[40, "bounded 10"]] },
+    verdict: "holds 10",
+    seconds: 40,
+  },
+  {
+    what: "an error beyond the bound hides none within it",
+    script: { walks: [[1, "beyond 30"]], bounded: [[40, "wrong 9"]] },
+    verdict: "violated 9",
+    seconds: 40,
+  },
+  {
+    what: "a sample does not end the run",
+    script: { explore: [[1, "sampled 1"]], bounded: [[9, "wrong 5"]] },
+    verdict: "violated 5",
+    seconds: 9,
+  },
   { what: "a proof", script: { proof: [[3, "proved"]] }, verdict: "proved", seconds: 3 },
   {
     what: "a VIEW may hide an error that the bounded search finds",
@@ -309,6 +349,16 @@ test.each<{ readonly what: string; readonly script: Script; readonly outcome: Ou
     what: "of loops only the bounded search finds a shortest one",
     script: { bounded: [[5, "loop 3"]], explore: [[4, "loop 7"]] },
     outcome: { verdict: "violated 3", seconds: 5, asked: [] },
+  },
+  {
+    what: "an engine that finds no shorter trace keeps its own",
+    script: {
+      bounded: [
+        [3, "part 7"],
+        [4, "bounded 6"],
+      ],
+    },
+    outcome: { verdict: "violated 7 or fewer", seconds: 6, asked: ["bounded 6"] },
   },
   {
     what: "as long again and no longer",

@@ -17,7 +17,7 @@ const nouns: Readonly<Record<CoverGoal, readonly [string, string]>> = {
 const shownMissing = 20;
 
 /** The behaviours by their actions, and what none of them covers. */
-export function coverText({ goal, report, model }: Covered, style: Style): readonly string[] {
+export function coverText({ goal, report, model, sampled }: Covered, style: Style): readonly string[] {
   const { behaviours, missing, cut } = report;
   const paint = paintFor(style.color);
   const count = new Set(behaviours.flatMap(({ covers }) => covers)).size;
@@ -38,10 +38,11 @@ export function coverText({ goal, report, model }: Covered, style: Style): reado
       ...(one.why === null || goal === "pairs" ? [] : disabledLines(one.why, layout, told).map((line) => `  ${line}`)),
     ]);
   const more = missing.length > shownMissing ? [`  and ${missing.length - shownMissing} more`] : [];
-  const word = cut === null ? "Not possible" : "Not found";
+  const why = cut === null && sampled !== undefined ? `the spec depends on ${sampled}` : cutText(report);
+  const word = cut === null && sampled === undefined ? "Not possible" : "Not found";
   return [
     missing.length === 0 ? paint.good(head) : paint.warning(head),
     ...found,
-    ...(missing.length === 0 ? [] : ["", paint.strong(`${word} (${cutText(report)}):`), ...left, ...more]),
+    ...(missing.length === 0 ? [] : ["", paint.strong(`${word} (${why}):`), ...left, ...more]),
   ];
 }

@@ -17,20 +17,27 @@ export function enginesText(
   engines: readonly EngineSummary[],
   isShortest: boolean | undefined,
   { color, brief = false }: Style & { readonly brief?: boolean },
+  hasLonger = false,
 ): string {
   const { faint } = paintFor(color);
   if (isShortest === true) return "";
   if (isShortest === false) {
-    const depth = Math.max(-1, ...engines.map((e) => e.depth));
+    const depth = Math.max(-1, ...engines.filter(isExhaustive).map((e) => e.depth));
     const known = depth < 0 ? "" : `; none has up to ${steps(depth)}`;
     return `${faint(`A shorter counterexample may exist${known}.`)}\n`;
   }
   if (brief) return "";
   const width = Math.max(...engines.map(({ engine }) => names[engine].length));
-  return engines.map((e) => `${faint(`  ${names[e.engine].padEnd(width)}  ${finding(e)}`)}\n`).join("");
+  return engines.map((e) => `${faint(`  ${names[e.engine].padEnd(width)}  ${finding(e, hasLonger)}`)}\n`).join("");
 }
 
-function finding({ engine, verdict, depth, states, walks, failure }: EngineSummary): string {
+/** Whether the depth of an engine speaks for all behaviours. */
+function isExhaustive({ verdict }: EngineSummary): boolean {
+  if (verdict?.kind !== "holds" && verdict?.kind !== "unknown") return true;
+  return verdict.sampled === undefined && verdict.within?.some(({ kind }) => kind === "VIEW") !== true;
+}
+
+function finding({ engine, verdict, depth, states, walks, failure }: EngineSummary, hasLonger: boolean): string {
   const count = (n: number): string => n.toLocaleString("en");
   const upTo = depth < 0 ? "no step finished" : `no error up to ${steps(depth)}`;
   const unfinished = { memory: "out of memory", nesting: "the spec is nested too deeply", bug: "internal error" };
@@ -40,12 +47,14 @@ function finding({ engine, verdict, depth, states, walks, failure }: EngineSumma
     case "bounded":
       return isComplete ? `all behaviours end or repeat within ${steps(depth)}` : `${upTo}${end}`;
     case "explore":
+      if (verdict !== null && "sampled" in verdict)
+        return `${count(states?.distinct ?? 0)} states, not exhaustive${end}`;
       if (isComplete && states !== null) return `all ${count(states.distinct)} reachable states`;
       return states === null ? `${upTo}${end}` : `${count(states.distinct)} states, ${upTo}${end}`;
     case "walks":
       return states === null
         ? `no walk finished${end}`
-        : `${walks === null ? "" : `${count(walks)} ${walks === 1 ? "walk" : "walks"}, `}${count(states.generated)} states, no error${end}`;
+        : `${walks === null ? "" : `${count(walks)} ${walks === 1 ? "walk" : "walks"}, `}${count(states.generated)} states${hasLonger ? "" : ", no error"}${end}`;
     case "proof":
       return verdict?.kind === "proved"
         ? "an inductive invariant"

@@ -21,6 +21,7 @@ import { sweepText } from "./sweep-text.ts";
 import { summaryText } from "./summary-text.ts";
 import { traceText } from "./trace-text.ts";
 import { verdictsText } from "./verdict-text.ts";
+import { obligationsText } from "./obligations-text.ts";
 
 /** What of an answer is shown. */
 export interface TextOptions extends Style {
@@ -79,7 +80,9 @@ function refusalText({ command, model: { name } }: Answer, errors: number, { col
 function checkedText(answer: Checked, options: TextOptions): string {
   const { details, model } = answer;
   const profile = details.profile === undefined ? "" : `\n${profileText(details.profile, model, options)}`;
-  return `${mainText(answer, options)}${profile}`;
+  const isListed = options.brief !== true && options.markdown === undefined;
+  const checks = isListed ? obligationsText(answer.obligations ?? []) : "";
+  return `${mainText(answer, options)}${checks}${profile}`;
 }
 
 function mainText(answer: Checked, options: TextOptions): string {
@@ -108,7 +111,8 @@ function mainText(answer: Checked, options: TextOptions): string {
       ? `${text}\nNot explained: ${explanation.refused}.\n`
       : `${text}\n${explanationText(explanation, options, model.sources)}\n`;
   if (problem?.init === null) return text;
-  if (details.engines !== undefined) return `${text}${enginesText(details.engines, details.isShortest, options)}`;
+  if (details.engines !== undefined)
+    return `${text}${enginesText(details.engines, details.isShortest, options, details.beyond !== undefined)}`;
   if (search !== undefined) {
     const lines = stateReport(search, {
       coverage: options.coverage === true,
@@ -144,8 +148,8 @@ function proofText(
   return [
     `Proved: ${[...proof.properties, ...(proof.temporal ?? [])].join(", ")}.`,
     liveness.length === 0
-      ? "The text of the inductive invariant was checked independently."
-      : "The texts of all inductive invariants were checked independently.",
+      ? "The certificate was validated: its text was parsed again and is inductive."
+      : "All certificates were validated: their texts were parsed again and are inductive.",
     ...shown(proof.invariant, "The inductive invariant"),
     ...liveness.flatMap(({ text, proves }) => shown(text, `The proof of ${proves}`)),
     "",

@@ -15,7 +15,9 @@ import { lastStepText, traceText } from "./trace-text.ts";
  *  beside a verdict that says how far the search came. */
 export function verdictsText(answer: Checked, style: Style): string {
   const verdicts = [answer.verdict, ...answer.others];
-  const told = verdicts.some((v) => v.kind === "unknown") ? verdicts.filter((v) => v.kind !== "holds") : verdicts;
+  const told = verdicts.some((v) => v.kind === "unknown" || v.kind === "proved")
+    ? verdicts.filter((v) => v.kind !== "holds")
+    : verdicts;
   return told.map((verdict, i) => verdictText(verdict, i, answer, style)).join("\n");
 }
 
@@ -26,6 +28,7 @@ function verdictText(verdict: Verdict, index: number, answer: Checked, style: St
   const title = index > 0 && trace !== null ? `Counterexample ${index + 1}: ` : "";
   const lines = [
     `${title}${toneOf(verdict, paint)(sentence(verdict, answer))}`,
+    ...(index === 0 ? beyondLines(answer, paint) : []),
     ...reasonLines(verdict, answer.model.sources, style),
     ...(index === 0 && answer.details.fair !== undefined
       ? fairnessSentences(answer.details.fair).map((line) => `  ${line}`)
@@ -40,6 +43,11 @@ function verdictText(verdict: Verdict, index: number, answer: Checked, style: St
   const shown = (isLong ? lastStepText : traceText)(answer.shown(trace), style, answer.model);
   const more = isLong ? " --full shows all of them." : "";
   return `${lines.join("\n")}\n\n${shown}\n${paint.faint(states + more)}\n`;
+}
+
+/** An error beyond the bound stands right below the verdict, so that nobody reads only the success. */
+function beyondLines({ details: { beyond } }: Checked, paint: Paint): readonly string[] {
+  return beyond === undefined ? [] : [paint.warning(`Warning, beyond the bound: ${headline(beyond)}`)];
 }
 
 function sentence(verdict: Verdict, { problem }: Checked): string {

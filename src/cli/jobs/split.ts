@@ -27,6 +27,7 @@ export async function split(settings: Settings, terminal: Terminal): Promise<num
   const { engines, length, encoding, seed, parts, sweep, timeoutSeconds, memoryMegabytes } = settings;
   const files = splitRun(model, {
     length,
+    beyondLength: settings.beyondLength,
     encoding,
     seed,
     parts,

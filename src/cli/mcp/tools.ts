@@ -21,7 +21,8 @@ const optionTexts = {
   inv: "invariants in place of those of the configuration: names, or expressions such as x <= 10",
   temporal: "temporal properties in place of those of the configuration",
   "no-deadlock": "accept states without a successor",
-  length: "steps that the bounded search looks ahead; default 10",
+  length: "check behaviours of up to this many steps; a longer error is only a warning",
+  "beyond-length": "make an error beyond length the verdict",
   timeout: "seconds; undecided checks are then reported as unknown",
 } as const;
 
@@ -50,10 +51,10 @@ export const tools: Readonly<Record<string, Tool>> = {
     command: "check",
     about:
       "Look for an error in a model: a violated invariant or property, a deadlock, an expression that has no value. " +
-      "Answers with a shortest trace, or says up to how many steps there is no error.",
+      "Answers with a trace, or says up to how many steps there is no error.",
     operands: { spec },
     needs: ["spec"],
-    options: [...model, "temporal", "no-deadlock", "length", "timeout"],
+    options: [...model, "temporal", "no-deadlock", "length", "beyond-length", "timeout"],
   },
   prove: {
     command: "prove",

@@ -88,7 +88,13 @@ export class Vacuity {
       ...untakenFindings(this.untaken(depth, complete) ?? []),
       ...(idle.length === 0
         ? []
-        : [engineDiagnostic("N604", { names: [...new Set(idle.map((invariant) => invariant.name))] }, idle[0].span)]),
+        : [
+            engineDiagnostic(
+              "N604",
+              { names: [...new Set(idle.map((invariant) => invariant.name))], steps: complete ? null : depth },
+              idle[0].span,
+            ),
+          ]),
     ];
   }
 

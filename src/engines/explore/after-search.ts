@@ -50,9 +50,9 @@ function keep(evaluator: Evaluator, key: string, value: Value): void {
   evaluator.registers.set(printValue(key), { key, value });
 }
 
-function postcondition({ problem, evaluator, facts }: Finished): Verdict | null {
+function postcondition({ problem, evaluator, facts, complete }: Finished): Verdict | null {
   const { postcondition: wanted } = problem;
-  if (wanted === null) return null;
+  if (wanted === null || !complete) return null; // it is about all states; until then its obligation stays open
   facts.level = 0;
   try {
     if (evaluator.constant(wanted.expr) === true) return null;

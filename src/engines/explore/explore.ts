@@ -20,6 +20,7 @@ import { searchTools } from "./search-tools.ts";
 import { SharedSearch } from "./shared-search.ts";
 import { type Permutation, symmetryGroup } from "./symmetry.ts";
 import { vacuityOf } from "./vacuity-of.ts";
+import { hiddenInput } from "./hidden-input.ts";
 
 /** Checks every reachable state, in breadth-first order, as TLC does: so the first violation that is found is a
  *  shortest one. Ends with `holds` only when no state is left, or none within `depth`. Properties of whole behaviours are
@@ -91,7 +92,7 @@ async function searchStates(
     const wantsGraph = isWhole && problem.liveness.length > 0;
     const search = new BreadthFirstSearch(tools, { ...options, limits, aspect, wantsGraph }, reporter);
     const observe = (): Promise<null> => {
-      if (search.steps === options.bound?.steps && problem.view === null && problem.liveness.length === 0)
+      if (search.steps === options.bound?.steps && decidesBound(problem, search))
         options.bound.tell(reportOfBound(problem, search, warnings));
       return Promise.resolve(null);
     };
@@ -117,6 +118,12 @@ async function searchStates(
     if (!(error instanceof EvaluationError)) throw error;
     return report([limitOrError(error.diagnostic, -1)], warnings, nothing);
   }
+}
+
+/** Whether the levels so far answer all that the bounded search would. */
+function decidesBound(problem: Problem, search: BreadthFirstSearch): boolean {
+  const hasWitnesses = search.statistics().possible.every((count) => (count ?? 0) > 0);
+  return problem.view === null && problem.liveness.length === 0 && hasWitnesses && hiddenInput(problem) === null;
 }
 
 /** Nothing is wrong within the steps that the search has done. */

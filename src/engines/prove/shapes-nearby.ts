@@ -7,6 +7,7 @@ import { TRUE } from "../../term/term-table.ts";
 import type { Value } from "../../value/value.ts";
 import { type CheckReport, silentReporter } from "../report.ts";
 import type { ProveOptions } from "./prove-options.ts";
+import { hiddenInput } from "../explore/hidden-input.ts";
 
 /** States that are looked at, within these limits. */
 export const mostStates = 150_000;
@@ -68,7 +69,10 @@ export async function shapesNearby(
   const { kind } = report.verdicts[0];
   if (kind === "violated" || kind === "deadlock") return { ...asGiven, found: report };
   if (kind !== "holds" && kind !== "unknown") return { ...asGiven, found: null }; // perhaps a set has no list
-  const found = kind === "holds" ? report : null;
+  const found =
+    kind === "holds" && hiddenInput(problem, report.search.generated === report.search.distinct) === null
+      ? report
+      : null;
   let grewAt = 0;
   const grown: Shape[] = [];
   for (const [v, shape] of shapes.entries()) {

@@ -3,23 +3,49 @@ import type { Verdict } from "../../engines/verdict.ts";
 import type { SentAnswer } from "./engine-messages.ts";
 import { findingsOf } from "./findings-of.ts";
 import { noAnswer } from "./no-answer.ts";
-import { type EngineState, isShortest, refusalIn, type Strength, strengthOf, violationsIn } from "./engine-state.ts";
+import {
+  type EngineState,
+  isInexact,
+  isShortest,
+  refusalIn,
+  type Strength,
+  strengthOf,
+  violationsIn,
+} from "./engine-state.ts";
 
 type Unknown = Extract<Verdict, { kind: "unknown" }>;
 
 /** The strongest answer that the engines have, with what each has found out in `details.engines`. Of violations the one
- *  with the shortest trace is the strongest, of bounds the greatest. `cut`: why engines at work were ended. */
+ *  with the shortest trace is the strongest, of bounds the greatest. `cut`: why engines at work were ended.
+ *  Precondition: all engines were given the same model. Obligations that the chosen one left open are for `conclude`. */
 export function bestOf(states: readonly EngineState[], cut: "timeout" | "interrupted"): SentAnswer {
   const refusal = refusalIn(states);
   if (refusal !== undefined) return refusal;
   const violated = violationsIn(states).at(0);
-  const best = violated ?? strongest(states, "complete") ?? strongest(states, "bounded");
+  const beyond = states
+    .flatMap((s) => s.beyond ?? [])
+    .sort((a, b) => a.trace.states.length - b.trace.states.length)
+    .at(0);
+  const complete = beyond === undefined ? strongest(states, "complete") : undefined; // which such an error refutes
+  const best =
+    violated ??
+    complete ??
+    strongest(
+      states.filter((s) => !isInexact(s)),
+      "bounded",
+    ) ??
+    strongest(states, "bounded");
   const answer = asFarAsSeen(best?.answer ?? undecided(states, cut), states);
   const shortest = violated === undefined ? {} : { isShortest: isShortest(violated, states) };
   return {
     ...answer,
     warnings: violated === undefined ? findingsOf(answer, states) : answer.warnings,
-    details: { ...answer.details, ...shortest, engines: states.map(summaryOf) },
+    details: {
+      ...answer.details,
+      ...shortest,
+      ...(beyond === undefined ? {} : { beyond }),
+      engines: states.map(summaryOf),
+    },
   };
 }
 

@@ -11,7 +11,16 @@ import type { Run } from "../options.ts";
 import { refused } from "../refused.ts";
 import { unchecked } from "../unchecked.ts";
 import { bestOf } from "./best-of.ts";
-import type { EngineState } from "./engine-state.ts";
+import { type EngineState, isInexact, strengthOf } from "./engine-state.ts";
+import { mergeObligations, type Obligation } from "../../answer/obligation.ts";
+import { hiddenInput } from "../../engines/explore/hidden-input.ts";
+import { constraintsOf, restricted } from "../../engines/restriction.ts";
+import type { Problem } from "../../ir/ir.ts";
+import { decideObligations } from "../obligations/decide-obligations.ts";
+import { listObligations } from "../obligations/list-obligations.ts";
+import { requireObligations } from "../obligations/require-obligations.ts";
+import type { SentAnswer } from "./engine-messages.ts";
+import { noAnswer } from "./no-answer.ts";
 
 /** What a run of all engines can check. */
 export const checkAbilities: Abilities = {
@@ -29,8 +38,12 @@ export function conclude(model: Model, posed: Posed, states: readonly EngineStat
   if (best.engine === null && bug != null) throw new InternalError(bug.message);
   const refuted = states.find(({ failure }) => failure !== null && isDisagreement(failure.message))?.failure;
   if (refuted != null && !isCounterexample(best.verdict)) throw new InternalError(refuted.message);
-  return {
+  // a depth may come from an engine's progress, which does not say whether a constraint has applied
+  const isQualified = strengthOf(best.verdict) === "complete" || "within" in best.verdict;
+  return requireObligations({
     ...best,
+    verdict: isQualified ? best.verdict : restricted(best.verdict, constraintsOf(problem)),
+    obligations: obligationsOf(listObligations("check", model, problem), best, states, problem),
     command: "check",
     model,
     problem,
@@ -42,7 +55,33 @@ export function conclude(model: Model, posed: Posed, states: readonly EngineStat
       ...states.flatMap(failureOf),
     ]),
     stats: run.measured(best.stats),
-  };
+  });
+}
+
+/** Whether the explicit search may skip states of this problem. */
+export function hidesStates(problem: Problem): boolean {
+  return problem.view !== null || hiddenInput(problem) !== null;
+}
+
+/** The strongest result for each obligation of the whole problem. An engine that was cut off contributes its depth. */
+function obligationsOf(
+  asked: readonly Obligation[],
+  best: SentAnswer,
+  states: readonly EngineState[],
+  problem: Problem,
+): readonly Obligation[] {
+  const listOf = (answer: SentAnswer): readonly Obligation[] => answer.obligations ?? decideObligations(asked, answer);
+  const isViolated = strengthOf(best.verdict) === "violated";
+  const isRefuted = isViolated || best.details.beyond !== undefined;
+  const answers = states.flatMap((s) => (s.answer === null || (isRefuted && isInexact(s)) ? [] : listOf(s.answer)));
+  const progress = states
+    .filter((s) => s.isThorough && (s.isRunning || s.failure !== null))
+    .flatMap(({ depth }) =>
+      listOf(noAnswer({ kind: "unknown", depth, reason: "interrupted", detail: "", within: constraintsOf(problem) })),
+    );
+  // how far the others had come at a violation depends on timing, and is left out
+  const known = isViolated ? answers.filter(({ result }) => result.status === "proved") : [...answers, ...progress];
+  return mergeObligations([listOf(best), known, asked], "strongest");
 }
 
 /** Each finding once: all engines read the same model. */

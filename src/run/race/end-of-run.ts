@@ -1,4 +1,13 @@
-import { type EngineState, isBounded, isShortest, refusalIn, strengthOf, violationsIn } from "./engine-state.ts";
+import {
+  type EngineState,
+  isBounded,
+  isInexact,
+  isShortest,
+  refusalIn,
+  strengthOf,
+  violationsIn,
+} from "./engine-state.ts";
+import { unmet } from "../../answer/obligation.ts";
 
 /** After the bounded search is over, the other engines have as long again, within these seconds; the most where it could
  *  not say anything. */
@@ -18,14 +27,25 @@ export function endOfRun(states: readonly EngineState[], limit: number | null): 
     const first = Math.min(...violations.map((v) => v.seconds));
     return isShortest(violations[0], states) ? 0 : Math.min(limit ?? Infinity, first + Math.min(first, shortening));
   }
-  if (states.some((s) => isComplete(s, states))) return 0;
+  const awaitsSearch = needsExplicitSearch(states);
+  if (!awaitsSearch && states.some((s) => isComplete(s, states))) return 0;
+  // with an error beyond the bound, no engine can say more than that the bound holds
+  if (states.some((s) => s.beyond !== undefined) && states.some((s) => isBounded(s) && !isInexact(s))) return 0;
   // what is undecided is more than states, in which alone walks find errors
   if (states.some(hasSeenAll) && states.every((s) => !s.isRunning || s.engine === "walks")) return 0;
-  if (limit !== null) return limit;
-  const bounded = states.find((s) => s.engine === "bounded");
-  if (bounded === undefined || bounded.isRunning) return Infinity;
-  const rest = states.some(isBounded) ? Math.max(patience.least, bounded.seconds) : patience.most;
-  return bounded.seconds + Math.min(patience.most, rest);
+  // an explicit search that has ended without a complete answer was a sample, or has stopped at the bound
+  const searched = states.find((s) => s.engine === "explore" && !s.isRunning && isBounded(s));
+  if (limit !== null && (searched === undefined || !isInexact(searched))) return limit;
+  const bounded = states.find((s) => s.engine === "bounded") ?? searched;
+  if (bounded === undefined || bounded.isRunning) return limit ?? Infinity;
+  const rest = states.some(isBounded) && !awaitsSearch ? Math.max(patience.least, bounded.seconds) : patience.most;
+  return Math.min(limit ?? Infinity, bounded.seconds + Math.min(patience.most, rest));
+}
+
+/** Whether the explicit search is still at work on an obligation that no other engine can decide. */
+function needsExplicitSearch(states: readonly EngineState[]): boolean {
+  const isOpen = states.some(({ answer }) => unmet(answer?.obligations).some(({ kind }) => kind === "postcondition"));
+  return isOpen && states.some((s) => s.engine === "explore" && s.isRunning);
 }
 
 /** Whether the engine has found no error in any reachable state, and cannot decide something besides. */

@@ -26,7 +26,7 @@ export type EngineMessage =
   | { readonly kind: "note"; readonly text: string }
   | { readonly kind: "leftover"; readonly leftover: Leftover; readonly exists: boolean }
   | { readonly kind: "thread"; readonly thread: number } // its number in Linux
-  | { readonly kind: "bound"; readonly answer: SentAnswer } // nothing is wrong within the bound; the engine goes on
+  | { readonly kind: "bound"; readonly answer: SentAnswer } // see `onBound`; the engine goes on
   | { readonly kind: "answer"; readonly answer: SentAnswer }
   | { readonly kind: "too-deep" }
   | { readonly kind: "bug"; readonly message: string };

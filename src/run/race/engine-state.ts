@@ -1,6 +1,6 @@
 import type { EngineName } from "../../answer/index.ts";
 import type { StepProgress } from "../../engines/report.ts";
-import type { Verdict } from "../../engines/verdict.ts";
+import type { Counterexample, Verdict } from "../../engines/verdict.ts";
 import { isUnlistable } from "../../explicit/index.ts";
 import type { SentAnswer } from "./engine-messages.ts";
 import type { EngineEvent } from "./start-engine.ts";
@@ -11,6 +11,8 @@ export interface EngineState {
   readonly isRunning: boolean;
   /** The best of its answers: it may be asked again for a shorter trace, and may go on beyond the bound. */
   readonly answer: SentAnswer | null;
+  /** An error that it has met beyond the bound. */
+  readonly beyond?: Counterexample;
   readonly failure: { readonly kind: "memory" | "nesting" | "bug"; readonly message: string } | null;
   /** The latest that it has told. */
   readonly progress: StepProgress | null;
@@ -24,7 +26,7 @@ export interface EngineState {
   readonly seconds: number;
 }
 
-/** `hasView`: the model has a VIEW, which hides states from the explicit search. */
+/** `hasView`: a VIEW or a hidden input may hide states from the explicit search. */
 export function newState(engine: EngineName, hasView = false): EngineState {
   const isThorough = engine === "bounded" || (engine === "explore" && !hasView);
   return {
@@ -57,15 +59,20 @@ export function afterEvent(
       return { ...state, progress: event.progress, depth, finished };
     }
     case "bound":
-      return { ...state, answer: event.answer, seconds };
+      return strengthOf(event.answer.verdict) === "unknown"
+        ? { ...state, beyond: event.answer.details.beyond ?? state.beyond }
+        : { ...state, answer: event.answer, seconds };
     case "answer": {
       const { answer } = event;
       const { verdict } = answer;
       const depth = verdict.kind === "holds" || verdict.kind === "unknown" ? verdict.depth : -1;
       const isThorough = state.isThorough && answer.details.isShortest !== false; // false: of a part of the behaviours
-      const ended = { ...state, isRunning: false, isThorough, depth: Math.max(state.depth, depth) };
+      const beyond = answer.details.beyond ?? state.beyond;
+      const ended = { ...state, beyond, isRunning: false, isThorough, depth: Math.max(state.depth, depth) };
       if (state.answer === null) return { ...ended, answer, seconds };
       if (strengthOf(verdict) === "unknown") return ended; // it knows what it knew
+      // asked again for a shorter trace, it has found none
+      if (strengthOf(state.answer.verdict) === "violated" && strengthOf(verdict) !== "violated") return ended;
       return { ...ended, answer, seconds: isBounded(state) ? seconds : state.seconds };
     }
     case "failure":
@@ -93,6 +100,12 @@ export function strengthOf(verdict: Verdict): Strength {
 /** Whether the engine has found no error up to a bound. */
 export const isBounded = ({ answer }: EngineState): boolean =>
   answer !== null && strengthOf(answer.verdict) === "bounded";
+
+/** Whether the engine has found no error, but may have skipped states: because of a VIEW, or of a hidden input. */
+export function isInexact({ answer }: EngineState): boolean {
+  if (answer?.verdict.kind !== "holds") return false;
+  return answer.verdict.sampled !== undefined || answer.verdict.within?.some(({ kind }) => kind === "VIEW") === true;
+}
 
 /** Steps from an initial state to the error that an engine has found, with the one that closes a loop. */
 export function lengthOf({ answer }: EngineState): number {

@@ -5,7 +5,7 @@ import type { EngineState } from "./engine-state.ts";
 
 /** Findings of one engine that are true of the model, whichever engine gives the answer: no initial state, no state
  *  within the constraints, a property that is always true, no fair behaviour. */
-const ofModel: ReadonlySet<string> = new Set(["W601", "W602", "W605", "W606"]);
+export const ofModel: ReadonlySet<string> = new Set(["W601", "W602", "W605", "W606"]);
 
 /** Findings about actions that were not taken, which engines only know together. */
 const ofActions: ReadonlySet<string> = new Set(["W603", "W608"]);
@@ -16,7 +16,8 @@ export function findingsOf(best: SentAnswer, states: readonly EngineState[]): re
   const answers = states.flatMap(({ answer }) => (answer === null ? [] : [answer]));
   const untaken = answers.flatMap(({ details }) => (details.untaken === undefined ? [] : [details.untaken]));
   return [
-    ...best.warnings.filter(({ code }) => !ofActions.has(code)),
+    // W304: what one engine does not check, another may have
+    ...best.warnings.filter(({ code }) => !ofActions.has(code) && code !== "W304"),
     ...answers.flatMap(({ warnings }) => warnings.filter(({ code }) => ofModel.has(code))),
     ...untakenFindings(untakenByAll(untaken)),
   ];

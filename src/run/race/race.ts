@@ -5,14 +5,22 @@ import type { Reporter, StepProgress } from "../../engines/report.ts";
 import { defaultLength } from "../options.ts";
 import { endOfRun } from "./end-of-run.ts";
 import type { PlainOptions } from "./engine-messages.ts";
-import { afterEvent, type EngineState, isShortest, lengthOf, newState, violationsIn } from "./engine-state.ts";
+import {
+  afterEvent,
+  type EngineState,
+  isBounded,
+  isShortest,
+  lengthOf,
+  newState,
+  violationsIn,
+} from "./engine-state.ts";
 import { makeNicer, processorSeconds } from "./thread-priority.ts";
 import { niceness } from "./niceness.ts";
 import type { StartEngine } from "./start-engine.ts";
 
 export interface RaceOptions {
   readonly engines: readonly EngineName[];
-  /** Whether the model has a VIEW. */
+  /** Whether a VIEW or a hidden input may hide states from the explicit search. */
   readonly hasView: boolean;
   /** What each engine is told. */
   readonly orders: Readonly<Record<EngineName, PlainOptions>>;
@@ -103,7 +111,7 @@ class Race {
       this.#states.set(engine, state);
       if (event.kind === "progress") this.#tell(engine, event.progress);
       // it has answered the question of the bounded search
-      if (event.kind === "bound" && this.#states.get("bounded")?.isRunning === true)
+      if (event.kind === "bound" && isBounded(state) && this.#states.get("bounded")?.isRunning === true)
         this.#cut("bounded", this.#seconds());
       this.#reconsider();
     });

@@ -32,8 +32,8 @@ export function engineStarter(model: ModelCopy, megabytes: number): StartEngine 
   return (engine, options, tell) => {
     const order: EngineOrder = { engine, model, options };
     return startThread("engine-worker", order, megabytes, (event) => {
-      if (event.kind === "answer" && model.environment !== undefined) withholdEnvironment(model.environment);
-      tell(event.kind === "answer" ? { kind: "answer", answer: revived(event.answer) } : event);
+      if ("answer" in event && model.environment !== undefined) withholdEnvironment(model.environment);
+      tell("answer" in event ? { kind: event.kind, answer: revived(event.answer) } : event);
     });
   };
 }
@@ -88,7 +88,7 @@ export function startThread(
 
 /** The answer with values of this thread, from a copy that has come from another one. */
 export function revived(answer: SentAnswer): SentAnswer {
-  const { certificate, induction } = answer.details;
+  const { certificate, induction, beyond } = answer.details;
   return {
     ...answer,
     verdict: withTrace(answer.verdict),
@@ -103,6 +103,7 @@ export function revived(answer: SentAnswer): SentAnswer {
               constants: certificate.constants.map((c) => ({ ...c, value: modelValue(c.value.name) })),
             },
           }),
+      ...(beyond === undefined ? {} : { beyond: { ...beyond, trace: reviveTrace(beyond.trace) } }),
       ...(induction === undefined ? {} : { induction: withTraces(induction) }),
     },
   };

@@ -1,0 +1,68 @@
+/** One thing that a model or a command line asks to check. Plain data: it crosses threads and machines. `kind` and `name`
+ *  identify it; a PROPERTY with conjuncts of several kinds has one obligation for each kind. */
+export interface Obligation {
+  readonly kind: ObligationKind;
+  readonly name: string;
+  /** False: the configuration has it, but the command is not about it, as deadlock in `induct`. */
+  readonly required: boolean;
+  readonly result: ObligationResult;
+}
+
+/** "property": an action property, or a predicate on initial states. "inductive": the candidate of `induct`. */
+export type ObligationKind =
+  | "assumption"
+  | "invariant"
+  | "property"
+  | "temporal"
+  | "deadlock"
+  | "postcondition"
+  | "possible"
+  | "periodic"
+  | "inductive";
+
+/** `within` qualifies the claim: "CONSTRAINT Bound", "VIEW Small", "the visited states". */
+export type ObligationResult =
+  | { readonly status: "violated" }
+  | { readonly status: "proved"; readonly within: readonly string[] }
+  | { readonly status: "holds"; readonly depth: number; readonly within: readonly string[] }
+  | { readonly status: "unchecked"; readonly reason: string };
+
+/** Merges lists by obligation, in order of first appearance. A violation always wins. Otherwise "strongest" is for answers
+ *  to the same question (engines), and "weakest" for parts that must all hold (jobs, the models of a sweep).
+ *  Precondition of "weakest": every part lists all obligations that it is responsible for, even without an answer. */
+export function mergeObligations(
+  lists: readonly (readonly Obligation[])[],
+  keep: "strongest" | "weakest",
+): readonly Obligation[] {
+  const merged = new Map<string, Obligation>();
+  for (const next of lists.flat()) {
+    const key = `${next.kind} ${next.name}`;
+    const known = merged.get(key) ?? next;
+    const result = mergeResults(known.result, next.result, keep);
+    merged.set(key, { ...known, required: known.required || next.required, result });
+  }
+  return [...merged.values()];
+}
+
+function mergeResults(a: ObligationResult, b: ObligationResult, keep: "strongest" | "weakest"): ObligationResult {
+  if (a.status === "violated") return a;
+  if (b.status === "violated") return b;
+  if (keep === "strongest") return depthOf(b) > depthOf(a) ? b : a;
+  if (a.status === "unchecked") return a;
+  if (b.status === "unchecked") return b;
+  return { ...(depthOf(b) < depthOf(a) ? b : a), within: [...new Set([...a.within, ...b.within])] };
+}
+
+function depthOf(result: ObligationResult): number {
+  return result.status === "proved" ? Infinity : result.status === "holds" ? result.depth : -1;
+}
+
+/** The obligations that stand in the way of exit code 0. */
+export function unmet(obligations: readonly Obligation[] = []): readonly Obligation[] {
+  return obligations.filter(({ required, result }) => required && depthOf(result) < 0);
+}
+
+/** The same obligations with nothing known about them. */
+export function allUnchecked(obligations: readonly Obligation[], reason: string): readonly Obligation[] {
+  return obligations.map((one) => ({ ...one, result: { status: "unchecked", reason } }));
+}

@@ -1,0 +1,60 @@
+import { expect, test } from "vitest";
+import { exitCodeOf, toJson, toText } from "../../src/answer/index.ts";
+import { check, dfs, explore, prove, tests } from "../../src/run/index.ts";
+import { counterModel } from "./counter-model.ts";
+
+const config = "INVARIANT P CHECK_DEADLOCK FALSE";
+const notNine = "\nP == x # 9";
+const late = `Next == x' = IF TLCGet("level") > 4 THEN 9 ELSE 1 - x${notNine}`;
+
+test.each([
+  `Next == x = 0 /\\ x' = RandomElement(1..900)${notNine}`,
+  `Next == x = 0 /\\ x' \\in RandomSubset(2, 1..900)${notNine}`,
+  `Drawn == RandomElement(1..900)\nNext == x' = Drawn${notNine}`,
+  late,
+  `Next == x' = 1 - x\nP == TLCGet("level") < 5`,
+  `Next == x' = 1 - x\nP == Len(Trace) < 5`,
+  `ASSUME TLCSet(1, 0)\nNext == TLCSet(1, TLCGet(1) + 1) /\\ x' = IF TLCGet(1) > 4 THEN 9 ELSE 1 - x${notNine}`,
+  `Next == x' = IF TLCGet("generated") > 40 THEN 9 ELSE 1 - x${notNine}`,
+])("an enumeration is only a sample of %s", async (text) => {
+  const model = counterModel(text, config);
+  for (const answer of [await explore(model), await dfs(model)]) {
+    expect(toJson(answer)).toMatchObject({ verdict: "holds", complete: false, sampled: expect.any(String) });
+    expect(toText(answer, { color: false, width: 100 })).toMatch(
+      /^No error in the visited states\. The search is not exhaustive/,
+    );
+  }
+  expect(exitCodeOf(await prove(model, { workers: 1 }))).toBe(20);
+});
+
+test.each([
+  [`Next == x < 3 /\\ x' = TLCGet("level")`, ""],
+  [`Next == PrintT(TLCGet("level")) /\\ x' = 1 - x`, ""],
+  [`ASSUME TLCSet(1, 1)\nNext == x' = TLCGet(1) - x`, ""],
+  [`ASSUME TLCSet(1, 0)\nNext == TLCSet(1, TLCGet(1) + 1) /\\ x' = 1 - x`, ""],
+  [`Next == x' \\in {0, x + 1}\nShort == TLCGet("level") <= 4`, "CONSTRAINT Short"],
+])("an enumeration is complete for %s", async (text, more) => {
+  expect(toJson(await explore(counterModel(text + notNine, `${config} ${more}`))).complete).toBe(true);
+});
+
+test("check goes on after a sample", async () => {
+  expect(exitCodeOf(await check(counterModel(late, config)))).toBe(12);
+});
+
+test("a sample calls nothing impossible", async () => {
+  const text =
+    "Draw == x = 0 /\\ x' = RandomElement(1..900)\nNine == x = 9\nWin == Nine /\\ x' = 0\nNext == Draw \\/ Win";
+  const model = counterModel(text, "CHECK_DEADLOCK FALSE");
+  expect((await explore(model)).warnings.map(({ code }) => code)).not.toContain("W603");
+  expect(toJson(await tests(model))).toMatchObject({ complete: false, sampled: "random values" });
+  expect(exitCodeOf(await explore(counterModel(text, "CHECK_DEADLOCK FALSE _POSSIBLE Nine")))).toBe(20);
+});
+
+test.each([
+  ["Next == x' \\in {0, x + 1}\nP == x < 14", "violated within 10 steps:"],
+  ["Next == x' \\in {x + 1, x + 2}\nP == x < 25", "violated within 10 steps:"],
+  ["Next == x < 2 /\\ x' \\in {x + 1, x + 2}\nP == x < 25", "violated:"],
+])("N604 names the bound, unless the search is complete: %s", async (text, words) => {
+  const { warnings } = await check(counterModel(text, config), { engines: ["bounded"] });
+  expect(warnings.find(({ code }) => code === "N604")?.message).toContain(`P could not have been ${words}`);
+});

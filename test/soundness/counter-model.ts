@@ -1,0 +1,31 @@
+import type { Checked } from "../../src/answer/index.ts";
+import { answerJob } from "../../src/jobs/answer-job.ts";
+import { fileOfAnswer, mergeRun, modelOfRun, readJob, type SplitOptions, splitRun } from "../../src/jobs/index.ts";
+import type { Model, ModelRequest } from "../../src/model/index.ts";
+import { memoryHost } from "../../src/model/memory-host.ts";
+import { readModel } from "../../src/model/read-model.ts";
+
+/** A model with one variable `x` that starts at 0, and these definitions. */
+export function counterModel(definitions: string, config: string, request: Partial<ModelRequest> = {}): Model {
+  const text = `---- MODULE M ----\nEXTENDS Naturals, Sequences, TLC, TLCExt, Randomization\nVARIABLE x\nInit == x = 0\n${definitions}\n====`;
+  return readModel({ spec: "M.tla", ...request }, memoryHost({ "M.tla": text, "M.cfg": config }));
+}
+
+/** Splits a check into jobs, answers them in this thread, lets `edit` change the folder, and merges it. */
+export async function splitAndMerge(
+  given: Model,
+  options: SplitOptions,
+  edit: (files: Map<string, string>) => unknown = () => {},
+): Promise<Checked> {
+  const files = new Map(splitRun(given, options).map(({ name, text }) => [name, text]));
+  const read = (name: string): string | null => files.get(name) ?? null;
+  for (const name of [...files.keys()].filter((one) => one.startsWith("job-"))) {
+    const found = readJob(name, read);
+    if ("code" in found) throw new Error(found.message);
+    const { model, problem, shown, ...answer } = await answerJob(found.job, found.bundle);
+    const file = fileOfAnswer(name, found.job, answer);
+    files.set(file.name, file.text);
+  }
+  edit(files);
+  return mergeRun(modelOfRun(read), read);
+}

@@ -1,0 +1,139 @@
+import { expect, test } from "vitest";
+import { type Checked, exitCodeOf, toJson, toText } from "../../src/answer/index.ts";
+import { outcomeOfCutShort } from "../../src/cli/cut-short.ts";
+import { readOptions } from "../../src/cli/read-options.ts";
+import { scopeOf } from "../../src/cli/scope-of.ts";
+import type { Model, ModelRequest } from "../../src/model/index.ts";
+import { check, explore, induct, prove } from "../../src/run/index.ts";
+import { sweep } from "../../src/run/sweep.ts";
+import { counterModel, splitAndMerge } from "./counter-model.ts";
+
+const definitions = `CONSTANT N
+Next == x' = (x + 1) % N
+Spec == Init /\\ [][Next]_x /\\ WF_x(Next)
+Type == x \\in 0..N - 1
+Low == x < 3
+Up == x' > x
+Live == []<>(x = 0)
+Trivial == \\A i \\in {} : <>(x = i)
+Nine == x = 9
+Right == TLCGet("distinct") = N
+Wrong == TLCGet("distinct") = 9`;
+
+const model = (config: string, request: Partial<ModelRequest> = {}): Model =>
+  counterModel(definitions, `SPECIFICATION Spec CONSTANT N = 3 ${config}`, request);
+
+/** The exit code and the line of obligations. */
+const told = (answer: Checked): string =>
+  `${exitCodeOf(answer)} ${/^Checks: (.*)\.$/m.exec(toText(answer, { color: false, width: 100 }))?.[1]}`;
+
+const both = "INVARIANTS Type Low";
+const needsSearch = "not checked (it needs a finished explicit search)";
+const stopped = "not checked (the run stopped at an error)";
+
+test.each<[string, (model: Model) => Promise<Checked>, string]>([
+  ["INVARIANT Low PROPERTY Live POSTCONDITION Right", check, "0 Low, Live, no deadlock, Right: proved"],
+  ["POSTCONDITION Right", prove, `20 no deadlock: proved; Right: ${needsSearch}`],
+  [
+    "POSTCONDITION Wrong",
+    (m) => check(m, { engines: ["proof", "bounded"] }),
+    `20 no deadlock: proved; Wrong: ${needsSearch}`,
+  ],
+  ["POSTCONDITION Wrong", explore, `10 no deadlock: ${stopped}; Wrong: violated`],
+  ["POSTCONDITION Right", (m) => explore(m, { depth: 1 }), `20 no deadlock: holds to depth 1; Right: ${needsSearch}`],
+  [
+    "PROPERTIES Live Trivial",
+    (m) => check(m, { engines: ["bounded"], length: 4 }),
+    "0 Live, Trivial, no deadlock: holds to depth 4",
+  ],
+  ["INVARIANTS Low Nine", explore, `12 Low, no deadlock: ${stopped}; Nine: violated`],
+  [
+    "INVARIANT Low",
+    (m) => induct(m, { candidate: ["Type"] }),
+    "0 inductiveness of Type, Low: proved; no deadlock: not checked (not part of the induction)",
+  ],
+  [both, (m) => sweep(m, [["N=3"], ["N=4"]], {}, explore), `12 Type, no deadlock: ${stopped}; Low: violated`],
+  [
+    `${both} POSTCONDITION Wrong`,
+    (m) => splitAndMerge(m, { engines: ["proof"] }),
+    `20 Type, Low, no deadlock: proved; Wrong: ${needsSearch}`,
+  ],
+  [
+    `${both} POSTCONDITION Right`,
+    (m) => splitAndMerge(m, { engines: ["proof", "explore"] }),
+    "0 Type, Low, no deadlock, Right: proved",
+  ],
+  [`${both} PROPERTY Live`, (m) => splitAndMerge(m, { engines: ["proof"] }), "0 Type, Low, Live, no deadlock: proved"],
+])("%s (%#)", async (config, ask, expected) => {
+  expect(told(await ask(model(config)))).toBe(expected);
+});
+
+test("prove --inv lists the liveness that it skips", async () => {
+  const answer = await prove(model("PROPERTY Live", { invariants: ["Low"] }));
+  expect(told(answer)).toBe("0 Low, no deadlock: proved; Live: not checked (only --inv was asked for)");
+});
+
+test.each([{ candidate: ["Type"], safety: ["Up"] }, { candidate: ["Type", "Up"] }, { candidate: ["Up"] }])(
+  "induct rejects an action: %j",
+  async (options) => {
+    const answer = await induct(model(""), options);
+    expect([exitCodeOf(answer), toJson(answer).reason]).toEqual([
+      64,
+      expect.stringContaining("'Up' is not a state predicate"),
+    ]);
+  },
+);
+
+test("the explicit search does not report the bound without a witness for _POSSIBLE", async () => {
+  const bounds: Checked[] = [];
+  const answer = await explore(model("_POSSIBLE Nine"), { length: 1, onBound: (one) => bounds.push(one) });
+  expect([exitCodeOf(answer), bounds.length]).toEqual([10, 0]);
+});
+
+test.each<[string, (text: string) => string]>([
+  ["is empty", () => ""],
+  ["has an unknown verdict", (text) => text.replace('"kind":"holds"', '"kind":"fine"')],
+  ["has a field of another type", (text) => text.replace('"complete":false', '"complete":"no"')],
+])("an answer that %s leaves only its own invariant open", async (_, damage) => {
+  const name = "answer-of-job-2.json";
+  const answer = await splitAndMerge(model(both), { engines: ["bounded"], length: 2 }, (files) =>
+    files.set(name, damage(files.get(name) ?? "")),
+  );
+  expect(told(answer)).toBe("20 Type, no deadlock: holds to depth 2; Low: not checked (a job has no answer)");
+});
+
+test("a list of jobs that lacks a check is no success", async () => {
+  const answer = await splitAndMerge(model(both), { engines: ["bounded"], length: 2 }, (files) => {
+    const run = JSON.parse(files.get("run.json") ?? "");
+    files.set("run.json", JSON.stringify({ ...run, jobs: run.jobs.slice(0, 1) }));
+  });
+  expect(told(answer)).toBe("20 Type: holds to depth 2; Low, no deadlock: not checked (no engine decided it)");
+});
+
+test("jobs check the same default specification as the whole", async () => {
+  const text = "Next == x' = x\nSpec == Init /\\ [][x' = 1]_x\nZero == x = 0\nLow == x < 3\nLive == <>(x = 0)";
+  const answer = await splitAndMerge(counterModel(text, "INVARIANTS Zero Low PROPERTY Live"), {
+    engines: ["bounded"],
+    length: 2,
+  });
+  expect(answer.verdict).toMatchObject({ kind: "violated", property: "Zero" });
+});
+
+test("a run that is cut short keeps its list and its constraints", () => {
+  const order = {
+    command: "check",
+    options: readOptions("M.tla", {}),
+    color: false,
+    width: 100,
+    startedAt: 0,
+  } as const;
+  const scope = scopeOf(model("INVARIANT Type PROPERTY Live CONSTRAINT Low"), order);
+  const { text } = outcomeOfCutShort(
+    "memory",
+    { depth: 4, terms: 0, states: null, solver: null, profile: null, scope },
+    order,
+  );
+  expect(text).toContain(
+    "Type, no deadlock: holds to depth 4 within CONSTRAINT Low; Live: not checked (memory ran out)",
+  );
+});
