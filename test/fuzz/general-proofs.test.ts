@@ -3,9 +3,11 @@ import { expect, test } from "vitest";
 import { explore, prove, readModel } from "../../src/index.ts";
 
 const isNightly = process.env.TALUS_NIGHTLY !== undefined;
-const runs = isNightly ? 300 : 8;
+const runs = isNightly ? 300 : 4;
 
-const pick = (...texts: readonly string[]): fc.Arbitrary<string> => fc.constantFrom(...texts);
+/** Favours the first text, which is the correct one: a protocol with several random parts is rarely provable. */
+const pick = (...texts: readonly string[]): fc.Arbitrary<string> =>
+  fc.oneof(fc.constant(texts[0]), fc.constantFrom(...texts));
 
 /** Votes, files of quorums and what was read from them, with guards that are right or wrong, and odd ones: members with
  *  names, a choice, quorums that are asked for in several ways. */
@@ -32,6 +34,7 @@ const protocol = fc
       "\\A n \\in Q : <<n, v>> \\in marks",
       "Q \\subseteq {n \\in Node : <<n, v>> \\in marks}",
       "\\E n \\in Q : <<n, v>> \\in marks",
+      "\\A n \\in Node : (IF <<n, v>> \\in marks THEN First ELSE n) \\notin Q",
       "\\A n \\in Q : <<n, v>> \\in marks \\/ v = First",
     ),
     read: pick("<<Q, v>> \\in filed", "<<Q, v>> \\in filed", "<<Q, v>> \\in filed \\/ v = First"),
@@ -78,25 +81,24 @@ const modelOf = (text: string, config: string): ReturnType<typeof readModel> => 
 };
 
 test("what is proved for any size is so for small ones", async () => {
-  let general = 0;
+  const confirmed = new Set<string>(); // proofs that a complete search at another size has confirmed
   await fc.assert(
-    fc.asyncProperty(protocol, fc.boolean(), async (text, deadlock) => {
+    fc.asyncProperty(protocol, fc.constantFrom(false, false, true), async (text, deadlock) => {
       const { verdict } = await prove(await modelOf(text, configOf(3, 2, deadlock)), {
-        timeoutSeconds: isNightly ? 60 : 6,
+        timeoutSeconds: 60,
         workers: 1,
       });
       const { sets = [], quorums = [] } = verdict.kind === "proved" ? (verdict.anySize ?? {}) : {};
-      if (sets.length > 0) general++;
       const sizes = sets.includes("Node") && quorums.includes("Quorum") ? [1, 2, 3, 4] : [3];
       for (const nodes of verdict.kind === "proved" ? sizes : []) {
         for (const values of sets.includes("Value") && nodes < 4 ? [1, 2, 3] : [2]) {
           const seen = await explore(await modelOf(text, configOf(nodes, values, deadlock)), { timeoutSeconds: 10 });
-          expect([nodes, values, seen.verdict.kind]).not.toEqual([nodes, values, "violated"]);
-          expect(["holds", "unknown"]).toContain(seen.verdict.kind);
+          expect(["holds", "unknown"], `${nodes} nodes, ${values} values`).toContain(seen.verdict.kind);
+          if (seen.verdict.kind === "holds" && (nodes !== 3 || values !== 2)) confirmed.add(text);
         }
       }
     }),
     { numRuns: runs },
   );
-  if (isNightly) expect(general).toBeGreaterThan(0); // a few random ones may all be wrong
+  expect(confirmed.size).toBeGreaterThan(Math.max(1, runs / 20));
 }, 3_600_000);

@@ -10,7 +10,7 @@ import { quantifiedSolver } from "../../src/solver/index.ts";
 import { freeSets } from "../../src/engines/all-sizes/free-sets.ts";
 import { problemOf } from "./problem-of.ts";
 
-const runs = process.env.TALUS_NIGHTLY === undefined ? 30 : 2000;
+const runs = process.env.TALUS_NIGHTLY === undefined ? 24 : 2000;
 /** Sizes that are compared. */
 const largest = 4;
 
@@ -18,6 +18,9 @@ const solver = await quantifiedSolver(new AbortController().signal);
 afterAll(() => solver.dispose());
 
 const pick = (...texts: readonly string[]): fc.Arbitrary<string> => fc.constantFrom(...texts);
+/** The first text more than half of the time. */
+const mostly = (first: string, ...others: readonly string[]): fc.Arbitrary<string> =>
+  fc.oneof(pick(first), pick(first, ...others));
 const filled = (template: fc.Arbitrary<string>, names: readonly string[]): fc.Arbitrary<string> =>
   fc
     .tuple(template, fc.array(fc.constantFrom(...names), { minLength: 2, maxLength: 2 }))
@@ -54,6 +57,9 @@ function predicate(names: readonly string[], depth: number): fc.Arbitrary<string
       "(\\E Q \\in Majority : Q \\subseteq g[$X])",
       "(\\A Q \\in Majority : $X \\in Q => $Y \\in Q \\/ Q \\subseteq a)",
       "g[$X] \\in Majority",
+      "o \\in g[$X]",
+      "(\\E Q \\in Majority : (IF $X \\in a THEN $Y ELSE o) \\in Q)",
+      "(\\A Q \\in Majority : (IF f[$X] = 0 THEN $Y ELSE None) \\notin Q)",
     ),
     names,
   );
@@ -149,7 +155,7 @@ async function isInductive(text: string, nodes: number, values: number, quote = 
       view: null,
       solver: "auto",
       encoding: "auto",
-      timeoutSeconds: 20,
+      timeoutSeconds: null,
       signal: new AbortController().signal,
     },
     silentReporter,
@@ -194,21 +200,21 @@ test("an invariant that is inductive for all sizes is so for small ones", async 
         if (!(await isForAll(text, resized, quote))) continue;
         inductive++;
         const isKept = async (nodes: number, values: number): Promise<void> =>
-          expect(await isInductive(text, nodes, values, quote)).not.toBe(false);
+          expect(await isInductive(text, nodes, values, quote)).toBe(true);
         for (let nodes = 1; nodes <= largest; nodes++) await isKept(nodes, 2);
         if (resized > 1) for (const values of [1, 3]) await isKept(2, values);
       }
     }),
     { numRuns: runs },
   );
-  expect(inductive).toBeGreaterThan(0);
+  expect(inductive).toBeGreaterThan(runs / 5);
 }, 3_600_000);
 
 /** An election by majority, or one with parts that are wrong: fewer votes, several votes of one node, a clause that is
  *  missing. */
 const election = fc
   .record({
-    quorum: pick(
+    quorum: mostly(
       "2 * Cardinality(Q) > Cardinality(Node)",
       "Cardinality(Q) > N \\div 2",
       "3 * Cardinality(Q) > 2 * N",
@@ -217,7 +223,7 @@ const election = fc
       "Cardinality(Q) > 1",
       "Cardinality(Q) = 2 \\/ Cardinality(Q) = N",
     ),
-    mayVote: pick("n \\notin voted", "n \\notin voted", "n \\notin votes[m]"),
+    mayVote: mostly("n \\notin voted", "n \\notin votes[m]"),
     mayLead: pick(
       "\\E Q \\in Quorum : Q \\subseteq votes[n]",
       "votes[n] \\in Quorum",
@@ -226,6 +232,12 @@ const election = fc
       "Cardinality(Node) < 2 * Cardinality(votes[n])",
       "Cardinality(votes[n]) * 2 >= N",
       "votes[n] # {}",
+    ),
+    // a further condition on leading, about a member of a quorum that may be absent
+    sponsor: pick(
+      "TRUE",
+      "\\E Q \\in Quorum : choice[n] \\in Q",
+      "\\E Q \\in Quorum : (IF n \\in voted THEN n ELSE None) \\in Q",
     ),
     clauses: fc.subarray(
       [
@@ -238,17 +250,19 @@ const election = fc
     ),
   })
   .map(
-    ({ quorum, mayVote, mayLead, clauses }) => `---- MODULE Spec ----
+    ({ quorum, mayVote, mayLead, sponsor, clauses }) => `---- MODULE Spec ----
 EXTENDS Integers, FiniteSets
 CONSTANTS Node, Value, None
-VARIABLES votes, voted, leads
+VARIABLES votes, voted, leads, choice
 N == Cardinality(Node)
 Quorum == {Q \\in SUBSET Node : ${quorum}}
-Init == votes = [n \\in Node |-> {}] /\\ voted = {} /\\ leads = {}
+Init == votes = [n \\in Node |-> {}] /\\ voted = {} /\\ leads = {} /\\ choice = [n \\in Node |-> None]
 Vote(n, m) == ${mayVote} /\\ voted' = voted \\union {n} /\\ votes' = [votes EXCEPT ![m] = @ \\union {n}] /\\ UNCHANGED leads
-Lead(n) == (${mayLead}) /\\ leads' = leads \\union {n} /\\ UNCHANGED <<votes, voted>>
+              /\\ choice' = [choice EXCEPT ![n] = m]
+Lead(n) == (${mayLead}) /\\ (${sponsor}) /\\ leads' = leads \\union {n} /\\ UNCHANGED <<votes, voted, choice>>
 Next == \\E n \\in Node : Lead(n) \\/ \\E m \\in Node : Vote(n, m)
 Inv == /\\ votes \\in [Node -> SUBSET Node] /\\ voted \\in SUBSET Node /\\ leads \\in SUBSET Node
+       /\\ choice \\in [Node -> Node \\union {None}]
 ${clauses.map((c) => `       /\\ ${c}`).join("\n")}
 ====
 `,
@@ -260,9 +274,9 @@ test("an election that is right for all sizes is so for small ones", async () =>
     fc.asyncProperty(election, async (text) => {
       if (!(await isForAll(text, 1))) return;
       right++;
-      for (let nodes = 1; nodes <= largest; nodes++) expect(await isInductive(text, nodes, 1)).not.toBe(false);
+      for (let nodes = 1; nodes <= largest; nodes++) expect(await isInductive(text, nodes, 1)).toBe(true);
     }),
     { numRuns: runs },
   );
-  expect(right).toBeGreaterThan(runs / 20);
+  expect(right).toBeGreaterThan(runs / 10);
 }, 3_600_000);

@@ -24,6 +24,7 @@ const predicate = pick(
   "(CHOOSE e \\in s : TRUE) = x",
   "6 \\div x > 1",
   "x = 0",
+  "x \\in Nat /\\ y \\in Nat /\\ s \\subseteq Nat",
   "Cardinality(s) <= x + 1",
 );
 const step = fc
@@ -63,7 +64,7 @@ test("a proof by what the spec says of its states agrees with enumeration", asyn
       const texts: Readonly<Record<string, string>> = { "Spec.tla": text, "Spec.cfg": config };
       const model = readModel({ spec: "Spec.tla" }, { read: (path) => texts[path] ?? null });
       const { problem } = pose(model);
-      if (problem === null) return;
+      if (problem === null) return expect.unreachable(text);
       const limits = { timeoutSeconds: 20, signal: new AbortController().signal, poll: () => {}, now: () => 0 };
       const own = { ...limits, searching: 1, workers: 1, reporter: silentReporter };
       const { report, lemmas } = await proveByStated(model, problem, {}, own);
@@ -80,5 +81,5 @@ test("a proof by what the spec says of its states agrees with enumeration", asyn
     }),
     { numRuns: runs },
   );
-  expect(proofs).toBeGreaterThan(0);
+  expect(proofs).toBeGreaterThan(runs / 10);
 }, 3_600_000);

@@ -142,7 +142,8 @@ test("random candidates are inductive exactly where enumeration of their states 
     }),
     { numRuns: runs },
   );
-  expect(answers.no).toBeGreaterThan(0);
+  expect(answers.yes).toBeGreaterThan(runs / 6);
+  expect(answers.no).toBeGreaterThan(runs / 6);
 }, 3_600_000);
 
 test("shares of the obligations are the whole together", async () => {

@@ -95,9 +95,9 @@ test("a proof is found exactly where enumeration finds nothing bad", async () =>
     ),
     { numRuns: runs },
   );
-  expect(answers.proved).toBeGreaterThan(0);
-  expect(answers.inductive).toBeGreaterThan(0);
-  expect(answers.bad).toBeGreaterThan(0);
+  expect(answers.proved).toBeGreaterThan(runs / 3);
+  expect(answers.inductive).toBeGreaterThan(runs / 6);
+  expect(answers.bad).toBeGreaterThan(runs / 6);
   expect(answers.unknown, "specs of finite shape are decided").toBe(0);
 }, 3_600_000);
 
@@ -121,36 +121,38 @@ test("a proof that speaks of the guards of actions is found where enumeration fi
     }),
     { numRuns: runs },
   );
-  expect(answers.get("proved")).toBeGreaterThan(0);
+  expect(answers.get("proved")).toBeGreaterThan(runs / 3);
 }, 3_600_000);
 
 test("functions over named sets are proved where enumeration finds nothing bad", async () => {
   const answers = new Map<string, number>();
   await fc.assert(
     fc.asyncProperty(indexSetArbitrary(), fc.constantFrom(0, 1), async ({ spec, config }, induction) => {
-      const { problem, prove, notes } = provingOf(spec, config);
+      const { problem, prove, recheck } = provingOf(spec, config);
       const expected = enumerate(problem, 4000);
       if (expected.kind === "large") return;
+      const rejected: string[] = [];
       const {
         verdicts: [verdict],
-      } = await prove(undefined, induction);
+      } = await prove(undefined, induction, async (certificate) => {
+        const report = await recheck(certificate);
+        if (!report.proved) rejected.push(certificate.text);
+        return report;
+      });
       // only of model values it is a guess that they are interchangeable
-      if (!config.includes("CONSTANTS"))
-        expect(
-          notes.filter((n) => n.includes("refuses")),
-          spec,
-        ).toEqual([]);
+      if (!config.includes("CONSTANTS")) expect(rejected, spec).toEqual([]);
       answers.set(verdict.kind, (answers.get(verdict.kind) ?? 0) + 1);
       expectSame(verdict, expected, `${spec}\n${config}`);
     }),
     { numRuns: runs },
   );
-  expect(answers.get("proved")).toBeGreaterThan(0);
+  expect(answers.get("proved")).toBeGreaterThan(runs / 3);
+  expect(answers.get("violated")).toBeGreaterThan(runs / 10);
 }, 3_600_000);
 
-/** Expects the verdict that enumeration gives, unless it is open. */
+/** Expects the verdict that enumeration gives. */
 function expectSame(verdict: Verdict, expected: ReturnType<typeof enumerate>, what: string): void {
-  if (verdict.kind === "unknown") return;
+  expect(verdict.kind, what).not.toBe("unknown");
   const steps = "trace" in verdict ? verdict.trace.states.length - 1 : 0;
   const found = verdict.kind === "proved" ? { kind: "safe" } : { kind: "bad", steps };
   expect(expected, what).toMatchObject(found);

@@ -55,7 +55,7 @@ test("searches that share their clauses come to the same end on random specs", a
     }),
     { numRuns: runs },
   );
-  expect(ends.proved).toBeGreaterThan(0);
+  expect(ends.proved).toBeGreaterThan(runs / 2);
   expect(ends.reachable).toBeGreaterThan(0);
 }, 600_000);
 
