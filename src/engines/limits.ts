@@ -1,4 +1,4 @@
-import { nextTurn } from "../runtime/next-turn.ts";
+import { checkpoint, type Deadline, deadlineIn, every } from "../runtime/index.ts";
 import type { Verdict } from "./verdict.ts";
 
 /** What ends a search before it is done. */
@@ -32,48 +32,45 @@ export interface LimitOptions {
   readonly poll?: () => void;
 }
 
-/** How long a thread works before it looks at messages, in milliseconds. */
-const slice = 40;
-
 /** The limits of a search through states. `bytes` is told what its largest parts take. All methods throw
  *  LimitReached. */
 export class Limits {
-  readonly #end: number;
+  readonly #deadline: Deadline;
   readonly #memoryBytes: number;
   readonly #signal: AbortSignal;
   readonly #poll: () => void;
-  #pause = performance.now() + slice;
+  readonly #isLookDue = every();
+  readonly #isPauseDue = every();
 
   /** The time begins now. */
   constructor({ timeoutSeconds, memoryBytes, signal, poll }: LimitOptions) {
-    this.#end = timeoutSeconds === null ? Infinity : performance.now() + timeoutSeconds * 1000;
+    this.#deadline = deadlineIn(timeoutSeconds);
     this.#memoryBytes = memoryBytes ?? Infinity;
     this.#signal = signal;
     this.#poll = poll ?? (() => {});
   }
 
-  /** Whether messages have waited for long enough, so that it is time to call `pause` or `look`. */
+  /** Whether messages have waited for long enough, so that it is time to call `pause`. */
   get due(): boolean {
-    return performance.now() >= this.#pause;
+    return this.#isPauseDue();
   }
 
   /** Lets messages in, such as an interruption. */
   async pause(bytes: number): Promise<void> {
-    await nextTurn();
-    this.#pause = performance.now() + slice;
+    await checkpoint(this.#signal);
     this.check(bytes);
   }
 
-  /** The same where nothing can wait. */
+  /** The same where nothing can wait; it does nothing until it is due. */
   look(bytes: number): void {
-    this.#pause = performance.now() + slice;
+    if (!this.#isLookDue()) return;
     this.#poll();
     this.check(bytes);
   }
 
   check(bytes: number): void {
     if (this.#signal.aborted) throw new LimitReached("interrupted");
-    if (performance.now() >= this.#end) throw new LimitReached("timeout");
+    if (this.#deadline.expired()) throw new LimitReached("timeout");
     if (!this.allows(bytes)) throw new LimitReached("memory");
   }
 

@@ -1,3 +1,4 @@
+import { spend, ticks } from "../runtime/index.ts";
 import { absurd } from "../base/invariant.ts";
 import type { Expr } from "../ir/ir.ts";
 import type { ExprNode, Name } from "../syntax/tree.ts";
@@ -22,6 +23,7 @@ type NodeOf<K extends ExprNode["kind"]> = Extract<ExprNode, { kind: K }>;
 /** The IR of an expression, its names resolved in `frame`. Where something is wrong it reports that and returns a
  *  placeholder, so that the rest is still looked at. */
 export function lowerExpr(lowering: Lowering, frame: LoweringFrame, node: ExprNode): Expr {
+  spend(ticks.lowering);
   const { span } = node;
   const lower = (child: ExprNode): Expr => lowerExpr(lowering, frame, child);
   switch (node.kind) {

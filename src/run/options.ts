@@ -1,3 +1,4 @@
+import { deadlineIn, epochSeconds, stopwatch, workwatch } from "../runtime/index.ts";
 import { type Profile, summarize } from "../engines/profile/index.ts";
 import type { Reporter, StepProgress } from "../engines/report.ts";
 import type { Program } from "../ir/ir.ts";
@@ -65,12 +66,11 @@ export interface Run {
 
 /** Starts the clock of a command. */
 export function begin(options: RunOptions & ProfileOptions & { readonly besideOthers?: boolean }): Run {
-  const startedAt = performance.now();
-  const spent = (): number => (performance.now() - startedAt) / 1000;
-  const { timeoutSeconds: limit = null } = options;
-  const left = (): number | null => (limit === null ? null : Math.max(0.001, limit - spent()));
+  const spent = stopwatch();
+  const worked = workwatch();
+  const { left, expired } = deadlineIn(options.timeoutSeconds ?? null);
   const signal = options.signal ?? new AbortController().signal;
-  const now = (): number => Date.now() / 1000;
+  const now = epochSeconds;
   let profiler: Profiler | undefined;
   return {
     crossCheck: options.crossCheck ?? true,
@@ -90,8 +90,13 @@ export function begin(options: RunOptions & ProfileOptions & { readonly besideOt
     profile: (program) =>
       options.profile === true ? profileOf(profiler ?? new Profiler(() => 0), program) : undefined,
     left,
-    expired: () => limit !== null && spent() >= limit,
-    measured: (stats) => ({ wallSeconds: round(spent()), ...roundAll(stats), ...memory() }),
+    expired,
+    measured: (stats) => ({
+      wallSeconds: round(spent()),
+      workSeconds: round(worked()),
+      ...roundAll(stats),
+      ...memory(),
+    }),
   };
 }
 

@@ -1,3 +1,4 @@
+import { linkedSignal } from "../runtime/index.ts";
 import type { Run } from "./options.ts";
 
 /** Time for a question that is only good to have. */
@@ -15,7 +16,7 @@ export function shareOfRun(run: Pick<Run, "signal" | "left">, most: number): Sha
   const end = performance.now() + seconds * 1000;
   return {
     seconds,
-    signal: AbortSignal.any([run.signal, AbortSignal.timeout(Math.ceil(seconds * 1000))]),
+    signal: linkedSignal(run.signal, AbortSignal.timeout(Math.ceil(seconds * 1000))),
     isOver: () => run.signal.aborted || performance.now() > end,
   };
 }

@@ -5,4 +5,4 @@
 export { type Budget, budgetOf, checkpoint, every, linkedSignal, workwatch } from "./budget.ts";
 export { type Deadline, deadlineIn, epochSeconds, stopwatch } from "./clock.ts";
 export { ticks, tuning } from "./tuning.ts";
-export { metered, spend, ticksPerSecond } from "./work.ts";
+export { metered, spend, spendSeconds, ticksPerSecond } from "./work.ts";

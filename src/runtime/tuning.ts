@@ -4,6 +4,39 @@
 export const ticks = {
   /** One call or loop iteration in the explicit evaluator's generated code, or one element of a set that it lists. */
   explicitStep: 5,
+  /** One element of a value that is built, compared or hashed. */
+  element: 2,
+  /** A state that a search generates or expands, and each of its variables. */
+  state: 30,
+  variable: 3,
+  /** One character of a module that is parsed, and one expression that is lowered. */
+  character: 30,
+  lowering: 800,
+  /** One visit of a vertex or an edge in the liveness graph. */
+  edge: 10,
+  /** One lookup in the term table, and one visit of a term in a traversal. */
+  term: 12,
+  termVisit: 3,
+  /** One expression in the symbolic evaluator, and one operation on a symbolic value or a finite domain. */
+  symbolicExpr: 100,
+  symbolicValue: 25,
+  /** One expression in the first-order encoding. */
+  firstOrderExpr: 300,
+  /** SAT solver: a cache line in unit propagation, a conflict, a new clause with its encoding, a query. */
+  propagation: 3,
+  conflict: 800,
+  clause: 100,
+  satQuery: 400,
+  /** A subsumption test of two cubes, and one literal of a cube that is built. */
+  subsumption: 3,
+  cubeLiteral: 20,
+  /** A message to a solver's thread, with its reply. */
+  request: 30_000,
+  /** Z3: its start, one unit of `rlimit` without and with quantifiers, and a fresh context for a quantified query. */
+  z3Start: 40_000_000,
+  z3Step: 80,
+  z3QuantifiedStep: 200,
+  z3Context: 2_000_000,
 } as const;
 
 export const tuning = {
@@ -51,6 +84,38 @@ export const tuning = {
   },
 
   // Engines and solvers
+
+  /** Between two progress reports of an engine: about the rate at which the status line is drawn. */
+  progress: 0.1,
+
+  /** A search stays in one thread for this long: most models are done before another thread has started. */
+  secondsAlone: 1,
+
+  vacuity: {
+    /** Queries for actions that are never taken only add warnings: they get this much, or this share of the search. */
+    min: 2,
+    share: 0.1,
+  },
+
+  ic3: {
+    /** Each search begins in one thread, also late in a proof: many are over by then. */
+    minAlone: 0.3,
+  },
+
+  /** Steps that a command can do without. Work may be counted up to twice over, so each is twice the time it should get. */
+  budgets: {
+    /** The explicit search whose states suggest finite domains: enough for 150,000 states of most specs. */
+    sampleStates: 12,
+  },
+
+  z3: {
+    /** The first `rlimit` slice of a query. Nearly all queries end within it, and are charged afterwards. */
+    firstSlice: 0.3,
+    /** Z3 repeats some work in each slice, with quantifiers all of it, so slices grow quickly. */
+    growth: 3,
+    /** `rlimit` of a quantified query: if instantiation has not succeeded by then, it rarely does. */
+    quantifiedSteps: 1_000_000,
+  },
 
   // Portfolios
 } as const;

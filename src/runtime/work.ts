@@ -27,6 +27,14 @@ export function spend(ticks: number): void {
   if (meter.left < 0) settle();
 }
 
+/** `spend` for work seconds, such as those of another thread. */
+export function spendSeconds(seconds: number): void {
+  // past the meter, which is fast only as long as it has held nothing but small integers
+  for (let account: Account | null = current; account !== null; account = account.parent)
+    account.ticks += Math.round(seconds * ticksPerSecond);
+  settle();
+}
+
 function settle(): void {
   book();
   for (let account: Account | null = current; account !== null; account = account.parent)

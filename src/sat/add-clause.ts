@@ -1,3 +1,4 @@
+import { spend, ticks } from "../runtime/index.ts";
 import { attachBinary, attachLong } from "./attach.ts";
 import { addLearned } from "./learn.ts";
 import { backtrack } from "./backtrack.ts";
@@ -20,6 +21,7 @@ export function addClause(state: State, clause: Iterable<number>): void {
 /** Adds an original clause. Repeated literals and those false at level 0 are dropped; a tautology, or a clause true at
  *  level 0, is not added. As much of the trail is kept as the new clause allows. */
 export function addLiterals(state: State, literals: readonly number[], glue = 0): void {
+  spend(ticks.clause);
   if (!state.consistent) return;
   const size = normalize(state, literals);
   if (size < 0) return;

@@ -1,3 +1,5 @@
+import { spend, ticks } from "../runtime/index.ts";
+
 // Clauses with full occurrence lists, for simplification before search. Independent of the watches: simplification
 // takes the original clauses out of the solver, works here and puts the result back.
 
@@ -84,6 +86,7 @@ export class ClauseSet {
 
   /** Indexes of the living clauses with a literal. */
   living(literal: number): readonly number[] {
+    spend(ticks.clause);
     const all = this.occurrences[literal] ?? [];
     let kept = 0;
     for (const index of all) if (this.clauses[index] !== none) all[kept++] = index;

@@ -1,5 +1,6 @@
 // Garbage collection: removes dead clauses and those true at level 0, shortens clauses by literals false at level 0,
 // and compacts the arena. May run at any decision level after complete propagation.
+import { spend, ticks } from "../runtime/index.ts";
 import { reasonOffset, variableShift } from "./assignment.ts";
 import { attachBinary } from "./attach.ts";
 import { garbageFlag, headerSize, protectedFlag } from "./clause-arena.ts";
@@ -34,6 +35,7 @@ export function collectDue(state: State): boolean {
 
 /** Collects. References change: those in reasons and `learnedClauses` are renewed, all others are void. */
 export function collect(state: State): void {
+  spend(state.arena.end + state.variables * ticks.propagation);
   state.counters.collections++;
   const fixed = fixedCount(state);
   if (fixed > state.cleanedFixed) {

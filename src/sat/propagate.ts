@@ -2,6 +2,7 @@
 // and binary clauses in lists of their own, which are never modified and are visited first.
 // NOTE(hot): most of the solver's time goes here. The arrays are held in local constants, nothing is called that could
 // replace one, and every index is in bounds: one read outside would cost the optimised code.
+import { spend, ticks } from "../runtime/index.ts";
 import { headerSize, positionShift } from "./clause-arena.ts";
 import { positionOffset, reasonOffset, variableShift } from "./assignment.ts";
 import type { State } from "./state.ts";
@@ -15,7 +16,9 @@ const fullList = 0x7fffffff;
  *  for a false binary clause of p and `state.conflictOther`. */
 export function propagate(state: State): number {
   for (;;) {
+    const before = state.counters.ticks;
     const conflict = propagateInPlace(state);
+    spend(((state.counters.ticks - before) | 0) * ticks.propagation);
     if (conflict !== fullList) return conflict;
     state.watches.widen(state.fullHead, 2);
   }
@@ -36,7 +39,7 @@ function propagateInPlace(state: State): number {
   let trailSize = assignment.trailSize;
   const before = assignment.propagated;
   let propagated = before;
-  let ticks = 0;
+  let lines = 0;
   let conflict = 0;
   while (conflict === 0 && propagated < trailSize) {
     const p = trail[propagated++];
@@ -45,7 +48,7 @@ function propagateInPlace(state: State): number {
 
     let i = heads[head];
     let end = heads[head + 1];
-    ticks += 1 + ((end - i) >> 4);
+    lines += 1 + ((end - i) >> 4);
     for (; i < end; i++) {
       const q = data[i];
       const value = values[q];
@@ -67,7 +70,7 @@ function propagateInPlace(state: State): number {
 
     i = heads[head + longHead];
     end = heads[head + longHead + 1];
-    ticks += 1 + ((end - i) >> 4);
+    lines += 1 + ((end - i) >> 4);
     let j = i;
     while (i < end) {
       const blocker = data[i];
@@ -79,7 +82,7 @@ function propagateInPlace(state: State): number {
         j += 2;
         continue;
       }
-      ticks++;
+      lines++;
       const first = clause + headerSize;
       const other = words[first] ^ words[first + 1] ^ falsified;
       const value = values[other];
@@ -147,7 +150,7 @@ function propagateInPlace(state: State): number {
   if (conflict === fullList) propagated--;
   assignment.propagated = propagated;
   assignment.trailSize = trailSize;
-  state.counters.ticks += ticks;
+  state.counters.ticks += lines;
   state.counters.propagations += propagated - before;
   return conflict;
 }

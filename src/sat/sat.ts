@@ -1,3 +1,4 @@
+import { spend, ticks } from "../runtime/index.ts";
 import { invariant } from "../base/invariant.ts";
 import { addClause, addLiterals } from "./add-clause.ts";
 import { startAssumptions } from "./assume.ts";
@@ -65,6 +66,7 @@ export class Sat {
   /** Is there a model of all clauses in which all `assumptions` are true? "unknown" when a limit was reached: what was
    *  learned is kept, so that the same call again goes on. Calls whose assumptions begin alike share that work. */
   solve(assumptions: readonly number[] | Int32Array = [], limits: Limits = {}): SatAnswer {
+    spend(ticks.satQuery + assumptions.length * ticks.cubeLiteral);
     const state = this.#state;
     state.counters.solves++;
     state.core = [];

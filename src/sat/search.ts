@@ -1,4 +1,5 @@
 // The search loop: conflict-driven clause learning under assumptions.
+import { spend, ticks } from "../runtime/index.ts";
 import { analyze } from "./analyze.ts";
 import { collect, collectDue } from "./collect.ts";
 import { decideAssumptions } from "./assume.ts";
@@ -45,6 +46,7 @@ export function search(state: State, limits: Limits): "sat" | "unsat" | "unknown
 
 /** Learns from a conflict; false when it shows that the clauses have no model. */
 function resolveConflict(state: State, conflict: number): boolean {
+  spend(ticks.conflict);
   state.counters.conflicts++;
   if (state.assignment.level === 0) {
     state.refute();

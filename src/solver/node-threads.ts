@@ -1,11 +1,10 @@
-import { Worker, type WorkerOptions } from "node:worker_threads";
 import type { TermTable } from "../term/term-table.ts";
 import { heapForHelper } from "../runtime/memory.node.ts";
 import type { SatOptions } from "./sat-solver.ts";
 import type { Solver } from "./solver.ts";
 import type { SatStart, Z3Start } from "./thread-protocol.ts";
-import { type SolverThread, ThreadSolver } from "./thread-solver.ts";
-import { workerFile } from "../runtime/worker-file.ts";
+import { ThreadSolver } from "./thread-solver.ts";
+import { startWorker } from "../runtime/start-worker.node.ts";
 import { z3Module } from "./z3-module.ts";
 
 export interface Z3Options {
@@ -21,24 +20,16 @@ export const defaultMegabytes = 1800;
 /** Z3 compiled to WebAssembly, in a thread of its own. */
 export async function z3Solver(table: TermTable, options: Z3Options = {}): Promise<Solver> {
   const start: Z3Start = { module: await z3Module(), megabytes: options.megabytes ?? defaultMegabytes };
-  return new ThreadSolver("z3-wasm", table, () => startThread(options.worker ?? workerFile("z3-worker"), start));
+  return new ThreadSolver("z3-wasm", table, () => startWorker(options.worker ?? "z3-worker", start, { isMuted: true }));
 }
 
 /** Our own propositional core, in a thread of its own. */
 export function satThread(table: TermTable, { lemmas, isProving = false }: SatOptions = {}): Solver {
-  const resourceLimits = { maxOldGenerationSizeMb: heapForHelper() };
+  const start: SatStart = { isProving };
   return new ThreadSolver(
     "talus-sat",
     table,
-    () => startThread(workerFile("sat-worker"), { isProving }, { resourceLimits }),
+    () => startWorker("sat-worker", start, { megabytes: heapForHelper(), isMuted: true }),
     lemmas,
   );
-}
-
-function startThread(
-  file: URL,
-  workerData: Z3Start | SatStart,
-  limits: Pick<WorkerOptions, "resourceLimits"> = {},
-): SolverThread {
-  return new Worker(file, { ...limits, workerData, stdout: true, stderr: true, execArgv: [] });
 }

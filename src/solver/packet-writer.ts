@@ -1,3 +1,4 @@
+import { spend, ticks } from "../runtime/index.ts";
 import { absurd } from "../base/invariant.ts";
 import { cone } from "../term/cone.ts";
 import type { IntegerTerm } from "../term/integer-table.ts";
@@ -63,6 +64,7 @@ export class PacketWriter {
   }
 
   #define(node: number, inside: ReadonlySet<number>): void {
+    spend(ticks.clause);
     const table = this.#table;
     const [a, b] = [table.first(node), table.second(node)];
     switch (table.kind(node)) {

@@ -1,3 +1,4 @@
+import { spend, ticks } from "../runtime/index.ts";
 import { growInt32, growInt8 } from "../base/grow.ts";
 import { invariant } from "../base/invariant.ts";
 import { nodeKind, not, TRUE, type Term, type TermTable } from "../term/term-table.ts";
@@ -99,6 +100,7 @@ export class ProofChecker {
 
   /** Adds a clause without a check. Returns its place, or 0 if fixed values make it redundant. */
   #add(clause: readonly Term[]): number {
+    spend(ticks.clause);
     const values = this.#values;
     if (this.#isRefuted || clause.some((t) => values[t] > 0)) return 0;
     const open = clause.filter((t) => values[t] === 0);
@@ -133,6 +135,7 @@ export class ProofChecker {
     while (this.#done < this.#trail.length) {
       const falsified = not(this.#trail[this.#done++]);
       const watches = this.#watches[falsified];
+      spend((2 + watches.length) * ticks.propagation);
       let kept = 0;
       let isConsistent = true;
       for (let i = 0; i < watches.length; i++) {

@@ -24,6 +24,9 @@ port.on("message", (text: string) => {
       z3._Z3_del_context(context);
       return words;
     })
-    .catch(String)
+    .catch((error: unknown) => {
+      if (/memory|memout|\bOOM\b|call stack/i.test(String(error)) && !/out of bounds/.test(String(error))) return ""; // a limit
+      throw error;
+    })
     .then((words) => port.postMessage(words));
 });

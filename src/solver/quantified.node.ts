@@ -1,38 +1,64 @@
-import { Worker } from "node:worker_threads";
-import type { QuantifiedSolver } from "./quantified.ts";
+import { checkpoint, spend, ticks, ticksPerSecond, tuning } from "../runtime/index.ts";
+import { InternalError } from "../base/invariant.ts";
+import { isOutOfMemory, startWorker } from "../runtime/start-worker.node.ts";
 import { defaultMegabytes } from "./node-threads.ts";
+import type { QuantifiedSolver } from "./quantified.ts";
+import { Slices } from "./slices.ts";
 import type { Z3Start } from "./thread-protocol.ts";
-import { workerFile } from "../runtime/worker-file.ts";
 import { z3Module } from "./z3-module.ts";
 
-/** How much Z3 may do for one question, in its own unit: a few seconds. */
-const mostSteps = 1_000_000;
+const secondsPerStep = ticks.z3QuantifiedStep / ticksPerSecond;
 
-/** Z3 for formulas with quantifiers, in a thread of its own until `signal` is aborted or it is disposed of. */
+/** Z3 for formulas with quantifiers, in a thread of its own until `signal` is aborted or it is disposed of. A query throws
+ *  if the thread has crashed. */
 export async function quantifiedSolver(signal: AbortSignal): Promise<QuantifiedSolver> {
-  const start: Z3Start = { module: await z3Module(), megabytes: defaultMegabytes };
-  const worker = new Worker(workerFile("quantified-worker"), {
-    workerData: start,
-    stdout: true,
-    stderr: true,
-    execArgv: [],
-  });
-  let answer: (words: string) => void = () => {};
-  worker.on("message", (words: string) => answer(words));
-  for (const event of ["error", "exit"]) worker.on(event, () => answer("")); // so it is not known
-  const end = (): void => void worker.terminate();
-  signal.addEventListener("abort", end, { once: true });
-  return {
-    refutes: (lines) => {
-      if (signal.aborted) return Promise.resolve(false);
-      worker.postMessage([`(set-option :rlimit ${mostSteps})`, ...lines, "(check-sat)"].join("\n"));
-      return new Promise((resolve) => {
-        answer = (words) => resolve(words.trim() === "unsat");
-      });
-    },
-    dispose() {
-      signal.removeEventListener("abort", end);
-      end();
-    },
+  spend(ticks.z3Start);
+  await checkpoint(signal);
+  const { run, dispose } = startThread({ module: await z3Module(), megabytes: defaultMegabytes }, signal);
+  const slices = new Slices();
+  const refutes = async (lines: readonly string[]): Promise<boolean> => {
+    const maxSeconds = tuning.z3.quantifiedSteps * secondsPerStep;
+    for (let index = 0; !signal.aborted; index++) {
+      spend(ticks.z3Context);
+      const seconds = await slices.begin(index, maxSeconds, signal);
+      const maxSteps = Math.round(seconds / secondsPerStep);
+      const output = await run([`(set-option :rlimit ${maxSteps})`, ...lines, "(check-sat)", "(get-info :rlimit)"]);
+      const [, answer = "", steps = "0"] = /^(.*?)\s*\(:rlimit (\d+)\)\s*$/s.exec(output) ?? [];
+      slices.end(Number(steps) * secondsPerStep);
+      if (answer === "unsat") return true;
+      if (answer === "sat" || Number(steps) < maxSteps || seconds === maxSeconds) break;
+    }
+    return false;
   };
+  return { refutes, dispose };
+}
+
+interface Thread {
+  /** Returns Z3's output for a script; empty once the thread is stopped or out of memory. */
+  readonly run: (lines: readonly string[]) => Promise<string>;
+  readonly dispose: () => void;
+}
+
+function startThread(start: Z3Start, signal: AbortSignal): Thread {
+  const worker = startWorker("quantified-worker", start, { isMuted: true });
+  let isStopped = false;
+  const ended = new Promise<string>((resolve, reject) => {
+    worker.on("error", (error) => (isStopped || isOutOfMemory(error) ? resolve("") : reject(error)));
+    worker.on("exit", (code) =>
+      isStopped ? resolve("") : reject(new InternalError(`Z3's thread lives until it is stopped (exit code ${code})`)),
+    );
+  });
+  ended.catch(() => undefined); // the next query throws it
+  const dispose = (): void => {
+    isStopped = true;
+    signal.removeEventListener("abort", dispose);
+    void worker.terminate();
+  };
+  signal.addEventListener("abort", dispose);
+  const run = (lines: readonly string[]): Promise<string> => {
+    if (signal.aborted) return Promise.resolve("");
+    worker.postMessage(lines.join("\n"));
+    return Promise.race([ended, new Promise<string>((resolve) => worker.once("message", resolve))]);
+  };
+  return { run, dispose };
 }

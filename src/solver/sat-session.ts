@@ -1,3 +1,4 @@
+import { workwatch } from "../runtime/index.ts";
 import { absurd } from "../base/invariant.ts";
 import type { Term } from "../term/term-table.ts";
 import { flatLemmas, type Lemma, LemmaLog, lemmasIn } from "./lemma-log.ts";
@@ -19,6 +20,7 @@ export class SatSession {
 
   /** Takes in the new terms, then answers. */
   async answer({ id, packet, assertions, assumptions, lemmas, limits }: ThreadRequest): Promise<ThreadReply> {
+    const worked = workwatch();
     const terms = this.#terms;
     terms.read(packet);
     for (const reference of assertions) this.#solver.assert(terms.term(reference));
@@ -26,7 +28,11 @@ export class SatSession {
       this.#log.add({ glue, literals: literals.map((reference) => terms.term(reference)) }, this, 0);
     const assumed = Array.from(assumptions, (reference) => terms.term(reference));
     const answer = await this.#solver.check(assumed, limits);
-    return { ...this.#result(id, answer, assumed, this.#solver.statistics()), lemmas: this.#learned() };
+    return {
+      ...this.#result(id, answer, assumed, this.#solver.statistics()),
+      lemmas: this.#learned(),
+      workSeconds: worked(),
+    };
   }
 
   /** What the solver has learned about terms that have a reference. */

@@ -1,12 +1,12 @@
+import { checkpoint, every, stopwatch, workwatch } from "../runtime/index.ts";
 import { invariant } from "../base/invariant.ts";
-import { nextTurn } from "../runtime/next-turn.ts";
 import { type ProofSink, Sat, type SatAnswer } from "../sat/index.ts";
 import { Evaluator } from "../term/evaluate.ts";
 import { FALSE, not, TRUE, type Term, type TermTable } from "../term/term-table.ts";
 import { CnfWriter } from "./cnf.ts";
 import { ProofChecker } from "./proof-checker.ts";
 import { type LemmaLog, lemmasIn } from "./lemma-log.ts";
-import type { Answer, CheckLimits, Solver } from "./solver.ts";
+import { type Answer, budgetSpent, type CheckLimits, deadlineOf, type Solver } from "./solver.ts";
 
 /** After this much work (some tenths of a second) timers and Ctrl-C get their turn. Counted, not timed, so that the
  *  same problem has the same model in every run. */
@@ -33,6 +33,7 @@ class SatSolver implements Solver {
   readonly #checker: ProofChecker | undefined;
   readonly #sat: Sat;
   readonly #cnf: CnfWriter;
+  readonly #isCheckpointDue = every();
   #place = 0; // in the log
   #assertions = 0;
   #seconds = 0;
@@ -71,9 +72,10 @@ class SatSolver implements Solver {
   }
 
   async check(assumptions: readonly Term[], limits: CheckLimits = {}): Promise<Answer> {
+    if (this.#isCheckpointDue()) await checkpoint(limits.signal);
     if (limits.signal?.aborted === true) return { kind: "unknown", reason: "interrupted" };
     if (assumptions.includes(FALSE)) return { kind: "unsat", core: [FALSE] };
-    const began = performance.now();
+    const elapsed = stopwatch();
     const terms = new Map<number, Term>();
     for (const t of assumptions) {
       if (t === TRUE) continue;
@@ -83,15 +85,16 @@ class SatSolver implements Solver {
     this.#checks++;
     if (this.#log !== undefined) this.#listen(this.#log);
     try {
-      const answer = await this.#search([...terms.keys()], limits, began);
+      const answer = await this.#search([...terms.keys()], limits);
       if (answer === "sat") return { kind: "sat", model: this.#model() };
+      if (answer === "spent") return budgetSpent;
       if (answer !== "unsat") return { kind: "unknown", reason: answer };
       const core = this.#sat.core().map((literal) => terms.get(literal) ?? FALSE);
       invariant(this.#checker?.implies(core.map(not)) ?? true, "the answer unsat has a proof");
       return { kind: "unsat", core };
     } finally {
       if (this.#log !== undefined) this.#tell(this.#log);
-      this.#seconds += (performance.now() - began) / 1000;
+      this.#seconds += elapsed();
     }
   }
 
@@ -115,17 +118,19 @@ class SatSolver implements Solver {
   async #search(
     assumptions: readonly number[],
     limits: CheckLimits,
-    began: number,
-  ): Promise<Exclude<SatAnswer, "unknown"> | "timeout" | "interrupted"> {
+  ): Promise<Exclude<SatAnswer, "unknown"> | "timeout" | "interrupted" | "spent"> {
+    const deadline = deadlineOf(limits);
+    const worked = workwatch();
     const last = this.#sat.statistics.conflicts + (limits.conflicts ?? Infinity);
     for (;;) {
       const conflicts = Math.min(slice.conflicts, last - this.#sat.statistics.conflicts);
       if (conflicts <= 0) return "timeout";
       const answer = this.#sat.solve(assumptions, { ...slice, conflicts });
       if (answer !== "unknown") return answer;
-      await nextTurn();
+      await checkpoint(limits.signal);
       if (limits.signal?.aborted === true) return "interrupted";
-      if (limits.milliseconds !== undefined && performance.now() - began > limits.milliseconds) return "timeout";
+      if (deadline.expired()) return "timeout";
+      if (worked() >= (limits.workSeconds ?? Infinity)) return "spent";
     }
   }
 

@@ -1,3 +1,4 @@
+import { type Deadline, deadlineIn } from "../runtime/index.ts";
 import type { Term } from "../term/term-table.ts";
 import type { Assignment } from "../../encodings/integer-encoding.ts";
 
@@ -11,9 +12,25 @@ export type Answer =
       readonly detail?: string;
     };
 
+/** The answer to a query that has used up its `workSeconds`. */
+export const budgetSpent = { kind: "unknown", reason: "incomplete", detail: "the solver's budget is spent" } as const;
+
+/** Returns the deadline of a query that begins now. */
+export const deadlineOf = ({ milliseconds }: CheckLimits): Deadline =>
+  deadlineIn(milliseconds === undefined ? null : milliseconds / 1000);
+
+/** Returns the time limit of a query that has to end by `deadline`. */
+export function timeLimitOf(deadline: Pick<Deadline, "left">): Pick<CheckLimits, "milliseconds"> {
+  const left = deadline.left();
+  return left === null ? {} : { milliseconds: left * 1000 };
+}
+
 /** Limits of one check: its time, and a signal that ends it at once. */
 export interface CheckLimits {
+  /** What is left of the user's time limit. */
   readonly milliseconds?: number;
+  /** A counted budget; the answer is `budgetSpent` after it. */
+  readonly workSeconds?: number;
   /** The answer is "unknown" for "timeout" after so many conflicts of the propositional core. Other solvers take no notice. */
   readonly conflicts?: number;
   readonly signal?: AbortSignal;

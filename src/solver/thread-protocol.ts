@@ -37,6 +37,8 @@ export interface ThreadRequest {
 export type ThreadReply = ThreadResult & {
   /** What the solver has learned, where others want to know it. */
   readonly lemmas?: Int32Array;
+  /** The counted work of this request; absent if the solver failed. */
+  readonly workSeconds?: number;
 };
 
 /** Model values are listed in the order in which the variables were defined. */

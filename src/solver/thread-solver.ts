@@ -1,8 +1,10 @@
+import { spend, stopwatch, ticks } from "../runtime/index.ts";
 import { invariant } from "../base/invariant.ts";
 import { Evaluator } from "../term/evaluate.ts";
 import { FALSE, TRUE, type Term, type TermTable } from "../term/term-table.ts";
 import { flatLemmas, type LemmaLog, lemmasIn } from "./lemma-log.ts";
-import type { Answer, CheckLimits, Solver } from "./solver.ts";
+import { Slices } from "./slices.ts";
+import { type Answer, budgetSpent, type CheckLimits, deadlineOf, type Solver, timeLimitOf } from "./solver.ts";
 import { PacketWriter } from "./packet-writer.ts";
 import type { SolverCounts, ThreadReply, ThreadRequest } from "./thread-protocol.ts";
 
@@ -37,6 +39,7 @@ export class ThreadSolver implements Solver {
   readonly #table: TermTable;
   readonly #start: () => SolverThread;
   readonly #asserted: Term[] = [];
+  readonly #slices = new Slices();
   #sent = 0; // how many of them the worker has
   #encoder: PacketWriter;
   #worker: SolverThread | undefined;
@@ -67,17 +70,35 @@ export class ThreadSolver implements Solver {
     if (limits.signal?.aborted === true) return { kind: "unknown", reason: "interrupted" };
     if (assumptions.includes(FALSE)) return { kind: "unsat", core: [FALSE] };
     const literals = [...new Set(assumptions)].filter((t) => t !== TRUE);
-    const began = performance.now();
+    const elapsed = stopwatch();
     this.#checking = true;
     this.#checks++;
     try {
-      const worker = (this.#worker ??= this.#startWorker());
-      const ending = await this.#ask(worker, this.#request(literals, limits), limits);
-      return this.#answer(ending, literals);
+      return await this.#inSlices(literals, limits);
     } finally {
       this.#checking = false;
-      this.#seconds += (performance.now() - began) / 1000;
+      this.#seconds += elapsed();
     }
+  }
+
+  async #inSlices(literals: readonly Term[], limits: CheckLimits): Promise<Answer> {
+    const deadline = deadlineOf(limits);
+    const lastConflict = (this.#counts.conflicts ?? 0) + (limits.conflicts ?? Infinity);
+    for (let index = 0, left = limits.workSeconds ?? Infinity; left > 0; index++) {
+      const workSeconds = await this.#slices.begin(index, left, limits.signal);
+      if (limits.signal?.aborted === true) return { kind: "unknown", reason: "interrupted" };
+      const worker = (this.#worker ??= this.#startWorker());
+      const conflicts = lastConflict - (this.#counts.conflicts ?? 0);
+      const slice = { ...limits, ...timeLimitOf(deadline), conflicts, workSeconds };
+      const ending = await this.#ask(worker, this.#request(literals, slice), slice);
+      spend(ticks.request);
+      if (ending.kind === "reply") this.#slices.end(ending.reply.workSeconds ?? 0);
+      const answer = this.#answer(ending, literals);
+      if (answer.kind !== "unknown" || answer.detail !== budgetSpent.detail) return answer;
+      if (deadline.expired()) return { kind: "unknown", reason: "timeout" };
+      left -= workSeconds;
+    }
+    return budgetSpent;
   }
 
   statistics(): Readonly<Record<string, number>> {
@@ -154,11 +175,12 @@ export class ThreadSolver implements Solver {
           resolve({ kind: "died", detail: `the thread of ${this.name} ended with code ${code}` }),
         );
         const abort = (): void => resolve({ kind: "interrupted" });
+        if (signal?.aborted === true) abort();
         signal?.addEventListener("abort", abort);
         cleanups.push(() => signal?.removeEventListener("abort", abort));
         if (milliseconds !== undefined) {
-          const timer = setTimeout(() => resolve({ kind: "timeout" }), milliseconds + graceMilliseconds);
-          cleanups.push(() => clearTimeout(timer));
+          const deadline = deadlineOf({ milliseconds: milliseconds + graceMilliseconds });
+          cleanups.push(deadline.onExpiry(() => resolve({ kind: "timeout" })));
         }
         worker.postMessage(request, [request.packet.buffer as ArrayBuffer]); // not shared memory
       });

@@ -1,3 +1,5 @@
+import { ticks, ticksPerSecond } from "../runtime/index.ts";
+import { budgetSpent, type CheckLimits } from "./solver.ts";
 import { symbol, type Z3Module } from "./z3-api.ts";
 import { op, type SolverCounts, type ThreadReply, type ThreadRequest } from "./thread-protocol.ts";
 import { absurd, invariant } from "../base/invariant.ts";
@@ -15,6 +17,7 @@ export class Z3Session {
   readonly #context: number;
   readonly #parameters: number;
   readonly #timeout: number;
+  readonly #rlimit: number;
   readonly #booleanSort: number;
   readonly #integerSort: number;
   readonly #positive: number[] = [];
@@ -26,7 +29,10 @@ export class Z3Session {
   #symbols = 0;
   #solver: number;
   #arithmetic = false;
-  #milliseconds: number | null = null;
+  /** The limits that the solver has, as text. */
+  #limits = "";
+  /** Z3's `rlimit` count after the last request; null before the first. */
+  #steps: number | null = null;
   #buffer = 0;
   #capacity = 0;
 
@@ -40,6 +46,7 @@ export class Z3Session {
     this.#integerSort = this.#kept(z3._Z3_mk_int_sort(c));
     this.#parameters = z3._Z3_mk_params(c);
     z3._Z3_params_inc_ref(c, this.#parameters);
+    this.#rlimit = symbol(z3, c, "rlimit");
     this.#timeout = symbol(z3, c, "timeout");
     this.#positive.push(this.#kept(z3._Z3_mk_true(c)));
     this.#solver = this.#checked(z3._Z3_mk_solver_for_logic(c, symbol(z3, c, "QF_FD")));
@@ -56,7 +63,7 @@ export class Z3Session {
       z3._Z3_solver_assert(this.#context, this.#solver, ast);
     }
     const assumptions = Array.from(request.assumptions, (literal) => this.#assumption(literal));
-    this.#limit(request.limits.milliseconds ?? null);
+    const maxSteps = this.#limit(request.limits);
     const result = z3._Z3_solver_check_assumptions(
       this.#context,
       this.#solver,
@@ -64,11 +71,17 @@ export class Z3Session {
       this.#list(assumptions),
     );
     const counts = this.#counts();
-    if (result === 1) return { kind: "sat", id: request.id, ...this.#model(), counts };
-    if (result === -1) return { kind: "unsat", id: request.id, core: this.#core(assumptions), counts };
+    const total = counts["rlimit count"] ?? 0;
+    const steps = (total - (this.#steps ?? 0)) >>> 0; // the count may wrap around
+    const workSeconds = (steps * ticks.z3Step + (this.#steps === null ? ticks.z3Start : 0)) / ticksPerSecond;
+    this.#steps = total;
+    const reply = { id: request.id, counts, workSeconds };
+    if (result === 1) return { kind: "sat", ...this.#model(), ...reply };
+    if (result === -1) return { kind: "unsat", core: this.#core(assumptions), ...reply };
     this.#throwOnError();
-    const detail = z3.UTF8ToString(z3._Z3_solver_get_reason_unknown(this.#context, this.#solver));
-    return { kind: "unknown", id: request.id, detail, usable: !/memory|memout/i.test(detail), counts };
+    const reason = z3.UTF8ToString(z3._Z3_solver_get_reason_unknown(this.#context, this.#solver));
+    const usable = !/memory|memout/i.test(reason);
+    return { kind: "unknown", detail: usable && steps >= maxSteps ? budgetSpent.detail : reason, usable, ...reply };
   }
 
   #define(packet: Int32Array, constants: readonly string[]): void {
@@ -165,15 +178,21 @@ export class Z3Session {
     for (const ast of this.#asserted) z3._Z3_solver_assert(this.#context, solver, ast);
     this.#solver = solver;
     this.#arithmetic = true;
-    this.#milliseconds = null;
+    this.#limits = "";
   }
 
-  #limit(milliseconds: number | null): void {
-    if (milliseconds === this.#milliseconds) return;
-    this.#milliseconds = milliseconds;
-    const value = milliseconds === null ? noTimeout : Math.max(1, Math.min(Math.ceil(milliseconds), noTimeout - 1));
+  /** Sets the limits of the next check, and returns its `rlimit`. */
+  #limit({ milliseconds, workSeconds = Infinity }: CheckLimits): number {
+    const steps = Math.min(Math.ceil((workSeconds * ticksPerSecond) / ticks.z3Step), 2 ** 31 - 1);
+    const limits = `${milliseconds} ${steps}`;
+    if (limits === this.#limits) return steps;
+    this.#limits = limits;
+    this.#z3._Z3_params_set_uint(this.#context, this.#parameters, this.#rlimit, steps);
+    const value =
+      milliseconds === undefined ? noTimeout : Math.max(1, Math.min(Math.ceil(milliseconds), noTimeout - 1));
     this.#z3._Z3_params_set_uint(this.#context, this.#parameters, this.#timeout, value);
     this.#z3._Z3_solver_set_params(this.#context, this.#solver, this.#parameters);
+    return steps;
   }
 
   #model(): { readonly booleans: Uint8Array; readonly integers: readonly string[] } {

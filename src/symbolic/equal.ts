@@ -1,3 +1,4 @@
+import { spend, ticks } from "../runtime/index.ts";
 import type { Span } from "../base/span.ts";
 import { FALSE, TRUE, type Term, not } from "../term/term-table.ts";
 import { cellsOfFunction, cellsOfSet } from "./cells.ts";
@@ -16,6 +17,7 @@ import type { FunctionCell, PlainSym, Sym } from "./sym.ts";
 
 /** a = b. Values that TLC refuses to compare are a failure. */
 export function equal(cx: Context, a: Sym, b: Sym, span: Span): Term {
+  spend(ticks.symbolicValue);
   if (a === b) return equalItself(cx, a, span);
   const terms = cx.m.terms;
   const found: Term[] = [];

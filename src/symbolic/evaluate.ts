@@ -1,3 +1,4 @@
+import { spend, ticks } from "../runtime/index.ts";
 import { InternalError, absurd } from "../base/invariant.ts";
 import type { Span } from "../base/span.ts";
 import { isPredicate } from "../ir/builtins.ts";
@@ -31,6 +32,7 @@ import { bindVariable, forEachBinding } from "./bindings.ts";
 /** The guarded value of `e`. Where TLC would stop with an error, a failure is noted in `cx.failures` and the value is
  *  arbitrary. */
 export function evaluate(cx: Context, e: Expr): Sym {
+  spend(ticks.symbolicExpr);
   const { profiler } = cx.machine;
   const before = cx.failures.length;
   try {

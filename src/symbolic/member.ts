@@ -1,3 +1,4 @@
+import { spend, ticks } from "../runtime/index.ts";
 import type { Span } from "../base/span.ts";
 import { FALSE, TRUE, type Term, not } from "../term/term-table.ts";
 import { cellsOfFunction, cellsOfSet } from "./cells.ts";
@@ -19,6 +20,7 @@ const indexes = new WeakMap<PlainSym, ReadonlyMap<Sym, Term>>();
 
 /** x \in s. A set that is not one is a failure; so is an element that TLC cannot compare with those of `s`. */
 export function member(cx: Context, x: Sym, s: Sym, span: Span): Term {
+  spend(ticks.symbolicValue);
   const terms = cx.m.terms;
   const found: Term[] = [];
   for (const set of partsOf(s)) {

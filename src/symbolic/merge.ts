@@ -1,3 +1,4 @@
+import { spend, ticks } from "../runtime/index.ts";
 import { FALSE, TRUE, type Term, type TermTable, not } from "../term/term-table.ts";
 import type { Value } from "../value/value.ts";
 import { cellsOfFunction, cellsOfSet } from "./cells.ts";
@@ -13,6 +14,7 @@ const largestIntegerChoice = 64;
  *  are disjoint, and one of them holds wherever the result is used. Size: the number of distinct (cell, guard) pairs,
  *  not of parts. */
 export function mergeAll(m: SymTable, parts: readonly Guarded<Sym>[]): Sym {
+  spend(parts.length * ticks.symbolicValue);
   const distinct = joinEqual(m.terms, parts);
   if (distinct.length === 1) return distinct[0].value;
   const classes: Record<"scalar" | "integer" | "set" | "function", Guarded<PlainSym>[]> = {

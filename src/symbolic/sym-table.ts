@@ -1,3 +1,4 @@
+import { spend, ticks } from "../runtime/index.ts";
 import { invariant } from "../base/invariant.ts";
 import { FALSE, TRUE, type Term, type TermTable } from "../term/term-table.ts";
 import { compareValues, equalValues } from "../value/compare.ts";
@@ -47,6 +48,7 @@ export class SymTable {
   }
 
   ground(value: Value): Ground {
+    spend(ticks.symbolicValue);
     if (typeof value !== "object" || value.kind === "model") {
       const known = this.#scalars.get(value);
       if (known !== undefined) return known;
@@ -74,6 +76,7 @@ export class SymTable {
 
   /** Alternatives with disjoint guards; those that are FALSE are dropped. The values are distinct scalars. */
   choice(alternatives: readonly Guarded<Ground>[]): Sym {
+    spend(alternatives.length * ticks.symbolicValue);
     const live = alternatives.filter((a) => a.guard !== FALSE);
     invariant(live.length > 0, "a choice has an alternative");
     if (live.length === 1) return live[0].value;
@@ -102,6 +105,7 @@ export class SymTable {
 
   /** Cells in any order, each `Sym` at most once. */
   set(cells: readonly Guarded<Sym>[]): Sym {
+    spend(cells.length * ticks.symbolicValue);
     const live = cells.filter((c) => c.guard !== FALSE);
     if (live.every((c) => c.guard === TRUE && c.value.kind === "ground")) {
       return this.ground(makeSet(live.map((c) => (c.value as Ground).value))); // just tested
@@ -117,6 +121,7 @@ export class SymTable {
 
   /** Cells in any order, each key at most once. `sequence`: the caller knows that it is one. */
   function(cells: readonly FunctionCell[], sequence = false): Sym {
+    spend(cells.length * ticks.symbolicValue);
     const live = cells.filter((c) => c.guard !== FALSE);
     if (live.every((c) => c.guard === TRUE && c.key.kind === "ground" && c.value.kind === "ground")) {
       // just tested

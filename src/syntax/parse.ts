@@ -1,3 +1,4 @@
+import { spend, ticks } from "../runtime/index.ts";
 import type { IToken } from "chevrotain";
 import type { Diagnostic } from "../diagnostic/diagnostic.ts";
 import { syntaxDiagnostic } from "./catalogue.ts";
@@ -26,6 +27,7 @@ const deepestModule = 100;
 /** The modules of a `.tla` file. Errors (E1xx) are as many as there are units with errors. `file` goes into the spans.
  *  Cost: linear in the text; building the grammar, on the first call, takes some 30 ms. */
 export function parse(text: string, file: string): ParseResult {
+  spend(text.length * ticks.character);
   const { tokens, findings, whole } = read(text, file, false);
   const reader = new ModuleReader(layOut(text, tokens), text, file);
   const modules: ModuleNode[] = [];

@@ -1,3 +1,4 @@
+import { spend, ticks } from "../runtime/index.ts";
 import { FALSE, TRUE, type Term, not } from "../term/term-table.ts";
 import { compareValues } from "../value/compare.ts";
 import { cellsOfFunction, cellsOfSet } from "../symbolic/cells.ts";
@@ -37,6 +38,7 @@ export type Possible = (t: Term) => Promise<boolean>;
  *  Throws `Unsupported` for integers of many values and for sets whose elements are not ground. Cost: a question to
  *  `possible` for everything that would be new. */
 export async function grow(m: SymTable, old: Shape, s: Sym, context: Term, possible: Possible): Promise<Shape> {
+  spend(ticks.symbolicExpr);
   let shape = old;
   for (const p of partsOf(s)) {
     const there = m.terms.and(context, p.guard);
@@ -143,6 +145,7 @@ async function growFunction(
 }
 
 export function sameShape(a: Shape, b: Shape): boolean {
+  spend(ticks.symbolicValue);
   return (
     a.scalars.length === b.scalars.length &&
     a.scalars.every((s, i) => s === b.scalars[i]) &&

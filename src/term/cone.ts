@@ -1,3 +1,4 @@
+import { spend, ticks } from "../runtime/index.ts";
 import { nodeKind, type Term, type TermTable } from "./term-table.ts";
 
 /** All boolean nodes that `roots` depend on, in ascending order, which is a topological one. It passes through integer
@@ -19,6 +20,7 @@ export function cone(
   };
   for (const root of roots) visit(root);
   for (let next = 0; next < found.length; next++) {
+    spend(ticks.term);
     const node = found[next];
     const kind = table.kind(node);
     if (kind === nodeKind.and || kind === nodeKind.xor || kind === nodeKind.ite) {

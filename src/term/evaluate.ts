@@ -1,3 +1,4 @@
+import { spend, ticks } from "../runtime/index.ts";
 import type { Assignment } from "../../encodings/integer-encoding.ts";
 import { absurd } from "../base/invariant.ts";
 import { floorDiv, floorMod } from "./interval.ts";
@@ -69,6 +70,7 @@ export class Evaluator implements Assignment {
     const [table, known] = [this.#table, this.#known];
     const stack = [root];
     while (stack.length > 0) {
+      spend(ticks.termVisit);
       const node = stack[stack.length - 1];
       if (known[node] !== unknown) {
         stack.pop();

@@ -1,3 +1,4 @@
+import { spend, ticks } from "../runtime/index.ts";
 import type { Range } from "../../encodings/integer-encoding.ts";
 import type { Brand } from "../base/brand.ts";
 import { invariant } from "../base/invariant.ts";
@@ -291,6 +292,7 @@ export class IntegerTable {
   }
 
   #cons(key: string, node: IntegerNode, range: Range): IntegerTerm {
+    spend(ticks.symbolicExpr);
     const known = this.#numbers.get(key);
     if (known !== undefined) return known;
     const only = node.kind === "constant" ? null : onlyValue(range);

@@ -1,3 +1,4 @@
+import { spend, ticks } from "../runtime/index.ts";
 import type { Brand } from "../base/brand.ts";
 import { invariant } from "../base/invariant.ts";
 import { IntegerTable } from "./integer-table.ts";
@@ -187,6 +188,7 @@ export class TermTable {
   }
 
   #cons(kind: number, a: number, b: number, c: number): number {
+    spend(ticks.term);
     const slot = this.#slot(kind, a, b, c);
     for (let node = this.#buckets[slot]; node >= 0; node = this.#chain[node]) {
       if (this.#a[node] === a && this.#b[node] === b && this.#c[node] === c && this.#kind[node] === kind) return node;

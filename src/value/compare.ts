@@ -1,3 +1,4 @@
+import { spend, ticks } from "../runtime/index.ts";
 import { Hashed, ModelNode } from "./nodes.ts";
 import {
   anyIncomparable,
@@ -66,6 +67,7 @@ function isInteger(value: Value): value is number | bigint {
 
 /** By length, then element by element. */
 function compareLists(a: readonly Value[], b: readonly Value[], mismatch: Mismatch): number {
+  spend(ticks.element);
   if (a === b && !anyIncomparable) return 0;
   if (a.length !== b.length) return a.length - b.length;
   for (let i = 0; i < a.length; i++) {

@@ -1,3 +1,4 @@
+import { spend, ticks } from "../runtime/index.ts";
 import { LRUCache } from "lru-cache";
 import { invariant } from "../base/invariant.ts";
 import { compareValues, type Mismatch } from "./compare.ts";
@@ -48,11 +49,13 @@ export function makeSet(elements: Iterable<Value>, mismatch?: Mismatch): SetValu
 
 /** The set of `elements`, which are strictly ascending already; the array now belongs to the set. */
 export function setOfSorted(elements: readonly Value[]): SetValue {
+  spend(elements.length * ticks.element);
   return elements.length === 0 ? emptySet : new SetNode(elements);
 }
 
 /** Sorts `list` in place and drops repetitions. Linear when it is ascending already. */
 export function sortDistinct(list: Value[], mismatch?: Mismatch): Value[] {
+  spend(list.length * ticks.element);
   const order = (a: Value, b: Value): number => compareValues(a, b, mismatch);
   let ascending = true;
   for (let i = 1; i < list.length && ascending; i++) ascending = order(list[i - 1], list[i]) < 0;
@@ -68,6 +71,7 @@ export function sortDistinct(list: Value[], mismatch?: Mismatch): Value[] {
 
 /** The tuple, or sequence; the array now belongs to it. */
 export function makeTuple(elements: readonly Value[]): TupleValue {
+  spend(elements.length);
   return elements.length === 0 ? emptyTuple : new TupleNode(elements);
 }
 
@@ -112,6 +116,7 @@ export function makeFunction(
 
 /** The function with the domain of `like`, which stays no tuple and no record, and `values` in step with it. */
 export function sameDomain(like: FunctionValue, values: readonly Value[]): FunctionValue {
+  spend(values.length);
   const made = new FunctionNode(like.keys, values);
   const index = like instanceof FunctionNode ? FunctionNode.index(like) : null;
   if (index !== null) FunctionNode.keepIndex(made, index);
@@ -123,6 +128,7 @@ export function functionOfSorted(
   keys: readonly Value[],
   values: readonly Value[],
 ): FunctionValue | RecordValue | TupleValue {
+  spend(keys.length * ticks.element);
   if (keys.length === 0) return emptyTuple;
   const first = keys[0];
   if (first === 1 && keys[keys.length - 1] === keys.length && keys.every((k, i) => k === i + 1))

@@ -1,3 +1,4 @@
+import { spend, ticks } from "../runtime/index.ts";
 import { Hashed } from "./nodes.ts";
 import { listed } from "./unlisted.ts";
 import type { Value } from "./value.ts";
@@ -123,6 +124,7 @@ function lanesOfMapping(seed: number, keys: readonly Value[], values: readonly V
 }
 
 function lanesOfList(seedFirst: number, seedSecond: number, list: readonly Value[]): number {
+  spend(list.length * ticks.element);
   let a = mixFirst(seedFirst, list.length);
   let b = mixSecond(seedSecond, list.length);
   for (let i = 0; i < list.length; i++) {

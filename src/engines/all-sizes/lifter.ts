@@ -1,3 +1,4 @@
+import { spend, ticks } from "../../runtime/index.ts";
 import type { Evaluator } from "../../explicit/index.ts";
 import { EvaluationError } from "../../explicit/index.ts";
 import { freeLocals } from "../../ir/free-locals.ts";
@@ -98,6 +99,7 @@ export class Lifter {
   }
 
   value(e: Expr, scope: Scope): Lifted {
+    spend(ticks.firstOrderExpr);
     if (++this.#parts > mostParts || (this.#parts % 256 === 0 && this.#isOver()))
       throw new NotLifted("the spec is too large");
     if (this.isFixed(e)) return ground(this.constant(e));

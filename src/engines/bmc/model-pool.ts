@@ -1,3 +1,4 @@
+import { spend, ticks } from "../../runtime/index.ts";
 import { type Term, type TermTable, nodeKind } from "../../term/term-table.ts";
 
 const words = 8; // of 32 models each
@@ -25,6 +26,7 @@ export class ModelPool {
 
   /** A model in which all of `terms` are true, as the value of each term in it; null if there is none. */
   find(terms: readonly Term[]): ((t: Term) => boolean) | null {
+    spend(ticks.term);
     this.#extend();
     for (let w = 0; w < words; w++) {
       let models = this.#valid[w];
@@ -39,6 +41,7 @@ export class ModelPool {
 
   /** Adds a model of everything that was required, in the place of the oldest one. */
   add(truth: (node: number) => boolean): void {
+    spend(this.#table.size);
     this.#extend();
     const word = this.#next >> 5;
     const bit = 1 << (this.#next & 31);
@@ -57,6 +60,7 @@ export class ModelPool {
     const { size } = this.#table;
     if (size === this.#known) return;
     for (const [w, values] of this.#values.entries()) {
+      spend(size - this.#known);
       let wide = values;
       if (size > values.length) {
         wide = new Int32Array(Math.max(size, values.length * 2));

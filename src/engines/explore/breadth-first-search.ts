@@ -1,3 +1,4 @@
+import { every, tuning } from "../../runtime/index.ts";
 import { Asymmetry } from "../../explicit/index.ts";
 import { LimitReached, type Limits } from "../limits.ts";
 import type { Reporter } from "../report.ts";
@@ -49,7 +50,7 @@ export class BreadthFirstSearch {
   #waiting = 0; // states of the level that are not expanded, as far as this thread knows
   /** Steps from an initial state to the states of the level; -1 until all initial states are known. */
   #steps = -1;
-  #toldAt = 0;
+  readonly #isReportDue = every(tuning.progress);
   /** There is no memory for more fingerprints. */
   #isFull = false;
 
@@ -236,7 +237,6 @@ export class BreadthFirstSearch {
 
   /** Looks after the limits while the states that follow one state, or the initial ones, are listed. */
   #look(): void {
-    if (!this.#limits.due) return;
     this.#limits.look(this.#bytes);
     this.#tell(false);
   }
@@ -274,11 +274,9 @@ export class BreadthFirstSearch {
     );
   }
 
-  /** Reports progress, at the end of each level and every tenth of a second. */
+  /** Reports progress, at the end of each level and at counted points within it. */
   #tell(done: boolean): void {
-    const now = performance.now();
-    if (!done && now - this.#toldAt < 100) return;
-    this.#toldAt = now;
+    if (!done && !this.#isReportDue()) return;
     const { generated, distinct, expanded } = this.#tools.facts.shared;
     this.#reporter.step({
       depth: done ? this.#steps - 1 : this.#steps,

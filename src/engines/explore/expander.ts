@@ -1,3 +1,4 @@
+import { spend, ticks } from "../../runtime/index.ts";
 import { EvaluationError, Judge, type Tell } from "../../explicit/index.ts";
 import { checksOf } from "../../ir/checks-of.ts";
 import type { Check, Expr } from "../../ir/ir.ts";
@@ -106,6 +107,7 @@ export class Expander {
 
   /** Finds the successors of a state; comes back with what is wrong with one, with the step to it, or with Next. */
   expand(state: State, level: number): Claim | null {
+    spend(ticks.state + state.length * ticks.variable);
     const { problem, evaluator } = this.#tools;
     const { next } = problem;
     if (next === null) return null;
@@ -195,6 +197,7 @@ export class Expander {
   }
 
   #count(state: State, label: number): void {
+    spend(ticks.state + state.length * ticks.variable);
     if (this.#asked) this.#judged = state.slice();
     this.#generated++;
     if ((this.#generated & 1023) === 0) this.#look();

@@ -1,3 +1,4 @@
+import { stopwatch } from "../../runtime/index.ts";
 import { type Registers, searchConfig } from "../../explicit/index.ts";
 import { makeFunction, makeRecord, makeTuple } from "../../value/construct.ts";
 import { behaviourName, builtin } from "../../ir/builtins.ts";
@@ -28,12 +29,11 @@ export interface Facts {
 
 /** The facts at the beginning of a search, which is now. */
 export function newFacts(problem: Problem, settings: Pick<Facts, "shared" | "mode" | "seed">): Facts {
-  const begin = performance.now();
   return {
     ...settings,
     level: 0,
     diameter: 1,
-    duration: () => (performance.now() - begin) / 1000,
+    duration: stopwatch(),
     workers: settings.shared.threads,
     deadlock: problem.checkDeadlock,
     variables: problem.program.variables.map((v) => v.name),

@@ -35,9 +35,7 @@ export async function searchDepthFirst(
   const print = (text: string): void => reporter.note(text);
   const tools = searchTools(problem, { mode: "dfs", shared: new SharedSearch(1), seed: 0, now, print });
   const limits = new Limits(options);
-  const search = new DepthFirstSearch(tools, options.length, () => {
-    if (limits.due) limits.look(0);
-  });
+  const search = new DepthFirstSearch(tools, options.length, () => limits.look(0));
   const report = (verdict: Verdict): CheckReport => {
     const { counts } = search.expander;
     const seen = verdict.kind === "holds" ? vacuityOf(problem, verdict, counts) : null;

@@ -63,9 +63,7 @@ export async function simulate(
     warn: (warning) => warnings.push(warning),
   });
   const limits = new Limits(options);
-  const walker = new RandomWalker(tools, randomFrom(seed), () => {
-    if (limits.due) limits.look(0);
-  });
+  const walker = new RandomWalker(tools, randomFrom(seed), () => limits.look(0));
   const report = (verdict: Verdict): SimulateReport => {
     const { generated } = walker.expander;
     const stats = { solverSeconds: 0, terms: 0, generated, walks };

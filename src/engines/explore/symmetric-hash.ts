@@ -1,3 +1,4 @@
+import { spend, ticks } from "../../runtime/index.ts";
 import { modelValue } from "../../value/construct.ts";
 import { hashAgain, hashValue } from "../../value/hash.ts";
 import type { Value } from "../../value/value.ts";
@@ -38,6 +39,7 @@ export class SymmetricHash {
   }
 
   #lanes(value: Value): Int32Array {
+    spend(ticks.edge + this.#group.length);
     if (typeof value !== "object") return this.#ofPrimitive(value);
     const known = this.#kept.get(value);
     if (known !== undefined) return known;

@@ -1,3 +1,4 @@
+import { linkedSignal } from "../../runtime/index.ts";
 import { invariant } from "../../base/invariant.ts";
 import { Slots } from "../../base/slots.ts";
 import { isEncodingName } from "../../../encodings/index.ts";
@@ -76,7 +77,7 @@ export async function checkInductive(
   );
   const begin = performance.now();
   const refused = new AbortController();
-  const signal = AbortSignal.any([options.signal, refused.signal]);
+  const signal = linkedSignal(options.signal, refused.signal);
   const report = await checkWithin(problem, { ...options, signal }, reporter, begin, Infinity, () => {
     if (options.unfolds === true) refused.abort();
   });

@@ -1,3 +1,4 @@
+import { spend, ticks } from "../../runtime/index.ts";
 import type { Conditions, Strong } from "./conditions.ts";
 import type { Limits } from "../limits.ts";
 import type { Product } from "./product.ts";
@@ -14,6 +15,7 @@ export interface Acceptance {
 
 /** Whether the edge is one that a cycle may take: all that has to be true from some place on is true there. */
 export function isPersistent({ product, conditions, valuation }: Acceptance, vertex: number, edge: number): boolean {
+  spend(ticks.edge);
   return conditions.persistent.every((f) => valuation.holds(f, product.nodeOf(vertex), product.stepOf(edge)));
 }
 

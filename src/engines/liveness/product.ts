@@ -1,3 +1,4 @@
+import { spend, ticks } from "../../runtime/index.ts";
 import { IntList } from "../int-list.ts";
 import type { Limits } from "../limits.ts";
 import type { StateGraph } from "../explore/state-graph.ts";
@@ -79,6 +80,7 @@ class ReachableProduct implements Product {
   }
 
   vertex(node: number, demands: number): number {
+    spend(ticks.edge);
     const table = (this.#vertices[demands] ??= new Int32Array(this.#graph.size));
     if (table[node] === 0) {
       this.#node.push(node);

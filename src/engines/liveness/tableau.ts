@@ -1,3 +1,4 @@
+import { spend, ticks } from "../../runtime/index.ts";
 import { InternalError } from "../../base/invariant.ts";
 import { atomsOf, type Formula, subformulasOf } from "./formula.ts";
 
@@ -72,6 +73,7 @@ export class Tableau {
 
   /** Takes `todo` apart into what holds here and what is left to the next place. */
   #expand(todo: readonly Formula[], later: readonly Formula[], truth: Truth, found: Formula[][]): void {
+    spend(ticks.edge);
     const [f, ...others] = todo;
     if (f === undefined) {
       found.push([...new Set(later)].sort((a, b) => a.id - b.id));
@@ -158,5 +160,6 @@ export function holds(f: Formula, truth: Truth): boolean {
 }
 
 function isSubset(a: readonly Formula[], b: readonly Formula[]): boolean {
+  spend(ticks.edge);
   return a.every((f) => b.includes(f));
 }

@@ -1,3 +1,4 @@
+import { spend, ticks } from "../../runtime/index.ts";
 import { EvaluationError, evaluationDiagnostic, type Evaluator } from "../../explicit/index.ts";
 import type { Expr } from "../../ir/ir.ts";
 import { printValue } from "../../value/print.ts";
@@ -77,6 +78,7 @@ export class Valuation {
   }
 
   #truth(atom: number, node: number, edge: number | null): boolean {
+    spend(ticks.element);
     const { ofStep } = this.#atoms[atom];
     const index = ofStep ? (edge ?? -1) : node;
     const known = (this.#known[atom] ??= this.#unknown(atom));
@@ -90,6 +92,7 @@ export class Valuation {
   }
 
   #evaluate(atom: number, node: number, target: number | null): boolean {
+    spend(ticks.state);
     const { expr, change } = this.#atoms[atom];
     if (change !== null && target === node) return false;
     if (change === "every" && (target !== null || this.#graph.leads(node))) return true;

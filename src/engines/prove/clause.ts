@@ -1,3 +1,4 @@
+import { spend, ticks } from "../../runtime/index.ts";
 import type { Program } from "../../ir/ir.ts";
 import type { StateBit, TransitionSystem } from "../../system/transition-system.ts";
 import type { Ground } from "../../symbolic/sym.ts";
@@ -42,6 +43,7 @@ interface Group {
 /** The clause that excludes `cube`. Literals about one place are said together: where a value is excluded from
  *  some alternatives, the clause names the others. */
 export function clauseOf(program: Program, system: TransitionSystem, cube: Cube, names: Names): Clause {
+  spend(cube.length * ticks.firstOrderExpr);
   if (cube.length === 0) return { premises: [], conclusions: [{ text: "FALSE", length: null, guards: [] }] };
   const groups = new Map<string, Group>();
   for (const literal of cube) {

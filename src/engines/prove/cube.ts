@@ -1,3 +1,4 @@
+import { spend, ticks } from "../../runtime/index.ts";
 import type { Brand } from "../../base/brand.ts";
 
 /** A literal over state bits: bit number times two, plus one if negated. */
@@ -21,6 +22,7 @@ export function sortCube(literals: Iterable<BitLiteral>): Cube {
 
 /** Every literal of `a` is one of `b`: then the clause of `a` is the stronger one. */
 export function subsumes(a: Cube, b: Cube): boolean {
+  spend(ticks.subsumption);
   if (a.length > b.length) return false;
   let j = 0;
   for (const literal of a) {

@@ -1,3 +1,4 @@
+import { spend, ticks } from "../../runtime/index.ts";
 import type { Program } from "../../ir/ir.ts";
 import type { Shape } from "../../system/shape.ts";
 import type { TransitionSystem } from "../../system/transition-system.ts";
@@ -149,6 +150,7 @@ export class Folder {
   }
 
   #renamed(cube: Cube, plan: readonly Domain[], map: ReadonlyMap<Value, Value>): readonly BitLiteral[] | null {
+    spend(cube.length * ticks.symbolicExpr);
     const literals: BitLiteral[] = [];
     for (const l of cube) {
       let renamed: BitLiteral | null = l;

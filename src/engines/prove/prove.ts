@@ -1,4 +1,4 @@
-import { nextTurn } from "../../runtime/next-turn.ts";
+import { checkpoint, type Deadline, deadlineIn, every, stopwatch, tuning, workwatch } from "../../runtime/index.ts";
 import { InternalError, invariant } from "../../base/invariant.ts";
 import { checksOf } from "../../ir/checks-of.ts";
 import type { Problem } from "../../ir/ir.ts";
@@ -41,7 +41,7 @@ import { type Symmetry, noSymmetry, symmetryOf } from "./symmetry.ts";
  *  transition system. `proved` is said only after the certificate's text was checked again by `recheck`; so neither the
  *  system nor IC3 nor symmetry has to be trusted. */
 export async function prove(problem: Problem, options: ProveOptions, reporter: Reporter): Promise<ProveReport> {
-  const begin = performance.now();
+  const clocks = { elapsed: stopwatch(), worked: workwatch(), deadline: deadlineIn(options.timeoutSeconds) };
   const initial = await settledAtFirst(problem, options, reporter);
   if (initial !== null) return { ...initial, certificate: null };
   let seen: ProveReport | null = null;
@@ -51,12 +51,19 @@ export async function prove(problem: Problem, options: ProveOptions, reporter: R
   };
   const atLeast = (report: ProveReport): ProveReport =>
     report.verdicts[0].kind === "unknown" ? (seen ?? report) : report;
-  const proof = new Proof(problem, { ...options, onSeen }, reporter, begin, Infinity);
+  const proof = new Proof(problem, { ...options, onSeen }, reporter, clocks, Infinity);
   const report = await proof.run();
   const [verdict] = report.verdicts;
   if (!proof.isTooDeep || verdict.kind !== "unknown" || verdict.reason !== "incomplete") return atLeast(report);
   reporter.note("Recursion may not end in some states: looking for a proof that these are not reachable.");
-  return atLeast(await new Proof(problem, { ...options, onSeen }, reporter, begin, fewUnfoldings).run());
+  return atLeast(await new Proof(problem, { ...options, onSeen }, reporter, clocks, fewUnfoldings).run());
+}
+
+/** All three run from the start of a proof. */
+interface Clocks {
+  readonly elapsed: () => number;
+  readonly worked: () => number;
+  readonly deadline: Deadline;
 }
 
 interface Decided {
@@ -87,9 +94,6 @@ interface Widening {
   goesOn: boolean;
 }
 
-/** Seconds in which each search is by one thread: many are over by then, also late in a proof. */
-const leastAlone = 0.3;
-
 /** Before IC3 the invariants may prove themselves, in one step: docs/adr/0010. */
 const conflictsOfInduction = 2000;
 
@@ -104,12 +108,11 @@ class Proof {
   readonly #counters: Held["counters"];
   readonly #options: ProveOptions;
   readonly #reporter: Reporter;
-  readonly #begin: number;
+  readonly #clocks: Clocks;
   readonly #machine: Machine;
   /** What clauses speak of. */
   #spoken: Omit<WithPredicates, "system">;
-  /** When others could last work, as performance.now() has it. */
-  #yielded: number;
+  readonly #isCheckpointDue = every();
   #queries = 0;
   #stateBits: number | null = null;
   #seconds = 0;
@@ -117,7 +120,7 @@ class Proof {
   /** What failed in the last text that was refused, and the text. */
   #refused = "";
 
-  constructor(problem: Problem, options: ProveOptions, reporter: Reporter, begin: number, unfoldings: number) {
+  constructor(problem: Problem, options: ProveOptions, reporter: Reporter, clocks: Clocks, unfoldings: number) {
     const isWritable = hasLengths(new Set(options.names));
     const held = isWritable ? holdCounters(problem) : { problem, counters: new Map() };
     this.#given = problem;
@@ -125,8 +128,7 @@ class Proof {
     this.#counters = held.counters;
     this.#options = options;
     this.#reporter = reporter;
-    this.#begin = begin;
-    this.#yielded = begin;
+    this.#clocks = clocks;
     this.#spoken = { program: this.#problem.program, definitions: [] };
     this.#machine = proofMachine(this.#problem.program, options, unfoldings);
   }
@@ -156,7 +158,7 @@ class Proof {
         ({ growth, goesOn } = built);
         const { initial, start } = built.growth;
         if (widening === null) {
-          const limits = { ...this.#options, timeoutSeconds: this.#secondsLeft() };
+          const limits = { ...this.#options, timeoutSeconds: this.#clocks.deadline.left() };
           const { found, ...nearby } = await shapesNearby(this.#machine.m, this.#problem, start, limits);
           if (found?.verdicts[0].kind === "holds") {
             this.#options.onSeen?.({ ...found, certificate: null });
@@ -178,13 +180,9 @@ class Proof {
     return this.#isOver();
   }
 
-  /** Whether the search has to end. Others work in between, about ten times a second. */
+  /** Whether the search has to end. Others work in between. */
   async #isOver(): Promise<boolean> {
-    const worked = performance.now() - this.#yielded;
-    if (worked > 100) {
-      await (this.#options.pause ?? nextTurn)(worked);
-      this.#yielded = performance.now();
-    }
+    if (this.#isCheckpointDue()) await checkpoint(this.#options.signal);
     return this.#expired();
   }
 
@@ -272,8 +270,8 @@ class Proof {
   /** Has the clauses checked as text: first as a person reads them best, then as they were found. Null: refused. Half of
    *  the time that is left is for the check. */
   async #write(system: TransitionSystem, cubes: readonly Cube[], symmetry: Symmetry): Promise<ProveReport | null> {
-    const left = this.#secondsLeft();
-    const hasTime = (): boolean => left === null || (this.#secondsLeft() ?? 0) > left / 2;
+    const left = this.#clocks.deadline.left();
+    const hasTime = (): boolean => left === null || (this.#clocks.deadline.left() ?? 0) > left / 2;
     for (const isReadable of [true, false]) {
       this.#step(0, "certificate");
       const { program, definitions: named } = this.#spoken;
@@ -312,12 +310,12 @@ class Proof {
       /^\w+$/.test(nameOf(name)) &&
       program.definitions.some((d) => d.name === name && d.parameters.length === 0 && d.level <= 1);
     if (!invariants.every((p) => nameable(p.name))) return null;
-    const begin = performance.now();
+    const elapsed = stopwatch();
     const result = kInduction(system, invariants, {
       length: this.#options.induction ?? 1,
       conflicts: conflictsOfInduction,
     });
-    this.#seconds += (performance.now() - begin) / 1000;
+    this.#seconds += elapsed();
     if (result.kind === "open") return null;
     if (result.kind === "reachable") return this.#counterexample(result.depth);
     this.#engine = "k-induction";
@@ -363,7 +361,7 @@ class Proof {
     const { signal } = this.#options;
     const { obligations, proved, stats } = await this.#options.recheck(cert, {
       signal,
-      timeoutSeconds: this.#secondsLeft(),
+      timeoutSeconds: this.#clocks.deadline.left(),
     });
     this.#seconds += stats.solverSeconds;
     const counts = { clauses: cert.clauses };
@@ -393,29 +391,28 @@ class Proof {
     return null;
   }
 
-  /** Actions that the proof speaks of and no behaviour takes. Looking for them may take a second, or a tenth of the time
-   *  so far. */
+  /** Actions that the proof speaks of and no behaviour takes. */
   #untaken(system: TransitionSystem): Promise<readonly Untaken[]> {
-    const most = Math.max(1000, (performance.now() - this.#begin) / 10);
+    const most = Math.max(tuning.vacuity.min, this.#clocks.worked() * tuning.vacuity.share);
     this.#step(0, "actions that are never taken");
-    return untakenActions(this.#problem, system, most, () => this.#expired());
+    return untakenActions(this.#problem, system, most, () => this.#isOver());
   }
 
   async #search(system: TransitionSystem, symmetry: Symmetry): Promise<Ic3Result> {
-    const begin = performance.now();
+    const elapsed = stopwatch();
+    const isReportDue = every(tuning.progress);
     const own = this.#problem.program.variables.length;
     const { result, queries } = await searchTogether(system, symmetry, {
       workers: this.#options.workers ?? 1,
-      secondsAlone: Math.max(leastAlone, 1 - (begin - this.#begin) / 1000),
+      secondsAlone: Math.max(tuning.ic3.minAlone, tuning.secondsAlone - this.#clocks.worked()),
       preferred: (bit) => system.bits[bit].variable >= own,
       stop: (progress) => {
-        if (performance.now() - this.#yielded > 100)
-          this.#step(progress.frames, `${progress.clauses} clauses, ${progress.queries} queries`);
+        if (isReportDue()) this.#step(progress.frames, `${progress.clauses} clauses, ${progress.queries} queries`);
         return this.#isOver();
       },
     });
     this.#queries += queries;
-    this.#seconds += (performance.now() - begin) / 1000;
+    this.#seconds += elapsed();
     return result;
   }
 
@@ -424,7 +421,13 @@ class Proof {
     this.#reporter.note(`Something bad is reachable in up to ${depth + 1} steps: looking for a shortest behaviour.`);
     const report = await checkBounded(
       this.#given,
-      { ...this.#options, length: depth + 1, maxErrors: 1, crossCheck: false, timeoutSeconds: this.#secondsLeft() },
+      {
+        ...this.#options,
+        length: depth + 1,
+        maxErrors: 1,
+        crossCheck: false,
+        timeoutSeconds: this.#clocks.deadline.left(),
+      },
       this.#reporter,
     );
     if (report.verdicts[0].kind === "holds")
@@ -440,20 +443,14 @@ class Proof {
   }
 
   #expired(): boolean {
-    return this.#options.signal.aborted || this.#secondsLeft() === 0.001;
-  }
-
-  /** At least a millisecond: some solvers take 0 for no limit. */
-  #secondsLeft(): number | null {
-    const { timeoutSeconds } = this.#options;
-    return timeoutSeconds === null ? null : Math.max(0.001, timeoutSeconds - (performance.now() - this.#begin) / 1000);
+    return this.#options.signal.aborted || this.#clocks.deadline.expired();
   }
 
   #step(depth: number, phase: string): void {
     this.#reporter.step({
       depth,
       unit: "frame",
-      seconds: (performance.now() - this.#begin) / 1000,
+      seconds: this.#clocks.elapsed(),
       terms: this.#machine.m.terms.size,
       phase,
       solver: "talus-sat",

@@ -1,3 +1,4 @@
+import { budgetOf, linkedSignal, tuning } from "../../runtime/index.ts";
 import { withoutChecks } from "../../ir/checks-of.ts";
 import type { Problem } from "../../ir/ir.ts";
 import type { Ground } from "../../symbolic/sym.ts";
@@ -11,7 +12,7 @@ import { hiddenInput } from "../explore/hidden-input.ts";
 
 /** States that are looked at, within these limits. */
 export const mostStates = 150_000;
-const limits = { seconds: 6, bytes: 2 ** 28 };
+const maxBytes = 2 ** 28;
 
 /** Where states are that far away, something grows, such as a log that has all that happened. */
 const mostSteps = 300;
@@ -54,9 +55,9 @@ export async function shapesNearby(
       depth: null,
       workers: 1,
       seed,
-      timeoutSeconds: Math.min(limits.seconds, timeoutSeconds ?? Infinity),
-      memoryBytes: limits.bytes,
-      signal: AbortSignal.any([signal, enough.signal]),
+      timeoutSeconds,
+      memoryBytes: maxBytes,
+      signal: linkedSignal(budgetOf(signal, tuning.budgets.sampleStates).signal, enough.signal),
       now: () => 0,
       onState: (state, steps) => {
         if (++count === states || steps === mostSteps) enough.abort();

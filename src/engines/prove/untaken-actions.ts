@@ -1,4 +1,4 @@
-import { nextTurn } from "../../runtime/next-turn.ts";
+import { workwatch } from "../../runtime/index.ts";
 import type { Check, Problem } from "../../ir/ir.ts";
 import type { BadTerm, TransitionSystem } from "../../system/transition-system.ts";
 import { FALSE } from "../../term/term-table.ts";
@@ -13,24 +13,16 @@ interface Question {
 }
 
 /** The actions that no reachable state allows. IC3 looks for a step of any of them until it finds none; the actions
- *  that are left are never taken. `steps` is 0 for those that are still open after `milliseconds`, or once `isOver`
+ *  that are left are never taken. `steps` is 0 for those that are still open after `workSeconds`, or once `isOver`
  *  returns true. The steps of the system cover all reachable states. */
 export async function untakenActions(
   { program, next }: Problem,
   system: TransitionSystem,
-  milliseconds: number,
-  isOver: () => boolean,
+  workSeconds: number,
+  isOver: () => Promise<boolean>,
 ): Promise<readonly Untaken[]> {
-  const begin = performance.now();
-  let yielded = begin;
-  const stop = async (): Promise<boolean> => {
-    const now = performance.now();
-    if (now - yielded > 100) {
-      yielded = now;
-      await nextTurn();
-    }
-    return now - begin > milliseconds || isOver();
-  };
+  const worked = workwatch();
+  const stop = async (): Promise<boolean> => (await isOver()) || worked() > workSeconds;
   const actions = next === null ? [] : namedActions(program, next);
   const questions = actions.map((action): Question => {
     const labels = system.labels.filter(({ value }) => value !== null && keyOf(value) === keyOf(action));

@@ -1,0 +1,27 @@
+import { checkpoint, every, spendSeconds, tuning } from "../runtime/index.ts";
+
+/** Charges the calling task for a solver that cannot count while it works, such as Z3. A query runs in growing slices. A long
+ *  slice is paid in advance, so that other tasks need not wait for it; its unused part pays for later slices. */
+export class Slices {
+  readonly #isCheckpointDue = every();
+  #credit = 0;
+
+  /** Returns the work seconds of a query's slice with this number, from 0 on; `left` at most. */
+  async begin(index: number, left: number, signal: AbortSignal | undefined): Promise<number> {
+    const seconds = Math.min(left, tuning.z3.firstSlice * tuning.z3.growth ** index);
+    if (index > 0) this.#pay(seconds);
+    if (this.#isCheckpointDue()) await checkpoint(signal);
+    return seconds;
+  }
+
+  /** The slice took so many work seconds. */
+  end(seconds: number): void {
+    this.#pay(seconds);
+    this.#credit -= seconds;
+  }
+
+  #pay(seconds: number): void {
+    spendSeconds(Math.max(0, seconds - this.#credit));
+    this.#credit = Math.max(this.#credit, seconds);
+  }
+}
