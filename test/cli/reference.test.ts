@@ -55,6 +55,6 @@ test("the tables of the reference are those of the code", async () => {
 
 test("the README gives the two commands that set everything up", () => {
   const readme = readFileSync(`${root}README.md`, "utf8");
-  expect(readme).toMatch(/^npm ci && npx talus check specs\/\S+\.tla/m);
+  expect(readme).toMatch(/^npm ci && node bin\/talus\.js check specs\/\S+\.tla/m);
   expect(readme).toMatch(/^npm ci && npm test$/m);
 });

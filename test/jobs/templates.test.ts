@@ -14,14 +14,9 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 mkdirSync(join(folder, "bin"));
 writeFileSync(join(folder, "Ticket.tla"), /^```tla\n([^]*?)^```$/m.exec(page)?.[1] ?? "");
 writeFileSync(join(folder, "Ticket.cfg"), files.get("Ticket.cfg") ?? "");
-for (const [name, words] of [
-  ["talus", ""],
-  ["npx", "shift; "],
-]) {
-  const start = join(inject("dist"), "start.mjs");
-  writeFileSync(join(folder, "bin", name), `#!/bin/sh\n${words}exec "${process.execPath}" "${start}" "$@"\n`);
-  chmodSync(join(folder, "bin", name), 0o755);
-}
+const start = join(inject("dist"), "start.mjs");
+writeFileSync(join(folder, "bin", "talus"), `#!/bin/sh\nexec "${process.execPath}" "${start}" "$@"\n`);
+chmodSync(join(folder, "bin", "talus"), 0o755);
 
 function run(script: string, environment: Readonly<Record<string, string>> = {}): string {
   const path = `${join(folder, "bin")}${delimiter}${process.env["PATH"]}`;
@@ -62,14 +57,14 @@ test("Kubernetes", () => {
 test("GitHub Actions", () => {
   const workflow = files.get("talus.yml") ?? "";
   const [, listing = ""] = /^ +(echo "jobs=.*)$/m.exec(workflow) ?? [];
-  const [, answering = ""] = /run: (npx talus run-job .*)$/m.exec(workflow) ?? [];
+  const [, answering = ""] = /run: (talus run-job .*)$/m.exec(workflow) ?? [];
   split();
   const output = join(folder, "output");
   run(listing, { GITHUB_OUTPUT: output });
   const listed: unknown = JSON.parse(readFileSync(output, "utf8").replace("jobs=", ""));
   expect(listed).toEqual(readdirSync(join(folder, "jobs")).filter((name) => name.startsWith("job-")));
   for (const job of Array.isArray(listed) ? listed : []) run(answering.replace(/\$\{\{.*\}\}/, String(job)));
-  expect(run("npx talus merge jobs")).toMatch(proved);
+  expect(run("talus merge jobs")).toMatch(proved);
 });
 
 test.skipIf(!hasParallel)("GNU parallel", () => {
