@@ -80,9 +80,16 @@ export const commands: Readonly<Record<CommandName, Command>> = {
       "the invariant as a TLA+ module (--out writes it), and counts only after that module was parsed again and validated.",
     ],
     examples: ["talus prove Spec.tla", "talus prove Spec.tla --inv Agreement --out proof"],
-    ask: async (model, { seed, encoding, profile, workers }, common) => {
+    ask: async (model, { seed, encoding, profile, workers, strategies }, common) => {
       const { prove } = await import("../run/prove.ts");
-      return prove(model, { ...common, seed, encoding, profile, workers: workers ?? undefined });
+      return prove(model, {
+        ...common,
+        strategies: strategies ?? undefined,
+        seed,
+        encoding,
+        profile,
+        workers: workers ?? undefined,
+      });
     },
   },
   induct: {

@@ -143,6 +143,14 @@ export const options = {
     repeatable: true,
     commands: ["check", "split"],
   },
+  strategy: {
+    group: "How",
+    value: "NAME,...",
+    text: "proof strategies to run in parallel: ic3, guards, houdini, smaller (default: all that apply)",
+    default: null,
+    repeatable: true,
+    commands: ["prove"],
+  },
   cluster: {
     group: "How",
     value: "URL",

@@ -1,4 +1,4 @@
-import { engineNames } from "../answer/engine-names.ts";
+import { engineNames, proofEngineNames } from "../answer/engine-names.ts";
 import { coverGoals } from "../answer/cover-goals.ts";
 import { combinationsOf } from "./combinations.ts";
 import { noOperands, type Operands } from "./operands.ts";
@@ -41,6 +41,7 @@ export function readOptions(spec: string, given: GivenOptions, operands: Operand
     view: text("view"),
     depth: text("depth") === null ? null : count("depth", text("depth") ?? "", 0),
     workers: text("workers") === null ? null : count("workers", text("workers") ?? "", 1),
+    strategies: list("strategy")?.map((name) => choice("strategy", proofEngineNames, name)) ?? null,
     engines: list("engine")?.map((name) => choice("engine", engineNames, name)) ?? null,
     simulate: given.simulate !== undefined,
     walks: count("walks", text("walks") ?? options.walks.default, 1),

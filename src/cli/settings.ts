@@ -1,4 +1,4 @@
-import type { EngineName } from "../answer/engine-names.ts";
+import type { EngineName, ProofEngineName } from "../answer/engine-names.ts";
 import type { CoverGoal } from "../engines/cover/goal.ts";
 import type { Operands } from "./operands.ts";
 
@@ -33,6 +33,7 @@ export interface Settings extends Operands {
   readonly depth: number | null;
   readonly workers: number | null;
   /** Of `check`; null for all. */
+  readonly strategies: readonly ProofEngineName[] | null;
   readonly engines: readonly EngineName[] | null;
   /** Of `explore`: walks in place of the search. */
   readonly simulate: boolean;

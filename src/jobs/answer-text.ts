@@ -1,11 +1,10 @@
-import { revived } from "../run/race/start-engine.ts";
-import type { SentAnswer } from "../run/race/engine-messages.ts";
+import { revived, type Result } from "../portfolio/result.ts";
 import { isObject } from "../suite/read-expectations.ts";
 import { plainJson } from "./plain-json.ts";
 import type { Verdict } from "../engines/verdict.ts";
 
 /** An answer as JSON, with large integers and maps in objects of one field. */
-export function answerToText(answer: SentAnswer): string {
+export function answerToText(answer: Result): string {
   return plainJson(answer, (_, value) => {
     if (typeof value === "bigint") return { $integer: String(value) };
     if (value instanceof Map) return { $map: [...value] };
@@ -40,7 +39,7 @@ function isAnswer({ verdict, others, warnings, stats }: Readonly<Record<string, 
 }
 
 /** The answer that `answerToText` has written; null for any other text. */
-export function answerIn(text: string): SentAnswer | null {
+export function answerIn(text: string): Result | null {
   try {
     const read: unknown = JSON.parse(text, (_, value: unknown) => {
       if (!isObject(value)) return value;
@@ -48,7 +47,7 @@ export function answerIn(text: string): SentAnswer | null {
       if (Array.isArray(value["$map"])) return new Map(value["$map"] as [unknown, unknown][]); // see above
       return value;
     });
-    return isObject(read) && isAnswer(read) ? revived(read as unknown as SentAnswer) : null;
+    return isObject(read) && isAnswer(read) ? revived(read as unknown as Result) : null;
   } catch {
     return null;
   }

@@ -2,7 +2,7 @@ import type { OutFile } from "../answer/index.ts";
 import type { Diagnostic } from "../diagnostic/index.ts";
 import { noSpan } from "../base/span.ts";
 import type { ModelRequest } from "../model/index.ts";
-import type { SentAnswer } from "../run/race/engine-messages.ts";
+import type { Result } from "../portfolio/result.ts";
 import type { Combination } from "../run/sweep.ts";
 import { hashOf } from "../suite/inputs.ts";
 import { isObject, jsonIn } from "../suite/read-expectations.ts";
@@ -106,12 +106,12 @@ function wrong(path: string, reason: string): Diagnostic {
 }
 
 /** The answer to a job as a file beside it. */
-export function fileOfAnswer(name: string, job: Job, answer: SentAnswer): OutFile {
+export function fileOfAnswer(name: string, job: Job, answer: Result): OutFile {
   return { name: answerFile(name), text: `{"job":"${idOf(job)}","answer":${answerToText(answer)}}` };
 }
 
 /** The answer to the job in this file; null where there is none, or one to another job. */
-export function readAnswer(name: string, job: Job, read: ReadFile): SentAnswer | null {
+export function readAnswer(name: string, job: Job, read: ReadFile): Result | null {
   const answered = jsonIn(read(answerFile(name)) ?? "");
   return isObject(answered) && answered["job"] === idOf(job) ? answerIn(plainJson(answered["answer"])) : null;
 }

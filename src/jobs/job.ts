@@ -2,7 +2,7 @@ import { type EngineName, engineNames, version } from "../answer/index.ts";
 import type { Share } from "../engines/induct/obligation.ts";
 import type { ModelRequest } from "../model/index.ts";
 import type { InductOptions } from "../run/induct.ts";
-import type { PlainOptions } from "../run/race/engine-messages.ts";
+import type { PlainOptions } from "../portfolio/strategy.ts";
 import { hashOf } from "../suite/inputs.ts";
 import { isObject } from "../suite/read-expectations.ts";
 

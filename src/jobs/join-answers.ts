@@ -2,30 +2,30 @@ import type { Details } from "../answer/answer.ts";
 import type { Restriction } from "../engines/restriction.ts";
 import type { Verdict } from "../engines/verdict.ts";
 import { isOfFirstSteps } from "../model/first-steps.ts";
-import type { SentAnswer } from "../run/race/engine-messages.ts";
-import { strengthOf } from "../run/race/engine-state.ts";
+import type { Result } from "../portfolio/result.ts";
+import { compareResults, reach, strengthOf, traceLength } from "../portfolio/rank.ts";
 import type { Job } from "./job.ts";
 import { joinObligations } from "./join-obligations.ts";
 import { allUnchecked, mergeObligations } from "../answer/obligation.ts";
-import { ofModel } from "../run/race/findings-of.ts";
+import { ofModel } from "../portfolio/findings-of.ts";
 
 /** A job with its answer. */
 export interface Answered {
   readonly job: Job;
-  readonly answer: SentAnswer;
+  readonly answer: Result;
 }
 
 /** The answer of jobs that are a whole together: the shortest of their violations; else there is no error where none of
  *  them has left out anything, or none up to the bound that all have reached. Precondition: the parts are all that
  *  `splitterOf` made of one job, each with an answer, if only `unknown`. */
-export function joinAnswers(parts: readonly Answered[]): SentAnswer {
+export function joinAnswers(parts: readonly Answered[]): Result {
   const [{ job, answer: only }, ...others] = parts;
   if (job.engine === "induction") return joinObligations(parts.map(({ answer }) => answer));
   if (others.length === 0 && job.request.first === undefined) return only;
   const answers = parts.map((part) => ofPart(part.job, part.answer));
   const violated = answers
     .filter(({ verdict }) => strengthOf(verdict) === "violated")
-    .sort((a, b) => stepsOf(a.verdict) - stepsOf(b.verdict))
+    .sort(compareResults)
     .at(0);
   const lists = answers.flatMap((answer) => (answer.obligations === undefined ? [] : [answer.obligations]));
   const obligations = lists.length === answers.length ? mergeObligations(lists, "weakest") : undefined;
@@ -46,18 +46,17 @@ export function joinAnswers(parts: readonly Answered[]): SentAnswer {
 }
 
 /** Whether more time would help. */
-export const hasReachedItsLimit = ({ verdict }: SentAnswer): boolean =>
+export const hasReachedItsLimit = ({ verdict }: Result): boolean =>
   verdict.kind === "unknown" && verdict.reason === "timeout";
 
 /** What a job that was cut short and its parts know together. */
-export function strongerOf(whole: SentAnswer, parts: SentAnswer): SentAnswer {
+export function strongerOf(whole: Result, parts: Result): Result {
   if (whole.details.induction !== undefined) return joinObligations([parts], whole);
-  if (strengthOf(whole.verdict) === "violated") return whole;
-  return parts.verdict.kind === "unknown" && reach(parts.verdict) < reach(whole.verdict) ? whole : parts;
+  return compareResults(whole, parts) < 0 ? whole : parts;
 }
 
 /** All walks together. */
-function walksIn(answers: readonly SentAnswer[]): Details {
+function walksIn(answers: readonly Result[]): Details {
   const all = answers.flatMap(({ details: { walks } }) => (walks === undefined ? [] : [walks]));
   if (all.length === 0) return {};
   const sum = (count: (one: (typeof all)[number]) => number): number => all.reduce((n, one) => n + count(one), 0);
@@ -74,21 +73,16 @@ function walksIn(answers: readonly SentAnswer[]): Details {
 /** The answer to a part, as far as it is one about the whole: another part may have a shorter counterexample. An action may
  *  have no value on a step of another one ("none" = 3), which the spec does not forbid. The trace of such an error ends with
  *  one of the steps that the part is restricted to, and then it is not known where it comes from. */
-export function ofPart({ request }: Job, answer: SentAnswer): SentAnswer {
+export function ofPart({ request }: Job, answer: Result): Result {
   const { verdict, details } = answer;
   if (strengthOf(verdict) !== "violated") return answer;
   const isOfValue = verdict.kind === "evaluation-error" || verdict.kind === "assert";
-  const steps = stepsOf(verdict) - 1;
+  const steps = traceLength(verdict);
   if (!isOfValue || steps < 1 || steps > (request.first?.length ?? 0))
     return { ...answer, details: { ...details, isShortest: false } };
   const detail = "an action has no value on one of the first steps";
   const obligations = answer.obligations && allUnchecked(answer.obligations, detail);
   return { ...answer, obligations, verdict: { kind: "unknown", depth: -1, reason: "incomplete", detail } };
-}
-
-/** States of the trace; 0 where there is none. */
-function stepsOf(verdict: Verdict): number {
-  return "trace" in verdict ? verdict.trace.states.length : 0;
 }
 
 /** What all verdicts say; none is a violation. */
@@ -126,12 +120,6 @@ function common(verdicts: readonly Verdict[]): Verdict {
     ...(sampled === undefined ? {} : { sampled }),
     ...restriction,
   };
-}
-
-/** Steps up to which there is no error; -1 for none. */
-function reach(verdict: Verdict): number {
-  if (strengthOf(verdict) === "complete") return Infinity;
-  return verdict.kind === "holds" || verdict.kind === "unknown" ? verdict.depth : -1;
 }
 
 function refusalIn(verdict: Verdict): string {

@@ -1,11 +1,11 @@
 import type { Induction } from "../answer/index.ts";
 import { leftToOthers, type Obligation } from "../engines/induct/obligation.ts";
-import type { SentAnswer } from "../run/race/engine-messages.ts";
+import type { Result } from "../portfolio/result.ts";
 
 /** What jobs know together that have decided obligations of one induction. Each names all of them, so one that no job has
  *  decided stays `unknown`. The rest is from the first job: `induct` says what follows. `cut`: a job that had no time for all
  *  of its own, which these were asked instead. */
-export function joinObligations(answers: readonly SentAnswer[], cut?: SentAnswer): SentAnswer {
+export function joinObligations(answers: readonly Result[], cut?: Result): Result {
   const known = answers.filter(({ details }) => details.induction !== undefined);
   if (known.length === 0) return cut ?? answers[0];
   const all = known.flatMap(({ details }) => details.induction ?? []);
@@ -15,7 +15,7 @@ export function joinObligations(answers: readonly SentAnswer[], cut?: SentAnswer
     const before = obligations.get(name);
     if (before === undefined || rank(before) < rank(obligation)) obligations.set(name, obligation);
   }
-  const sum = (of: (stats: SentAnswer["stats"]) => number): number => known.reduce((n, { stats }) => n + of(stats), 0);
+  const sum = (of: (stats: Result["stats"]) => number): number => known.reduce((n, { stats }) => n + of(stats), 0);
   return {
     ...known[0],
     stats: { solverSeconds: sum((stats) => stats.solverSeconds), terms: sum((stats) => stats.terms) },

@@ -5,9 +5,10 @@ import { type Model, pose } from "../model/index.ts";
 import { readModel } from "../model/read-model.ts";
 import { unreadModel } from "../model/unread-model.ts";
 import { begin, type Run, type RunOptions } from "../run/options.ts";
-import { checkAbilities, conclude, hidesStates } from "../run/race/conclude.ts";
-import type { SentAnswer } from "../run/race/engine-messages.ts";
-import { afterEvent, newState, strengthOf } from "../run/race/engine-state.ts";
+import { checkAbilities, conclude, hidesStates } from "../portfolio/conclude.ts";
+import type { Result } from "../portfolio/result.ts";
+import { afterEvent, newAttempt } from "../portfolio/attempt.ts";
+import { strengthOf } from "../portfolio/rank.ts";
 import { joinSweep, type Swept, withConstants } from "../run/sweep.ts";
 import { bundleHost } from "./bundle.ts";
 import { jobDiagnostic } from "./catalogue.ts";
@@ -37,7 +38,7 @@ export async function mergeRun(model: Model, read: ReadFile, options: RunOptions
   if ("code" in listed) return mergeJobs(model, [], run);
   const none = unanswered("incomplete", "a job has no answer");
   const answers = listed.jobs.map(({ job }, i) => readAnswer(jobFile(i + 1), job, read));
-  const whole = (i: number, about: Model): SentAnswer => {
+  const whole = (i: number, about: Model): Result => {
     const own = withObligations(answers[i] ?? none, listed.jobs[i].job, about);
     const parts = listed.jobs.flatMap(({ job, of }, part) => (of === i ? [{ job, answer: whole(part, about) }] : []));
     return parts.length === 0 ? own : strongerOf(own, joinAnswers(parts));
@@ -57,7 +58,7 @@ export async function mergeRun(model: Model, read: ReadFile, options: RunOptions
 
 /** The answer with the obligations of its job. They are derived here and not read from the file, so a missing answer and
  *  one from an earlier release have them, too. */
-function withObligations(answer: SentAnswer, { engine, request }: Job, model: Model): SentAnswer {
+function withObligations(answer: Result, { engine, request }: Job, model: Model): Result {
   const part = { ...model, request };
   const problem = engine === "induction" ? null : pose(part, { traceInvariants: true }).problem;
   if (problem === null) return { ...answer, obligations: undefined };
@@ -75,15 +76,15 @@ async function mergeJobs(model: Model, jobs: readonly Answered[], run: Run): Pro
     const own = jobs.filter(({ job }) => job.engine === engine);
     if (own.length === 0) return [];
     const event = { kind: "answer", answer: joinAnswers(own) } as const;
-    return [afterEvent(newState(engine, posed.problem !== null && hidesStates(posed.problem)), event, 0)];
+    return [afterEvent(newAttempt(engine, posed.problem !== null && hidesStates(posed.problem)), event, 0)];
   });
   return reportBound(conclude(model, posed, states, run), jobs.at(0)?.job.options.bound);
 }
 
 /** Jobs that more can be known of: without an answer, or at their limit. */
-function openJobs(jobs: readonly ListedJob[], answers: readonly (SentAnswer | null)[]): readonly Diagnostic[] {
+function openJobs(jobs: readonly ListedJob[], answers: readonly (Result | null)[]): readonly Diagnostic[] {
   const split = new Set(jobs.map(({ of }) => of));
-  const find = (code: "W750" | "W752", isOpen: (answer: SentAnswer | null) => boolean): readonly Diagnostic[] => {
+  const find = (code: "W750" | "W752", isOpen: (answer: Result | null) => boolean): readonly Diagnostic[] => {
     const names = answers.flatMap((answer, i) => (!split.has(i) && isOpen(answer) ? [jobFile(i + 1)] : []));
     return names.length === 0 ? [] : [jobDiagnostic(code, { names: names.slice(0, 5), count: names.length }, noSpan)];
   };

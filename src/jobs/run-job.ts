@@ -1,21 +1,19 @@
-import { timerMilliseconds } from "../runtime/timer-milliseconds.ts";
-import { totalmem } from "node:os";
 import type { Verdict } from "../engines/verdict.ts";
-import { askThread } from "../run/race/ask-thread.ts";
-import type { SentAnswer } from "../run/race/engine-messages.ts";
-import { noAnswer } from "../run/race/no-answer.ts";
+import { type Result, bareResult } from "../portfolio/result.ts";
 import type { Bundle } from "./bundle.ts";
 import type { Job } from "./job.ts";
+import { deathEvent } from "../portfolio/executors.ts";
+import { isLast, type LastEvent } from "../portfolio/strategy.ts";
+import { deadlineIn } from "../runtime/index.ts";
+import { heapOfWorker } from "../runtime/memory.node.ts";
+import { runInWorker } from "../runtime/run-in-worker.node.ts";
 
 /** Seconds that an engine may take to notice its limit, and a model to be read. */
 const graceSeconds = 10;
 
 /** Answers a job in a thread of its own. A spent limit, memory included, is an `unknown`, and so is a bug of Talus. */
-export async function runJob(job: Job, bundle: Bundle, signal: AbortSignal): Promise<SentAnswer> {
-  const { timeoutSeconds, memoryMegabytes = defaultMegabytes() } = job.options;
-  const limit = AbortSignal.timeout(timerMilliseconds((timeoutSeconds + graceSeconds) * 1000));
-  const ended = AbortSignal.any([signal, limit]);
-  const result = await askThread("job-worker", { job, bundle }, memoryMegabytes, ended);
+export async function runJob(job: Job, bundle: Bundle, signal: AbortSignal): Promise<Result> {
+  const result = signal.aborted ? null : await lastEvent(job, bundle, signal);
   if (result === null) return unanswered(signal.aborted ? "interrupted" : "timeout", "");
   if (result.kind === "answer") return result.answer;
   const { failure, message } = result;
@@ -24,11 +22,26 @@ export async function runJob(job: Job, bundle: Bundle, signal: AbortSignal): Pro
 }
 
 /** The answer where there is none. */
-export function unanswered(reason: Extract<Verdict, { kind: "unknown" }>["reason"], detail: string): SentAnswer {
-  return noAnswer({ kind: "unknown", depth: -1, reason, detail });
+export function unanswered(reason: Extract<Verdict, { kind: "unknown" }>["reason"], detail: string): Result {
+  return bareResult({ kind: "unknown", depth: -1, reason, detail });
 }
 
-/** Half of the machine's memory for one thread, within what V8 bears well. */
-function defaultMegabytes(): number {
-  return Math.max(512, Math.min(8192, Math.floor(totalmem() / 2 ** 21)));
+/** Null: the signal or the time limit has ended the worker. */
+function lastEvent(job: Job, bundle: Bundle, signal: AbortSignal): Promise<LastEvent | null> {
+  const { timeoutSeconds, memoryMegabytes: megabytes = heapOfWorker(undefined, 1) } = job.options;
+  return new Promise((resolve) => {
+    const end = (event: LastEvent | null): void => {
+      cancelTimer();
+      signal.removeEventListener("abort", cut);
+      void running.stop().then(() => resolve(event));
+    };
+    const cut = (): void => end(null);
+    const running = runInWorker(
+      { entry: "job-worker", data: { job, bundle }, megabytes, onDeath: deathEvent },
+      { emit: (event) => isLast(event) && end(event), worked: () => {}, ended: () => {} },
+    );
+    const cancelTimer = deadlineIn(timeoutSeconds + graceSeconds).onExpiry(cut);
+    signal.addEventListener("abort", cut);
+    running.allow(Infinity);
+  });
 }

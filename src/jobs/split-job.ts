@@ -4,7 +4,7 @@ import type { Expr, Problem } from "../ir/ir.ts";
 import { reaches } from "../ir/reaches.ts";
 import { splitNext } from "../ir/split-next.ts";
 import { type Model, pose } from "../model/index.ts";
-import { checkAbilities } from "../run/race/conclude.ts";
+import { checkAbilities } from "../portfolio/conclude.ts";
 import type { Job } from "./job.ts";
 
 /** First actions that jobs are split by, one after the other. */

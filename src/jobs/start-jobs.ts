@@ -1,8 +1,8 @@
 import { setMaxListeners } from "node:events";
 import type { Model } from "../model/index.ts";
-import type { SentAnswer } from "../run/race/engine-messages.ts";
-import { strengthOf } from "../run/race/engine-state.ts";
-import type { StartEngine } from "../run/race/start-engine.ts";
+import type { Result } from "../portfolio/result.ts";
+import { strengthOf } from "../portfolio/rank.ts";
+import type { StartEngine } from "../portfolio/remote-executor.ts";
 import { hasReachedItsLimit, joinAnswers, ofPart, strongerOf } from "./join-answers.ts";
 import { type Job, newJob, optionsFor } from "./job.ts";
 import { smallerJobs, splitterOf, spread } from "./split-job.ts";
@@ -12,7 +12,7 @@ export interface Runner {
   /** Jobs that it answers at a time. */
   readonly places: number;
   /** Never rejects: without an answer, the verdict is `unknown`. */
-  readonly run: (job: Job, signal: AbortSignal) => Promise<SentAnswer>;
+  readonly run: (job: Job, signal: AbortSignal) => Promise<Result>;
 }
 
 /** Seconds that a job has before it is split; its parts have twice as long. */
@@ -29,12 +29,12 @@ export function jobStarter(model: Model, bundle: string, runner: Runner): StartE
     const signal = AbortSignal.any([found.signal, ended.signal]);
     setMaxListeners(0, signal); // every job listens
     let isTold = false;
-    const finish = (answer: SentAnswer): void => {
+    const finish = (answer: Result): void => {
       if (isTold || ended.signal.aborted) return;
       isTold = true;
       tell({ kind: "answer", answer });
     };
-    const ask = async (job: Job): Promise<SentAnswer> => {
+    const ask = async (job: Job): Promise<Result> => {
       const given = await runner.run(job, signal);
       const answer = job.request === model.request ? given : ofPart(job, given);
       if (strengthOf(answer.verdict) === "violated") {
@@ -53,7 +53,7 @@ export function jobStarter(model: Model, bundle: string, runner: Runner): StartE
   };
 }
 
-type Ask = (job: Job) => Promise<SentAnswer>;
+type Ask = (job: Job) => Promise<Result>;
 
 /** The answer to a job, or what its parts know together where it was cut short. */
 export async function settle(
@@ -61,7 +61,7 @@ export async function settle(
   ask: Ask,
   split: (job: Job) => readonly Job[],
   signal: AbortSignal,
-): Promise<SentAnswer> {
+): Promise<Result> {
   const answer = await ask(job);
   if (signal.aborted || !hasReachedItsLimit(answer)) return answer;
   const parts = smallerJobs(job, split);
@@ -71,14 +71,14 @@ export async function settle(
 }
 
 /** What jobs say together that are a whole. */
-export async function together(parts: readonly Job[], ask: Ask): Promise<SentAnswer> {
+export async function together(parts: readonly Job[], ask: Ask): Promise<Result> {
   return joinAnswers(await Promise.all(parts.map(async (job) => ({ job, answer: await ask(job) }))));
 }
 
 /** Takes walks in so many places, each time from another seed. Comes back when the run is over. */
-async function walk(job: Job, places: number, ask: Ask, signal: AbortSignal): Promise<SentAnswer> {
+async function walk(job: Job, places: number, ask: Ask, signal: AbortSignal): Promise<Result> {
   let seed = job.options.seed ?? 1;
-  const go = async (): Promise<SentAnswer> => {
+  const go = async (): Promise<Result> => {
     for (;;) {
       const answer = await ask({ ...job, options: { ...job.options, seed: seed++ } });
       if (signal.aborted || !hasReachedItsLimit(answer)) return answer;

@@ -1,13 +1,13 @@
 import { outsideOf } from "../module/outside-of.ts";
 import { revive } from "../value/revive.ts";
-import { diskHost } from "./disk-host.ts";
+import type { FileHost } from "../module/loaded.ts";
 import type { Model } from "./model.ts";
 import type { ModelCopy } from "./model-copy.ts";
 
 /** The model of the thread that has sent the copy. The spec may read more files while it is evaluated. The copy is part
  *  of the model: it can be used once. */
-export function reviveModel({ model, lowered, texts, disk, environment }: ModelCopy): Model {
-  const others = disk ? diskHost() : null;
+export function reviveModel({ model, lowered, texts, disk, environment }: ModelCopy, diskHost: FileHost | null): Model {
+  const others = disk ? diskHost : null;
   const known = new Map([...texts, ...model.texts]);
   const host = {
     ...others,

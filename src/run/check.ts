@@ -1,17 +1,20 @@
-import { availableParallelism, totalmem } from "node:os";
-import { type Checked, type EngineName, engineNames, headline } from "../answer/index.ts";
-import type { Verdict } from "../engines/verdict.ts";
-import { copyOf, type Model, pose } from "../model/index.ts";
+import { processors } from "./machine.node.ts";
+import { type Checked, type EngineName, engineNames } from "../answer/index.ts";
+import { copyOf, type Model, type ModelCopy, pose } from "../model/index.ts";
 import type { BoundedOptions } from "./bounded.ts";
 import { engines } from "./engines.ts";
 import { begin } from "./options.ts";
-import { checkAbilities, conclude, hidesStates } from "./race/conclude.ts";
-import type { PlainOptions } from "./race/engine-messages.ts";
-import { type EngineState, strengthOf } from "./race/engine-state.ts";
-import { race } from "./race/race.ts";
-import { engineStarter, type StartEngine } from "./race/start-engine.ts";
-import { startTwice } from "./race/start-twice.ts";
-import { whenReady } from "./race/when-ready.ts";
+import { checkAbilities, conclude, hidesStates } from "../portfolio/conclude.ts";
+import type { PlainOptions, StrategyEvent } from "../portfolio/strategy.ts";
+import { type Attempt, violationsIn } from "../portfolio/attempt.ts";
+import { type Strength, strengthOf } from "../portfolio/rank.ts";
+import { afterTurn, alsoRemote, type StartEngine } from "../portfolio/remote-executor.ts";
+import { runCheckPortfolio } from "../portfolio/check-portfolio.ts";
+import { bodyOf, type Request, type StrategyExecutor, type Subject, workerExecutor } from "../portfolio/executors.ts";
+import { checkStrategies } from "../portfolio/strategies.ts";
+import { stopwatch, tuning } from "../runtime/index.ts";
+import { defaultMegabytes, heapOfWorker } from "../runtime/memory.node.ts";
+import { trial } from "../runtime/trial.ts";
 import { refused } from "./refused.ts";
 import { reportBound } from "./length-bound.ts";
 
@@ -42,31 +45,33 @@ export async function check(model: Model, options: CheckOptions = {}): Promise<C
   const { problem } = posed;
   if (problem === null) return refused("check", model, posed.diagnostics, run);
   const copy = copyOf(model);
-  const { elsewhere, turn } = options;
+  const { elsewhere } = options;
   const bound = boundOf(options);
   if ((names.length === 1 && elsewhere === undefined) || problem.init === null || copy === null)
     return reportBound({ ...(await engines[names[0]](model, { ...options, bound })), command: "check" }, bound);
-  const began = performance.now();
-  const starter = engineStarter(copy, Math.max(512, megabytesOf(options) / names.length));
-  const here = turn === undefined ? starter : whenReady(turn.then(() => starter));
-  const states = await race({
-    engines: names,
-    hasView: hidesStates(problem),
-    orders: ordersFor(options),
-    delays: options.workers === undefined && availableParallelism() >= names.length ? atOnce : oneByOne,
-    start: elsewhere === undefined ? here : startTwice(here, elsewhere),
-    limit: run.left(),
-    signal: run.signal,
-    reporter: run.reporter,
-    onLonger: ({ answer }, seconds) => {
-      if (answer !== null)
-        run.reporter.note(
-          `${headline(answer.verdict)} Looking for a shorter trace, for up to ${Math.ceil(seconds)} s.`,
-        );
+  const orders = ordersFor(options);
+  const requests = checkStrategies
+    .filter(({ name }) => names.includes(name))
+    .map((strategy) => ({ strategy, options: orders[strategy.name] }));
+  const answerOf = (attempts: readonly Attempt[]): Checked => reportBound(conclude(model, posed, attempts, run), bound);
+  const knownSince = new Map<Strength, () => number>();
+  const attempts = await runCheckPortfolio({
+    requests,
+    hidesStates: hidesStates(problem),
+    executor: await executorFor({ model, problem, run }, copy, requests, options),
+    workers: options.workers ?? processors(),
+    run,
+    onResult: (known) => {
+      if (known.some(({ failure }) => failure?.failure === "bug") && violationsIn(known).length === 0) return;
+      const partial = answerOf(known);
+      const strength = strengthOf(partial.verdict);
+      if (strength === "unknown") return;
+      if (!knownSince.has(strength)) knownSince.set(strength, stopwatch());
+      options.onDraft?.(partial, (run.left() ?? Infinity) * 1000);
     },
   });
-  const concluded = reportBound(conclude(model, posed, states, run), bound);
-  const laterSeconds = Math.max(0, (performance.now() - began) / 1000 - knownAfter(concluded.verdict, states));
+  const concluded = answerOf(attempts);
+  const laterSeconds = knownSince.get(strengthOf(concluded.verdict))?.() ?? 0;
   const answer: Checked = { ...concluded, stats: run.measured({ ...concluded.stats, laterSeconds }) };
   if (options.explain !== true) return answer;
   const { withExplanation } = await import("./bounded.ts");
@@ -83,14 +88,26 @@ export function isForBounded({
   return maxErrors > 1 || view !== undefined || solver !== "auto" || profile;
 }
 
-const atOnce: Readonly<Record<EngineName, number>> = { explore: 0, bounded: 0, walks: 0, proof: 0 };
-
-/** Where there are fewer processors than engines, each begins after the one before it had time for a small model. */
-const oneByOne: typeof atOnce = { explore: 0, walks: 0, bounded: 0.8, proof: 1 };
+/** Workers, and `elsewhere` too. The explicit search needs no worker if a short trial in this thread finishes it. */
+async function executorFor(
+  subject: Subject,
+  copy: ModelCopy,
+  requests: readonly Request<EngineName>[],
+  { memoryMegabytes, elsewhere, turn }: CheckOptions,
+): Promise<StrategyExecutor<EngineName>> {
+  const workers = workerExecutor(copy, heapOfWorker(memoryMegabytes, requests.length));
+  const local = turn === undefined ? workers : afterTurn(workers, turn);
+  if (elsewhere !== undefined) return alsoRemote(local, elsewhere);
+  const explore = requests.find(({ strategy }) => strategy.name === "explore");
+  if (explore === undefined || turn !== undefined) return local;
+  const body = bodyOf(subject, { ...explore, options: { ...explore.options, workers: 1 } });
+  const replay = await trial<StrategyEvent>(tuning.check.trial, (emit) => body(emit, subject.run.signal));
+  return (request, listener) => (request === explore && replay !== null ? replay(listener) : local(request, listener));
+}
 
 /** What each engine is told. Walks go on for as long as the run. */
 export function ordersFor(options: CheckOptions): Readonly<Record<EngineName, PlainOptions>> {
-  const { length, view, solver, encoding, seed, findVacuous, workers = availableParallelism() } = options;
+  const { length, view, solver, encoding, seed, findVacuous, workers = processors() } = options;
   const bound = boundOf(options);
   // without the bounded search, nothing else would end the run at the bound
   const limit = bound === undefined ? {} : { bound, looksBeyond: options.engines?.includes("bounded") ?? true };
@@ -104,7 +121,7 @@ export function ordersFor(options: CheckOptions): Readonly<Record<EngineName, Pl
       length,
       seed,
       workers: 1 + Math.ceil(free / 2),
-      memoryMegabytes: megabytesOf(options) / 4,
+      memoryMegabytes: (options.memoryMegabytes ?? defaultMegabytes()) / 4,
     },
     walks: { ...limit, seed, walks: Infinity, besideSearch: true },
     proof: { ...common, workers: 1 + Math.floor(free / 2) },
@@ -113,15 +130,4 @@ export function ordersFor(options: CheckOptions): Readonly<Record<EngineName, Pl
 
 function boundOf({ length, beyondLength = false }: CheckOptions): number | undefined {
   return beyondLength ? undefined : length;
-}
-
-function megabytesOf({ memoryMegabytes = (totalmem() / 2 ** 20) * 0.6 }: CheckOptions): number {
-  return memoryMegabytes;
-}
-
-/** Seconds until an engine had an answer as strong as this one: the rest of the run looked for a shorter trace, or for a
- *  stronger answer. */
-function knownAfter(verdict: Verdict, states: readonly EngineState[]): number {
-  const equal = states.filter(({ answer }) => answer !== null && strengthOf(answer.verdict) === strengthOf(verdict));
-  return Math.min(...equal.map((s) => s.seconds), Infinity);
 }

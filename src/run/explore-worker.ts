@@ -4,6 +4,7 @@ import { runHelper } from "../engines/explore/helper.ts";
 import type { HelperStart } from "../engines/explore/helper-protocol.ts";
 import { type ModelCopy, pose } from "../model/index.ts";
 import { reviveModel } from "../model/revive-model.ts";
+import { diskHost } from "../model/disk-host.ts";
 
 /** What a helper thread of `explore` is started with: the model, and its part of the search. */
 export interface ExploreWorkerData {
@@ -14,6 +15,6 @@ export interface ExploreWorkerData {
 
 invariant(parentPort !== null, "this is the entry of a thread");
 const { model, start, port } = workerData as ExploreWorkerData; // written by start-explore-helper.ts
-const { problem } = pose(reviveModel(model));
+const { problem } = pose(reviveModel(model, diskHost()));
 invariant(problem !== null, "a helper reads the same model as the first thread");
 runHelper(problem, start, port, () => Date.now() / 1000);

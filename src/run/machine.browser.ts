@@ -1,10 +1,6 @@
 // A page has one thread for its engine, and nobody tells it how much memory there is.
 export const startExploreHelper = (): undefined => undefined;
 
-export const canBeSent = (): boolean => false;
-
-export const proveInThread = (): Promise<null> => Promise.resolve(null);
-
 export const processors = (): number => 1;
 
 export const machineMegabytes = (): number => 2048;

@@ -1,7 +1,6 @@
 // What a run can use of its machine. A browser gets `machine.browser.ts` in place of this file.
 import { availableParallelism, totalmem } from "node:os";
 
-export { canBeSent, proveInThread } from "./prove-in-thread.ts";
 export { startExploreHelper } from "./start-explore-helper.ts";
 
 /** Threads that can work at the same time. */

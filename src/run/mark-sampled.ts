@@ -1,14 +1,14 @@
 import { hiddenInput } from "../engines/explore/hidden-input.ts";
 import type { Verdict } from "../engines/verdict.ts";
 import type { Problem } from "../ir/ir.ts";
-import type { SentAnswer } from "./race/engine-messages.ts";
+import type { Result } from "../portfolio/result.ts";
 
 /** The engines that enumerate states. The symbolic ones model the level exactly, and reject other hidden inputs. */
 const enumerating: readonly (string | null)[] = ["explicit", "depth-first", "random-walks"];
 
 /** Withdraws every claim of completeness from an enumeration that was only a sample, see `hiddenInput`. Counterexamples
  *  stay. A search still succeeds, as in TLC; a proof does not. */
-export function markSampled<A extends SentAnswer>(answer: A, problem: Problem): A {
+export function markSampled<A extends Result>(answer: A, problem: Problem): A {
   if (!enumerating.includes(answer.engine)) return answer;
   const { generated, distinct } = answer.stats;
   const sampled = hiddenInput(problem, generated !== undefined && generated === distinct);

@@ -1,5 +1,4 @@
 import type { Details } from "../answer/index.ts";
-import { nextTurn } from "../runtime/next-turn.ts";
 import { ReplayRefused } from "../engines/confirm.ts";
 import { confirmLasso } from "../engines/lasso/index.ts";
 import { NotCheckable } from "../engines/liveness/translate.ts";
@@ -17,10 +16,14 @@ import { createEvaluator, EvaluationError } from "../explicit/index.ts";
 import { checksOf } from "../ir/checks-of.ts";
 import type { NamedExpr, Problem } from "../ir/ir.ts";
 import type { Model } from "../model/index.ts";
-import { firstDecided, rest, restFactor } from "./first-decided.ts";
 import type { Run } from "./options.ts";
 import type { ProveOptions } from "./prove.ts";
 import { type WatchedModel, watchedModels } from "./watched-model.ts";
+import type { Request } from "../portfolio/executors.ts";
+import { runProofPortfolio } from "../portfolio/proof-portfolio.ts";
+import { resultOfProof } from "../portfolio/result.ts";
+import type { Strategy } from "../portfolio/strategy.ts";
+import { deadlineIn, tuning } from "../runtime/index.ts";
 
 /** The proof of one property about whole behaviours, or of a part of it. */
 type LivenessCertificate = NonNullable<Details["liveness"]>[number];
@@ -46,9 +49,6 @@ export interface LivenessTask {
   /** Names of modules that are taken by other proofs. */
   readonly modules: readonly string[];
 }
-
-/** Seconds after which a proof by what each step gets done is tried. */
-const secondsBeforeProgress = 2;
 
 /** Decides a property about whole behaviours: on the spec with a monitor it is an invariant. */
 export async function proveLiveness(property: NamedExpr, task: LivenessTask): Promise<LivenessResult> {
@@ -79,22 +79,16 @@ export async function proveLiveness(property: NamedExpr, task: LivenessTask): Pr
 /** Looks for a proof with state bits. Where that takes long, one is tried that says how far each step gets. */
 function proveWatched(watched: WatchedModel, property: NamedExpr, task: LivenessTask): Promise<ProveReport> {
   const { problem, lines, names } = watched;
-  let shares = false; // the processor, with the other way
-  return firstDecided(
-    task.run.signal,
-    { mayHelp: true, isBeside: false, startsAfter: secondsBeforeProgress },
-    (signal) => {
-      const options = optionsOf(watched, property, task, lines, names);
-      const pause = (milliseconds: number): Promise<void> => (shares ? rest(milliseconds * restFactor) : nextTurn());
-      return prove(problem, { ...options, signal, pause }, task.run.reporter);
-    },
-    (signal) => {
-      shares = true;
-      return proveByProgress(watched, property, task, signal).finally(() => {
-        shares = false;
-      });
-    },
-  );
+  const provers = {
+    ic3: (own: LivenessTask) => prove(problem, optionsOf(watched, property, own, lines, names), own.run.reporter),
+    houdini: (own: LivenessTask) => proveByProgress(watched, property, own),
+  };
+  const requests = (["ic3", "houdini"] as const).map((name): Request => {
+    const run: Strategy["run"] = (own) => provers[name]({ ...task, run: own.run }).then(resultOfProof);
+    return { strategy: { name, ...tuning.strategies[name], run }, options: {} };
+  });
+  const { left, expired } = deadlineIn(task.seconds);
+  return runProofPortfolio({ model: task.model, problem, run: { ...task.run, left, expired } }, { requests });
 }
 
 /** Null: the spec has no action property that helps, or it does not say what finite sets its variables are in. Without
@@ -103,7 +97,6 @@ async function proveByProgress(
   watched: WatchedModel,
   property: NamedExpr,
   task: LivenessTask,
-  signal: AbortSignal,
 ): Promise<ProveReport | null> {
   const { lowered, sources } = task.model;
   const types = lowered === null ? null : finiteTypes(lowered, sources, createEvaluator(lowered.program));
@@ -118,7 +111,7 @@ async function proveByProgress(
   const options = optionsOf(watched, property, task, [...watched.lines, ...progress.lines], names);
   const stated = statedPredicates(more.lowered);
   const nothing = (): Promise<readonly string[]> => Promise.resolve([]);
-  const { report, lemmas } = await proveStated(more.problem, stated, nothing, { ...options, signal }, silentReporter);
+  const { report, lemmas } = await proveStated(more.problem, stated, nothing, options, silentReporter);
   return lemmas.includes(progress.types) ? report : null;
 }
 
@@ -126,12 +119,13 @@ async function proveByProgress(
 function optionsOf(
   { monitor, problem, configOf, request }: WatchedModel,
   property: NamedExpr,
-  { model: { name, host }, options, run, workers, seconds, modules }: LivenessTask,
+  { model: { name, host }, options, run, workers, modules }: LivenessTask,
   lines: readonly string[],
   names: readonly string[],
 ): EngineOptions {
   return {
-    timeoutSeconds: seconds,
+    timeoutSeconds: run.left(),
+    crossCheck: run.crossCheck,
     signal: run.signal,
     workers,
     view: null,

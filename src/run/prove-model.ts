@@ -1,115 +1,67 @@
-import { nextTurn } from "../runtime/next-turn.ts";
 import type { ProveReport } from "../engines/prove/prove-options.ts";
 import { silentReporter } from "../engines/report.ts";
 import type { Problem } from "../ir/ir.ts";
 import type { Model } from "../model/index.ts";
 import { certificateText } from "./certificate-text.ts";
-import { firstDecided, rest, restFactor } from "./first-decided.ts";
 import type { Run } from "./options.ts";
 import type { ProveOptions } from "./prove.ts";
-import { canBeSent, proveInThread } from "./machine.node.ts";
 import { generalCertificate } from "./general-certificate.ts";
-import { proveByStated } from "./prove-by-stated.ts";
-import { proveOneWay, proveWithGuards } from "./prove-one-way.ts";
+import { proveWithGuards, quietly } from "./prove-one-way.ts";
 import { type ProvedSizes, provedSizes } from "./proved-sizes.ts";
 import { recheckInModel } from "./recheck-in-model.ts";
-
-/** Seconds in which another invariant is looked for that holds for more constants, twice: as long as the first proof took,
- *  within these. */
-const secondsForGeneral = { least: 4, most: 10 };
-
-/** Seconds after which a proof by what the spec says of its states is tried. */
-const secondsBeforeStated = 2;
+import { proofEngineNames } from "../answer/engine-names.ts";
+import { type ProofPortfolioOptions, runProofPortfolio } from "../portfolio/proof-portfolio.ts";
+import { proofStrategies } from "../portfolio/strategies.ts";
+import { budgetOf, tuning, workwatch } from "../runtime/index.ts";
+import { largeConstants } from "./large-constants.ts";
 
 interface ProveModelOptions {
   /** Threads that it may use. */
   readonly workers: number;
-  /** Ends it early. */
-  readonly stop?: AbortSignal;
-  /** Lets others work after so many milliseconds. */
-  readonly pause?: (milliseconds: number) => Promise<void>;
-  /** Only a proof for all sizes is of use: it is looked for longer. */
+  /** The model stands in for a larger one, so only a proof for any size is of use. */
   readonly isForAll?: boolean;
   /** Called with the report of a complete search and with the first proof, before the search for a better answer. */
   readonly onKnown?: (report: ProveReport) => void;
 }
 
-/** Proves the model as it is, and finds out for which other sizes of constants the proof holds. */
+/** Runs the proof strategies on the model, and finds out for which other sizes of constants the proof holds. */
 export async function proveModel(
   model: Model,
   problem: Problem,
   options: ProveOptions,
   run: Run,
-  { workers, stop = run.signal, pause = nextTurn, isForAll = false, onKnown = () => {} }: ProveModelOptions,
+  { workers, isForAll = false, onKnown }: ProveModelOptions,
 ): Promise<ProveReport> {
-  const began = performance.now();
-  const isBeside = workers > 2 && canBeSent(model); // with two threads, both look for the usual proof
-  let shares = false; // the processor, with what the spec says
-  const report = await run.engine(problem.program, ({ profiler, ...common }) => {
-    const alone = { searching: 1, workers: 1, reporter: silentReporter };
-    const usual = async (signal: AbortSignal): Promise<ProveReport> => {
-      const found = await proveOneWay(model, problem, options, null, {
-        ...common,
-        profiler,
-        signal: AbortSignal.any([common.signal, signal]),
-        pause: (milliseconds) => (shares ? rest(milliseconds * restFactor) : pause(milliseconds)),
-        searching: isBeside ? workers - 1 : workers,
-        workers,
-        reporter: run.reporter,
-        onSeen: onKnown,
-      });
-      if (found.verdicts[0].kind === "proved") onKnown(found);
-      return found;
-    };
-    // without the profiler, which measures one program
-    const guarded = async (signal: AbortSignal, isAlone: () => boolean): Promise<ProveReport | null> =>
-      isBeside
-        ? proveInThread("guards", model, options, run, 1, signal, silentReporter)
-        : proveWithGuards(model, problem, options, {
-            ...common,
-            ...alone,
-            timeoutSeconds: run.left(),
-            signal: AbortSignal.any([common.signal, signal]),
-            pause: (milliseconds) => rest(isAlone() ? 0 : milliseconds * restFactor),
-          });
-    const stated = async (signal: AbortSignal): Promise<ProveReport | null> => {
-      const own = { ...common, ...alone, signal: AbortSignal.any([common.signal, signal]) };
-      shares = true;
-      const { report: proof, lemmas } = await proveByStated(model, problem, options, {
-        ...own,
-        timeoutSeconds: run.left(),
-      }).finally(() => {
-        shares = false;
-      });
-      if (proof !== null || lemmas.length === 0) return proof;
-      return proveWithGuards(model, problem, options, { ...own, timeoutSeconds: run.left(), pause: rest }, lemmas);
-    };
-    return firstDecided(
-      stop,
-      { mayHelp: true, isBeside: false, startsAfter: secondsBeforeStated },
-      (signal) => firstDecided(signal, { mayHelp: false, isBeside }, usual, guarded),
-      stated,
-    );
+  const worked = workwatch();
+  const report = await runProofPortfolio({ model, problem, run }, { ...planOf(problem, options, workers), onKnown });
+  const hasSizes = report.verdicts.some((v) => v.kind === "proved" && v.anySize !== undefined);
+  if (options.besideOthers === true || hasSizes) return report; // `check` does not wait for other sizes
+  const { minGeneralizing, maxGeneralizing, generalizingSmaller } = tuning.prove;
+  const effort = Math.min(maxGeneralizing, Math.max(minGeneralizing, worked()));
+  const generalizing = workwatch();
+  return forAnySize(model, problem, report, run, effort, async () => {
+    if (options.profile === true || (generalizing() > 1.5 * effort && !isForAll)) return null;
+    const { signal } = budgetOf(run.signal, isForAll ? generalizingSmaller : effort);
+    return proveWithGuards(model, problem, options, { ...quietly(run, workers), signal });
   });
-  if (options.besideOthers === true) return report; // others wait for it
-  const { least, most } = secondsForGeneral;
-  const patience = Math.min(most, Math.max(least, (performance.now() - began) / 1000));
-  const end = performance.now() + 1500 * patience;
-  return forAnySize(model, problem, report, run, patience, async () => {
-    if (options.profile === true || (performance.now() > end && !isForAll)) return null; // a profile is of one search
-    const seconds = isForAll ? Math.min(6 * most, (run.left() ?? Infinity) / 2) : patience;
-    return run.engine(problem.program, ({ profiler: _, ...common }) =>
-      proveWithGuards(model, problem, options, {
-        ...common,
-        timeoutSeconds: Math.min(seconds, run.left() ?? Infinity),
-        signal: AbortSignal.any([common.signal, stop]),
-        pause,
-        searching: workers,
-        workers,
-        reporter: silentReporter,
-      }),
-    );
-  });
+}
+
+/** The strategies that apply, with the threads of each. A second thread goes to the smaller model if there is one, and
+ *  otherwise to IC3; a third to the guards. */
+function planOf(problem: Problem, options: ProveOptions, workers: number): ProofPortfolioOptions {
+  const { encoding, seed, crossCheck, besideOthers, profile = false } = options;
+  const hasSmaller = !profile && largeConstants(problem.program).length > 0;
+  const names = options.strategies ?? proofEngineNames.filter((name) => name !== "smaller" || hasSmaller);
+  const apart = names.includes("smaller") ? Math.floor(workers / 2) : names.includes("guards") && workers > 2 ? 1 : 0;
+  const inWorker = apart === 0 ? undefined : names.includes("smaller") ? "smaller" : "guards";
+  const threadsOf = (name: string): number => (name === inWorker ? apart : name === "ic3" ? workers - apart : 1);
+  const requests = proofStrategies
+    .filter(({ name }) => names.includes(name))
+    .map((strategy) => ({
+      strategy,
+      options: { encoding, seed, crossCheck, besideOthers, workers: threadsOf(strategy.name) },
+    }));
+  return { requests, inWorker };
 }
 
 /** Finds out for which other constants a proof holds. Where another invariant may say more, one is made from this one, or

@@ -1,10 +1,10 @@
 import type { ProveReport, ProveOptions as EngineProveOptions } from "../engines/prove/prove-options.ts";
 import { prove } from "../engines/prove/prove.ts";
-import type { Reporter } from "../engines/report.ts";
+import { type Reporter, silentReporter } from "../engines/report.ts";
 import type { Problem } from "../ir/ir.ts";
 import { type Model, writtenExpressions } from "../model/index.ts";
 import { type Guarded, guardPredicates } from "./guard-predicates.ts";
-import type { EngineOptions } from "./options.ts";
+import type { EngineOptions, Run } from "./options.ts";
 import type { ProveOptions } from "./prove.ts";
 import { recheckInModel } from "./recheck-in-model.ts";
 
@@ -14,9 +14,12 @@ export interface OneWayOptions extends EngineOptions {
   readonly searching: number;
   /** Threads for the check of the certificate. */
   readonly workers: number;
-  /** Lets others work after so many milliseconds. */
-  readonly pause?: (milliseconds: number) => Promise<void>;
   readonly onSeen?: EngineProveOptions["onSeen"];
+}
+
+/** Returns the options of a search that reports no progress and is not profiled. */
+export function quietly({ signal, now, left }: Run, workers = 1): OneWayOptions {
+  return { signal, now, timeoutSeconds: left(), poll: () => {}, reporter: silentReporter, searching: workers, workers };
 }
 
 /** One search for a proof of the model as it is. `guarded`: what its clauses may speak of besides the variables. */

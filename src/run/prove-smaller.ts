@@ -1,4 +1,4 @@
-import { type FreeSet, freeSets, haveCommonMembers, listedQuorums } from "../engines/all-sizes/free-sets.ts";
+import { type FreeSet, haveCommonMembers, listedQuorums } from "../engines/all-sizes/free-sets.ts";
 import { checkAssumptions } from "../engines/check-assumptions.ts";
 import type { ProveReport } from "../engines/prove/prove-options.ts";
 import { settledAtFirst } from "../engines/prove/settled-at-first.ts";
@@ -12,22 +12,8 @@ import type { ProveOptions } from "./prove.ts";
 import { proveModel, sizesOf, withSize } from "./prove-model.ts";
 import { printValue } from "../value/index.ts";
 import { recheckInModel } from "./recheck-in-model.ts";
-
-/** Constants of more elements than this are first proved with fewer. */
-const large = 4;
-
-const isLarge = ({ elements }: FreeSet): boolean => elements.length > large;
-
-/** The sets that are worth a proof with fewer elements: constants of the configuration, and lists of strings in the spec. */
-export const largeConstants = (program: Program): readonly FreeSet[] =>
-  freeSets(program).filter(
-    (set) =>
-      isLarge(set) &&
-      (program.definitions[set.definition].body.kind === "literal" || typeof set.elements[0] === "string"),
-  );
-
-/** Seconds in which the invariant of a smaller model may be checked for the model itself. */
-const secondsForText = 20;
+import { tuning } from "../runtime/index.ts";
+import { largeConstants } from "./large-constants.ts";
 
 /** Numbers of elements that are tried, in this order. */
 const smallSizes = [3, 4];
@@ -43,10 +29,9 @@ export async function proveSmaller(
   options: ProveOptions,
   run: Run,
   workers: number,
-  stop: AbortSignal,
 ): Promise<ProveReport | null> {
   const sized = largeConstants(problem.program);
-  if (sized.length === 0 || options.profile === true) return null; // a profile is of one program
+  if (sized.length === 0) return null;
   if (checkAssumptions(problem) !== null) return null;
   const { readModel } = await import("../model/read-model.ts"); // with the parser
   const names = sized.map((c) => c.name);
@@ -59,7 +44,7 @@ export async function proveSmaller(
     const { problem: posed } = pose(smaller);
     if (posed === null || namesDropped(posed.program, sized, size)) return null;
     run.reporter.note(`First with ${size} elements in ${names.join(" and ")}.`);
-    last = await proveModel(smaller, posed, options, run, { workers, stop, isForAll: true });
+    last = await proveModel(smaller, posed, options, run, { workers, isForAll: true });
     const proof = last.verdicts.find((v) => v.kind === "proved");
     if (proof === undefined) return null;
     if (names.every((name) => proof.anySize?.sets.includes(name)))
@@ -67,7 +52,7 @@ export async function proveSmaller(
   }
   if (last?.certificate == null) return null;
   run.reporter.note("Checking the same invariant with all elements.");
-  const limits = { signal: stop, timeoutSeconds: Math.min(run.left() ?? Infinity, secondsForText), workers };
+  const limits = { signal: run.signal, timeoutSeconds: run.left(), crossCheck: run.crossCheck, workers };
   const { proved } = await recheckInModel(last.certificate, problem, model, limits, run.reporter);
   if (!proved) return null;
   if (checksOf(problem, "required", "initial state").length > 0) {
@@ -78,7 +63,7 @@ export async function proveSmaller(
   const report = transferred(last, {});
   // other sets were generalized with the large ones fixed at the smaller size
   const wasGeneral = last.verdicts.some((v) => v.kind === "proved" && (v.anySize?.sets.length ?? 0) > 0);
-  const sizes = wasGeneral ? await sizesOf(model, problem, report, secondsForText / 4, run) : null;
+  const sizes = wasGeneral ? await sizesOf(model, problem, report, tuning.prove.minGeneralizing, run) : null;
   return sizes === null ? report : withSize(report, sizes);
 }
 

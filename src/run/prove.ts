@@ -7,17 +7,17 @@ import { checked } from "./checked.ts";
 import { crossChecked } from "./cross-checked.ts";
 import type { Certificate } from "../engines/prove/certificate-module.ts";
 import type { ProveReport } from "../engines/prove/prove-options.ts";
-import { firstDecided, rest } from "./first-decided.ts";
 import { judge, type Refusals, refusalsOf } from "./judge.ts";
 import { begin, type ProfileOptions, type RunOptions } from "./options.ts";
-import { canBeSent, proveInThread } from "./machine.node.ts";
 import { withBehaviours, type WithBehaviours } from "./prove-behaviours.ts";
 import { proveModel } from "./prove-model.ts";
-import { largeConstants, proveSmaller } from "./prove-smaller.ts";
 import { refused } from "./refused.ts";
 import { workersFor } from "./workers.ts";
+import type { ProofEngineName } from "../answer/engine-names.ts";
 
 export interface ProveOptions extends RunOptions, ProfileOptions {
+  /** Strategies to run in parallel. Default: all that apply. */
+  readonly strategies?: readonly ProofEngineName[];
   /** How integers become formulas. Default "auto". */
   readonly encoding?: string;
   /** Seed of everything random. Default 1. */
@@ -40,10 +40,6 @@ export async function prove(model: Model, options: ProveOptions = {}): Promise<C
   if (posed === null || model.lowered === null) return refused("prove", model, diagnostics, run);
   const problem = options.besideOthers === true ? posed : asked(model, posed);
   const workers = options.profile === true ? 1 : workersFor(options.workers);
-  const hasSmaller = largeConstants(problem.program).length > 0;
-  const isBeside = workers > 1 && canBeSent(model);
-  const forSmaller = hasSmaller ? Math.floor(workers / 2) : 0;
-  let shares = hasSmaller && !isBeside; // the processor, with a proof of a smaller model
   const refusals = ({ verdicts }: ProveReport): Refusals => {
     // without a proof, liveness was not checked
     const liveness = verdicts[0].kind === "holds" ? problem.liveness : [];
@@ -72,24 +68,7 @@ export async function prove(model: Model, options: ProveOptions = {}): Promise<C
     const whole = answer({ report: known, certificates: [] }, certificate === null ? {} : detailsOf(certificate));
     options.onDraft?.(whole, (run.left() ?? Infinity) * 1000);
   };
-  const report = await firstDecided(
-    run.signal,
-    { mayHelp: true, isBeside, isMoreGeneral: true },
-    (stop) =>
-      proveModel(model, problem, options, run, {
-        workers: workers - forSmaller,
-        stop,
-        pause: (time) => rest(shares ? time : 0),
-        onKnown: draft,
-      }),
-    async (stop) => {
-      if (!hasSmaller) return null;
-      if (isBeside) return proveInThread("smaller", model, options, run, forSmaller, stop, run.reporter);
-      return proveSmaller(model, problem, options, run, 1, stop).finally(() => {
-        shares = false;
-      });
-    },
-  );
+  const report = await proveModel(model, problem, options, run, { workers, onKnown: draft });
   const { certificate } = report;
   if (certificate === null || !report.verdicts.some((v) => v.kind === "proved"))
     return answer({ report, certificates: [] }, {});

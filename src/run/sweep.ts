@@ -2,7 +2,7 @@ import type { Checked } from "../answer/index.ts";
 import type { Model, ModelRequest } from "../model/index.ts";
 import { readModel } from "../model/read-model.ts";
 import { begin, type RunOptions } from "./options.ts";
-import { type Strength, strengthOf } from "./race/engine-state.ts";
+import { type Strength, strengthOf } from "../portfolio/rank.ts";
 import { allUnchecked, mergeObligations } from "../answer/obligation.ts";
 import { requireObligations } from "./obligations/require-obligations.ts";
 

@@ -10,7 +10,8 @@ export interface Entry<Event> {
   readonly delay: number;
   /** Returns its claim on the processors, relative to the others; above 0. */
   readonly weight: () => number;
-  readonly onEvent: (event: Event) => void;
+  /** `at`: the work seconds after which the task emitted it. */
+  readonly onEvent: (event: Event, at: number) => void;
 }
 
 export interface SchedulerOptions {
@@ -150,7 +151,8 @@ export class Scheduler<Event> {
   #deliver(before: (task: Task<Event>) => number): void {
     for (const task of this.#started) {
       const count = task.pending.findLastIndex(({ at }) => at < before(task) || at === -Infinity) + 1;
-      for (const { event } of task.pending.splice(0, count)) if (this.#tasks.has(task)) task.entry.onEvent(event);
+      for (const { event, at } of task.pending.splice(0, count))
+        if (this.#tasks.has(task)) task.entry.onEvent(event, Math.max(0, at));
       if (task.hasEnded && task.pending.length === 0) this.#tasks.delete(task);
     }
   }

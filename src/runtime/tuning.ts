@@ -118,4 +118,54 @@ export const tuning = {
   },
 
   // Portfolios
+
+  /** When each strategy starts, and its claim on the processors. Later starts spare small models the cold workers. */
+  strategies: {
+    /** Explicit search and walks find something early or not at all. Walks wait a round for the trial's answer. */
+    explore: { delay: 0, weight: 0.35 },
+    walks: { delay: 0.05, weight: 0.35 },
+    bounded: { delay: 0.8, weight: 1 },
+    proof: { delay: 1, weight: 1 },
+    /** IC3 finds most proofs, and most of those within a second. */
+    ic3: { delay: 0, weight: 1 },
+    guards: { delay: 1, weight: 0.33 },
+    smaller: { delay: 0.5, weight: 1 },
+    /** Houdini ends soon, whether or not it succeeds, so it gets most of the thread meanwhile. */
+    houdini: { delay: 2, weight: 3 },
+  },
+
+  check: {
+    /** The explicit search first runs this long without a worker: about the cost of starting one. */
+    trial: 0.15,
+    /** All weights are equal for this long, in which walks and the explicit search find most of their errors. */
+    equalFor: 1.5,
+    /** By then both searches have shown how their steps grow. */
+    forecastAfter: 3,
+    /** The forecast is rough, so the bounded search yields only if it needs this many times as long. */
+    farBehind: 1.5,
+    /** Weights where the explicit search will reach the bound first, and after it has. */
+    explicitLeads: { explore: 1, proof: 0.33, walks: 0.05, bounded: 0.05 },
+    proofLeads: { proof: 1, explore: 0.5, walks: 0.2, bounded: 0.2 },
+    /** After the bound, the others get as long again, within these: a user waits for a stronger answer, but not long. */
+    minBeyondBound: 5,
+    maxBeyondBound: 60,
+    /** For a shorter trace. The error is known by then, so the wait must be short. */
+    maxShortening: 10,
+  },
+
+  prove: {
+    /** A longer invariant is hard to read, and worth a wait for another strategy. */
+    readableClauses: 7,
+    /** Guards do not shorten an invariant of this size. */
+    hopelessClauses: 100,
+    /** That wait is twice the effort so far, within these; a proof for any size is worth more than a shorter one. */
+    minWait: 1.5,
+    shorterWait: 3,
+    generalWait: 10,
+    /** Each attempt at a proof for any size gets the effort of the first proof, within these. */
+    minGeneralizing: 4,
+    maxGeneralizing: 10,
+    /** On a smaller model only a proof for any size is of use, so that search gets much more. */
+    generalizingSmaller: 60,
+  },
 } as const;

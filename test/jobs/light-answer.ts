@@ -1,9 +1,9 @@
 import { type Job, idOf } from "../../src/jobs/job.ts";
 import { unanswered } from "../../src/jobs/run-job.ts";
-import type { SentAnswer } from "../../src/run/race/engine-messages.ts";
+import type { Result } from "../../src/portfolio/result.ts";
 
 /** The answer of a worker that loads no checker: it follows from the job, and tells which one it is for. */
-export function lightAnswer(job: Job): SentAnswer {
+export function lightAnswer(job: Job): Result {
   const { seed = 0 } = job.options;
   const verdict = { kind: "holds", depth: 5 + (seed % 7), complete: false, temporal: [idOf(job)] } as const;
   return { ...unanswered("incomplete", ""), verdict };

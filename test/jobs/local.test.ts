@@ -5,11 +5,11 @@ import { diskHost } from "../../src/model/disk-host.ts";
 import { memoryHost } from "../../src/model/memory-host.ts";
 import type { ModelRequest } from "../../src/model/index.ts";
 import { readModel } from "../../src/model/read-model.ts";
-import type { SentAnswer } from "../../src/run/race/engine-messages.ts";
+import type { Result } from "../../src/portfolio/result.ts";
 
 const signal = new AbortController().signal;
 
-function ask(request: ModelRequest, engine: "bounded" | "walks"): Promise<SentAnswer> {
+function ask(request: ModelRequest, engine: "bounded" | "walks"): Promise<Result> {
   const model = readModel(request, diskHost());
   const bundle = bundleOf(model);
   return new Promise((resolve, reject) => {

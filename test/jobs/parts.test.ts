@@ -19,7 +19,7 @@ import {
 } from "../../src/jobs/index.ts";
 import { askEngine } from "../../src/jobs/answer-job.ts";
 import { engines } from "../../src/run/engines.ts";
-import { strengthOf } from "../../src/run/race/engine-state.ts";
+import { strengthOf } from "../../src/portfolio/rank.ts";
 
 interface Row {
   readonly spec: string;

@@ -7,7 +7,7 @@ import { joinQueue } from "../../src/jobs/queue/join-queue.ts";
 import { work, type WorkOptions } from "../../src/jobs/queue/work.ts";
 import { diskHost } from "../../src/model/disk-host.ts";
 import { readModel } from "../../src/model/read-model.ts";
-import type { SentAnswer } from "../../src/run/race/engine-messages.ts";
+import type { Result } from "../../src/portfolio/result.ts";
 import { talus } from "../cli/talus.ts";
 import { hasRedis, type Server, startRedis } from "./redis.ts";
 
@@ -127,7 +127,7 @@ describe.skipIf(!hasRedis)("a queue", () => {
     const bundle = bundleOf(model);
     let foundAt = 0;
     const endedAt: number[] = [];
-    const violated: SentAnswer = {
+    const violated: Result = {
       ...unanswered("timeout", ""),
       verdict: {
         kind: "violated",
@@ -137,7 +137,7 @@ describe.skipIf(!hasRedis)("a queue", () => {
         trace: { variables: [], states: [] },
       },
     };
-    const answer = (job: Job, _: Bundle, signal: AbortSignal): Promise<SentAnswer> =>
+    const answer = (job: Job, _: Bundle, signal: AbortSignal): Promise<Result> =>
       new Promise((resolve) => {
         if (job.options.seed === 3)
           setTimeout(() => {

@@ -7,6 +7,7 @@ import { readModel } from "../../src/model/read-model.ts";
 import { reviveModel } from "../../src/model/revive-model.ts";
 import { bounded } from "../../src/run/bounded.ts";
 import { explore, prove } from "../../src/run/index.ts";
+import { diskHost } from "../../src/model/disk-host.ts";
 
 /** Model values on their own, in sets, in functions, in the text of the configuration and of an operator; an instance
  *  with a name; a file and a variable of the environment. */
@@ -42,7 +43,7 @@ test.each(Object.entries({ bounded, explore, prove }))("%s gives the same answer
   );
   const copy = copyOf(model);
   invariant(copy !== null, "other threads can read files in memory");
-  const answers = [await ask(model), await ask(reviveModel(structuredClone(copy)))].map((answer) => {
+  const answers = [await ask(model), await ask(reviveModel(structuredClone(copy), diskHost()))].map((answer) => {
     const { stats, ...rest } = JSON.parse(JSON.stringify(toJson(answer)));
     return rest;
   });

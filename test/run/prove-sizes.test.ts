@@ -117,7 +117,7 @@ test("a proof without the node that is named says nothing of the model", async (
     const { problem } = pose(model);
     if (problem === null) return expect.unreachable();
     const run = begin({});
-    const report = await proveSmaller(model, problem, {}, run, 1, run.signal);
+    const report = await proveSmaller(model, problem, {}, run, 1);
     expect(report?.verdicts[0].kind).toBe(kind);
   }
 });

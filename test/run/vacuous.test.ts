@@ -5,8 +5,8 @@ import type { Model } from "../../src/model/index.ts";
 import { readModel } from "../../src/model/read-model.ts";
 import { memoryHost } from "../../src/model/memory-host.ts";
 import { bounded } from "../../src/run/bounded.ts";
-import { bestOf } from "../../src/run/race/best-of.ts";
-import { afterEvent, type EngineState, newState } from "../../src/run/race/engine-state.ts";
+import { bestOf } from "../../src/portfolio/best-of.ts";
+import { afterEvent, type Attempt, newAttempt } from "../../src/portfolio/attempt.ts";
 import { dfs, explore, induct, prove, simulate } from "../../src/run/index.ts";
 
 const base = [
@@ -126,8 +126,8 @@ test.each<readonly [string, readonly (readonly Untaken[])[], readonly string[]]>
 /** What `check` says when the bounded and the explicit search have ended. */
 async function together(config: string, lines: readonly string[]): Promise<readonly string[]> {
   const model = modelOf(config, lines);
-  const ended = (["bounded", "explore"] as const).map(async (engine): Promise<EngineState> => {
-    return afterEvent(newState(engine), { kind: "answer", answer: await engines[engine](model) }, 1);
+  const ended = (["bounded", "explore"] as const).map(async (engine): Promise<Attempt> => {
+    return afterEvent(newAttempt(engine), { kind: "answer", answer: await engines[engine](model) }, 1);
   });
   const { warnings } = bestOf(await Promise.all(ended), "timeout");
   return [...new Set(warnings.filter((d) => d.severity === "warning").map((d) => `${d.code} ${d.message}`))];

@@ -12,7 +12,7 @@ function check(lines: readonly string[], config = ""): Promise<ProveReport | nul
     `INIT Init NEXT Next INVARIANT Inv CHECK_DEADLOCK FALSE CONSTANT ${nodes(6)} ${config}`,
   );
   const run = begin({});
-  return proveSmaller(model, pose(model).problem ?? expect.unreachable("the model is valid"), {}, run, 1, run.signal);
+  return proveSmaller(model, pose(model).problem ?? expect.unreachable("the model is valid"), {}, run, 1);
 }
 
 const joining = ["Next == Join(Node)", "Inv == in \\subseteq Node"];

@@ -33,7 +33,7 @@ const layers: readonly (string | readonly string[])[] = [
   "src/tlc",
   "src/engines",
   "src/answer",
-  "src/run",
+  ["src/run", "src/portfolio"],
   "src/suite",
   "src/language",
   "src/jobs",

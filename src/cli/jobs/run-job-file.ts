@@ -5,7 +5,7 @@ import { version } from "../../answer/version.ts";
 import { renderDiagnostic } from "../../diagnostic/index.ts";
 import { fileOfAnswer, readJob, stopFileOf } from "../../jobs/job-files.ts";
 import { runJob } from "../../jobs/run-job.ts";
-import { strengthOf } from "../../run/race/engine-state.ts";
+import { strengthOf } from "../../portfolio/rank.ts";
 import type { Settings } from "../settings.ts";
 import type { Signals } from "../signals.ts";
 import type { Terminal } from "../terminal.ts";

@@ -1,9 +1,9 @@
 import { headline } from "../../answer/headline.ts";
 import { leftToOthers, type Obligation } from "../../engines/induct/obligation.ts";
-import type { SentAnswer } from "../../run/race/engine-messages.ts";
+import type { Result } from "../../portfolio/result.ts";
 
 /** What a job has found out, in one sentence. */
-export function sentenceOf({ verdict, details: { induction } }: SentAnswer): string {
+export function sentenceOf({ verdict, details: { induction } }: Result): string {
   if (induction === undefined) return headline(verdict);
   const own = induction.obligations.filter(({ reason }) => reason !== leftToOthers);
   const count = (answer: Obligation["answer"]): number => own.filter((o) => o.answer === answer).length;

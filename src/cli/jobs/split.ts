@@ -8,7 +8,7 @@ import { diskHost } from "../../model/disk-host.ts";
 import { pose } from "../../model/index.ts";
 import { readModel } from "../../model/read-model.ts";
 import { findingsOfInduction } from "../../run/induct.ts";
-import { checkAbilities } from "../../run/race/conclude.ts";
+import { checkAbilities } from "../../portfolio/conclude.ts";
 import { folderReader } from "./folder-reader.ts";
 import { requestOf } from "../request-of.ts";
 import type { Settings } from "../settings.ts";

@@ -2,7 +2,7 @@ import type { Checked } from "../../answer/index.ts";
 import { within } from "../../runtime/within.ts";
 import type { Model } from "../../model/index.ts";
 import { check, type CheckOptions, isForBounded } from "../../run/check.ts";
-import { whenReady } from "../../run/race/when-ready.ts";
+import { whenReady } from "./when-ready.ts";
 import { bundleOf } from "../bundle.ts";
 import { jobStarter } from "../start-jobs.ts";
 import { alone, forThisMachine } from "./alone.ts";

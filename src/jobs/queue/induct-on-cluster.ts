@@ -2,7 +2,7 @@ import type { Checked } from "../../answer/index.ts";
 import type { Model } from "../../model/index.ts";
 import { isForBounded } from "../../run/check.ts";
 import { induct, type InductOptions } from "../../run/induct.ts";
-import type { SentAnswer } from "../../run/race/engine-messages.ts";
+import type { Result } from "../../portfolio/result.ts";
 import { bundleOf } from "../bundle.ts";
 import { concludeInduction } from "../conclude-induction.ts";
 import { inductionOf, type Job, newJob } from "../job.ts";
@@ -43,7 +43,7 @@ async function byJobs(
   const told = { ...inductionOf(options), timeoutSeconds: patience, ...(encoding === undefined ? {} : { encoding }) };
   const job = newJob({ bundle, request: model.request, engine: "induction", options: told });
   const split = splitterOf(model);
-  const ask = (part: Job): Promise<SentAnswer> => queued.run(part, signal);
+  const ask = (part: Job): Promise<Result> => queued.run(part, signal);
   const answer = await together(spread(job, split, queued.places), (part) => settle(part, ask, split, signal));
   const concluded = await concludeInduction(model, [{ job, answer }], options);
   return concluded?.verdict.kind === "unknown" ? null : concluded;

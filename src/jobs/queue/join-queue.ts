@@ -1,5 +1,5 @@
 import { randomUUID } from "node:crypto";
-import type { SentAnswer } from "../../run/race/engine-messages.ts";
+import type { Result } from "../../portfolio/result.ts";
 import { version } from "../../answer/version.ts";
 import { answerIn } from "../answer-text.ts";
 import type { Bundle } from "../bundle.ts";
@@ -12,8 +12,8 @@ import { connect, type Connection, keys, leave, lifetime, NoQueue, prefix, queue
 /** A job that somebody waits for. */
 interface Pending {
   readonly text: string;
-  readonly answer: Promise<SentAnswer>;
-  readonly settle: (answer: SentAnswer) => void;
+  readonly answer: Promise<Result>;
+  readonly settle: (answer: Result) => void;
   /** How often a worker has failed to answer it. */
   failures: number;
 }
@@ -117,12 +117,12 @@ class Waiting {
     this.#look();
   }
 
-  run(job: Job, signal: AbortSignal): Promise<SentAnswer> {
+  run(job: Job, signal: AbortSignal): Promise<Result> {
     const id = `${this.#run}-${idOf(job)}`;
     const known = this.#pending.get(id);
     if (known !== undefined) return known.answer;
     let settle: Pending["settle"] = () => {};
-    const answer = new Promise<SentAnswer>((resolve) => {
+    const answer = new Promise<Result>((resolve) => {
       settle = resolve;
     });
     if (signal.aborted || this.#isOver) return Promise.resolve(unanswered("interrupted", ""));
@@ -148,7 +148,7 @@ class Waiting {
     redis.disconnect();
   }
 
-  #settle(id: string, answer: SentAnswer): void {
+  #settle(id: string, answer: Result): void {
     const pending = this.#pending.get(id);
     this.#pending.delete(id);
     pending?.settle(answer);

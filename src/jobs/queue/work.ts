@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { hostname } from "node:os";
 import type { Job as QueuedJob } from "bullmq";
-import type { SentAnswer } from "../../run/race/engine-messages.ts";
+import type { Result } from "../../portfolio/result.ts";
 import { version } from "../../answer/version.ts";
 import { jsonIn } from "../../suite/read-expectations.ts";
 import { answerToText } from "../answer-text.ts";
@@ -12,12 +12,12 @@ import { connect, keys, leave, lifetime, prefix, queueName, serverTime } from ".
 export interface WorkOptions {
   /** Jobs to answer at a time. */
   readonly places: number;
-  readonly answer: (job: Job, bundle: Bundle, signal: AbortSignal) => Promise<SentAnswer>;
+  readonly answer: (job: Job, bundle: Bundle, signal: AbortSignal) => Promise<Result>;
   /** Ends the work; jobs under way go back to the queue. */
   readonly signal: AbortSignal;
   /** Told when the worker waits for jobs, and of each answer that somebody wants. */
   readonly onReady?: () => void;
-  readonly onAnswered?: (job: Job, answer: SentAnswer) => void;
+  readonly onAnswered?: (job: Job, answer: Result) => void;
   /** Milliseconds after which the jobs of a worker that says nothing go to others. Default 15,000. */
   readonly lockMilliseconds?: number;
 }

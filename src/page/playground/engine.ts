@@ -1,10 +1,11 @@
-// The engine of the playground, which runs in a worker thread: all that works without a disk and other threads.
+// The engine of the playground, which runs in a web worker. The workers of the portfolio run this script too.
 import { exitCodeOf, headline, pageOfCounterexample, pageOfTrace, toText } from "../../answer/index.ts";
 import { diagnosticToJson } from "../../diagnostic/index.ts";
 import { isCounterexample } from "../../engines/verdict.ts";
 import { memoryHost } from "../../model/memory-host.ts";
 import { readModel } from "../../model/read-model.ts";
-import { bounded } from "../../run/bounded.ts";
+import { serveStrategy } from "../../portfolio/serve-strategy.ts";
+import { check } from "../../run/check.ts";
 import { explain } from "../../run/explain.ts";
 import { explore } from "../../run/explore.ts";
 import { parse } from "../../run/parse.ts";
@@ -16,8 +17,9 @@ import { traceAnswers } from "../trace-answers.ts";
 import type { PlaygroundQuestions } from "./questions.ts";
 
 const read = ({ request, files }: PageModel) => readModel(request, memoryHost(files));
-const runs = { check: bounded, explore, prove, explain };
+const runs = { check, explore, prove, explain };
 
+serveStrategy(null);
 serve<PlaygroundQuestions>({
   ...traceAnswers,
   findings: async (model) => {

@@ -3,10 +3,13 @@ import type { EngineName } from "../../src/answer/index.ts";
 import { noSpan } from "../../src/base/span.ts";
 import { silentReporter } from "../../src/engines/report.ts";
 import type { Verdict } from "../../src/engines/verdict.ts";
-import { bestOf } from "../../src/run/race/best-of.ts";
-import type { PlainOptions, SentAnswer } from "../../src/run/race/engine-messages.ts";
-import { race } from "../../src/run/race/race.ts";
-import type { EngineEvent, StartEngine } from "../../src/run/race/start-engine.ts";
+import { bestOf } from "../../src/portfolio/best-of.ts";
+import { isLast, type StrategyEvent } from "../../src/portfolio/strategy.ts";
+import type { Result } from "../../src/portfolio/result.ts";
+import { runCheckPortfolio } from "../../src/portfolio/check-portfolio.ts";
+import type { StrategyExecutor } from "../../src/portfolio/executors.ts";
+import { checkStrategies } from "../../src/portfolio/strategies.ts";
+import { linkedSignal, tuning } from "../../src/runtime/index.ts";
 
 beforeEach(() => void vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "performance"] }));
 afterEach(() => void vi.useRealTimers());
@@ -54,13 +57,13 @@ function verdictOf(text: string): Verdict {
   }
 }
 
-function eventOf(text: string): EngineEvent {
+function eventOf(text: string): StrategyEvent {
   const [what, number] = text.split(" ");
   if (what === "step")
     return { kind: "progress", progress: { depth: Number(number), done: true, seconds: 0, terms: 0 } };
   if (what === "memory" || what === "bug") return { kind: "failure", failure: what, message: "" };
   const error = verdictOf(`wrong ${number}`);
-  const answer: SentAnswer = {
+  const answer: Result = {
     kind: "checked",
     command: "check",
     verdict: verdictOf(text),
@@ -102,39 +105,45 @@ async function run(
 ): Promise<Outcome> {
   const left = Object.fromEntries(Object.entries(script).map(([engine, lines]) => [engine, [...lines]]));
   const asked: string[] = [];
-  const start: StartEngine = (engine, { length, walkLength }, tell) => {
-    const lines = left[engine] ?? [];
-    asked.push(`${engine} ${length ?? walkLength ?? ""}`.trim());
-    const timers: ReturnType<typeof setTimeout>[] = [];
-    for (let line = lines.shift(); line !== undefined; line = lines.shift()) {
-      const [at, text] = line;
-      const event = eventOf(text);
-      timers.push(setTimeout(tell, at * 1000 - performance.now() + begin, event));
-      if (event.kind !== "progress" && event.kind !== "bound") break;
-    }
-    return async () => timers.forEach((timer) => clearTimeout(timer));
-  };
-  const orders: Record<EngineName, PlainOptions> = { bounded: { length: 10 }, explore: {}, walks: {}, proof: {} };
-  const begin = performance.now();
-  const abort = new AbortController();
-  if (interrupt < Infinity) setTimeout(() => abort.abort(), interrupt * 1000);
-  const delays = { bounded: 0, explore: 0, walks: 0, proof: 0 };
-  const engines = ["bounded", "explore", "walks", "proof"] as const;
-  const states = race({
-    engines,
-    hasView,
-    orders,
-    delays,
-    start,
-    limit,
-    signal: abort.signal,
-    reporter: silentReporter,
-    onLonger: () => {},
-  });
+  const { round, warmUp } = tuning.scheduler;
   let seconds = 0;
-  void states.then(() => (seconds = (performance.now() - begin) / 1000));
-  await vi.runAllTimersAsync();
-  const { verdict, details } = bestOf(await states, abort.signal.aborted ? "interrupted" : "timeout");
+  const running = new Set<() => void>();
+  // Each strategy has a processor, and works exactly as fast as the schedule.
+  const executor: StrategyExecutor = ({ strategy: { name }, options: { length, walkLength } }, listener) => {
+    const lines = left[name] ?? [];
+    const began = seconds + warmUp;
+    asked.push(`${name} ${length ?? walkLength ?? ""}`.trim());
+    const work = () => {
+      while (running.has(work) && lines.length > 0 && lines[0][0] <= seconds + 2 * round) {
+        const [[at, text]] = lines.splice(0, 1);
+        listener.emit(eventOf(text), at - began);
+        if (isLast(eventOf(text))) running.delete(work);
+      }
+      listener.worked(seconds + 2 * round - began);
+      if (!running.has(work)) listener.ended();
+    };
+    running.add(work);
+    return { isInline: false, allow: () => {}, stop: async () => void running.delete(work) };
+  };
+  const abort = new AbortController();
+  const afterRound = async () => {
+    seconds += round;
+    vi.advanceTimersByTime(round * 1000);
+    if (seconds >= interrupt) abort.abort();
+    for (const work of running) work();
+  };
+  const attempts = await runCheckPortfolio({
+    requests: checkStrategies.map((strategy) => ({
+      strategy,
+      options: strategy.name === "bounded" ? { length: 10 } : {},
+    })),
+    hidesStates: hasView,
+    executor,
+    workers: 4,
+    run: { signal: linkedSignal(abort.signal, abort.signal, afterRound), left: () => limit, reporter: silentReporter },
+    onResult: () => {},
+  });
+  const { verdict, details } = bestOf(attempts, abort.signal.aborted ? "interrupted" : "timeout");
   const steps = "trace" in verdict ? verdict.trace.states.length - 1 : "depth" in verdict ? verdict.depth : "";
   const reason = verdict.kind === "unknown" ? ` ${verdict.reason}` : "";
   const longer = details.isShortest === false ? " or fewer" : "";
@@ -358,11 +367,16 @@ test.each<{ readonly what: string; readonly script: Script; readonly outcome: Ou
         [4, "bounded 6"],
       ],
     },
-    outcome: { verdict: "violated 7 or fewer", seconds: 6, asked: ["bounded 6"] },
+    outcome: { verdict: "violated 7 or fewer", seconds: 13, asked: ["bounded 6"] },
   },
   {
-    what: "as long again and no longer",
-    script: { bounded: [[2, "step 4"]], walks: [[3, "wrong 30"]] },
+    what: "a trace within the bound is worth the whole budget",
+    script: { bounded: [[9, "wrong 7"]], walks: [[1, "wrong 64"]] },
+    outcome: { verdict: "violated 7", seconds: 9, asked: ["walks 63"] },
+  },
+  {
+    what: "beyond the bound, as long again and no longer",
+    script: { explore: [[2, "step 10"]], walks: [[3, "wrong 30"]] },
     outcome: { verdict: "violated 30 or fewer", seconds: 6, asked: ["walks 29"] },
   },
   {

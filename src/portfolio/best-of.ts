@@ -1,24 +1,18 @@
-import type { EngineSummary } from "../../answer/index.ts";
-import type { Verdict } from "../../engines/verdict.ts";
-import type { SentAnswer } from "./engine-messages.ts";
+import type { EngineSummary } from "../answer/index.ts";
+import type { Verdict } from "../engines/verdict.ts";
+import { type Result, bareResult } from "./result.ts";
+import { type Attempt, ranked, isShortest, refusalIn, violationsIn } from "./attempt.ts";
 import { findingsOf } from "./findings-of.ts";
-import { noAnswer } from "./no-answer.ts";
-import {
-  type EngineState,
-  isInexact,
-  isShortest,
-  refusalIn,
-  type Strength,
-  strengthOf,
-  violationsIn,
-} from "./engine-state.ts";
+
+/** Why a run ended while strategies were at work: the clock, Ctrl-C, or its counted budget. */
+type Cut = "timeout" | "interrupted" | "budget";
 
 type Unknown = Extract<Verdict, { kind: "unknown" }>;
 
 /** The strongest answer that the engines have, with what each has found out in `details.engines`. Of violations the one
  *  with the shortest trace is the strongest, of bounds the greatest. `cut`: why engines at work were ended.
  *  Precondition: all engines were given the same model. Obligations that the chosen one left open are for `conclude`. */
-export function bestOf(states: readonly EngineState[], cut: "timeout" | "interrupted"): SentAnswer {
+export function bestOf(states: readonly Attempt[], cut: Cut): Result {
   const refusal = refusalIn(states);
   if (refusal !== undefined) return refusal;
   const violated = violationsIn(states).at(0);
@@ -26,15 +20,8 @@ export function bestOf(states: readonly EngineState[], cut: "timeout" | "interru
     .flatMap((s) => s.beyond ?? [])
     .sort((a, b) => a.trace.states.length - b.trace.states.length)
     .at(0);
-  const complete = beyond === undefined ? strongest(states, "complete") : undefined; // which such an error refutes
-  const best =
-    violated ??
-    complete ??
-    strongest(
-      states.filter((s) => !isInexact(s)),
-      "bounded",
-    ) ??
-    strongest(states, "bounded");
+  const complete = beyond === undefined ? ranked(states, "complete").at(0) : undefined; // which such an error refutes
+  const best = violated ?? complete ?? ranked(states, "bounded").at(0);
   const answer = asFarAsSeen(best?.answer ?? undecided(states, cut), states);
   const shortest = violated === undefined ? {} : { isShortest: isShortest(violated, states) };
   return {
@@ -49,16 +36,9 @@ export function bestOf(states: readonly EngineState[], cut: "timeout" | "interru
   };
 }
 
-function strongest(states: readonly EngineState[], strength: Strength): EngineState | undefined {
-  return states
-    .filter(({ answer }) => answer !== null && strengthOf(answer.verdict) === strength)
-    .sort((a, b) => b.depth - a.depth || a.seconds - b.seconds)
-    .at(0);
-}
-
 /** A bound goes as far as any engine has seen all behaviours. Loops, which violate temporal properties, are only looked
  *  for by the bounded search. */
-function asFarAsSeen(answer: SentAnswer, states: readonly EngineState[]): SentAnswer {
+function asFarAsSeen(answer: Result, states: readonly Attempt[]): Result {
   const { verdict } = answer;
   if (verdict.kind !== "holds" || verdict.complete || (verdict.temporal ?? []).length > 0) return answer;
   const depth = Math.max(verdict.depth, depthOf(states));
@@ -66,33 +46,33 @@ function asFarAsSeen(answer: SentAnswer, states: readonly EngineState[]): SentAn
 }
 
 /** Steps up to which some engine has seen all behaviours; -1 for none. */
-function depthOf(states: readonly EngineState[]): number {
+function depthOf(states: readonly Attempt[]): number {
   return Math.max(-1, ...states.filter((s) => s.isThorough).map((s) => s.depth));
 }
 
 /** What is known where no engine has decided anything: the first reason that one gives, and the steps that the best of
  *  them has finished. */
-function undecided(states: readonly EngineState[], cut: "timeout" | "interrupted"): SentAnswer {
+function undecided(states: readonly Attempt[], cut: Cut): Result {
   const depth = depthOf(states);
   const given = states.find((s) => s.engine !== "walks" && s.answer !== null)?.answer;
   const verdict = given?.verdict.kind === "unknown" ? given.verdict : reasonOf(states, cut);
   return {
-    ...(given ?? noAnswer(verdict)),
+    ...(given ?? bareResult(verdict)),
     verdict: { ...verdict, depth: Math.max(verdict.depth, depth) },
     depth: Math.max(0, depth),
   };
 }
 
-function reasonOf(states: readonly EngineState[], cut: "timeout" | "interrupted"): Unknown {
+function reasonOf(states: readonly Attempt[], cut: Cut): Unknown {
   const unknown = { kind: "unknown", depth: -1, detail: "" } as const;
-  if (states.some((s) => s.isRunning)) return { ...unknown, reason: cut };
+  if (states.some((s) => s.isRunning) && cut !== "budget") return { ...unknown, reason: cut };
   const failure = states.flatMap((s) => (s.failure === null ? [] : [s.failure])).at(0);
-  return failure?.kind === "memory"
+  return failure?.failure === "memory"
     ? { ...unknown, reason: "memory", detail: "the checker's memory" }
-    : { ...unknown, reason: "incomplete", detail: failure?.message ?? "no engine supports this model" };
+    : { ...unknown, reason: "incomplete", detail: failure?.message ?? "no engine has decided this model" };
 }
 
-function summaryOf({ engine, answer, failure, progress, depth, seconds }: EngineState): EngineSummary {
+function summaryOf({ engine, answer, failure, progress, depth, seconds }: Attempt): EngineSummary {
   const { search, walks } = answer?.details ?? {};
   const { generated, distinct } = { distinct: 0, ...(search ?? walks ?? progress?.states ?? { generated: 0 }) };
   return {
@@ -102,6 +82,6 @@ function summaryOf({ engine, answer, failure, progress, depth, seconds }: Engine
     seconds,
     states: generated === 0 ? null : { generated, distinct },
     walks: walks?.walks ?? null,
-    failure: failure?.kind ?? null,
+    failure: failure?.failure ?? null,
   };
 }

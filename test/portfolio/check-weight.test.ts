@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import type { EngineName } from "../../src/answer/index.ts";
-import { type EngineState, newState } from "../../src/run/race/engine-state.ts";
-import { niceness } from "../../src/run/race/niceness.ts";
+import { type Attempt, newAttempt } from "../../src/portfolio/attempt.ts";
+import { checkWeight } from "../../src/portfolio/check-weight.ts";
 
 /** A search that took so many processor seconds for each number of steps. */
-const search = (engine: EngineName, finished: readonly number[], hasView = false): EngineState => ({
-  ...newState(engine, hasView),
+const search = (engine: EngineName, finished: readonly number[], hasView = false): Attempt => ({
+  ...newAttempt(engine, hasView),
   finished,
   depth: finished.length - 1,
 });
@@ -13,7 +13,7 @@ const search = (engine: EngineName, finished: readonly number[], hasView = false
 const doubling = [0.1, 0.2, 0.4, 0.8, 1.6];
 const slow = [0.1, 0.5, 1.5, 4];
 
-test.each<{ readonly what: string; readonly states: readonly EngineState[]; readonly first: EngineName }>([
+test.each<{ readonly what: string; readonly states: readonly Attempt[]; readonly first: EngineName }>([
   {
     what: "the explicit search is far ahead",
     states: [search("bounded", slow), search("explore", doubling)],
@@ -40,7 +40,8 @@ test.each<{ readonly what: string; readonly states: readonly EngineState[]; read
     first: "bounded",
   },
 ])("$what", ({ states, first }) => {
-  const { bounded = 0, explore = 0 } = niceness(states, 5, 10);
-  expect(bounded < explore ? "bounded" : "explore").toBe(first);
-  expect(niceness(states, 0.5, 10)).toEqual({}); // too early
+  const lead = (seconds: number) =>
+    checkWeight("bounded", states, seconds, 10) - checkWeight("explore", states, seconds, 10);
+  expect(lead(5) > 0 ? "bounded" : "explore").toBe(first);
+  expect(lead(0.5)).toBe(0); // too early
 });

@@ -1,33 +1,34 @@
-import type { EngineName } from "../../answer/index.ts";
-import type { StepProgress } from "../../engines/report.ts";
-import type { Counterexample, Verdict } from "../../engines/verdict.ts";
-import { isUnlistable } from "../../explicit/index.ts";
-import type { SentAnswer } from "./engine-messages.ts";
-import type { EngineEvent } from "./start-engine.ts";
+import type { EngineName } from "../answer/index.ts";
+import type { StepProgress } from "../engines/report.ts";
+import type { Counterexample } from "../engines/verdict.ts";
+import { isUnlistable } from "../explicit/index.ts";
+import type { Result } from "./result.ts";
+import type { Failure, StrategyEvent } from "./strategy.ts";
+import { compareResults, skipsStates, type Strength, strengthOf, traceLength, violatesLiveness } from "./rank.ts";
 
-/** What an engine has told so far. */
-export interface EngineState {
-  readonly engine: EngineName;
+/** The events of one strategy so far. */
+export interface Attempt<Name extends string = EngineName> {
+  readonly engine: Name;
   readonly isRunning: boolean;
   /** The best of its answers: it may be asked again for a shorter trace, and may go on beyond the bound. */
-  readonly answer: SentAnswer | null;
+  readonly answer: Result | null;
   /** An error that it has met beyond the bound. */
   readonly beyond?: Counterexample;
-  readonly failure: { readonly kind: "memory" | "nesting" | "bug"; readonly message: string } | null;
+  readonly failure: Failure | null;
   /** The latest that it has told. */
   readonly progress: StepProgress | null;
   /** Steps that it has finished without an error; -1 for none. */
   readonly depth: number;
-  /** The processor seconds that it took for each number of steps. */
+  /** The work seconds that it took for each number of steps. */
   readonly finished: readonly number[];
   /** Whether it goes step by step and looks at every state on the way. */
   readonly isThorough: boolean;
-  /** When it gave its first answer, or failed, counted from the start of the run; 0 before. */
+  /** When it gave its first answer, or failed, in seconds of the schedule; 0 before. */
   readonly seconds: number;
 }
 
 /** `hasView`: a VIEW or a hidden input may hide states from the explicit search. */
-export function newState(engine: EngineName, hasView = false): EngineState {
+export function newAttempt<Name extends string>(engine: Name, hasView = false): Attempt<Name> {
   const isThorough = engine === "bounded" || (engine === "explore" && !hasView);
   return {
     engine,
@@ -42,14 +43,13 @@ export function newState(engine: EngineName, hasView = false): EngineState {
   };
 }
 
-/** The state after the engine has told something, `seconds` after the start of the run; `spent`: those of a processor that
- *  it took itself. */
-export function afterEvent(
-  state: EngineState,
-  event: Exclude<EngineEvent, { kind: "note" | "thread" }>,
+/** Returns the attempt after an event at `seconds` of the schedule; `spent`: the strategy's own work seconds. */
+export function afterEvent<Name extends string>(
+  state: Attempt<Name>,
+  event: Exclude<StrategyEvent, { kind: "note" }>,
   seconds: number,
   spent = seconds,
-): EngineState {
+): Attempt<Name> {
   switch (event.kind) {
     case "progress": {
       const { done, depth, unit } = event.progress;
@@ -73,67 +73,45 @@ export function afterEvent(
       if (strengthOf(verdict) === "unknown") return ended; // it knows what it knew
       // asked again for a shorter trace, it has found none
       if (strengthOf(state.answer.verdict) === "violated" && strengthOf(verdict) !== "violated") return ended;
-      return { ...ended, answer, seconds: isBounded(state) ? seconds : state.seconds };
+      return { ...ended, answer, seconds: strengthOf(state.answer.verdict) === "violated" ? state.seconds : seconds };
     }
     case "failure":
-      return { ...state, isRunning: false, seconds, failure: { kind: event.failure, message: event.message } };
-  }
-}
-
-/** How much an answer says, strongest first. */
-export type Strength = "violated" | "complete" | "bounded" | "unknown";
-
-export function strengthOf(verdict: Verdict): Strength {
-  switch (verdict.kind) {
-    case "proved":
-      return "complete";
-    case "holds":
-      return verdict.complete ? "complete" : "bounded";
-    case "unknown":
-    case "error": // the engine does not take this model
-      return "unknown";
-    default:
-      return "violated";
+      return { ...state, isRunning: false, seconds, failure: event };
   }
 }
 
 /** Whether the engine has found no error up to a bound. */
-export const isBounded = ({ answer }: EngineState): boolean =>
-  answer !== null && strengthOf(answer.verdict) === "bounded";
+export const isBounded = ({ answer }: Attempt): boolean => answer !== null && strengthOf(answer.verdict) === "bounded";
 
-/** Whether the engine has found no error, but may have skipped states: because of a VIEW, or of a hidden input. */
-export function isInexact({ answer }: EngineState): boolean {
-  if (answer?.verdict.kind !== "holds") return false;
-  return answer.verdict.sampled !== undefined || answer.verdict.within?.some(({ kind }) => kind === "VIEW") === true;
+/** Whether the strategy found no error, but may have skipped states. */
+export const isInexact = ({ answer }: Attempt): boolean => answer !== null && skipsStates(answer.verdict);
+
+/** Returns the steps of the counterexample that a strategy has found. */
+export const lengthOf = ({ answer }: Attempt): number => (answer === null ? 0 : traceLength(answer.verdict));
+
+const isLiveness = ({ answer }: Attempt): boolean => answer !== null && violatesLiveness(answer.verdict);
+
+/** Returns the attempts that have a result, or one of this strength, the best first. */
+export function ranked<Name extends string>(
+  attempts: readonly Attempt<Name>[],
+  strength?: Strength,
+): readonly Attempt<Name>[] {
+  return attempts
+    .flatMap((attempt) => (attempt.answer === null ? [] : [{ attempt, result: attempt.answer }]))
+    .filter(({ result }) => strength === undefined || strengthOf(result.verdict) === strength)
+    .sort((a, b) => compareResults(a.result, b.result))
+    .map(({ attempt }) => attempt);
 }
 
-/** Steps from an initial state to the error that an engine has found, with the one that closes a loop. */
-export function lengthOf({ answer }: EngineState): number {
-  if (answer === null || !("trace" in answer.verdict)) return 0;
-  const { states, loop } = answer.verdict.trace;
-  return Math.max(0, loop === undefined ? states.length - 1 : states.length);
-}
-
-function isLiveness({ answer }: EngineState): boolean {
-  return answer?.verdict.kind === "violated" && answer.verdict.of === "liveness";
-}
-
-/** The engines that have found an error, those with the shortest traces first, and of these liveness last. */
-export function violationsIn(states: readonly EngineState[]): readonly EngineState[] {
+/** Returns the attempts that have found an error of the spec, the best first. */
+export function violationsIn(states: readonly Attempt[]): readonly Attempt[] {
   const bounded = states.find(({ engine }) => engine === "bounded");
-  return states
-    .filter(({ answer }) => answer !== null && strengthOf(answer.verdict) === "violated")
-    .filter((state) => state === bounded || !mayDoWithoutList(state, bounded, states))
-    .sort((a, b) => lengthOf(a) - lengthOf(b) || Number(isLiveness(a)) - Number(isLiveness(b)));
+  return ranked(states, "violated").filter((state) => state === bounded || !mayDoWithoutList(state, bounded, states));
 }
 
 /** Whether the error is that a set such as Nat cannot be listed, and the bounded search, which need not list it to choose
  *  an element, may still be able to answer. */
-function mayDoWithoutList(
-  { answer }: EngineState,
-  bounded: EngineState | undefined,
-  states: readonly EngineState[],
-): boolean {
+function mayDoWithoutList({ answer }: Attempt, bounded: Attempt | undefined, states: readonly Attempt[]): boolean {
   if (answer?.verdict.kind !== "evaluation-error" || !isUnlistable(answer.verdict.diagnostic)) return false;
   if (bounded === undefined) return false;
   const isDecided = bounded.answer !== null && strengthOf(bounded.answer.verdict) !== "unknown";
@@ -142,7 +120,7 @@ function mayDoWithoutList(
 
 /** The answer of the bounded search where it finds the model wrong. Other engines also refuse what only they do not
  *  support. */
-export function refusalIn(states: readonly EngineState[]): SentAnswer | undefined {
+export function refusalIn(states: readonly Attempt[]): Result | undefined {
   return states
     .flatMap(({ engine, answer }) => (engine === "bounded" && answer?.verdict.kind === "error" ? [answer] : []))
     .at(0);
@@ -150,7 +128,7 @@ export function refusalIn(states: readonly EngineState[]): SentAnswer | undefine
 
 /** Whether no behaviour leads to an error in fewer steps than the one that was `found`: its engine goes step by step, or
  *  one that does has seen all shorter behaviours. */
-export function isShortest(found: EngineState, states: readonly EngineState[]): boolean {
+export function isShortest(found: Attempt, states: readonly Attempt[]): boolean {
   const length = lengthOf(found);
   // the explicit search does not look for loops step by step
   const thorough = states.filter((s) => s.isThorough && (s.engine === "bounded" || !isLiveness(found)));

@@ -1,7 +1,7 @@
-import type { Diagnostic } from "../../diagnostic/index.ts";
-import { untakenByAll, untakenFindings } from "../../engines/untaken.ts";
-import type { SentAnswer } from "./engine-messages.ts";
-import type { EngineState } from "./engine-state.ts";
+import type { Diagnostic } from "../diagnostic/index.ts";
+import { untakenByAll, untakenFindings } from "../engines/untaken.ts";
+import type { Result } from "./result.ts";
+import type { Attempt } from "./attempt.ts";
 
 /** Findings of one engine that are true of the model, whichever engine gives the answer: no initial state, no state
  *  within the constraints, a property that is always true, no fair behaviour. */
@@ -12,7 +12,7 @@ const ofActions: ReadonlySet<string> = new Set(["W603", "W608"]);
 
 /** What the answer `best` says about the model, with the signs that the other engines found that nothing could go
  *  wrong. */
-export function findingsOf(best: SentAnswer, states: readonly EngineState[]): readonly Diagnostic[] {
+export function findingsOf(best: Result, states: readonly Attempt[]): readonly Diagnostic[] {
   const answers = states.flatMap(({ answer }) => (answer === null ? [] : [answer]));
   const untaken = answers.flatMap(({ details }) => (details.untaken === undefined ? [] : [details.untaken]));
   return [

@@ -1,4 +1,4 @@
-import type { StartEngine } from "./start-engine.ts";
+import type { StartEngine } from "../../portfolio/remote-executor.ts";
 
 /** Starts engines as soon as there is a place for them; null: there never is one. */
 export function whenReady(starting: Promise<StartEngine | null>): StartEngine {

@@ -1,26 +1,23 @@
-import type { Checked } from "../../answer/index.ts";
-import { InternalError } from "../../base/invariant.ts";
-import { noSpan } from "../../base/span.ts";
-import type { Diagnostic } from "../../diagnostic/index.ts";
-import { isDisagreement } from "../../engines/cross-check/disagreement.ts";
-import { isCounterexample } from "../../engines/verdict.ts";
-import type { Abilities, Model, Posed } from "../../model/index.ts";
-import { aliasOf } from "../apply-alias.ts";
-import { runDiagnostic } from "../catalogue.ts";
-import type { Run } from "../options.ts";
-import { refused } from "../refused.ts";
-import { unchecked } from "../unchecked.ts";
+import type { Checked } from "../answer/index.ts";
+import { InternalError } from "../base/invariant.ts";
+import type { Diagnostic } from "../diagnostic/index.ts";
+import type { Abilities, Model, Posed } from "../model/index.ts";
+import { aliasOf } from "../run/apply-alias.ts";
+import type { Run } from "../run/options.ts";
+import { refused } from "../run/refused.ts";
+import { unchecked } from "../run/unchecked.ts";
 import { bestOf } from "./best-of.ts";
-import { type EngineState, isInexact, strengthOf } from "./engine-state.ts";
-import { mergeObligations, type Obligation } from "../../answer/obligation.ts";
-import { hiddenInput } from "../../engines/explore/hidden-input.ts";
-import { constraintsOf, restricted } from "../../engines/restriction.ts";
-import type { Problem } from "../../ir/ir.ts";
-import { decideObligations } from "../obligations/decide-obligations.ts";
-import { listObligations } from "../obligations/list-obligations.ts";
-import { requireObligations } from "../obligations/require-obligations.ts";
-import type { SentAnswer } from "./engine-messages.ts";
-import { noAnswer } from "./no-answer.ts";
+import { type Attempt, isInexact } from "./attempt.ts";
+import { strengthOf } from "./rank.ts";
+import { type Result, bareResult } from "./result.ts";
+import { mergeObligations, type Obligation } from "../answer/obligation.ts";
+import { hiddenInput } from "../engines/explore/hidden-input.ts";
+import { constraintsOf, restricted } from "../engines/restriction.ts";
+import type { Problem } from "../ir/ir.ts";
+import { decideObligations } from "../run/obligations/decide-obligations.ts";
+import { listObligations } from "../run/obligations/list-obligations.ts";
+import { requireObligations } from "../run/obligations/require-obligations.ts";
+import { failureWarnings } from "./failures.ts";
 
 /** What a run of all engines can check. */
 export const checkAbilities: Abilities = {
@@ -30,14 +27,12 @@ export const checkAbilities: Abilities = {
 };
 
 /** The answer of a run of several engines: the strongest that they have, with all that was found about the model. */
-export function conclude(model: Model, posed: Posed, states: readonly EngineState[], run: Run): Checked {
+export function conclude(model: Model, posed: Posed, states: readonly Attempt[], run: Run): Checked {
   const { problem } = posed;
   if (problem === null) return refused("check", model, posed.diagnostics, run);
-  const best = bestOf(states, run.signal.aborted ? "interrupted" : "timeout");
-  const bug = states.find(({ failure }) => failure?.kind === "bug")?.failure;
+  const best = bestOf(states, run.signal.aborted ? "interrupted" : run.expired() ? "timeout" : "budget");
+  const bug = states.find(({ failure }) => failure?.failure === "bug")?.failure;
   if (best.engine === null && bug != null) throw new InternalError(bug.message);
-  const refuted = states.find(({ failure }) => failure !== null && isDisagreement(failure.message))?.failure;
-  if (refuted != null && !isCounterexample(best.verdict)) throw new InternalError(refuted.message);
   // a depth may come from an engine's progress, which does not say whether a constraint has applied
   const isQualified = strengthOf(best.verdict) === "complete" || "within" in best.verdict;
   return requireObligations({
@@ -52,7 +47,7 @@ export function conclude(model: Model, posed: Posed, states: readonly EngineStat
       ...posed.diagnostics,
       ...unchecked("check", model, problem, best.verdict),
       ...best.warnings,
-      ...states.flatMap(failureOf),
+      ...failureWarnings(states, best.verdict),
     ]),
     stats: run.measured(best.stats),
   });
@@ -66,18 +61,18 @@ export function hidesStates(problem: Problem): boolean {
 /** The strongest result for each obligation of the whole problem. An engine that was cut off contributes its depth. */
 function obligationsOf(
   asked: readonly Obligation[],
-  best: SentAnswer,
-  states: readonly EngineState[],
+  best: Result,
+  states: readonly Attempt[],
   problem: Problem,
 ): readonly Obligation[] {
-  const listOf = (answer: SentAnswer): readonly Obligation[] => answer.obligations ?? decideObligations(asked, answer);
+  const listOf = (answer: Result): readonly Obligation[] => answer.obligations ?? decideObligations(asked, answer);
   const isViolated = strengthOf(best.verdict) === "violated";
   const isRefuted = isViolated || best.details.beyond !== undefined;
   const answers = states.flatMap((s) => (s.answer === null || (isRefuted && isInexact(s)) ? [] : listOf(s.answer)));
   const progress = states
     .filter((s) => s.isThorough && (s.isRunning || s.failure !== null))
     .flatMap(({ depth }) =>
-      listOf(noAnswer({ kind: "unknown", depth, reason: "interrupted", detail: "", within: constraintsOf(problem) })),
+      listOf(bareResult({ kind: "unknown", depth, reason: "interrupted", detail: "", within: constraintsOf(problem) })),
     );
   // how far the others had come at a violation depends on timing, and is left out
   const known = isViolated ? answers.filter(({ result }) => result.status === "proved") : [...answers, ...progress];
@@ -87,9 +82,4 @@ function obligationsOf(
 /** Each finding once: all engines read the same model. */
 function distinct(all: readonly Diagnostic[]): readonly Diagnostic[] {
   return [...new Map(all.map((found) => [JSON.stringify(found), found])).values()];
-}
-
-/** A bug in one engine does not take away what the others know; it is told all the same. */
-function failureOf({ engine, failure }: EngineState): readonly Diagnostic[] {
-  return failure?.kind === "bug" ? [runDiagnostic("W712", { engine, message: failure.message }, noSpan)] : [];
 }

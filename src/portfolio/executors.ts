@@ -1,0 +1,63 @@
+import type { Problem } from "../ir/ir.ts";
+import type { Model, ModelCopy } from "../model/index.ts";
+import { withholdEnvironment } from "../outside/index.ts";
+import type { Run } from "../run/options.ts";
+import type { Executor } from "../runtime/executor.ts";
+import { runInWorker } from "../runtime/run-in-worker.node.ts";
+import { type Body, runInline } from "../runtime/run-inline.ts";
+import { revived } from "./result.ts";
+import { emitEvents, type PlainOptions, type Strategy, type StrategyEvent } from "./strategy.ts";
+
+/** One start of a strategy. */
+export interface Request<Name extends string = string> {
+  readonly strategy: Strategy<Name>;
+  readonly options: PlainOptions;
+}
+
+export type StrategyExecutor<Name extends string = string> = Executor<Request<Name>, StrategyEvent>;
+
+/** The model of a portfolio, and the run that it belongs to. */
+export interface Subject {
+  readonly model: Model;
+  readonly problem: Problem;
+  readonly run: Run;
+}
+
+/** Returns the computation of a strategy in this thread. */
+export function bodyOf({ model, problem, run }: Subject, { strategy, options }: Request): Body<StrategyEvent> {
+  return (emit, signal) =>
+    emitEvents(emit, (reporter, onPartial) =>
+      strategy.run({ model, problem: () => problem, options, run: { ...run, signal, reporter }, onPartial }),
+    );
+}
+
+/** Runs strategies in this thread, by turns. */
+export function inlineExecutor(subject: Subject): StrategyExecutor {
+  return (request, listener) => runInline(bodyOf(subject, request), listener, subject.run.signal);
+}
+
+/** The input of a strategy's worker. */
+export interface WorkerRequest {
+  readonly name: string;
+  readonly model: ModelCopy;
+  readonly options: PlainOptions;
+}
+
+/** The last event of a worker that has died. */
+export const deathEvent = (failure: "memory" | "bug", message: string): StrategyEvent => ({
+  kind: "failure",
+  failure,
+  message,
+});
+
+/** Runs each strategy of the table in a worker with a copy of the model, and a heap of `megabytes`. */
+export function workerExecutor(model: ModelCopy, megabytes: number): StrategyExecutor {
+  return ({ strategy: { name }, options }, listener) => {
+    const data: WorkerRequest = { name, model, options };
+    const emit = (event: StrategyEvent, at?: number): void => {
+      if ("answer" in event && model.environment !== undefined) withholdEnvironment(model.environment);
+      listener.emit("answer" in event ? { kind: event.kind, answer: revived(event.answer) } : event, at);
+    };
+    return runInWorker({ entry: "strategy-worker", data, megabytes, onDeath: deathEvent }, { ...listener, emit });
+  };
+}

@@ -1,0 +1,21 @@
+import { InternalError } from "../base/invariant.ts";
+import { noSpan } from "../base/span.ts";
+import type { Diagnostic } from "../diagnostic/index.ts";
+import { isDisagreement } from "../engines/cross-check/disagreement.ts";
+import { isCounterexample, type Verdict } from "../engines/verdict.ts";
+import { runDiagnostic } from "../run/catalogue.ts";
+import type { Attempt } from "./attempt.ts";
+
+/** Whether the cross-check has refuted this strategy's result. */
+export const isRefuted = ({ failure }: Attempt<string>): boolean => failure !== null && isDisagreement(failure.message);
+
+/** Returns W712 for each strategy that crashed: the others keep their results. A refuted result casts doubt on code that
+ *  they share, so it throws `InternalError` unless the verdict has a replayed counterexample. */
+export function failureWarnings(attempts: readonly Attempt<string>[], verdict: Verdict): readonly Diagnostic[] {
+  return attempts.flatMap((attempt) => {
+    const { engine, failure } = attempt;
+    if (failure?.failure !== "bug") return [];
+    if (isRefuted(attempt) && !isCounterexample(verdict)) throw new InternalError(failure.message);
+    return [runDiagnostic("W712", { engine, message: failure.message }, noSpan)];
+  });
+}

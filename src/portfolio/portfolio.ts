@@ -1,0 +1,81 @@
+import { invariant } from "../base/invariant.ts";
+import type { Run } from "../run/options.ts";
+import { deadlineIn } from "../runtime/index.ts";
+import { Scheduler } from "../runtime/scheduler.ts";
+import { afterEvent, type Attempt, newAttempt } from "./attempt.ts";
+import type { Request, StrategyExecutor } from "./executors.ts";
+import { isLast, type Strategy, type StrategyEvent } from "./strategy.ts";
+
+/** The decisions of a portfolio. They may read the attempts and the time of the schedule, and never a clock. */
+export interface Policy<Name extends string> {
+  /** Returns the second of the schedule at which the run is over: 0 for now, `Infinity` for not yet. */
+  readonly endsAt: (portfolio: Portfolio<Name>) => number;
+  /** Returns the present weight of a strategy. */
+  readonly weight: (portfolio: Portfolio<Name>, strategy: Strategy<Name>) => number;
+  /** Called after each event; may start and cancel strategies. */
+  readonly react: (portfolio: Portfolio<Name>, attempt: Attempt<Name>, event: StrategyEvent) => void;
+}
+
+/** Strategies under one scheduler, with what each has found so far. */
+export class Portfolio<Name extends string> {
+  readonly #scheduler: Scheduler<StrategyEvent>;
+  readonly #executor: StrategyExecutor<Name>;
+  readonly #policy: Policy<Name>;
+  readonly #attempts = new Map<Name, Attempt<Name>>();
+  readonly #cancels = new Map<Name, () => void>();
+
+  constructor(
+    executor: StrategyExecutor<Name>,
+    policy: Policy<Name>,
+    workers: number,
+    run: Pick<Run, "signal" | "left">,
+  ) {
+    this.#scheduler = new Scheduler({ workers, signal: run.signal, deadline: deadlineIn(run.left()) });
+    this.#executor = executor;
+    this.#policy = policy;
+  }
+
+  /** In the order in which the strategies were added. */
+  get attempts(): readonly Attempt<Name>[] {
+    return [...this.#attempts.values()];
+  }
+
+  get seconds(): number {
+    return this.#scheduler.seconds;
+  }
+
+  /** Schedules a strategy. `attempt`: what is known of it, from an earlier start or from the model. */
+  add(request: Request<Name>, attempt = newAttempt(request.strategy.name), delay = request.strategy.delay): void {
+    const { strategy } = request;
+    this.#attempts.set(strategy.name, { ...attempt, isRunning: true });
+    const cancel = this.#scheduler.add({
+      delay,
+      start: (listener) => this.#executor(request, listener),
+      weight: () => this.#policy.weight(this, strategy),
+      onEvent: (event, at) => this.#receive(strategy.name, event, at),
+    });
+    this.#cancels.set(strategy.name, cancel);
+  }
+
+  /** Ends a strategy that can add nothing, if it is running. Its attempt keeps what it has found. */
+  cancel(name: Name): void {
+    const attempt = this.#attempts.get(name);
+    if (attempt?.isRunning === true) this.#attempts.set(name, { ...attempt, isRunning: false, seconds: this.seconds });
+    this.#cancels.get(name)?.();
+  }
+
+  /** Returns the attempts after all strategies have stopped. Those that were cut off have `isRunning`. */
+  async run(): Promise<readonly Attempt<Name>[]> {
+    await this.#scheduler.run(() => this.#policy.endsAt(this));
+    return this.attempts;
+  }
+
+  #receive(name: Name, event: StrategyEvent, at: number): void {
+    const before = this.#attempts.get(name);
+    invariant(before !== undefined, "a strategy that emits was added");
+    const attempt = event.kind === "note" ? before : afterEvent(before, event, this.seconds, at);
+    this.#attempts.set(name, attempt);
+    if (isLast(event)) this.cancel(name);
+    this.#policy.react(this, attempt, event);
+  }
+}

@@ -1,0 +1,80 @@
+import { InternalError } from "../base/invariant.ts";
+import type { ProveReport } from "../engines/prove/prove-options.ts";
+import type { Verdict } from "../engines/verdict.ts";
+import { copyOf } from "../model/index.ts";
+import { heapForHelper } from "../runtime/memory.node.ts";
+import { tuning } from "../runtime/index.ts";
+import { type Attempt, ranked } from "./attempt.ts";
+import { inlineExecutor, type Request, type StrategyExecutor, type Subject, workerExecutor } from "./executors.ts";
+import { failureWarnings, isRefuted } from "./failures.ts";
+import { type Policy, Portfolio } from "./portfolio.ts";
+import { strengthOf } from "./rank.ts";
+import { bareResult, proofOfResult } from "./result.ts";
+
+export interface ProofPortfolioOptions {
+  /** The first is the main strategy: where nothing is decided, its reason or its failure is that of the run. */
+  readonly requests: readonly Request[];
+  /** The strategy that gets a worker, if the model can be copied. The others share this thread, and its parser. */
+  readonly inWorker?: string | undefined;
+  /** Takes each complete search and each proof, while a better result is still being sought. */
+  readonly onKnown?: ((report: ProveReport) => void) | undefined;
+}
+
+/** Runs proof strategies until one has a proof or a counterexample, and returns the best report. */
+export async function runProofPortfolio(subject: Subject, options: ProofPortfolioOptions): Promise<ProveReport> {
+  const { requests, inWorker, onKnown } = options;
+  const { run } = subject;
+  const executor: StrategyExecutor = (request, listener) => {
+    const copy = request.strategy.name === inWorker ? copyOf(subject.model) : null;
+    return (copy === null ? inlineExecutor(subject) : workerExecutor(copy, heapForHelper()))(request, listener);
+  };
+  const policy: Policy<string> = {
+    endsAt: ({ attempts }) => endOfProof(attempts),
+    weight: ({ attempts }, { name, weight }) =>
+      attempts.some((a) => a.engine === name && a.answer !== null) ? Math.min(1, weight) : weight,
+    react: (portfolio, attempt, event) => {
+      if (event.kind === "note") return run.reporter.note(event.text);
+      if (event.kind === "progress") return run.reporter.step(event.progress);
+      if ("answer" in event && strengthOf(event.answer.verdict) === "complete") onKnown?.(proofOfResult(event.answer));
+      if (attempt.isRunning || attempt.engine !== "ic3") return;
+      // Houdini would not shorten an invariant, and guards need the finite domains that IC3 has failed to find.
+      portfolio.cancel(isDecided(attempt) ? "houdini" : "guards");
+    },
+  };
+  const portfolio = new Portfolio(executor, policy, inWorker === undefined ? 1 : 2, run);
+  for (const request of requests) portfolio.add(request);
+  return bestProof(await portfolio.run(), subject);
+}
+
+/** A complete search is an answer, but `prove` goes on for an invariant. */
+const isDecided = ({ answer, isRunning }: Attempt<string>): boolean =>
+  answer !== null && !isRunning && answer.verdict.kind !== "unknown" && answer.verdict.kind !== "holds";
+
+/** A proof ends the run, unless it is the main strategy's, is hard to read, and another may find a better one. */
+function endOfProof(attempts: readonly Attempt<string>[]): number {
+  const [main, ...others] = attempts;
+  if (main.failure !== null || attempts.some(isRefuted) || others.some(isDecided)) return 0;
+  if (!isDecided(main)) return Infinity;
+  const { readableClauses, hopelessClauses, minWait, shorterWait, generalWait } = tuning.prove;
+  const clauses = main.answer?.details.certificate?.clauses ?? 0;
+  const runs = (name: string): boolean => others.some((a) => a.engine === name && a.isRunning);
+  const maxWait = runs("smaller") ? generalWait : runs("guards") && clauses < hopelessClauses ? shorterWait : 0;
+  return clauses <= readableClauses ? 0 : main.seconds + Math.min(maxWait, Math.max(minWait, 2 * main.seconds));
+}
+
+function bestProof(attempts: readonly Attempt<string>[], { run }: Subject): ProveReport {
+  const [main] = attempts;
+  const best = ranked(attempts).find(({ answer }) => answer !== null && strengthOf(answer.verdict) !== "unknown");
+  const failure =
+    main.failure ?? (best === undefined ? attempts.find((a) => a.failure?.failure === "bug")?.failure : null);
+  if (failure != null) throw failure.error ?? new InternalError(failure.message);
+  const reason = run.signal.aborted ? "interrupted" : "timeout";
+  const cut: Verdict = { kind: "unknown", depth: 0, reason, detail: "the proof was not finished" };
+  const result = best?.answer ?? main.answer ?? bareResult(cut);
+  // the scheduler stops a strategy by its signal, whatever the cause
+  const verdict: Verdict =
+    result.verdict.kind === "unknown" && result.verdict.reason === "interrupted"
+      ? { ...result.verdict, reason }
+      : result.verdict;
+  return proofOfResult({ ...result, verdict, warnings: [...result.warnings, ...failureWarnings(attempts, verdict)] });
+}

@@ -1,0 +1,36 @@
+import type { ProofEngineName } from "../answer/engine-names.ts";
+import type { ProveReport } from "../engines/prove/prove-options.ts";
+import { silentReporter } from "../engines/report.ts";
+import { proveByStated } from "../run/prove-by-stated.ts";
+import { proveOneWay, proveWithGuards, quietly } from "../run/prove-one-way.ts";
+import { proveSmaller } from "../run/prove-smaller.ts";
+import { resultOfProof } from "./result.ts";
+import type { Task } from "./strategy.ts";
+
+/** The code of each strategy of `prove`. Null: it does not apply, or has found no proof. */
+export const provers: Readonly<Record<ProofEngineName, (task: Task) => Promise<ProveReport | null>>> = {
+  /** IC3 over the state bits. Only this one is profiled, since a profile is of one program. */
+  ic3: ({ model, problem, options, run, onPartial }) =>
+    run.engine(problem().program, ({ profiler }) =>
+      proveOneWay(model, problem(), options, null, {
+        ...quietly(run, options.workers),
+        profiler,
+        reporter: run.reporter,
+        onSeen: (report) => onPartial(resultOfProof(report)),
+      }),
+    ),
+  /** IC3 with the guards of actions as further predicates. */
+  guards: ({ model, problem, options, run }) => proveWithGuards(model, problem(), options, quietly(run)),
+  /** Houdini over the predicates that the spec states; then IC3 with the inductive ones as lemmas. */
+  houdini: async ({ model, problem, options, run, onPartial }) => {
+    const { report, lemmas } = await proveByStated(model, problem(), options, quietly(run));
+    if (report !== null || lemmas.length === 0) return report;
+    onPartial(resultOfProof(null)); // its weight drops from here on
+    return proveWithGuards(model, problem(), options, quietly(run), lemmas);
+  },
+  /** The other three on a model with smaller constants, whose progress is not that of this model. */
+  smaller: ({ model, problem, options, run }) => {
+    const reporter = { ...run.reporter, step: silentReporter.step };
+    return proveSmaller(model, problem(), options, { ...run, reporter }, options.workers ?? 1);
+  },
+};

@@ -1,0 +1,65 @@
+import type { Verdict } from "../engines/verdict.ts";
+import type { Result } from "./result.ts";
+import { unmet } from "../answer/obligation.ts";
+
+const strengths = ["violated", "complete", "bounded", "unknown"] as const;
+
+/** How much a verdict says, strongest first. */
+export type Strength = (typeof strengths)[number];
+
+export function strengthOf(verdict: Verdict): Strength {
+  switch (verdict.kind) {
+    case "proved":
+      return "complete";
+    case "holds":
+      return verdict.complete ? "complete" : "bounded";
+    case "unknown":
+    case "error": // the engine does not support this model
+      return "unknown";
+    default:
+      return "violated";
+  }
+}
+
+/** Returns the steps of a counterexample, with the one that closes a loop; 0 for other verdicts. */
+export function traceLength(verdict: Verdict): number {
+  if (!("trace" in verdict)) return 0;
+  const { states, loop } = verdict.trace;
+  return Math.max(0, loop === undefined ? states.length - 1 : states.length);
+}
+
+/** Returns the steps up to which there is no error; -1 for none. */
+export function reach(verdict: Verdict): number {
+  if (strengthOf(verdict) === "complete") return Infinity;
+  return verdict.kind === "holds" || verdict.kind === "unknown" ? verdict.depth : -1;
+}
+
+export const violatesLiveness = (verdict: Verdict): boolean => verdict.kind === "violated" && verdict.of === "liveness";
+
+/** Whether a search found no error but may have skipped states, because of a VIEW or a hidden input. */
+export function skipsStates(verdict: Verdict): boolean {
+  if (verdict.kind !== "holds") return false;
+  return verdict.sampled !== undefined || verdict.within?.some(({ kind }) => kind === "VIEW") === true;
+}
+
+/** The one ranking of results about the same model, as a comparator: the better one comes first. Sorting is stable, so
+ *  ties go to the earlier row of the strategy table. */
+export function compareResults(a: Result, b: Result): number {
+  const [left, right] = [keyOf(a), keyOf(b)];
+  const at = left.findIndex((key, i) => key !== right[i]);
+  return at < 0 ? 0 : left[at] < right[at] ? -1 : 1;
+}
+
+/** Smaller is better: the stronger verdict, the shorter trace, safety before liveness, the exact search, the greater
+ *  depth, fewer open obligations, the shorter invariant. */
+function keyOf({ verdict, details, obligations }: Result): readonly number[] {
+  return [
+    strengths.indexOf(strengthOf(verdict)),
+    traceLength(verdict),
+    Number(violatesLiveness(verdict)),
+    Number(skipsStates(verdict)),
+    -reach(verdict),
+    strengthOf(verdict) === "complete" ? unmet(obligations).length : 0,
+    details.certificate?.clauses ?? Infinity,
+  ];
+}

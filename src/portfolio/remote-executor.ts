@@ -1,0 +1,42 @@
+import type { EngineName } from "../answer/index.ts";
+import type { StrategyExecutor } from "./executors.ts";
+import { compareResults, strengthOf } from "./rank.ts";
+import { isLast, type LastEvent, type PlainOptions, type StrategyEvent } from "./strategy.ts";
+
+/** Starts an engine outside this process, such as on a queue; returns a function that ends it. */
+export type StartEngine = (
+  engine: EngineName,
+  options: PlainOptions,
+  emit: (event: StrategyEvent) => void,
+) => () => Promise<void>;
+
+/** Runs each strategy both locally and remotely. The first result that decides something ends both; otherwise the
+ *  better one counts. Only local work is counted, so a remote result counts when it arrives. */
+export function alsoRemote(local: StrategyExecutor<EngineName>, remote: StartEngine): StrategyExecutor<EngineName> {
+  return (request, listener) => {
+    const undecided: LastEvent[] = [];
+    const emit = (event: StrategyEvent, at?: number): void => {
+      if (!isLast(event) || decides(event)) return listener.emit(event, at);
+      if (undecided.push(event) < 2) return;
+      const answers = undecided.filter((one) => one.kind === "answer");
+      listener.emit(answers.sort((a, b) => compareResults(a.answer, b.answer)).at(0) ?? event, at);
+    };
+    const here = local(request, { emit, worked: listener.worked, ended: () => listener.worked(Infinity) });
+    const endRemote = remote(request.strategy.name, request.options, emit);
+    return { ...here, stop: async () => void (await Promise.all([here.stop(), endRemote()])) };
+  };
+}
+
+/** A verdict, a rejected model, or a bug, which a result from elsewhere must not hide. */
+function decides(event: LastEvent): boolean {
+  if (event.kind === "failure") return event.failure === "bug";
+  return strengthOf(event.answer.verdict) !== "unknown" || event.answer.verdict.kind === "error";
+}
+
+/** Lets no strategy work before `turn` resolves. */
+export function afterTurn(executor: StrategyExecutor, turn: Promise<void>): StrategyExecutor {
+  return (request, listener) => {
+    const running = executor(request, listener);
+    return { ...running, allow: (seconds) => void turn.then(() => running.allow(seconds)) };
+  };
+}

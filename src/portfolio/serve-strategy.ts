@@ -1,0 +1,27 @@
+import { invariant } from "../base/invariant.ts";
+import type { Problem } from "../ir/ir.ts";
+import { pose } from "../model/index.ts";
+import { reviveModel } from "../model/revive-model.ts";
+import type { FileHost } from "../module/loaded.ts";
+import { begin } from "../run/options.ts";
+import { serveTask } from "../runtime/run-in-worker.node.ts";
+import type { WorkerRequest } from "./executors.ts";
+import { checkStrategies, proofStrategies } from "./strategies.ts";
+import { emitEvents, type StrategyEvent } from "./strategy.ts";
+
+/** Runs the strategy that `workerExecutor` has started this worker for. `disk` is null in a browser. */
+export function serveStrategy(disk: FileHost | null): void {
+  serveTask<WorkerRequest, StrategyEvent>(({ name, model: copy, options }, emit) =>
+    emitEvents(emit, (reporter, onPartial) => {
+      const strategy = [...checkStrategies, ...proofStrategies].find((row) => row.name === name);
+      invariant(strategy !== undefined, "a worker runs a strategy of the table");
+      const model = reviveModel(copy, disk);
+      const problem = (): Problem => {
+        const posed = pose(model).problem;
+        invariant(posed !== null, "a worker has the same model as its scheduler");
+        return posed;
+      };
+      return strategy.run({ model, problem, options, run: { ...begin(options), reporter }, onPartial });
+    }),
+  );
+}

@@ -1,0 +1,39 @@
+import type { EngineName, ProofEngineName } from "../answer/engine-names.ts";
+import { engines } from "../run/engines.ts";
+import { tuning } from "../runtime/index.ts";
+import { resultOf, resultOfProof } from "./result.ts";
+import type { Strategy, Task } from "./strategy.ts";
+
+/** The strategies of `check`. Their order decides between equally good results. */
+export const checkStrategies: readonly Strategy<EngineName>[] = [
+  ofCommand("bounded"),
+  ofCommand("explore"),
+  ofCommand("walks"),
+  ofCommand("proof"),
+];
+
+/** The strategies of `prove`, which together are the strategy "proof" of `check`. */
+export const proofStrategies: readonly Strategy<ProofEngineName>[] = [
+  ofProof("ic3"),
+  ofProof("guards"),
+  ofProof("houdini"),
+  ofProof("smaller"),
+];
+
+/** The code of each strategy is loaded when it starts. */
+function ofCommand(name: EngineName): Strategy<EngineName> {
+  const run = ({ model, options, run: { signal, reporter }, onPartial }: Task): ReturnType<Strategy["run"]> =>
+    engines[name](model, {
+      ...options,
+      signal,
+      onProgress: reporter.step,
+      onNote: reporter.note,
+      onBound: (answer) => onPartial(resultOf(answer)),
+    }).then(resultOf);
+  return { name, ...tuning.strategies[name], run };
+}
+
+function ofProof(name: ProofEngineName): Strategy<ProofEngineName> {
+  const run: Strategy["run"] = async (task) => resultOfProof(await (await import("./provers.ts")).provers[name](task));
+  return { name, ...tuning.strategies[name], run };
+}

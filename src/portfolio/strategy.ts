@@ -1,0 +1,71 @@
+import type { Reporter, StepProgress } from "../engines/report.ts";
+import type { Problem } from "../ir/ir.ts";
+import type { Model } from "../model/index.ts";
+import type { EngineOptions } from "../run/engines.ts";
+import type { Run } from "../run/options.ts";
+import type { Result } from "./result.ts";
+
+/** The options of a strategy, as plain data for a worker or a job. */
+export type PlainOptions = Omit<
+  EngineOptions,
+  "signal" | "onProgress" | "onNote" | "onProfile" | "onDraft" | "onBound" | "poll"
+>;
+
+/** The input of a strategy. `run` has its own signal and reporter. */
+export interface Task {
+  readonly model: Model;
+  /** Returns the problem of the model; a worker poses it only on demand. */
+  readonly problem: () => Problem;
+  readonly options: PlainOptions;
+  readonly run: Run;
+  /** Takes a result that the strategy goes on to improve. */
+  readonly onPartial: (result: Result) => void;
+}
+
+/** Reductions and one engine: a row of the strategy table. */
+export interface Strategy<Name extends string = string> {
+  readonly name: Name;
+  /** Seconds of the schedule before it starts. */
+  readonly delay: number;
+  /** Its claim on the processors, relative to the others of its portfolio. */
+  readonly weight: number;
+  readonly run: (task: Task) => Promise<Result>;
+}
+
+/** Why a strategy has no result. `error`: what it threw, if it did. */
+export interface Failure {
+  readonly failure: "memory" | "nesting" | "bug";
+  readonly message: string;
+  readonly error?: Error;
+}
+
+/** "bound" is a partial result. Nothing follows "answer" and "failure". */
+export type StrategyEvent =
+  | { readonly kind: "progress"; readonly progress: StepProgress }
+  | { readonly kind: "note"; readonly text: string }
+  | { readonly kind: "bound"; readonly answer: Result }
+  | { readonly kind: "answer"; readonly answer: Result }
+  | ({ readonly kind: "failure" } & Failure);
+
+export type LastEvent = Extract<StrategyEvent, { readonly kind: "answer" | "failure" }>;
+
+export const isLast = (event: StrategyEvent): event is LastEvent => event.kind === "answer" || event.kind === "failure";
+
+/** Turns all that a computation reports, returns or throws into events. Never rejects. */
+export async function emitEvents(
+  emit: (event: StrategyEvent) => void,
+  compute: (reporter: Reporter, onPartial: Task["onPartial"]) => Promise<Result>,
+): Promise<void> {
+  const reporter: Reporter = {
+    step: (progress) => emit({ kind: "progress", progress }),
+    note: (text) => emit({ kind: "note", text }),
+  };
+  try {
+    emit({ kind: "answer", answer: await compute(reporter, (answer) => emit({ kind: "bound", answer })) });
+  } catch (thrown) {
+    const error = thrown instanceof Error ? thrown : new Error(String(thrown));
+    if (error instanceof RangeError && /call stack/.test(error.message))
+      emit({ kind: "failure", failure: "nesting", message: "something in the spec is nested too deeply", error });
+    else emit({ kind: "failure", failure: "bug", message: error.message, error });
+  }
+}

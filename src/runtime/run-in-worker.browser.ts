@@ -1,0 +1,48 @@
+import type { Listener, Running } from "./executor.ts";
+import { reportTask, type WorkerBody, WorkerInbox, type WorkerMessage, type WorkerTask } from "./worker-protocol.ts";
+
+/** The part of a web worker, seen from outside or inside, that is used here. */
+interface Port {
+  onmessage: (event: { readonly data: never }) => void;
+  onerror: (event: { readonly message?: string }) => void;
+  postMessage(message: unknown): void;
+  terminate(): void;
+}
+
+declare const self: Port & { readonly name: string; readonly location: { readonly href: string } };
+declare const Worker: new (script: string, options: { readonly name: string }) => Port;
+
+const workerName = "talus-task";
+
+/** Runs a task in a web worker with the script of this one, which must call `serveTask`. A page without COOP and COEP
+ *  has no shared memory, so the worker is never paused: it runs ahead, which changes no outcome. */
+export function runInWorker<Event>(task: WorkerTask<Event>, listener: Listener<Event>): Running {
+  const inbox = new WorkerInbox(task, listener);
+  let worker: Port | undefined;
+  const stop = async (): Promise<void> => {
+    inbox.close();
+    worker?.terminate();
+  };
+  const allow = (seconds: number): void => {
+    if (seconds === 0 || worker !== undefined || inbox.isClosed) return;
+    worker = new Worker(self.location.href, { name: workerName });
+    worker.onmessage = ({ data }: { readonly data: WorkerMessage<Event> }) => {
+      inbox.receive(data);
+      if (inbox.isClosed) void stop();
+    };
+    worker.onerror = ({ message = "a web worker did not start" }) => inbox.died("bug", message);
+    worker.postMessage(task.data);
+  };
+  return { isInline: false, allow, stop };
+}
+
+/** Runs the task if `runInWorker` has started this web worker; does nothing in any other. */
+export function serveTask<Data, Event>(body: WorkerBody<Data, Event>): void {
+  if (self.name !== workerName) return;
+  self.onmessage = ({ data }) =>
+    reportTask<Event>(
+      (emit) => body(data, emit),
+      (message) => self.postMessage(message),
+      () => {},
+    );
+}

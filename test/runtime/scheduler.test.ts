@@ -1,0 +1,93 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import type { Listener, Running } from "../../src/runtime/executor.ts";
+import { budgetOf, checkpoint, deadlineIn, spend, ticksPerSecond, workwatch } from "../../src/runtime/index.ts";
+import { runInline } from "../../src/runtime/run-inline.ts";
+import { Scheduler } from "../../src/runtime/scheduler.ts";
+
+const never = new AbortController().signal;
+const work = (seconds: number) => spend(Math.round(seconds * ticksPerSecond));
+
+/** A worker that emits after these amounts of work, and does `speed` work seconds per turn of the event loop. */
+function worker(events: readonly number[], speed: number, listener: Listener<number>): Running {
+  const left = events.toSorted((a, b) => a - b);
+  let [worked, isAllowed, isStopped] = [0, false, false];
+  const turn = () => {
+    if (isStopped) return;
+    if (isAllowed) {
+      worked += speed;
+      while (left[0] < worked) for (const at of left.splice(0, 1)) listener.emit(at, at);
+      if (left.length === 0) return listener.ended();
+      listener.worked(worked);
+    }
+    setImmediate(turn);
+  };
+  setImmediate(turn);
+  return { isInline: false, allow: (seconds) => (isAllowed = seconds > 0), stop: async () => void (isStopped = true) };
+}
+
+test("events and the end of a run do not depend on the speed of the workers", async () => {
+  const hundredths = (max: number) => fc.integer({ min: 1, max }).map((n) => n / 100);
+  const task = fc.record({
+    events: fc.array(hundredths(150), { minLength: 1, maxLength: 4 }),
+    weight: hundredths(100),
+    delay: hundredths(50),
+    speeds: fc.tuple(hundredths(40), hundredths(40)),
+  });
+  await fc.assert(
+    fc.asyncProperty(
+      fc.array(task, { minLength: 2, maxLength: 4 }),
+      fc.integer({ min: 1, max: 4 }),
+      async (tasks, workers) => {
+        const logOf = async (load: number) => {
+          const log: string[] = [];
+          const scheduler = new Scheduler<number>({ workers, signal: never, deadline: deadlineIn(null) });
+          for (const [i, { events, weight, delay, speeds }] of tasks.entries())
+            scheduler.add({
+              delay,
+              weight: () => weight,
+              start: (listener) => worker(events, speeds[load], listener),
+              onEvent: (event) => log.push(`${scheduler.seconds}: ${event} of ${i}`),
+            });
+          await scheduler.run(() => (log.length >= 5 ? 0 : Infinity));
+          return log;
+        };
+        const log = await logOf(0);
+        expect(log.length).toBeGreaterThanOrEqual(2);
+        expect(await logOf(1)).toEqual(log);
+      },
+    ),
+  );
+});
+
+test("Ctrl-C delivers the events of a worker that ran ahead of a stalled one", async () => {
+  const abort = new AbortController();
+  const scheduler = new Scheduler<number>({ workers: 2, signal: abort.signal, deadline: deadlineIn(null) });
+  const seen: number[] = [];
+  const common = { delay: 0, weight: () => 1, onEvent: (event: number) => seen.push(event) };
+  scheduler.add({ ...common, start: (listener) => worker([1], 0, listener) });
+  scheduler.add({ ...common, start: (listener) => worker([9], 1, { ...listener, ended: () => abort.abort() }) });
+  await scheduler.run(() => Infinity);
+  expect(seen).toEqual([9]);
+});
+
+test("inline tasks share the thread by weight, and a budget counts only the work of its own task", async () => {
+  const scheduler = new Scheduler<string>({ workers: 1, signal: never, deadline: deadlineIn(null) });
+  const log: string[] = [];
+  const body = async (emit: (event: string) => void, own: AbortSignal) => {
+    const [{ signal }, worked] = [budgetOf(own, 3), workwatch()];
+    for (; !signal.aborted; await checkpoint(signal)) work(0.01);
+    emit(worked().toFixed(1));
+  };
+  for (const weight of [1, 3])
+    scheduler.add({
+      delay: 0,
+      weight: () => weight,
+      start: (listener) => runInline(body, listener, never),
+      onEvent: (worked) => log.push(`weight ${weight}: ${worked} after ${Math.round(scheduler.seconds)}`),
+    });
+  const total = workwatch();
+  await scheduler.run(() => Infinity);
+  expect(log).toEqual(["weight 3: 3.0 after 4", "weight 1: 3.0 after 6"]);
+  expect(total()).toBeCloseTo(6, 1);
+});
