@@ -9,6 +9,7 @@ import type { Settings } from "./settings.ts";
 import { requestOf } from "./request-of.ts";
 import type { Signals } from "./signals.ts";
 import type { Terminal } from "./terminal.ts";
+import { deadlineIn } from "../runtime/clock.ts";
 
 /** `talus trace SPEC.tla --stdin`: a line of JSON for each line of the log, before the next one is read. Comes back with the
  *  exit code when the input ends, or at the time limit: that of a log that does not fit if one line was refused. */
@@ -21,8 +22,9 @@ export async function answerInput(options: Settings, terminal: Terminal, signals
   }
   const answer = answerLines(model, { unlogged: options.unlogged, sources: model.sources });
   const lines = createInterface({ input: process.stdin });
-  const { timeoutSeconds: limit } = options;
-  const end = AbortSignal.any([signals.soon, ...(limit === null ? [] : [AbortSignal.timeout(limit * 1000)])]);
+  const expired = new AbortController();
+  deadlineIn(options.timeoutSeconds).onExpiry(() => expired.abort());
+  const end = AbortSignal.any([signals.soon, expired.signal]);
   end.addEventListener("abort", () => lines.close(), { once: true });
   let fits = true;
   for await (const line of lines) {

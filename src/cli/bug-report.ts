@@ -5,6 +5,7 @@ import { InternalError } from "../base/invariant.ts";
 import { describePlace, visible } from "../diagnostic/index.ts";
 import { version } from "../answer/version.ts";
 import { diskHost } from "../model/disk-host.ts";
+import { epochMilliseconds } from "../runtime/clock.ts";
 
 /** What is said about a bug of Talus. */
 export interface BugText {
@@ -53,7 +54,7 @@ function placeOf(error: InternalError): string {
 }
 
 function writeReport(text: string): string | null {
-  const name = `talus-bug-${new Date().toISOString().replace(/[:.]/g, "-")}.txt`;
+  const name = `talus-bug-${new Date(epochMilliseconds()).toISOString().replace(/[:.]/g, "-")}.txt`;
   for (const path of [name, join(tmpdir(), name)]) {
     try {
       writeFileSync(path, text, { flag: "wx" });

@@ -6,6 +6,9 @@ export const cliCatalogue = {
     text: (p: { path: string; reason: string }) => `cannot write to '${p.path}': ${p.reason}`,
     hint: "give --out a directory that can be written",
   },
+  W705: {
+    text: (p: { cause: string }) => `${p.cause}; the answer is what had been found until then`,
+  },
 } as const satisfies Catalogue;
 
 export const cliDiagnostic = diagnosticsOf(cliCatalogue);

@@ -31,7 +31,8 @@ interface Task {
 
 /** What every command is told: limits, listeners, and who takes an answer before the last. */
 export interface Common extends RunOptions, Pick<ProfileOptions, "onProfile"> {
-  readonly onDraft: (answer: Answer, milliseconds: number) => void;
+  readonly memoryMegabytes?: number;
+  readonly onDraft: (answer: Answer) => void;
 }
 
 /** The commands that exist, in the order of the help. */
@@ -54,17 +55,8 @@ export const commands: Readonly<Record<CommandName, Command>> = {
     ],
     ask: async (model, settings, common) => {
       const { check } = await import("../run/check.ts");
-      const { engines, workers, memoryMegabytes, profile, explain, cluster, sweep } = settings;
-      const options: CheckOptions = {
-        ...common,
-        ...searchOf(settings),
-        beyondLength: settings.beyondLength,
-        engines: engines ?? undefined,
-        workers: workers ?? undefined,
-        memoryMegabytes: memoryMegabytes ?? undefined,
-        profile,
-        explain,
-      };
+      const { profile, cluster, sweep } = settings;
+      const options: CheckOptions = { ...common, ...searchOf(settings), profile };
       if (cluster !== null && sweep.length > 0)
         return (await import("../jobs/queue/sweep-on-cluster.ts")).sweepOnCluster(model, sweep, options, cluster);
       if (cluster !== null)
@@ -142,20 +134,16 @@ export const commands: Readonly<Record<CommandName, Command>> = {
       "talus explore Spec.tla --depth 10 --timeout 60 --json",
     ],
     ask: async (model, settings, common) => {
-      const { depth, workers, seed, memoryMegabytes, profile, graph, walks, walkLength, coverage } = settings;
+      const { depth, workers, seed, profile, graph, walks, walkLength, coverage } = settings;
       if (settings.simulate) {
         const { simulate } = await import("../run/simulate.ts");
         return simulate(model, { ...common, walks, length: depth ?? walkLength, seed, profile });
       }
       const { explore } = await import("../run/explore.ts");
-      const limits = {
-        ...(depth === null ? {} : { depth }),
-        ...(memoryMegabytes === null ? {} : { memoryMegabytes }),
-      };
       // which action finds a state first is chance where several threads search
       return explore(model, {
         ...common,
-        ...limits,
+        ...(depth === null ? {} : { depth }),
         workers: workers ?? (coverage ? 1 : undefined),
         seed,
         profile,
@@ -397,9 +385,12 @@ export const commands: Readonly<Record<CommandName, Command>> = {
 
 /** How `check` and `explain` search. */
 function searchOf(settings: Settings): CheckOptions {
-  const { length, maxErrors, view, solver, encoding, seed } = settings;
+  const { length, maxErrors, view, solver, encoding, seed, beyondLength, engines, workers } = settings;
   return {
     length,
+    beyondLength,
+    engines: engines ?? undefined,
+    workers: workers ?? undefined,
     maxErrors,
     ...(view === null ? {} : { view }),
     solver,

@@ -8,6 +8,10 @@ import { unanswered } from "./unanswered.ts";
 import { restricted } from "../engines/restriction.ts";
 import { decideObligations } from "../run/obligations/decide-obligations.ts";
 import type { Scope } from "./scope-of.ts";
+import { diagnosticToJson, renderDiagnostics } from "../diagnostic/index.ts";
+import { cliDiagnostic } from "./catalogue.ts";
+import { epochMilliseconds } from "../runtime/clock.ts";
+import { noSpan } from "../base/span.ts";
 
 export type LimitReason = Extract<Verdict, { kind: "unknown" }>["reason"];
 
@@ -17,17 +21,20 @@ export interface KnownSoFar {
   readonly states: StateProgress | null;
   readonly solver: string | null; // as its steps named it
   readonly scope?: Scope | null;
+  /** The best answer so far. */
+  readonly draft?: Outcome;
   /** With `--profile`: what it has measured. */
   readonly profile: ProfileForms | null;
 }
 
 /** What is known when a run is cut short, as its command would say it, with what `--profile` has measured. */
 export function outcomeOfCutShort(reason: LimitReason, known: KnownSoFar, order: RunOrder): Outcome {
+  if (known.draft !== undefined) return outcomeOfDraft(reason, known.draft, order);
   const detail = {
     timeout: "",
     interrupted: "",
     memory: "the checker's memory",
-    incomplete: "something in the spec is nested too deeply",
+    incomplete: causes.incomplete,
   }[reason];
   const { command, options } = order;
   const { obligations, within = [], sampled = null } = known.scope ?? {};
@@ -57,6 +64,31 @@ export function outcomeOfCutShort(reason: LimitReason, known: KnownSoFar, order:
     text: `${outcome.text}\n${profile.text}`,
     json: { ...outcome.json, profile: profile.json },
     files: [...outcome.files, ...profile.files],
+  };
+}
+
+const causes: Readonly<Record<LimitReason, string>> = {
+  timeout: "the time limit was reached",
+  interrupted: "the run was interrupted",
+  memory: "memory ran out",
+  incomplete: "something in the spec is nested too deeply",
+};
+
+/** A partial result as the outcome, with a warning that says what ended the run. */
+function outcomeOfDraft(reason: LimitReason, draft: Outcome, { color, width, startedAt }: RunOrder): Outcome {
+  const warning = cliDiagnostic("W705", { cause: causes[reason] }, noSpan);
+  const wallSeconds = (epochMilliseconds() - startedAt) / 1000;
+  const { json } = draft;
+  return {
+    ...draft,
+    messages: `${draft.messages}${renderDiagnostics([warning], new Map(), { color, width })}\n\n`,
+    json: {
+      ...json,
+      reason: json.verdict === "unknown" ? reason : json.reason,
+      warnings: [...json.warnings, diagnosticToJson(warning, new Map())],
+      stats: { ...json.stats, wallSeconds },
+    },
+    summary: `${wallSeconds} s`,
   };
 }
 

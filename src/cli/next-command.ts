@@ -11,13 +11,12 @@ import { isCounterexample } from "../engines/verdict.ts";
 import type { Verdict } from "../engines/verdict.ts";
 import { refusalsOf } from "../run/judge.ts";
 import { codeExamples } from "./codes/code-examples.ts";
-import { options, optionsOf } from "./options.ts";
+import { optionsOf } from "./options.ts";
 
-type Next = "explain" | "prove" | "explore" | "simulate" | "check";
+type Next = "prove" | "explore" | "simulate" | "check";
 
 /** What each command adds to a verdict. */
 const purposes: Readonly<Record<Next, string>> = {
-  explain: "To see why",
   prove: "To check behaviours of any length",
   explore: "To check every reachable state",
   simulate: "To look for errors in longer behaviours",
@@ -64,33 +63,35 @@ function followUp(answer: Answer, directory: string | null): string {
   if (answer.kind !== "checked") return "";
   const { request } = answer.model;
   const given = optionsOfRequest(request);
-  // one that does not take all of the options would check something else
-  const next = candidates(answer).find((command) => {
-    const taken = new Set<string>(optionsOf(command).map(([name]) => name));
-    return given.every(([name]) => taken.has(name));
-  });
+  if (isCounterexample(answer.verdict)) return afterTrace(answer, given, directory);
+  const next = candidates(answer).find((command) => takesAll(command, given));
   if (next === undefined) return "";
-  if (answer.details.engines !== undefined) return afterAllEngines(answer, given);
-  const text = (files: readonly string[], more: readonly GivenOption[]): string =>
-    `${purposes[next]}: ${commandLine(next, [request.spec, ...files], [...given, ...more])}`;
-  if (next !== "explain") return text([], []);
-  return directory !== null && answer.problem?.alias === null
-    ? text([inDirectory(directory, `${answer.model.name}_Trace1.itf.json`)], [])
-    : text([], lengthFor(answer.verdict));
+  // no other command knows more than `check` with all its engines
+  if (answer.details.engines !== undefined)
+    return `To look further for ten minutes: ${commandLine("check", [request.spec], [...given, ["timeout", "600"]])}`;
+  return `${purposes[next]}: ${commandLine(next, [request.spec], given)}`;
 }
 
-/** No other command knows more than `check` with all its engines: it may explain what it has found, or take longer. */
-function afterAllEngines({ verdict, model }: Checked, given: readonly GivenOption[]): string {
-  const line = (...more: GivenOption): string => commandLine("check", [model.request.spec], [...given, more]);
-  return isCounterexample(verdict)
-    ? `To see why: ${line("explain", null)}`
-    : `To look further for ten minutes: ${line("timeout", "600")}`;
+/** A command that does not take all of the options would check something else. */
+function takesAll(command: CommandName, given: readonly GivenOption[]): boolean {
+  const taken = new Set<string>(optionsOf(command).map(([name]) => name));
+  return given.every(([name]) => taken.has(name));
+}
+
+/** Suggests explaining this very trace: another command, or this one with other options, might not find it again. */
+function afterTrace(answer: Checked, given: readonly GivenOption[], directory: string | null): string {
+  const { command, model, problem, details } = answer;
+  if (details.explanation !== undefined || command === "induct" || command === "export") return "";
+  if (directory !== null && problem?.alias === null && takesAll("explain", given)) {
+    const trace = inDirectory(directory, `${model.name}_Trace1.itf.json`);
+    return `To see why: ${commandLine("explain", [model.request.spec, trace], given)}`;
+  }
+  return takesAll(command, [["explain", null]]) ? "To see why: add --explain" : "";
 }
 
 /** What may come next, the best first. */
-function candidates({ command, verdict, problem, details }: Checked): readonly Next[] {
+function candidates({ command, verdict, problem }: Checked): readonly Next[] {
   if (command === "induct" || command === "export") return [];
-  if (isCounterexample(verdict)) return details.explanation === undefined ? ["explain"] : [];
   if (verdict.kind === "unknown") {
     const next = afterUnknown[verdict.reason][command];
     return next === undefined ? [] : [next];
@@ -98,10 +99,4 @@ function candidates({ command, verdict, problem, details }: Checked): readonly N
   if (verdict.kind !== "holds" || verdict.complete || verdict.depth < 0 || problem === null || problem.init === null)
     return [];
   return refusalsOf({ ...problem, liveness: [] }).names.length === 0 ? ["prove", "explore"] : ["explore"];
-}
-
-/** What `explain` needs to find a counterexample as long as this one. */
-function lengthFor(verdict: Verdict): readonly GivenOption[] {
-  const steps = isCounterexample(verdict) ? verdict.trace.states.length - 1 : 0;
-  return steps > Number(options.length.default) ? [["length", String(steps)]] : [];
 }

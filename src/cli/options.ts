@@ -133,7 +133,7 @@ export const options = {
     value: null,
     text: "make an error beyond --length the verdict, not a warning, as it is when --length is not given",
     default: null,
-    commands: ["check", "split"],
+    commands: ["check", "explain", "split"],
   },
   engine: {
     group: "How",
@@ -141,7 +141,7 @@ export const options = {
     text: "engines to run side by side: bounded, explore, walks, proof (default: all; one alone answers as its own command does)",
     default: null,
     repeatable: true,
-    commands: ["check", "split"],
+    commands: ["check", "explain", "split"],
   },
   strategy: {
     group: "How",
@@ -228,7 +228,7 @@ export const options = {
     value: "N",
     text: "number of threads; of test and worker: models or jobs to check at a time (default: one for each processor)",
     default: null,
-    commands: ["check", "prove", "induct", "explore", "test", "worker"],
+    commands: ["check", "explain", "prove", "induct", "explore", "test", "worker"],
   },
   tlc: {
     group: "How",
@@ -247,7 +247,7 @@ export const options = {
   memory: {
     group: "How",
     value: "MEGABYTES",
-    text: "memory limit of the checker (the solver has its own)",
+    text: "memory budget of the run; Node takes up to 300 MB more, and Z3 has its own (default: 60 % of the machine or container)",
     default: null,
     commands: [...ofBehaviours, "eval", "test", "mcp", "lsp", "worker"],
   },
@@ -294,7 +294,7 @@ export const options = {
     value: null,
     text: "explain the first counterexample: what fails, with which values, and why",
     default: null,
-    commands: ["check"],
+    commands: ["check", "prove", "induct", "explore", "simulate", "dfs", "merge"],
   },
   markdown: {
     group: "Output",

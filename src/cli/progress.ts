@@ -1,5 +1,7 @@
 import { paintFor } from "../diagnostic/index.ts";
 import type { Reporter, StateProgress, StepProgress } from "../engines/report.ts";
+import { epochMilliseconds } from "../runtime/clock.ts";
+import { repeatEvery } from "../runtime/timers.node.ts";
 
 /** A reporter that writes to a person; `end` leaves the terminal clean and must be called before anything else is
  *  printed. Steps that are reported afterwards are not shown. */
@@ -25,28 +27,26 @@ export const noProgress: Progress = { step: () => {}, note: () => {}, end: () =>
 /** One status line that is written over, for a terminal; its seconds go on while a step takes long. */
 export function liveProgress(options: ProgressOptions): Progress {
   const paint = paintFor(options.color);
-  let latest: StepProgress | null = null;
+  const running: Running = new Map();
   let shownAt = -Infinity;
   const show = (): void => {
-    if (latest === null) return;
+    if (running.size === 0) return;
     shownAt = options.now();
-    const line = describe({ ...latest, seconds: (shownAt - options.startedAt) / 1000 }, options.length);
+    const line = statusLine([...running.values()], options);
     options.overwrite(paint.note(line.slice(0, options.width() - 1)));
   };
-  const timer = setInterval(show, 500);
-  timer.unref();
+  const stopTimer = repeatEvery(500, show);
   let ended = false;
   return {
     step(progress) {
       if (ended) return;
-      latest = progress;
+      update(running, progress);
       if (options.now() - shownAt >= 100) show();
     },
     note: (text) => options.overwrite(`${paint.faint(text)}\n`),
     end() {
-      clearInterval(timer);
-      if (latest !== null) options.overwrite("");
-      latest = null;
+      stopTimer();
+      if (!ended && shownAt > -Infinity) options.overwrite("");
       ended = true;
     },
   };
@@ -57,32 +57,59 @@ const linesOfSteps = 30;
 
 /** A line for each finished step, and one every half minute inside a long step, for pipes and logs. */
 export function lineProgress(options: ProgressOptions): Progress {
-  let latest: StepProgress | null = null;
-  const timer = setInterval(() => {
-    if (latest !== null)
-      options.write(
-        `still ${latest.done === true ? "busy after" : "at"} ${describe({ ...latest, done: false, seconds: (options.now() - options.startedAt) / 1000 }, options.length)}\n`,
-      );
-  }, 30_000);
-  timer.unref();
+  const running: Running = new Map();
+  const stopTimer = repeatEvery(30_000, () => {
+    const all = [...running.values()];
+    if (all.length === 0) return;
+    const line = statusLine(
+      all.map((one) => ({ ...one, done: false })),
+      options,
+    );
+    options.write(`still ${all.every(({ done }) => done) ? "busy after" : "at"} ${line}\n`);
+  });
   let ended = false;
   let lines = 0;
+  let finished = -1; // several engines finish the same step
   let writtenAt = -Infinity;
   return {
     step(progress) {
       if (ended) return;
-      latest = progress;
+      update(running, progress);
+      if (running.size === 0) finished = -1; // the next model of a sweep
+      if (progress.ended === true || (progress.engine !== undefined && progress.depth <= finished)) return;
       if (progress.done !== true || (lines >= linesOfSteps && options.now() - writtenAt < 1000)) return;
       lines++;
+      finished = progress.depth;
       writtenAt = options.now();
       options.write(`${describe(progress, options.length)}\n`);
     },
     note: (text) => options.write(`${text}\n`),
     end() {
-      clearInterval(timer);
+      stopTimer();
       ended = true;
     },
   };
+}
+
+/** The latest progress of each running engine, in the order of their first reports. */
+type Running = Map<string | undefined, StepProgress>;
+
+function update(running: Running, progress: StepProgress): void {
+  if (progress.ended === true) running.delete(progress.engine);
+  else running.set(progress.engine, progress);
+}
+
+/** One engine in full; several briefly, so that four fit into 80 columns. */
+function statusLine(running: readonly StepProgress[], { now, startedAt, length }: ProgressOptions): string {
+  const seconds = (now() - startedAt) / 1000;
+  const named = ({ engine }: StepProgress, text: string): string => (engine === undefined ? text : `${engine} ${text}`);
+  if (running.length === 1) return named(running[0], describe({ ...running[0], seconds }, length));
+  const count = new Intl.NumberFormat("en", { notation: "compact" }).format;
+  const brief = ({ states, phase, unit = "step", depth }: StepProgress): string =>
+    states === undefined
+      ? `${unit} ${depth}`
+      : `${count(phase === undefined ? states.distinct : states.generated)} states`;
+  return [...running.map((one) => named(one, brief(one))), `${seconds.toFixed(0)} s`].join(" · ");
 }
 
 function describe(progress: StepProgress, length: number): string {
@@ -122,6 +149,6 @@ export function toldProgress(length: number, tell: (sentence: string) => void): 
   const write = (text: string): void => {
     if (text.trim() !== "") tell(text.trim());
   };
-  const now = Date.now;
+  const now = epochMilliseconds;
   return liveProgress({ length, color: false, write, overwrite: write, now, startedAt: now(), width: () => 200 });
 }

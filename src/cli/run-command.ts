@@ -5,13 +5,14 @@ import type { CommandName } from "../answer/index.ts";
 import type { Settings } from "./settings.ts";
 import type { Outcome } from "./outcome.ts";
 import { liveProgress, lineProgress, noProgress, type Progress } from "./progress.ts";
-import { runInThread } from "./run-in-thread.ts";
+import { runSupervised } from "./run-supervised.ts";
 import type { RunOrder } from "./run-messages.ts";
 import type { Signals } from "./signals.ts";
 import type { Terminal } from "./terminal.ts";
 import { prepareDirectory, writeInto } from "./write-files.ts";
+import { epochMilliseconds, processStart } from "../runtime/clock.ts";
 
-/** Runs a command: its work in a thread, and here progress, Ctrl-C, files and output. Comes back with the exit code. */
+/** Runs a command: its work in a child process, and here progress, Ctrl-C, files and output. Comes back with the exit code. */
 export async function runCommand(
   command: CommandName,
   options: Settings,
@@ -23,7 +24,7 @@ export async function runCommand(
     options,
     color: (terminal.color || terminal.errorColor) && !options.json,
     width: terminal.width,
-    startedAt: Date.now() - Math.round(performance.now()),
+    startedAt: processStart(),
   };
   const blocked = options.out === null ? null : prepareDirectory(options.out);
   if (blocked !== null) {
@@ -41,12 +42,11 @@ export async function runCommand(
     signals.soon.removeEventListener("abort", stopping);
   };
   try {
-    let page: string | undefined;
-    const code = await runInThread(order, progress, signals, (outcome) => {
-      quiet();
-      page = outcome.files.find(({ name }) => name.endsWith(".html"))?.name;
-      return (process.exitCode = present(outcome, options, terminal));
-    });
+    const outcome = await runSupervised(order, progress, signals);
+    quiet();
+    const code = present(outcome, options, terminal);
+    process.exitCode = code;
+    const page = outcome.files.find(({ name }) => name.endsWith(".html"))?.name;
     if (options.open && page !== undefined) await openPage(join(options.out ?? ".", page), terminal);
     return code;
   } catch (error) {
@@ -71,7 +71,7 @@ function progressFor(options: Settings, terminal: Terminal, startedAt: number): 
     color: terminal.errorColor,
     write: terminal.tell,
     overwrite: terminal.overwrite,
-    now: Date.now,
+    now: epochMilliseconds,
     startedAt,
     width: terminal.errorColumns,
   };

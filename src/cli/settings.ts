@@ -42,7 +42,7 @@ export interface Settings extends Operands {
   readonly walkLength: number;
   readonly coverage: boolean;
   readonly profile: boolean;
-  /** Of `check`: explain the first counterexample, too. */
+  /** Explain the first counterexample, too. */
   readonly explain: boolean;
   /** Of `explain`: print Markdown. */
   readonly markdown: boolean;

@@ -1,3 +1,5 @@
+import { stopwatch } from "../runtime/clock.ts";
+
 /** What a person wants of a run who presses Ctrl-C: that it ends soon, with a verdict of its own; then now, with what
  *  is known. */
 export interface Signals {
@@ -14,9 +16,10 @@ const togetherMilliseconds = 150;
 export function listenForSignals(): Signals {
   const soon = new AbortController();
   const now = new AbortController();
+  const elapsed = stopwatch();
   let last = -Infinity;
   const listener = (): void => {
-    const time = performance.now();
+    const time = elapsed() * 1000;
     if (time - last < togetherMilliseconds) return;
     last = time;
     if (!soon.signal.aborted) soon.abort();

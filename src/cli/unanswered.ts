@@ -5,6 +5,7 @@ import { unreadModel } from "../model/index.ts";
 import { requestOf } from "./request-of.ts";
 import { type Outcome, outcomeOf } from "./outcome.ts";
 import type { RunOrder } from "./run-messages.ts";
+import { epochMilliseconds } from "../runtime/clock.ts";
 
 /** The outcome of a run that ended before its command had an answer. */
 export function unanswered(
@@ -30,5 +31,5 @@ export function unanswered(
     details: {},
     ...known,
   };
-  return outcomeOf(answer, order, Date.now());
+  return outcomeOf(answer, order, epochMilliseconds());
 }

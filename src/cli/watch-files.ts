@@ -1,6 +1,7 @@
 import { statSync } from "node:fs";
 import { dirname } from "node:path";
 import { filesBelow, kindOf } from "../suite/index.ts";
+import { callAfter } from "../runtime/timers.node.ts";
 
 /** Files that a model may depend on. */
 const watched = /\.(?:tla|cfg|json|ndjson|csv)$/;
@@ -24,7 +25,7 @@ export function stateOf(paths: readonly string[]): string {
 export async function changeBelow(paths: readonly string[], before: string, signal: AbortSignal): Promise<boolean> {
   while (!signal.aborted) {
     if (stateOf(paths) !== before) return true;
-    await new Promise((resolve) => setTimeout(resolve, pause));
+    await new Promise<void>((resolve) => callAfter(pause, resolve));
   }
   return false;
 }

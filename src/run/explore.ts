@@ -8,10 +8,11 @@ import type { Problem } from "../ir/ir.ts";
 import { type Model, pose } from "../model/index.ts";
 import { checked } from "./checked.ts";
 import { judge, refusalsOf } from "./judge.ts";
-import { machineMegabytes, startExploreHelper } from "./machine.node.ts";
+import { defaultMegabytes, startExploreHelper } from "./machine.node.ts";
 import { begin, defaultLength, type ProfileOptions, type RunOptions } from "./options.ts";
 import { refused } from "./refused.ts";
 import { secondsAlone, workersFor } from "./workers.ts";
+import { tuning } from "../runtime/index.ts";
 
 export interface ExploreOptions extends RunOptions, ProfileOptions {
   /** Greatest number of steps: states that are that far away are checked and not expanded. Default: all states. */
@@ -21,7 +22,7 @@ export interface ExploreOptions extends RunOptions, ProfileOptions {
   readonly workers?: number;
   /** Seed of everything random. Default 1. */
   readonly seed?: number;
-  /** Memory for the states; the search ends with `unknown` before it takes more. Default: half of the machine's. */
+  /** Memory for the states; the search ends with `unknown` before it takes more. Default: 60 % of the machine's. */
   readonly memoryMegabytes?: number;
   /** Collect the states with the steps between them, for a drawing. Default false. */
   readonly graph?: boolean;
@@ -37,9 +38,9 @@ export async function explore(model: Model, options: ExploreOptions = {}): Promi
   const run = begin(options);
   const { problem, diagnostics } = pose(model, { checks: ["POSTCONDITION", "_POSSIBLE"] });
   if (problem === null) return refused("explore", model, diagnostics, run);
-  const { memoryMegabytes = machineMegabytes() / 2 } = options;
-  const startHelper = startExploreHelper(model, 4096);
+  const { memoryMegabytes = defaultMegabytes() } = options;
   const workers = workersFor(options.workers ?? (dependsOnOrder(problem) ? 1 : undefined), memoryMegabytes);
+  const startHelper = startExploreHelper(model, Math.max(tuning.memory.minHeap, memoryMegabytes / workers));
   const { onBound, length: steps = defaultLength } = options;
   const refusals = refusalsOf({
     ...withoutChecks(problem, "possible"),

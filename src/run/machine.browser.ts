@@ -3,4 +3,4 @@ export const startExploreHelper = (): undefined => undefined;
 
 export const processors = (): number => 1;
 
-export const machineMegabytes = (): number => 2048;
+export const defaultMegabytes = (): number => 1024;

@@ -1,4 +1,4 @@
-import { machineMegabytes, processors } from "./machine.node.ts";
+import { defaultMegabytes, processors } from "./machine.node.ts";
 
 /** A thread may need so much memory for the code and the spec alone. */
 const megabytesOfThread = 200;
@@ -8,7 +8,7 @@ const megabytesOfThread = 200;
 export const secondsAlone = 1;
 
 /** Threads for a run: as many as were asked for, else one for each processor, as far as the memory allows. */
-export function workersFor(asked: number | undefined, megabytes = machineMegabytes() / 2): number {
+export function workersFor(asked: number | undefined, megabytes = defaultMegabytes()): number {
   return asked ?? Math.max(1, Math.min(processors(), Math.floor(megabytes / megabytesOfThread)));
 }
 

@@ -35,3 +35,9 @@ export function deadlineIn(seconds: number | null): Deadline {
   };
   return { left, expired, onExpiry };
 }
+
+/** Returns the milliseconds since 1970. */
+export const epochMilliseconds = (): number => Date.now();
+
+/** Returns the start of this process, in milliseconds since 1970. */
+export const processStart = (): number => Date.now() - Math.round(performance.now());

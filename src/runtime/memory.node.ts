@@ -1,5 +1,5 @@
 import { totalmem } from "node:os";
-import { resourceLimits } from "node:worker_threads";
+import { getEnvironmentData, resourceLimits, setEnvironmentData } from "node:worker_threads";
 import { tuning } from "./tuning.ts";
 
 // One memory budget serves a run; all amounts are megabytes. Workers get shares of it as heap limits, so that one of
@@ -25,4 +25,33 @@ export function heapOfWorker(budget: number | undefined, workers: number): numbe
 /** Returns the heap limit of a worker that helps the calling thread: half of that thread's own. */
 export function heapForHelper(): number {
   return heapOfWorker(resourceLimits.maxOldGenerationSizeMb, 2);
+}
+
+/** Returns the budget of one of `processes` supervised processes. The stated overhead covers only the first. */
+export function megabytesOfProcess(budget: number | undefined, processes: number): number {
+  const { overhead, reserve, minHeap } = tuning.memory;
+  const shared = (budget ?? defaultMegabytes()) - (processes - 1) * (overhead - reserve);
+  return Math.max(minHeap, Math.floor(shared / processes));
+}
+
+/** Returns how many supervised processes a budget has room for; at least one. */
+export function processesWithin(budget: number = defaultMegabytes()): number {
+  return Math.max(1, Math.floor(budget / tuning.memory.perProcess));
+}
+
+/** Names a flag that all threads of a supervised process share. */
+const z3Flag = "talus.z3";
+
+/** Returns a function that gives the resident memory which this process may have. Call it before starting workers. */
+export function residentLimit(budget: number): () => number {
+  const { overhead, reserve, z3 } = tuning.memory;
+  const hasZ3 = new Int32Array(new SharedArrayBuffer(4));
+  setEnvironmentData(z3Flag, hasZ3);
+  return () => budget + overhead - reserve + z3 * Atomics.load(hasZ3, 0);
+}
+
+/** Raises `residentLimit` before Z3 is loaded: its memory is not part of the budget, and cannot be measured apart. */
+export function allowForZ3(): void {
+  const hasZ3 = getEnvironmentData(z3Flag);
+  if (hasZ3 instanceof Int32Array) Atomics.store(hasZ3, 0, 1);
 }

@@ -1,4 +1,4 @@
-import { Worker } from "node:worker_threads";
+import { type ResourceLimits, Worker } from "node:worker_threads";
 import { workerFile } from "./worker-file.ts";
 
 export interface WorkerOptions {
@@ -19,11 +19,16 @@ export function startWorker(
 ): Worker {
   return new Worker(typeof name === "string" ? workerFile(name) : name, {
     workerData: data,
-    resourceLimits: { stackSizeMb, ...(megabytes === undefined ? {} : { maxOldGenerationSizeMb: megabytes }) },
+    resourceLimits: { stackSizeMb, ...(megabytes === undefined ? {} : heapLimits(megabytes)) },
     stdout: isMuted,
     stderr: isMuted,
     execArgv: [],
   });
+}
+
+/** The young generation comes on top of the limit, so a small heap gets less than V8's 48 MB of it. */
+function heapLimits(megabytes: number): ResourceLimits {
+  return { maxOldGenerationSizeMb: megabytes, maxYoungGenerationSizeMb: Math.min(48, Math.ceil(megabytes / 4)) };
 }
 
 /** Whether an error says that a worker's heap is full, or that V8 refused one huge allocation. */

@@ -55,10 +55,26 @@ export const tuning = {
     defaultShare: 0.6,
     /** Resident memory beyond the budget, as the guide states it: two Node processes, code, stacks, young objects. */
     overhead: 300,
+    /** The part of `overhead` for the parent process, and for growth between two samples of the watchdog. */
+    reserve: 120,
+    /** Allowance for the embedded Z3: its compiled code and a few instances. More than that counts against the budget. */
+    z3: 1024,
+    /** Fewer models are checked at a time rather than one with less: its process's overhead, and about 512 to work in. */
+    perProcess: 700,
     /** The smallest heap in which a worker can load the checker and a spec. */
     minHeap: 48,
     /** V8 collects a larger heap too slowly. */
     maxHeap: 8192,
+  },
+
+  /** On the clock: these apply only after `--timeout` or Ctrl-C, or when memory runs out. */
+  supervisor: {
+    /** Work that was asked to end has this long to do so with an answer of its own. */
+    graceSeconds: 1.5,
+    /** Faster than a few threads can touch new pages, so the next sample comes before the limit is reached. */
+    megabytesPerMillisecond: 8,
+    /** At that rate, the growth between two samples stays within `memory.reserve`. */
+    minSampleMilliseconds: 4,
   },
 
   crossCheck: {

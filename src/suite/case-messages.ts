@@ -16,12 +16,5 @@ export interface CaseOrder {
   readonly earlier: CaseRun | null;
 }
 
-/** Its messages; all but a draft end it. */
-export type CaseMessage =
-  | { readonly kind: "found"; readonly run: CaseRun }
-  /** The result to use if time or memory runs out while the size of the model is measured. */
-  | { readonly kind: "draft"; readonly run: CaseRun }
-  /** The earlier proof stands. */
-  | { readonly kind: "confirmed" }
-  | { readonly kind: "too-deep" }
-  | { readonly kind: "bug"; readonly message: string };
+/** Its result; "confirmed": the earlier proof stands. */
+export type CaseResult = CaseRun | "confirmed";

@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { availableParallelism, totalmem } from "node:os";
+import { availableParallelism } from "node:os";
 import { hasErrors } from "../diagnostic/index.ts";
 import { diskHost } from "../model/disk-host.ts";
 import { workerFile } from "../runtime/worker-file.ts";
@@ -12,6 +12,8 @@ import { KnownResults } from "./known-results.ts";
 import { type CaseRun, runCase } from "./run-case.ts";
 import type { Suite, Tested } from "./suite.ts";
 import { warningsOf } from "./warnings-of.ts";
+import { stopwatch } from "../runtime/clock.ts";
+import { megabytesOfProcess, processesWithin } from "../runtime/memory.node.ts";
 
 export interface TestOptions {
   /** Folders, configurations and modules whose models are checked. Default: the present folder. */
@@ -37,7 +39,8 @@ export interface TestOptions {
 /** Checks all models of a repository, and compares what is found with what `talus.json` expects. The models that take
  *  longest come first; a result is reused where nothing that it depends on has changed. */
 export async function testModels(options: TestOptions = {}): Promise<Suite> {
-  const { paths = ["."], workers = availableParallelism(), signal = new AbortController().signal } = options;
+  const { paths = ["."], signal = new AbortController().signal } = options;
+  const workers = options.workers ?? Math.min(availableParallelism(), processesWithin(options.memoryMegabytes));
   const host = diskHost();
   const { cases, ...files } = findCases(paths, host);
   if (hasErrors(files.diagnostics)) return { ...files, models: [] };
@@ -63,9 +66,9 @@ export async function testModels(options: TestOptions = {}): Promise<Suite> {
   const waiting = toRun.sort((a, b) => Math.sign(expectedSeconds(b) - expectedSeconds(a)) || 0).values();
   const work = async (): Promise<void> => {
     for (const { order, ...one } of waiting) {
-      const began = performance.now();
+      const elapsed = stopwatch();
       const run = await runCase(order, signal);
-      const seconds = (performance.now() - began) / 1000;
+      const seconds = elapsed();
       const judged = judge(one, run);
       if (!signal.aborted) {
         known.add(one.config, order, run, seconds, judged.status !== "unknown");
@@ -81,14 +84,14 @@ export async function testModels(options: TestOptions = {}): Promise<Suite> {
 /** What to ask about a model; null where there is nothing to run. */
 function orderFor({ config, spec, expected }: Case, options: TestOptions, workers: number): CaseOrder | null {
   if (spec === null || expected?.skip !== undefined || kindOf(config) === null) return null;
-  const { libraries = [], timeoutSeconds = 60, memoryMegabytes = (totalmem() / 2 ** 20) * 0.6 } = options;
+  const { libraries = [], timeoutSeconds = 60, memoryMegabytes } = options;
   return {
     request: { spec, config, libraries },
     engine: expected === null ? null : (expected.engine ?? "explore"),
     length: expected?.length ?? null,
     walks: expected?.walks ?? null,
     timeoutSeconds: expected?.timeout ?? timeoutSeconds,
-    memoryMegabytes: Math.max(512, Math.floor(memoryMegabytes / workers)),
+    memoryMegabytes: megabytesOfProcess(memoryMegabytes, workers),
     earlier: null,
   };
 }

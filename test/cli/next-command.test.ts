@@ -26,15 +26,15 @@ const spec = "'my specs/Spec.tla'";
 
 /** A run, the command that it suggests, and the exit code of that. */
 test.each<{ readonly run: string; readonly next: string; readonly code: number }>([
-  { run: `check ${spec} --inv Few`, next: `To see why: talus check ${spec} --inv Few --explain`, code: 12 },
+  { run: `check ${spec} --inv Few`, next: "To see why: add --explain", code: 12 },
   {
     run: `check ${spec} --engine bounded --inv Few`,
-    next: `To see why: talus explain ${spec} --inv Few`,
+    next: "To see why: add --explain",
     code: 12,
   },
   {
     run: `explore ${spec} --inv Fine,Many --no-deadlock`,
-    next: `To see why: talus explain ${spec} --inv Fine,Many --no-deadlock --length 12`,
+    next: "To see why: add --explain",
     code: 12,
   },
   {
@@ -44,7 +44,7 @@ test.each<{ readonly run: string; readonly next: string; readonly code: number }
   },
   {
     run: `check ${spec} --engine bounded --config alias.cfg --out traces`,
-    next: `To see why: talus explain ${spec} --config alias.cfg`,
+    next: "To see why: add --explain",
     code: 12,
   },
   {
@@ -65,6 +65,7 @@ test.each<{ readonly run: string; readonly next: string; readonly code: number }
 ])("$run", async ({ run, next, code }) => {
   const first = await talus.run(words(run), files);
   expect(first.stderr.trimEnd().split("\n").at(-1)).toBe(next);
-  const second = await talus.run(words(next.replace(/^[^:]*: talus /, "")), {}, { directory: first.directory });
+  const line = next.replace(/^[^:]*: add/, run).replace(/^[^:]*: talus /, "");
+  const second = await talus.run(words(line), {}, { directory: first.directory });
   expect(second.code, second.stderr).toBe(code);
 });

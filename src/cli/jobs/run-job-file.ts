@@ -13,6 +13,7 @@ import { UsageError } from "../usage-error.ts";
 import { sentenceOf } from "./sentence-of.ts";
 import { writeInto } from "../write-files.ts";
 import { folderReader } from "./folder-reader.ts";
+import { repeatEvery } from "../../runtime/timers.node.ts";
 
 /** How often a job looks whether another one has found an error. */
 const lookMilliseconds = 500;
@@ -37,9 +38,9 @@ export async function runJobFile({ paths, json }: Settings, terminal: Terminal, 
   };
   look();
   signals.soon.addEventListener("abort", look, { once: true });
-  const timer = setInterval(look, lookMilliseconds);
+  const stopLooking = repeatEvery(lookMilliseconds, look);
   const answer = await runJob(job, bundle, ended.signal);
-  clearInterval(timer);
+  stopLooking();
   const tell = (text: string): void =>
     terminal.print(json ? `${JSON.stringify({ job: name, answer: text })}\n` : `${name}: ${text}\n`);
   if (ended.signal.aborted) {

@@ -1,4 +1,4 @@
-import { availableParallelism, totalmem } from "node:os";
+import { availableParallelism } from "node:os";
 import { exitCodes } from "../../answer/exit-code.ts";
 import { version } from "../../answer/version.ts";
 import { NoQueue, shownUrl } from "../../jobs/queue/connect.ts";
@@ -9,12 +9,13 @@ import type { Signals } from "../signals.ts";
 import type { Terminal } from "../terminal.ts";
 import { sentenceOf } from "./sentence-of.ts";
 import { UsageError } from "../usage-error.ts";
+import { defaultMegabytes } from "../../runtime/memory.node.ts";
 
 /** `talus worker`: answers jobs of a queue until Ctrl-C, and comes back with the exit code. */
 export async function worker(settings: Settings, terminal: Terminal, signals: Signals): Promise<number> {
   const [url] = settings.paths;
   const places = settings.workers ?? availableParallelism();
-  const memoryMegabytes = Math.floor((settings.memoryMegabytes ?? (totalmem() / 2 ** 20) * 0.6) / places);
+  const memoryMegabytes = Math.floor((settings.memoryMegabytes ?? defaultMegabytes()) / places);
   const tell = (text: string): void => {
     if (!settings.quiet) terminal.tell(`${text}\n`);
   };

@@ -3,9 +3,10 @@ import { terminalText } from "../../diagnostic/terminal-text.ts";
 import { reportBug } from "../bug-report.ts";
 import { readOptions } from "../read-options.ts";
 import type { Outcome } from "../outcome.ts";
-import { runInThread } from "../run-in-thread.ts";
+import { runSupervised } from "../run-supervised.ts";
 import type { Settings } from "../settings.ts";
 import { systemRefusal } from "../system-refusal.ts";
+import { epochMilliseconds } from "../../runtime/clock.ts";
 
 /** What a code lens asks: a command about one invariant or property of a file, or about all (`name` is null). */
 export interface RunRequest {
@@ -32,7 +33,7 @@ export interface Ran extends RunAnswer {
 /** Seconds where nobody has named others. */
 const timeoutSeconds = 60;
 
-/** Runs a command in a thread, on `texts` in place of the files of these paths. A claim that is named is checked alone,
+/** Runs a command in a child process, on `texts` in place of the files of these paths. A claim that is named is checked alone,
  *  and deadlocks are not looked for. `server`: the options of `talus lsp`. */
 export async function runClaim(
   { command, name }: RunRequest,
@@ -51,9 +52,9 @@ export async function runClaim(
     memoryMegabytes: server.memoryMegabytes,
     html: true,
   };
-  const order = { command, options, color: false, width: 100, startedAt: Date.now(), texts };
+  const order = { command, options, color: false, width: 100, startedAt: epochMilliseconds(), texts };
   try {
-    return await runInThread(order, reporter, { soon: signal, now: signal }, answerOf);
+    return answerOf(await runSupervised(order, reporter, { soon: signal, now: signal }));
   } catch (error) {
     const headline = systemRefusal(error) ?? reportBug(error, ["lsp", command, claim.path]).message.trim();
     return { verdict: "unknown", headline, text: headline, page: null, brief: "unknown" };

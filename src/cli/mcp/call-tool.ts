@@ -7,9 +7,11 @@ import { type GivenOptions, optionsOf } from "../options.ts";
 import { readOptions } from "../read-options.ts";
 import type { Settings } from "../settings.ts";
 import type { Outcome } from "../outcome.ts";
-import { runInThread } from "../run-in-thread.ts";
+import { runSupervised } from "../run-supervised.ts";
 import { resultsFolder, writeInto } from "../write-files.ts";
 import { type Operand, tools } from "./tools.ts";
+import { defaultMegabytes } from "../../runtime/memory.node.ts";
+import { epochMilliseconds } from "../../runtime/clock.ts";
 
 /** Instructions that an agent reads first. */
 export interface ToolAnswer {
@@ -26,7 +28,7 @@ const limits = { timeoutSeconds: 30, memoryMegabytes: 2048 };
 /** Characters of an answer. */
 const longest = 4_000;
 
-/** Runs the command of a tool as the command line does: in a thread, within limits, from the same settings. `server`: what
+/** Runs the command of a tool as the command line does: supervised, within limits, from the same settings. `server`: what
  *  `talus mcp` was given. Throws `UsageError` for a value that an option does not take. */
 export async function callTool(
   name: string,
@@ -52,11 +54,11 @@ export async function callTool(
     ...own,
     libraries: server.libraries,
     timeoutSeconds: own.timeoutSeconds ?? server.timeoutSeconds ?? limits.timeoutSeconds,
-    memoryMegabytes: server.memoryMegabytes ?? limits.memoryMegabytes,
+    memoryMegabytes: server.memoryMegabytes ?? Math.min(limits.memoryMegabytes, defaultMegabytes()),
     quiet: command !== "parse", // which lists definitions
   };
-  const order = { command, options: settings, color: false, width: 100, startedAt: Date.now() };
-  return runInThread(order, reporter, { soon: signal, now: signal }, (outcome) => answerOf(outcome, folder));
+  const order = { command, options: settings, color: false, width: 100, startedAt: epochMilliseconds() };
+  return answerOf(await runSupervised(order, reporter, { soon: signal, now: signal }), folder);
 }
 
 /** Writes the files of an outcome, and the whole text where it is too long for an answer; names them at the end. */

@@ -8,6 +8,7 @@ import { plainJson } from "../plain-json.ts";
 import { unanswered } from "../run-job.ts";
 import type { Runner } from "../start-jobs.ts";
 import { connect, type Connection, keys, leave, lifetime, NoQueue, prefix, queueName, serverTime } from "./connect.ts";
+import { callAfter } from "../../runtime/timers.node.ts";
 
 /** A job that somebody waits for. */
 interface Pending {
@@ -94,7 +95,7 @@ class Waiting {
   readonly #pending = new Map<string, Pending>();
   readonly #queue: InstanceType<Connection["Queue"]>;
   readonly #events: InstanceType<Connection["QueueEvents"]>;
-  #timer: ReturnType<typeof setTimeout> | undefined;
+  #cancelLook: () => void = () => {};
   #isOver = false;
 
   constructor(connection: Connection, bundle: Bundle, run: string, tell: (text: string) => void) {
@@ -135,7 +136,7 @@ class Waiting {
 
   async end(): Promise<void> {
     this.#isOver = true;
-    clearTimeout(this.#timer);
+    this.#cancelLook();
     const { redis } = this.#connection;
     const open = [...this.#pending.keys()];
     for (const id of open) this.#settle(id, unanswered("interrupted", ""));
@@ -212,12 +213,12 @@ class Waiting {
         }),
       );
     };
-    this.#timer = setTimeout(() => {
+    this.#cancelLook = callAfter(lookMilliseconds, () => {
       void look()
         .catch(() => {}) // the next time
         .finally(() => {
           if (!this.#isOver) this.#look();
         });
-    }, lookMilliseconds);
+    });
   }
 }

@@ -8,6 +8,7 @@ import { answerToText } from "../answer-text.ts";
 import { type Bundle, bundleWith } from "../bundle.ts";
 import { type Job, jobOf } from "../job.ts";
 import { connect, keys, leave, lifetime, prefix, queueName, serverTime } from "./connect.ts";
+import { repeatEvery } from "../../runtime/timers.node.ts";
 
 export interface WorkOptions {
   /** Jobs to answer at a time. */
@@ -27,7 +28,7 @@ export interface WorkOptions {
 export async function work(url: string, options: WorkOptions): Promise<void> {
   const { places, signal, lockMilliseconds = 15_000 } = options;
   const connection = await connect(url);
-  const { redis, Worker, WaitingError } = connection;
+  const { redis, Worker: QueueConsumer, WaitingError } = connection;
   const active = new Map<string, AbortController>();
   const bundles = new Map<string, Bundle>();
   const bundleOf = async (hash: string): Promise<Bundle> => {
@@ -41,7 +42,7 @@ export async function work(url: string, options: WorkOptions): Promise<void> {
     await queued.moveToWait(token);
     throw new WaitingError();
   };
-  const worker = new Worker<string, string>(
+  const worker = new QueueConsumer<string, string>(
     queueName,
     async (queued, token) => {
       if (signal.aborted) return giveBack(queued, token);
@@ -83,14 +84,14 @@ export async function work(url: string, options: WorkOptions): Promise<void> {
     for (const [id, ended] of active) if ((await redis.exists(keys.run(runOf(id)))) === 0) ended.abort();
   };
   await look();
-  const timer = setInterval(() => void look().catch(() => {}), (lifetime * 1000) / 4);
+  const stopLooking = repeatEvery((lifetime * 1000) / 4, () => void look().catch(() => {}));
   await worker.waitUntilReady();
   options.onReady?.();
   await new Promise<void>((resolve) => {
     if (signal.aborted) resolve();
     signal.addEventListener("abort", () => resolve(), { once: true });
   });
-  clearInterval(timer);
+  stopLooking();
   await leave(async () => {
     await worker.pause(true); // it must not take again what it gives back
     for (const ended of active.values()) ended.abort();

@@ -1,0 +1,33 @@
+import { writeSync } from "node:fs";
+import { deserialize, serialize } from "node:v8";
+
+// Structured clones in a byte stream, each behind its length.
+const headerBytes = 4;
+
+/** Writes a message to a blocking pipe. On return it has left the process, so no later crash can lose it; a slow reader
+ *  holds the writer back. */
+export function writeFrame(pipe: number, message: unknown): void {
+  const body = serialize(message);
+  const frame = Buffer.concat([Buffer.alloc(headerBytes), body]);
+  frame.writeUInt32LE(body.length);
+  for (let written = 0; written < frame.length; ) written += writeSync(pipe, frame, written);
+}
+
+/** Returns a function that takes the chunks of such a stream. An unfinished last frame is never delivered. */
+export function frameReader<Message>(receive: (message: Message) => void): (chunk: Buffer) => void {
+  let chunks: Buffer[] = [];
+  let missing = headerBytes;
+  return (chunk) => {
+    chunks.push(chunk);
+    missing -= chunk.length;
+    if (missing > 0) return;
+    let bytes = Buffer.concat(chunks);
+    const needed = (): number => headerBytes + (bytes.length < headerBytes ? 0 : bytes.readUInt32LE());
+    while (bytes.length >= needed()) {
+      receive(deserialize(bytes.subarray(headerBytes, needed())));
+      bytes = bytes.subarray(needed());
+    }
+    chunks = [bytes];
+    missing = needed() - bytes.length;
+  };
+}

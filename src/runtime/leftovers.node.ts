@@ -1,0 +1,27 @@
+import { rmSync } from "node:fs";
+import type { Leftover } from "../base/leftover.ts";
+import type { LeftoverMessage } from "./supervised-messages.ts";
+
+/** The external processes and temporary directories of a worker, which cannot clean up once it is killed. */
+export class Leftovers {
+  readonly #existing = new Map<string, Leftover>();
+
+  note({ leftover, exists }: LeftoverMessage): void {
+    const key = JSON.stringify(leftover);
+    if (exists) this.#existing.set(key, leftover);
+    else this.#existing.delete(key);
+  }
+
+  /** Kills the processes and removes the directories. */
+  remove(): void {
+    for (const leftover of this.#existing.values()) {
+      try {
+        if (leftover.kind === "processes") process.kill(-leftover.group, "SIGKILL");
+        else rmSync(leftover.path, { recursive: true, force: true, maxRetries: 3 });
+      } catch {
+        // it has just ended by itself
+      }
+    }
+    this.#existing.clear();
+  }
+}

@@ -1,0 +1,46 @@
+import { parentPort, receiveMessageOnPort, workerData } from "node:worker_threads";
+import { InternalError, invariant } from "../base/invariant.ts";
+import { watchLeftovers } from "../base/leftover.ts";
+import { writeFrame } from "./frames.node.ts";
+import { isOutOfMemory } from "./start-worker.node.ts";
+import type { ChildMessage, Crash, Ending, LeftoverMessage, WorkerStart } from "./supervised-messages.ts";
+
+/** The work's connection to `supervise`. */
+export interface Supervisor<Event> {
+  /** An emitted event reaches the parent even if this process dies right afterwards. */
+  readonly emit: (event: Event) => void;
+  readonly signal: AbortSignal;
+  /** Updates `signal` in a computation that does not return to the event loop. */
+  readonly poll: () => void;
+}
+
+/** The body of a worker that `supervise` starts: runs `work` and sends its result, or the reason why there is none. */
+export function serveSupervisor<Request, Event, Result>(
+  work: (request: Request, supervisor: Supervisor<Event>) => Promise<Result>,
+): void {
+  const port = parentPort;
+  invariant(port !== null, "supervised work runs in a worker");
+  const { request, pipe }: WorkerStart<Request> = workerData;
+  const send = (message: ChildMessage<Event, Result>): void => writeFrame(pipe, message);
+  const interruption = new AbortController();
+  port.on("message", () => interruption.abort());
+  const poll = (): void => {
+    if (receiveMessageOnPort(port) !== undefined) interruption.abort();
+  };
+  watchLeftovers((leftover, exists) => {
+    // either process may be killed, and the other one cleans up
+    const message: LeftoverMessage = { kind: "leftover", leftover, exists };
+    port.postMessage(message);
+    send(message);
+  });
+  work(request, { emit: (event) => send({ kind: "event", event }), signal: interruption.signal, poll })
+    .then((result) => send({ kind: "done", result }))
+    .catch((error: unknown) => send(endingOf(error instanceof Error ? error : new Error(String(error)))));
+}
+
+function endingOf(error: Error): Ending<never> | Crash {
+  if (isOutOfMemory(error)) return { kind: "cut", reason: "memory" };
+  if (error instanceof RangeError && /call stack/.test(error.message)) return { kind: "cut", reason: "incomplete" };
+  const span = error instanceof InternalError ? error.span : undefined;
+  return { kind: "crash", message: error.message, stack: error.stack ?? "", span };
+}

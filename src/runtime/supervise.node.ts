@@ -1,0 +1,128 @@
+import { type ChildProcess, spawn } from "node:child_process";
+import { existsSync } from "node:fs";
+import { fileURLToPath } from "node:url";
+import { InternalError } from "../base/invariant.ts";
+import { deadlineIn } from "./clock.ts";
+import { frameReader } from "./frames.node.ts";
+import { Leftovers } from "./leftovers.node.ts";
+import { defaultMegabytes } from "./memory.node.ts";
+import type { ChildMessage, Crash, CutReason, Ending, ParentMessage } from "./supervised-messages.ts";
+import { tuning } from "./tuning.ts";
+import { workerFile } from "./worker-file.ts";
+
+export interface Supervision<Event> {
+  /** The memory budget; null: the default. */
+  readonly megabytes: number | null;
+  /** The user's time limit. The work should obey it by itself; it is killed a grace period later. */
+  readonly timeoutSeconds: number | null;
+  /** Asks the work to end, and kills it a grace period later. */
+  readonly soon: AbortSignal;
+  /** Kills it at once. */
+  readonly now: AbortSignal;
+  readonly onEvent: (event: Event) => void;
+}
+
+/** Runs the worker bundle `name`, which calls `serveSupervisor`, in a child process. A thread would not do: V8 aborts the
+ *  whole process when one allocation exceeds a heap limit. Resolves when the child and its external solvers are gone and
+ *  every event has been delivered. Throws `InternalError` for a bug of Talus. */
+export async function supervise<Event, Result>(
+  name: string,
+  request: unknown,
+  options: Supervision<Event>,
+): Promise<Ending<Result>> {
+  if (options.soon.aborted) return { kind: "cut", reason: "interrupted" };
+  const { child, pipe } = await startChild();
+  const leftovers = new Leftovers();
+  let last: Ending<Result> | Crash | undefined;
+  let errors = "";
+  const receive = (message: ChildMessage<Event, Result>): void => {
+    if (message.kind === "event") return options.onEvent(message.event);
+    if (message.kind === "leftover") return leftovers.note(message);
+    // a result may still be in the pipe when the child is killed
+    if (last === undefined || message.kind === "done") last = message;
+    child.kill("SIGKILL");
+  };
+  child.stdio[pipe]?.on("data", frameReader(receive));
+  child.on("message", (crash: Crash) => receive(crash));
+  child.stderr?.on("data", (chunk: Buffer) => {
+    errors = `${errors}${chunk}`.slice(-maxErrorCharacters);
+  });
+  send(child, { kind: "start", name, megabytes: options.megabytes ?? defaultMegabytes(), data: { request, pipe } });
+  const release = enforceLimits(child, options, (reason) => receive({ kind: "cut", reason }));
+  await new Promise((resolve) => child.once("close", resolve));
+  release();
+  leftovers.remove();
+  const ending = last ?? causeOfDeath(child, errors);
+  if (ending.kind === "crash")
+    throw Object.assign(new InternalError(ending.message, ending.span), { stack: ending.stack });
+  if (ending.kind === "done" && errors !== "") process.stderr.write(errors);
+  return ending;
+}
+
+/** Enough for V8's last words with their native stack. */
+const maxErrorCharacters = 100_000;
+
+async function startChild(): Promise<{ readonly child: ChildProcess; readonly pipe: number }> {
+  const named = namedDescriptors();
+  const pipe = Math.max(2, ...named) + 1;
+  const before = Array.from({ length: pipe }, (_, fd) => (fd === 2 ? "pipe" : named.includes(fd) ? fd : "ignore"));
+  // these options would override the heap limit of every worker
+  const NODE_OPTIONS = process.env.NODE_OPTIONS?.replace(/--max[-_](old|semi)[-_]space[-_]size\S*/g, "");
+  const child = spawn(process.execPath, [fileURLToPath(workerFile("watchdog-worker"))], {
+    env: { ...process.env, NODE_OPTIONS },
+    stdio: [...before, "pipe", "ipc"],
+    serialization: "advanced",
+    windowsHide: true,
+  });
+  await new Promise((resolve, reject) => child.once("spawn", resolve).on("error", reject));
+  return { child, pipe };
+}
+
+/** Returns the file descriptors that the command line names as files, as a shell's `<(...)` does. */
+function namedDescriptors(): readonly number[] {
+  return process.argv.flatMap((word) => {
+    const [path, fd = 0] = /\/dev\/stdin$|\/(?:dev|proc\/self)\/fd\/(\d+)$/.exec(word) ?? [];
+    return path !== undefined && existsSync(path) ? [Number(fd)] : [];
+  });
+}
+
+function send(child: ChildProcess, message: ParentMessage): void {
+  child.send(message, () => {}); // a child that cannot take it has died, which "close" reports
+}
+
+/** Calls `cut` when the child has to be killed; returns a function that cancels that. */
+function enforceLimits(
+  child: ChildProcess,
+  { timeoutSeconds, soon, now }: Omit<Supervision<unknown>, "onEvent">,
+  cut: (reason: CutReason) => void,
+): () => void {
+  const { graceSeconds } = tuning.supervisor;
+  const cancellations: (() => void)[] = [];
+  const cutAfter = (seconds: number, reason: CutReason): void => {
+    cancellations.push(deadlineIn(seconds).onExpiry(() => cut(reason)));
+  };
+  const onAbort = (signal: AbortSignal, action: () => void): void => {
+    if (signal.aborted) action();
+    signal.addEventListener("abort", action);
+    cancellations.push(() => signal.removeEventListener("abort", action));
+  };
+  if (timeoutSeconds !== null) cutAfter(timeoutSeconds + graceSeconds, "timeout");
+  onAbort(soon, () => {
+    send(child, { kind: "interrupt" });
+    cutAfter(graceSeconds, "interrupted");
+  });
+  onAbort(now, () => cut("interrupted"));
+  return () => cancellations.forEach((cancel) => cancel());
+}
+
+/** Classifies the end of a child that sent no last message. SIGKILL comes from the watchdog or the kernel's OOM killer. */
+function causeOfDeath({ signalCode, exitCode }: ChildProcess, errors: string): Ending<never> | Crash {
+  const outOfMemory = /out of memory|\bOOM\b|allocation failed|invalid (array|size|table)|bad_alloc|failed to reserve/i;
+  if (signalCode === "SIGKILL" || outOfMemory.test(errors)) return { kind: "cut", reason: "memory" };
+  // a signal to the whole process group, before the child could ignore it
+  if (signalCode === "SIGINT" || signalCode === "SIGTERM" || signalCode === "SIGHUP")
+    return { kind: "cut", reason: "interrupted" };
+  if (signalCode === "SIGXCPU") return { kind: "cut", reason: "timeout" };
+  const message = `the checking process ends with a result (it ended with ${signalCode ?? `code ${exitCode}`})`;
+  return { kind: "crash", message, stack: errors };
+}

@@ -1,0 +1,40 @@
+import type { Leftover } from "../base/leftover.ts";
+import type { Span } from "../base/span.ts";
+
+/** Why supervised work ended without a result; "incomplete": its call stack overflowed. */
+export type CutReason = "timeout" | "interrupted" | "memory" | "incomplete";
+
+/** How supervised work ended. */
+export type Ending<Result> =
+  { readonly kind: "done"; readonly result: Result } | { readonly kind: "cut"; readonly reason: CutReason };
+
+/** An exception of the child, as plain data. */
+export interface Crash {
+  readonly kind: "crash";
+  readonly message: string;
+  readonly stack: string;
+  readonly span?: Span | undefined;
+}
+
+/** Says that something outside the child exists, or is gone. */
+export interface LeftoverMessage {
+  readonly kind: "leftover";
+  readonly leftover: Leftover;
+  readonly exists: boolean;
+}
+
+/** From the worker to the parent process. */
+export type ChildMessage<Event, Result> =
+  { readonly kind: "event"; readonly event: Event } | LeftoverMessage | Ending<Result> | Crash;
+
+/** The `workerData` of the worker. */
+export interface WorkerStart<Request> {
+  readonly request: Request;
+  /** The file descriptor of the pipe for its messages. */
+  readonly pipe: number;
+}
+
+/** From the parent process to the watchdog. */
+export type ParentMessage =
+  | { readonly kind: "start"; readonly name: string; readonly megabytes: number; readonly data: WorkerStart<unknown> }
+  | { readonly kind: "interrupt" };

@@ -1,0 +1,65 @@
+import { writeSync } from "node:fs";
+import { setFlagsFromString } from "node:v8";
+import type { Worker } from "node:worker_threads";
+import { Leftovers } from "./leftovers.node.ts";
+import { heapOfWorker, residentLimit } from "./memory.node.ts";
+import { isOutOfMemory, startWorker } from "./start-worker.node.ts";
+import type { Crash, LeftoverMessage, ParentMessage } from "./supervised-messages.ts";
+import { tuning } from "./tuning.ts";
+
+// Main thread of a supervised child process. The work runs in a worker, which has a deep stack; this thread stays idle,
+// so it can always kill the process: when the parent is gone, or resident memory exceeds the budget.
+const leftovers = new Leftovers();
+let worker: Worker | undefined;
+
+// Ctrl-C reaches the whole process group, and the parent decides what it means.
+for (const name of ["SIGINT", "SIGTERM", "SIGHUP"] as const) process.on(name, () => {});
+process.on("disconnect", die);
+process.on("uncaughtException", fail);
+process.on("message", (message: ParentMessage) => {
+  if (!process.connected) return die();
+  if (message.kind === "interrupt") return worker?.postMessage(message);
+  watchMemory(residentLimit(message.megabytes));
+  worker = startWorker(message.name, message.data, { megabytes: heapOfWorker(message.megabytes, 1) })
+    .on("online", delayOptimization)
+    .on("message", (noted: LeftoverMessage) => leftovers.note(noted))
+    .on("error", fail)
+    .on("exit", (code) => fail(new Error(`the checking thread ends with a result (it ended with code ${code})`)));
+});
+
+/** Most runs last a second or two, and V8 spent a third of that optimizing code that was hardly used. A changed flag
+ *  invalidates Node's built-in code cache, so it is set after the worker has booted. Later versions than Node 20 count
+ *  calls in place of this budget. */
+function delayOptimization(): void {
+  if (process.versions.node.startsWith("20.")) setFlagsFromString("--interrupt-budget=500000");
+}
+
+/** Samples more often as the limit comes nearer. */
+function watchMemory(limit: () => number): void {
+  const { megabytesPerMillisecond, minSampleMilliseconds } = tuning.supervisor;
+  // The peak needs no file descriptor, but may start at that of the parent.
+  const room = (megabytes: number): number => limit() - megabytes;
+  const belowPeak = room(process.resourceUsage().maxRSS / 1024);
+  const left = belowPeak > 0 ? belowPeak : room(process.memoryUsage.rss() / 2 ** 20);
+  if (left < 0) dieOfMemory();
+  setTimeout(watchMemory, Math.max(minSampleMilliseconds, Math.min(1000, left / megabytesPerMillisecond)), limit);
+}
+
+function fail(error: Error): void {
+  if (isOutOfMemory(error)) dieOfMemory();
+  process.send?.({ kind: "crash", message: error.message, stack: error.stack ?? "" } satisfies Crash, die);
+}
+
+function dieOfMemory(): void {
+  try {
+    writeSync(2, "out of memory\n"); // Windows reports no signal
+  } finally {
+    die();
+  }
+}
+
+/** `process.exit` would wait for the workers. */
+function die(): void {
+  leftovers.remove();
+  process.kill(process.pid, "SIGKILL");
+}
