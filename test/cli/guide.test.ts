@@ -16,6 +16,8 @@ const timeout = 600_000;
 const made: string[] = [];
 afterAll(() => made.forEach((path) => rmSync(path, { recursive: true, force: true })));
 
+test("the guide has pages with commands", ({ expect }) => expect(pages.length).toBeGreaterThan(5));
+
 /** `vitest -u` writes what the commands print now. Twice, because a busy machine may take a second way to a verdict. */
 test.concurrent.for(pages)("the commands of %s print what it says", { retry: 1, timeout }, async (name, { expect }) => {
   const directory = mkdtempSync(join(tmpdir(), "talus-guide-"));

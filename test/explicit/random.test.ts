@@ -37,7 +37,7 @@ test("a state has the same successors whenever they are computed, and others wit
 });
 
 test("initial states from a random subset of a large set", () => {
-  if (problem.init === null) return;
+  if (problem.init === null) throw new Error("the spec has Init and Next");
   const states = createEvaluator(problem.program, { seed: 1 })
     .initialStates(problem.init)
     .map((s) => Number(s.values[0]));
@@ -67,7 +67,7 @@ Next == x' = Drawn \\/ x' = Given
 ====`,
     "INIT Init\nNEXT Next\nCONSTANT Given <- Drawn\n",
   );
-  if (next === null) return;
+  if (next === null) throw new Error("the spec has Init and Next");
   const evaluator = createEvaluator(program, { seed: 1 });
   const states = [0, 1, 2, 3].map((x) => evaluator.successors(next, [x]).map((s) => printValue(s.values[0] ?? false)));
   expect(new Set(states.map(([drawn]) => drawn)).size).toBe(1);
@@ -103,7 +103,7 @@ test.each(rows)("%s", (expression, value) => {
   );
   const evaluator = createEvaluator(spec.program, { seed: 7 });
   const init = spec.init;
-  if (init === null) return;
+  if (init === null) throw new Error("the spec has Init and Next");
   let found: string;
   try {
     const [state] = evaluator.initialStates(init);

@@ -502,7 +502,7 @@ test.each([...unlisted, ...texts, ...infinite])("%s, of the table", async (text)
 test.each(inTurnRows)("%s, element by element", async (text) => {
   expect(await disagreement(text)).toBe(null);
   const found = await disagreement(text, "", { expansion: 1 });
-  if (found !== "unsupported") expect(found).toBe(null);
+  expect(found).toBe(null);
 });
 
 test.each(writtenRows)("%s, applied where it is written", async (text) => {
@@ -510,14 +510,16 @@ test.each(writtenRows)("%s, applied where it is written", async (text) => {
   const found = await disagreement(text, definitions);
   expect(found).toBe(null);
   const open = await disagreement(text, definitions, { expansion: 1 });
-  if (open !== "unsupported") expect(open).toBe(null);
+  expect(open).toBe(null);
 });
 
 test.each(rows)("%s", async (text) => {
   expect(await disagreement(text)).toBe(null);
 });
 
+/** Rows about strings, which are computed from ground values only. */
+const needGround = ["ToString(j)", 'SubSeq("abc", 1, j)', "Len(z)", 'z \\o "b"', "SubSeq(z, j, 1)"];
+
 test.each(rows)("%s, with cells that are not ground", async (text) => {
-  const found = await disagreement(text, "", { expansion: 1 });
-  if (found !== "unsupported") expect(found).toBe(null);
+  expect(await disagreement(text, "", { expansion: 1 })).toBe(needGround.includes(text) ? "unsupported" : null);
 });

@@ -10,7 +10,7 @@ function check(texts: Texts, cfg: string, findings: readonly string[], expected:
   const { lowered, diagnostics, sources } = lowerTexts(texts, config);
   const all = new Map([...sources, ["dir/Root.cfg", cfg]]);
   expect(diagnostics.map((diagnostic) => printDiagnostic(all, diagnostic))).toEqual(findings);
-  if (lowered === null) return;
+  if (lowered === null) return expect(expected, "definitions of a module with errors").toEqual([]);
   const names = expected.map((line) => /^(?:rec )?([^\s(]+)/.exec(line)?.[1] ?? "");
   expect(names.map((name) => printDefinition(lowered.program, name))).toEqual(expected);
 }

@@ -10,7 +10,7 @@ function check(texts: Texts, expected: readonly string[]): void {
       .filter(({ severity }) => severity === "error")
       .map((diagnostic) => printDiagnostic(sources, diagnostic)),
   ).toEqual([]);
-  if (lowered === null) return;
+  if (lowered === null) throw new Error("a module without errors is lowered");
   const names = expected.map((line) => /^(?:rec )?([^\s(]+)/.exec(line)?.[1] ?? "");
   expect(names.map((name) => printDefinition(lowered.program, name))).toEqual(expected);
 }

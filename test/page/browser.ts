@@ -1,10 +1,6 @@
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { dirname } from "node:path";
-import { fileURLToPath } from "node:url";
-import pixelmatch from "pixelmatch";
+import { existsSync } from "node:fs";
 import { type Browser, chromium, type Page } from "playwright-core";
-import { PNG } from "pngjs";
-import { afterAll, expect } from "vitest";
+import { afterAll } from "vitest";
 
 /** Chromium, where it is installed; CI has it. */
 const program = ["/usr/bin/chromium", "/usr/bin/chromium-browser", "/usr/bin/google-chrome"].find(existsSync);
@@ -45,22 +41,4 @@ export async function open(
   await page.goto(address);
   await page.waitForSelector("h1");
   return { page, complaints };
-}
-
-/** Share of pixels that may differ: fonts are not the same everywhere. */
-const tolerance = 0.03;
-
-/** Compares what is on the screen with `pictures/NAME.png`. A picture that is missing is taken: delete one to renew it. */
-export async function expectPicture(page: Page, name: string): Promise<void> {
-  const path = fileURLToPath(new URL(`pictures/${name}.png`, import.meta.url));
-  const taken = PNG.sync.read(await page.screenshot());
-  if (!existsSync(path)) {
-    mkdirSync(dirname(path), { recursive: true });
-    writeFileSync(path, PNG.sync.write(taken));
-    return;
-  }
-  const known = PNG.sync.read(readFileSync(path));
-  expect([taken.width, taken.height]).toEqual([known.width, known.height]);
-  const different = pixelmatch(known.data, taken.data, undefined, known.width, known.height, { threshold: 0.3 });
-  expect(different / (known.width * known.height)).toBeLessThan(tolerance);
 }

@@ -3,7 +3,8 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect, test } from "vitest";
 import { type Files, talus } from "../cli/talus.ts";
-import { expectPicture, hasBrowser, open } from "./browser.ts";
+import { hasBrowser, open } from "./browser.ts";
+import { expectPicture } from "./picture.ts";
 
 const folder = new URL("../../specs/cluster-membership/", import.meta.url);
 const spec = readFileSync(new URL("ClusterMembership.tla", folder), "utf8");
@@ -30,7 +31,7 @@ test.runIf(hasBrowser)("the page of a counterexample shows the cause, and finds 
   expect(await page.innerText("h1")).toBe("Invariant NoSplitBrain is violated after 7 steps.");
   expect(await page.innerText(".why")).toContain("n1 = n2");
   expect(await page.innerText(".changes")).toBe("believesPrimary[n1]: FALSE -> TRUE");
-  await expectPicture(page, "trace");
+  expectPicture(await page.screenshot(), "trace");
 
   // steps, by mouse and by keyboard
   await page.click("text=NodeLeaveComplete(n1)");
@@ -39,7 +40,10 @@ test.runIf(hasBrowser)("the page of a counterexample shows the cause, and finds 
   expect(await page.innerText("[aria-current=step]")).toContain("NodeJoin(n2)");
   expect(await page.innerText(".code .marked")).toContain("nodeState[n] = Left");
   await page.selectOption("select", "changed");
-  expect(await page.locator("th[scope=row]").allInnerTexts()).not.toContain("heartbeatReceived");
+  const headers = await page.locator("th[scope=row]").allInnerTexts();
+  expect(headers.map((text) => text.split("\n")[0]).join(" ")).toBe(
+    "nodeState membershipView viewNum believesPrimary primaryTerm",
+  );
   await page.click("text=All states");
   expect(await page.innerText(".over-time")).toContain("believesPrimary[n1]");
 
@@ -52,7 +56,7 @@ test.runIf(hasBrowser)("the page of a counterexample shows the cause, and finds 
   await page.fill(".expressions input", "FALSE /\\");
   await page.keyboard.press("Enter");
   await page.waitForSelector(".expressions dl >> nth=1");
-  expect(await page.innerText(".expressions dl >> nth=1")).not.toContain("TRUE");
+  expect(await page.innerText(".expressions dl >> nth=1")).toContain("expected an expression");
 
   // what if n1 had not come back?
   await page.click("text=NodeJoin(n1) >> nth=1");
@@ -71,7 +75,7 @@ test.runIf(hasBrowser)("the page of a counterexample shows the cause, and finds 
 test.runIf(hasBrowser)("the page fits on a telephone, also in the dark", async () => {
   const path = await pageOf({ "ClusterMembership.tla": spec, "ClusterMembership.cfg": config });
   const { page, complaints } = await open(addressOf(path), { width: 390, dark: true });
-  await expectPicture(page, "trace-narrow");
+  expectPicture(await page.screenshot(), "trace-narrow");
   expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(390);
   expect(complaints).toEqual([]);
 });

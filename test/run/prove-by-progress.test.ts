@@ -42,6 +42,7 @@ test.each([
   "nothing is proved %s",
   async (_, text, spec, properties) => {
     const { verdict, others, details } = await proofOf(text, spec, properties);
+    expect(["violated", "unknown"]).toContain(verdict.kind);
     expect([verdict, ...others].some((one) => one.kind === "proved" && (one.temporal ?? []).length > 0)).toBe(false);
     expect(details.liveness ?? []).toEqual([]);
   },

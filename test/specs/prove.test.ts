@@ -29,6 +29,7 @@ const rows = readdirSync(specs, { recursive: true })
 const quickSeconds = process.env.TALUS_NIGHTLY === undefined ? 3 : 60;
 
 test("some proofs of each engine are expected", () => {
+  expect(rows.some((r) => r.prove.seconds <= quickSeconds)).toBe(true);
   expect(new Set(rows.map((r) => r.prove.engine))).toEqual(new Set(["ic3", "k-induction"]));
 });
 

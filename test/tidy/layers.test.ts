@@ -82,6 +82,7 @@ test("imports go down", () => {
 });
 
 test("the evaluators do not know each other", () => {
+  expect(strangers.flat().filter((folder) => !imports.some(({ from }) => from.startsWith(`${folder}/`)))).toEqual([]);
   const touches = (i: Import, a: string, b: string): boolean => i.from.startsWith(`${a}/`) && i.to.startsWith(`${b}/`);
   const wrong = imports.filter((i) => strangers.some(([a, b]) => touches(i, a, b) || touches(i, b, a)));
   expect(wrong.map(({ from, to }) => `${from} imports ${to}`)).toEqual([]);
@@ -103,5 +104,6 @@ test("the thread of the terminal starts without the checker", () => {
     for (const { to } of importsOf(path, needed)) load(to);
   };
   load("src/cli/run-command.ts");
+  expect(loaded.size).toBeGreaterThan(5);
   expect([...loaded].filter((path) => /^src\/(engines|run|model|symbolic|explicit|index)/.test(path))).toEqual([]);
 });

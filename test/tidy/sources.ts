@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
+import { readdirSync, readFileSync, statSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 
 export const root = fileURLToPath(new URL("../..", import.meta.url));
@@ -8,17 +8,16 @@ export interface SourceFile {
   readonly text: string;
 }
 
-/** These files, and those below these folders, whose names end in one of `endings`, sorted by path. */
+/** These files, and those below these folders, whose names end in one of `endings`, sorted by path. Throws if one
+ *  is missing: a rule about a folder that has moved would hold of nothing. */
 export function sourceFiles(places: readonly string[], endings: readonly string[]): readonly SourceFile[] {
-  const paths = places
-    .filter((place) => existsSync(`${root}${place}`))
-    .flatMap((place) =>
-      statSync(`${root}${place}`).isFile()
-        ? [place]
-        : readdirSync(`${root}${place}`, { recursive: true }).map(
-            (path) => `${place}/${String(path).replaceAll("\\", "/")}`,
-          ),
-    );
+  const paths = places.flatMap((place) =>
+    statSync(`${root}${place}`).isFile()
+      ? [place]
+      : readdirSync(`${root}${place}`, { recursive: true }).map(
+          (path) => `${place}/${String(path).replaceAll("\\", "/")}`,
+        ),
+  );
   return paths
     .filter((path) => endings.some((ending) => path.endsWith(ending)))
     .sort()

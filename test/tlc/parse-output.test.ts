@@ -102,6 +102,7 @@ test("blocks in blocks belong to both, wherever their marks stand", () => {
 
 test("output that was cut off, and output that says nothing, is not a success", () => {
   const whole = recorded("success");
+  expect(whole).toContain("STARTMSG 2193");
   for (let length = 0; length < whole.indexOf("STARTMSG 2193"); length += 7) {
     expect(parseTlcOutput(whole.slice(0, length), null).verdict.kind).toBe("unknown");
   }

@@ -98,8 +98,9 @@ describe("order, equality and hashes agree", () => {
   });
   test("equal values have one text and one hash", () => {
     fc.assert(
-      fc.property(anyValue, anyValue, (a, b) => {
-        if (!equalValues(a, b)) return;
+      fc.property(fc.clone(fc.array(anyValue, { maxLength: 3 }), 2), ([some, copies]) => {
+        const [a, b] = [makeSet(some), makeSet(copies.toReversed())];
+        expect(equalValues(a, b)).toBe(true);
         expect(hashValue(a)).toBe(hashValue(b));
         expect(printValue(a)).toBe(printValue(b));
       }),

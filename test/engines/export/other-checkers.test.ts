@@ -86,7 +86,7 @@ for (const { name, ask } of checkers) {
               `INIT Init\nNEXT Next\nCONSTRAINT Bound\nINVARIANT Inv\nCONSTANTS P = {p1, p2}\n N = N\nCHECK_DEADLOCK ${deadlock ? "TRUE" : "FALSE"}\n`,
             );
             const expected = enumerate(problem, 4000);
-            if (expected.kind === "large") return;
+            fc.pre(expected.kind !== "large");
             expect(ask(await exportProblem(problem)), spec).toBe(expected.kind);
           },
         ),
