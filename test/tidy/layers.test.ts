@@ -105,5 +105,5 @@ test("the thread of the terminal starts without the checker", () => {
   };
   load("src/cli/run-command.ts");
   expect(loaded.size).toBeGreaterThan(5);
-  expect([...loaded].filter((path) => /^src\/(engines|run|model|symbolic|explicit|index)/.test(path))).toEqual([]);
+  expect([...loaded].filter((path) => /^src\/(engines|run|model|symbolic|explicit|index)\b/.test(path))).toEqual([]);
 });
