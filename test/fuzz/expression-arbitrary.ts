@@ -26,13 +26,13 @@ export function expressionArbitrary(): fc.Arbitrary<string> {
     const leaf = { depthSize: "small", withCrossShrink: true, maxDepth: 4 } as const;
     const offset = pick("(2^53 - 2)", "(2 - 2^53)", "(17 * 10^17)");
     const keys = pick("{}", "{z}", "{N, z}", '{N, "x"}', "(IF b THEN {N} ELSE {z})", '({N, "x", "y"} \\ {z})');
-    const keyed = text(["[§ \\in ", " |-> ", "]"], keys, int);
+    const keyed = text(["[§ \\in ", " |-> ", "]"], keys, pick("i", "j", "0"));
     // An offset is subtracted again, so that no enclosing interval is huge.
     const farInterval = offset.chain((o) => text([`{§ - ${o} : § \\in (${o} + `, `)..(${o} + `, ")}"], int, int));
     const edgeCase = fc.oneof(
       farInterval,
       text(["((", " + ", ") ", " ", ")"], offset, int, arithmetic, int),
-      text(["(", " = ", ")"], keyed, keyed),
+      { arbitrary: text(["(", " = ", ")"], keyed, keyed), weight: 3 },
       text(["((", " @@ ", ") = ", ")"], keyed, keyed, keyed),
       text(["ToString(<<", ", ", ">>)"], pick("m", "N"), keys),
       text(["[", " -> ", "]"], pick("{}", "t"), pick("{}", "t", "{N}")),

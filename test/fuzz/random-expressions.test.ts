@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { disagreement } from "./agreement.ts";
+import { disagreement, inputs } from "./agreement.ts";
 import { expressionArbitrary } from "./expression-arbitrary.ts";
 
 const runs = process.env.TALUS_NIGHTLY === undefined ? 150 : 5000;
@@ -10,6 +10,8 @@ test("random expressions mean the same to both evaluators", async () => {
     fc.asyncProperty(
       expressionArbitrary().filter((text) => text.length < 160),
       async (text) => {
+        // every combination of inputs is a solver query
+        fc.pre(new Set(text.split(/\W+/).filter((word) => word in inputs)).size <= 5);
         const found = await disagreement(text);
         if (found !== "unsupported") expect(found, text).toBe(null);
       },

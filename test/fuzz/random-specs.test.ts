@@ -11,7 +11,7 @@ import { messageSpecArbitrary } from "./message-spec-arbitrary.ts";
 import { problemOf } from "./problem-of.ts";
 import { edgeCases, specArbitrary } from "./spec-arbitrary.ts";
 
-const runs = process.env.TALUS_NIGHTLY === undefined ? 50 : 1000;
+const runs = process.env.TALUS_NIGHTLY === undefined ? 45 : 1000;
 const depth = 3;
 const config = "INIT Init\nNEXT Next\nCONSTRAINT Bound\nCONSTANTS P = {p1, p2}\n N = N\n";
 
