@@ -104,6 +104,7 @@ export function exitCodeOfVerdict(verdict: Verdict): number {
 export function exitCodeOfErrors(diagnostics: readonly Diagnostic[]): number {
   const first = diagnostics.find((d) => d.severity === "error");
   if (first?.code === "E709") return exitCodes.disagree.code; // the spec allows no trace without some variable
+  if (first?.limit === true) return exitCodes.unknown.code;
   if (first?.span.file.startsWith("--") === true) return exitCodes.usage.code; // an expression of the command line
   switch (first?.code.slice(0, 2)) {
     case "E3":

@@ -37,7 +37,7 @@ export function filesOf(answer: Answer, started: Date, finished: Date): readonly
     ]),
     ...(theorem === undefined ? [] : [{ name: `${theorem.module}.tla`, text: theorem.text }]),
     ...(induction === undefined ? counterexamples(answer, times) : inductionFiles(answer, induction, times)),
-    ...(explanation === undefined || "refused" in explanation
+    ...(explanation === undefined || "refused" in explanation || induction !== undefined
       ? []
       : [{ name: `${model.name}_Record1.md`, text: recordOf(answer, explanation, started) }]),
     ...(exported === undefined ? [] : exportFiles(model.name, exported)),

@@ -323,7 +323,9 @@ function comparedFields({ verdict, length, solver, points, within }: Compared): 
 
 /** `value` in the form of the Informal Trace Format, `text` as TLA+. */
 function evaluatedFields({ model, value, warnings }: Evaluated): Partial<Report> {
-  if (value === null) return { reason: firstError(warnings), value: null, text: null };
+  const isLimit = warnings.some((d) => d.limit === true);
+  if (value === null)
+    return { verdict: isLimit ? "unknown" : "error", reason: firstError(warnings), value: null, text: null };
   const plain = new Set(model.lowered?.program.modelValues);
   return { verdict: "evaluated", value: valueToItf(value, plain), text: printValue(value) };
 }

@@ -10,6 +10,8 @@ export interface CheckOptions {
   readonly length: number;
   /** Stop after this many counterexamples, at least 1. */
   readonly maxErrors: number;
+  /** Takes the counterexamples so far whenever one is found, since the search may go on for more. */
+  readonly onFound?: (report: CheckReport) => void;
   /** Two counterexamples are different when this expression differs in some state of theirs; null: the whole state. */
   readonly view: NamedExpr | null;
   readonly seed: number;

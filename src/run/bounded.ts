@@ -115,7 +115,16 @@ export async function search(
       };
       const own = remembers ? { ...problem, liveness: [] } : problem;
       const chosen = await withinRanges(own, posed, asked, run.reporter);
-      const found = await checkBounded(chosen.problem, { ...asked, timeoutSeconds: run.left() }, run.reporter);
+      const onFound = (partial: CheckReport): void =>
+        options.onDraft?.(
+          checked("check", model, problem, withoutHistory(partial), posed.diagnostics, run),
+          (run.left() ?? Infinity) * 1000,
+        );
+      const found = await checkBounded(
+        chosen.problem,
+        { ...asked, ...(asked.maxErrors > 1 ? { onFound } : {}), timeoutSeconds: run.left() },
+        run.reporter,
+      );
       return posed.generated ? withException(found, chosen.isAll) : found;
     });
     return judge(

@@ -1,7 +1,9 @@
-import type { Checked } from "../answer/index.ts";
+import type { Checked, Details } from "../answer/index.ts";
 import { isCounterexample } from "../engines/verdict.ts";
 import { type BoundedOptions, withExplanation } from "./bounded.ts";
 import { begin } from "./options.ts";
+import { explainCounterexample } from "../engines/explain/index.ts";
+import type { Check } from "../ir/ir.ts";
 
 /** Returns the answer of any command with an explanation of its counterexample, if it has one. Nothing is searched
  *  again. The answer goes to `onDraft` first, so that it survives whatever the explanation costs. */
@@ -10,5 +12,15 @@ export async function explainAnswer(answer: Checked, options: BoundedOptions): P
   if (problem === null || !isCounterexample(verdict)) return answer;
   const run = begin(options);
   options.onDraft?.(answer, (run.left() ?? Infinity) * 1000);
-  return withExplanation(answer, problem, options, run);
+  const { induction } = answer.details;
+  if (induction === undefined) return withExplanation(answer, problem, options, run);
+  const failed = induction.obligations.find((one) => one.answer === "fails");
+  if (failed === undefined || verdict.kind !== "violated") return answer;
+  const check: Check = { ...failed.conjunct, name: verdict.property, role: "required", about: "state" };
+  const explanation: Details["explanation"] = {
+    explained: explainCounterexample({ ...problem, checks: [check] }, verdict, answer.model.sources),
+    choices: { kind: "unknown", reason: "a counterexample to induction need not start in an initial state" },
+    from: { length: induction.length },
+  };
+  return { ...answer, details: { ...answer.details, explanation } };
 }

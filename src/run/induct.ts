@@ -49,6 +49,8 @@ export interface InductOptions extends RunOptions, ProfileOptions {
   readonly share?: Share;
   /** What others have decided: then nothing is asked, and the answer says what follows from theirs. */
   readonly decided?: Decided;
+  /** Takes an answer with the first obligation that fails, while the others are still open. */
+  readonly onDraft?: (answer: Checked, milliseconds: number) => void;
 }
 
 /** Obligations that were decided, and what is known besides. */
@@ -76,7 +78,7 @@ export async function induct(given: Model, options: InductOptions): Promise<Chec
     const report = { ...base, verdicts: [wrong], stats: { solverSeconds: 0, terms: 0 }, solver: "none" };
     return checked("induct", model, problem, report, diagnostics, run);
   }
-  const decided = options.decided ?? (await decide(task, options, run));
+  const decided = options.decided ?? (await decide(task, options, run, firstFailure(model, task, options, run)));
   if ("code" in decided) return refused("induct", model, [...diagnostics, decided], run);
   const { obligations, empty, stats, solver } = decided;
   const isWhole = options.share === undefined;
@@ -120,11 +122,34 @@ function posed(given: Model, options: InductOptions): { readonly model: Model } 
   return { model, ...taskOf(model, options) };
 }
 
+type OnFailed = (obligation: Induction["obligations"][number]) => void;
+
+/** Returns a listener that hands the first failure to `onDraft`, so that it survives a later limit. */
+function firstFailure(model: Model, { problem, candidate, safety }: Task, options: InductOptions, run: Run): OnFailed {
+  let { onDraft } = options;
+  return (failed) => {
+    const { candidate: parts, length = 1, solver = "auto" } = options;
+    const induction: Induction = { candidate, parts, safety, length, obligations: [failed], empty: [], missing: [] };
+    const verdicts = [verdictOf(induction, problem)];
+    const report = {
+      verdicts,
+      warnings: [],
+      depth: 0,
+      engine: "induction",
+      solver,
+      stats: { solverSeconds: 0, terms: 0 },
+    };
+    onDraft?.(checked("induct", model, problem, report, [], run, { induction }), (run.left() ?? Infinity) * 1000);
+    onDraft = undefined;
+  };
+}
+
 /** Decides the obligations here. A finding where the solver cannot be used. */
 async function decide(
   { problem, constantInit, candidate, safety, view }: Task,
   options: InductOptions,
   run: Run,
+  onFailed: OnFailed,
 ): Promise<Decided | Diagnostic> {
   const { length = 1, maxErrors = 1, solver = "auto", encoding = "auto", share } = options;
   try {
@@ -140,6 +165,7 @@ async function decide(
           sample: run.crossCheck && share === undefined ? sampleOf(problem) : undefined,
           complete: false,
           perAction: true,
+          onFailed,
           length,
           maxErrors,
           view,

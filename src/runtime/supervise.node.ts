@@ -78,7 +78,7 @@ async function startChild(): Promise<{ readonly child: ChildProcess; readonly pi
   return { child, pipe };
 }
 
-/** Returns the file descriptors that the command line names as files, as a shell's `<(...)` does. */
+/** Returns the file descriptors that the command line names as files, as in `/dev/stdin < trace.json`. */
 function namedDescriptors(): readonly number[] {
   return process.argv.flatMap((word) => {
     const [path, fd = 0] = /\/dev\/stdin$|\/(?:dev|proc\/self)\/fd\/(\d+)$/.exec(word) ?? [];

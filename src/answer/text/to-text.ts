@@ -93,7 +93,7 @@ function mainText(answer: Checked, options: TextOptions): string {
     return isCounterexample(verdict) ? `${text}\n${mainText({ ...answer, details: others }, options)}` : text;
   }
   const { induction, exported, explanation, search, walks } = details;
-  if (induction !== undefined) return inductionText(answer, induction, options);
+  if (induction !== undefined && explanation === undefined) return inductionText(answer, induction, options);
   if (exported !== undefined) return exportText(answer, exported, options);
   if (explanation !== undefined && !("refused" in explanation) && command === "explain") {
     if (options.markdown !== undefined) return recordOf(answer, explanation, options.markdown.date);
@@ -105,7 +105,7 @@ function mainText(answer: Checked, options: TextOptions): string {
         : pathText(explained, options, model.sources);
     return `${[head, path, explanationText(explanation, options, model.sources)].join("\n\n")}\n`;
   }
-  const text = verdictsText(answer, options);
+  const text = induction === undefined ? verdictsText(answer, options) : inductionText(answer, induction, options);
   if (explanation !== undefined && isCounterexample(verdict))
     return "refused" in explanation
       ? `${text}\nNot explained: ${explanation.refused}.\n`

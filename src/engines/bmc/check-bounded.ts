@@ -10,12 +10,16 @@ import { exchangesOf } from "./exchanges-of.ts";
 import { Search } from "./search.ts";
 import { invariant } from "../../base/invariant.ts";
 import { type EncodingName, isEncodingName } from "../../../encodings/index.ts";
+import { createLevelled } from "../../explicit/levelled.ts";
 
 /** Bounded model checking (Biere, Cimatti, Clarke, Zhu, TACAS'99): unrolls Next step by step and asks, at each depth,
  *  for something bad. So the first counterexample is a shortest one. Every counterexample is replayed by the explicit
  *  evaluator before it is reported. */
 export async function checkBounded(problem: Problem, options: CheckOptions, reporter: Reporter): Promise<CheckReport> {
-  const wrong = checkAssumptions(problem);
+  // without behaviours no other engine runs, and what the assumptions print is the model's result
+  const print = problem.init === null ? (text: string): void => reporter.note(text) : undefined;
+  const { evaluator } = createLevelled(problem.program, { deadlock: problem.checkDeadlock, print });
+  const wrong = checkAssumptions(problem, evaluator);
   if (wrong !== null) return report([wrong], -1, options.solver);
   if (problem.init === null || problem.next === null)
     return report([{ kind: "holds", depth: 0, complete: true }], 0, options.solver);

@@ -208,7 +208,7 @@ export class Search {
       this.#progress(k, "replay");
       const found = this.#counterexample(k, targets, meant.model);
       this.#add(k, found.verdict);
-      if (this.verdicts.length >= this.#options.maxErrors) return false;
+      if (this.#hasEnough()) return false;
       blocked.push(
         differs(
           this.#machine,
@@ -286,7 +286,7 @@ export class Search {
       if (found === null) return this.#settleDoubts();
       if (found.kind === "unknown" && !("depth" in found)) return this.#stop(found);
       if (found.kind === "violated") this.verdicts.push(found);
-      if (this.verdicts.length >= this.#options.maxErrors) return false;
+      if (this.#hasEnough()) return false;
     }
   }
 
@@ -307,6 +307,15 @@ export class Search {
       if (!isUnsupported(error)) throw error;
     }
     this.verdicts.splice(this.#options.maxErrors);
+  }
+
+  /** Whether no more counterexamples are wanted. Reports those so far, so that they survive a later limit. */
+  #hasEnough(): boolean {
+    const { verdicts, warnings, depth } = this;
+    const stats = { solverSeconds: 0, terms: this.#machine.m.terms.size };
+    const { onFound, solver, maxErrors } = this.#options;
+    if (verdicts.length > 0) onFound?.({ verdicts, warnings, depth, stats, engine: "bmc", solver });
+    return verdicts.length >= maxErrors;
   }
 
   /** Adds an error after `k` steps, before behaviours that stay in a state from then on. */

@@ -260,10 +260,10 @@ export class BreadthFirstSearch {
     for (let state = finding.parent; state >= 0; ) {
       const thread = state % this.#settings.workers;
       const { parent, word } = thread === 0 ? this.#explorer.link(state) : await this.#helpers.link(thread, state);
-      path.unshift(word);
+      path.push(word);
       state = parent;
     }
-    const verdict = rebuildTrace(path, claim, this.#tools);
+    const verdict = rebuildTrace(path.reverse(), claim, this.#tools);
     return (
       verdict ?? {
         kind: "unknown",

@@ -37,7 +37,7 @@ class Helper {
     const shared = new SharedSearch(threads, start.memory);
     const print = (text: string): void => port.postMessage({ kind: "note", text } satisfies HelperReply);
     const tools = searchTools(problem, { mode: "bfs", shared, symmetry: symmetryGroup(problem), seed, now, print });
-    tools.evaluator.assumption(); // its registers
+    tools.muted(() => tools.evaluator.assumption()); // its registers
     this.#port = port;
     this.#shared = shared;
     this.#facts = tools.facts;

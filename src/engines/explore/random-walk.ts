@@ -1,7 +1,7 @@
 import type { Verdict } from "../verdict.ts";
 import { Expander, type State, type Visitor } from "./expander.ts";
 import type { Claim } from "./finding.ts";
-import { concluded, labelled } from "./rebuild-trace.ts";
+import { concludePath } from "./rebuild-trace.ts";
 import type { SearchTools } from "./search-tools.ts";
 
 /** Takes random walks through the states of a spec. All successors of a state on the way are judged; one of those within
@@ -74,7 +74,7 @@ export class RandomWalker implements Visitor {
   #list(search: () => Claim | null): Verdict | null {
     this.#kept = [];
     const claim = search();
-    return claim === null ? null : concluded(labelled(this.#way, this.#tools), claim, this.#tools);
+    return claim === null ? null : concludePath(this.#way, claim, this.#tools);
   }
 
   #pick(states: readonly State[]): State | null {

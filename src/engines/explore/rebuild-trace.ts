@@ -26,31 +26,52 @@ export function rebuild<T>(
   tools: SearchTools,
   conclude: (states: readonly TraceState[]) => T | null,
 ): T | null {
-  const extend = (states: readonly TraceState[]): T | null => {
-    if (states.length === path.length) return conclude(states);
-    const tried = new Set<string>();
-    for (const candidate of followers(states, tools)) {
-      tools.facts.level = states.length + 1; // a VIEW may ask for it
-      tools.identity.of(candidate.values);
-      if (tools.identity.words[0] !== path[states.length]) continue;
-      const key = candidate.values.map(printValue).join("\n");
-      if (tried.has(key)) continue;
-      tried.add(key);
-      const found = extend([...states, candidate]);
-      if (found !== null) return found;
+  return tools.muted(() => {
+    const states: TraceState[] = [];
+    const untried: TraceState[][] = []; // for each position, the next candidate last
+    for (;;) {
+      if (states.length < path.length) untried.push(fitting(states, path[states.length], tools).reverse());
+      else {
+        const found = conclude(states);
+        if (found !== null) return found;
+      }
+      while (untried.at(-1)?.length === 0) untried.pop();
+      const candidate = untried.at(-1)?.pop();
+      if (candidate === undefined) return null;
+      states.length = untried.length - 1;
+      states.push(candidate);
     }
-    return null;
-  };
-  return extend([]);
+  });
 }
 
-/** The states of a way with their actions, which a search does not ask for. */
-export function labelled(way: readonly (readonly Value[])[], tools: SearchTools): readonly TraceState[] {
-  return way.map((values, i) => {
-    if (i === 0) return { values, action: null };
-    const before = way.slice(0, i).map((state) => ({ values: state, action: null }));
-    const step = followers(before, tools).find((s) => s.values.every((value, j) => equalValues(value, values[j])));
-    return step ?? { values, action: null };
+/** The distinct followers whose fingerprint begins with `word`. */
+function fitting(states: readonly TraceState[], word: number, tools: SearchTools): TraceState[] {
+  const found = new Map<string, TraceState>();
+  for (const candidate of followers(states, tools)) {
+    tools.facts.level = states.length + 1; // a VIEW may ask for it
+    try {
+      tools.identity.of(candidate.values);
+    } catch (error) {
+      if (!(error instanceof EvaluationError)) throw error;
+      continue; // a state without a VIEW has no fingerprint, so it is not on the path
+    }
+    if (tools.identity.words[0] !== word) continue;
+    const key = candidate.values.map(printValue).join("\n");
+    if (!found.has(key)) found.set(key, candidate);
+  }
+  return [...found.values()];
+}
+
+/** The verdict that the claim makes of a path whose states are known; their actions are found here. */
+export function concludePath(path: readonly (readonly Value[])[], claim: Claim, tools: SearchTools): Verdict | null {
+  return tools.muted(() => {
+    const states: TraceState[] = [];
+    for (const values of path) {
+      const steps = states.length === 0 ? [] : followers(states, tools);
+      const step = steps.find((s) => s.values.every((value, j) => equalValues(value, values[j])));
+      states.push(step ?? { values, action: null });
+    }
+    return concluded(states, claim, tools);
   });
 }
 
@@ -107,7 +128,7 @@ function searches(states: readonly TraceState[], problem: Problem, evaluator: Ev
 }
 
 /** The verdict that the claim makes of a trace, if it is true of its end; null if it is not. */
-export function concluded(states: readonly TraceState[], claim: Claim, tools: SearchTools): Verdict | null {
+function concluded(states: readonly TraceState[], claim: Claim, tools: SearchTools): Verdict | null {
   switch (claim.kind) {
     case "deadlock":
       return tools.evaluator.successors(nextOf(tools.problem), valuesOf(states)).length === 0

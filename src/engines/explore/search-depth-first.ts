@@ -6,7 +6,7 @@ import { restricted, restrictionsOf } from "../restriction.ts";
 import type { Verdict } from "../verdict.ts";
 import { Expander, type State, type Visitor } from "./expander.ts";
 import type { Claim } from "./finding.ts";
-import { concluded, labelled } from "./rebuild-trace.ts";
+import { concludePath } from "./rebuild-trace.ts";
 import { type SearchTools, searchTools } from "./search-tools.ts";
 import { SharedSearch } from "./shared-search.ts";
 import { vacuityOf } from "./vacuity-of.ts";
@@ -145,7 +145,7 @@ class DepthFirstSearch implements Visitor {
     this.#open.push([]);
     const claim = search();
     this.#open[this.#open.length - 1].reverse();
-    return claim === null ? null : concluded(labelled(this.#way, this.#tools), claim, this.#tools);
+    return claim === null ? null : concludePath(this.#way, claim, this.#tools);
   }
 
   #holds(): Verdict {

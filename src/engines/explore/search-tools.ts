@@ -12,6 +12,8 @@ export interface SearchTools {
   readonly evaluator: Evaluator;
   readonly identity: StateIdentity;
   readonly facts: Facts;
+  /** Evaluates something a second time, without repeating its Print output. */
+  readonly muted: <T>(evaluate: () => T) => T;
 }
 
 export interface ToolSettings extends Pick<EvaluatorOptions, "print" | "warn" | "salt" | "now" | "profiler"> {
@@ -25,10 +27,22 @@ export interface ToolSettings extends Pick<EvaluatorOptions, "print" | "warn" | 
 export function searchTools(problem: Problem, settings: ToolSettings): SearchTools {
   const { mode, shared, symmetry = [], ...surroundings } = settings;
   const facts = newFacts(problem, { mode, shared, seed: settings.seed });
+  let mutes = 0;
+  const muted = <T>(evaluate: () => T): T => {
+    mutes++;
+    try {
+      return evaluate();
+    } finally {
+      mutes--;
+    }
+  };
   const evaluator = createEvaluator(problem.program, {
     ...surroundings,
+    print: (text) => {
+      if (mutes === 0) settings.print?.(text);
+    },
     interchange: interchangeOf(symmetry),
     statistic: (name, registers) => factValue(facts, name, registers),
   });
-  return { problem, evaluator, facts, identity: new StateIdentity(evaluator, problem.view, symmetry) };
+  return { problem, evaluator, facts, muted, identity: new StateIdentity(evaluator, problem.view, symmetry) };
 }

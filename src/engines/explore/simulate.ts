@@ -59,7 +59,7 @@ export async function simulate(
     now,
     profiler,
     salt: () => walks,
-    print: (text) => reporter.note(text),
+    print: mode === "bfs" ? undefined : (text) => reporter.note(text), // beside a search, that search prints
     warn: (warning) => warnings.push(warning),
   });
   const limits = new Limits(options);

@@ -30,6 +30,8 @@ export interface InductOptions {
   readonly length: number;
   /** Counterexamples wanted for each obligation, at least 1. */
   readonly maxErrors: number;
+  /** Takes each obligation that fails, while the others are still open. */
+  readonly onFailed?: (obligation: Obligation) => void;
   readonly view: NamedExpr | null;
   readonly solver: string;
   /** "auto" is "mixed": bits, and integers of the solver where a range has no end. */

@@ -380,6 +380,7 @@ export class Induction {
               reason: answer.kind === "unsat" ? null : (answer.detail ?? answer.reason),
             };
       this.obligations.push({ ...decided, seconds });
+      if (decided.answer === "fails") options.onFailed?.({ ...decided, seconds });
     }
   }
 

@@ -63,12 +63,13 @@ export class Analysis {
     );
   }
 
-  /** Something random that TLC evaluates once where it is a constant: TLCEval of it, or a definition without parameters. */
+  /** Something random or printing that TLC evaluates once where it is a constant: TLCEval of it, or a definition without
+   *  parameters. */
   isDrawnOnce(e: Expr): boolean {
     const isKept =
       (e.kind === "builtin" && e.operator === "TLCEval") ||
       (e.kind === "apply" && e.arguments.length === 0 && e.anew !== true);
-    return isKept && this.isImpure(e) && !isNoticed(this.program, e);
+    return isKept && this.isImpure(e) && !isNoticedBeyondPrint(this.program, e);
   }
 
   /** Parameters of a definition whose argument is also needed in the next state, because they are used under a
@@ -150,7 +151,13 @@ export class Analysis {
 const noLocals: ReadonlySet<LocalId> = new Set();
 
 const isImpure = reaches((e) => e.kind === "builtin" && builtin(e.operator).effect !== undefined);
-const isNoticed = reaches((e) => e.kind === "builtin" && builtin(e.operator).effect === "noticed");
+const isNoticedBeyondPrint = reaches(
+  (e) =>
+    e.kind === "builtin" &&
+    builtin(e.operator).effect === "noticed" &&
+    e.operator !== "Print" &&
+    e.operator !== "PrintT",
+);
 const mentionsSearch = reaches((e) => e.kind === "enabled" || isComposition(e));
 const makesFunction = reaches((e) => e.kind === "function");
 const goesThroughSet = reaches((e) => ["forall", "exists", "choose", "filter", "map", "function"].includes(e.kind));

@@ -25,7 +25,7 @@ import { integer } from "./scalars.ts";
 /** The set of these values, in any order and with repetitions; the array now belongs to it. Refuses to mix kinds, as
  *  TLC does. */
 export function makeSetOf(list: Value[], site: Site): SetValue {
-  if (list.length > maxSetSize) failSize("this set", list.length, site);
+  if (list.length > maxSetSize) failSize("built here", list.length, site);
   if (list.length < 2) return list.length === 0 ? emptySet : setOfSorted(list);
   if (list.length > 2) return sortedSet(list, site);
   const [left, right] = list;
