@@ -7,13 +7,15 @@ import type { Subject } from "../ic3/system-of.ts";
  *  turns in one thread, so that the number does not depend on the machine. */
 export async function queriesTogether({ program, system }: Subject, searches: number): Promise<number> {
   const { images } = symmetryOf(program, system);
-  const first = new ClauseLog(0);
+  let epoch = 0;
+  const clock = { thread: 0, threads: searches, now: () => epoch++, horizon: Infinity };
+  const first = new ClauseLog(clock);
   const made = Array.from({ length: searches }, () => 0);
   let isOver = false;
   const runs = made.map(async (_, thread) => {
     const ic3 = new Ic3(system, {
       images,
-      log: searches === 1 ? undefined : thread === 0 ? first : new ClauseLog(thread, first.memory),
+      log: searches === 1 ? undefined : thread === 0 ? first : new ClauseLog({ ...clock, thread }, first.memory),
       ...(thread === 0 ? {} : { bias: (literal) => ((literal + 1) * thread * 0.618034) % 1 }),
       stop: async ({ queries }) => {
         made[thread] = queries;

@@ -1,3 +1,4 @@
+import { tuning } from "../runtime/index.ts";
 import { type Explained, explainSoon } from "../engines/explain/index.ts";
 import { type Counterexample, isCounterexample } from "../engines/verdict.ts";
 import type { Problem } from "../ir/ir.ts";
@@ -37,9 +38,6 @@ export interface PagePlace {
   readonly fresh: boolean;
 }
 
-/** Milliseconds for each half of an explanation: a page without one is better than none. */
-const patience = 2_000;
-
 /** The page of a counterexample, with its explanation; `explained` is that where it is known already. */
 export function pageOfCounterexample(
   model: Model,
@@ -51,7 +49,7 @@ export function pageOfCounterexample(
   const page = { ...pageOfTrace(model, verdict.trace, headline(verdict), shown), fails: true };
   // an invariant of traces is about a variable that the trace does not have
   if (!isCounterexample(verdict) || verdict.trace.variables.length < problem.program.variables.length) return page;
-  const { why, flow } = explained ?? explainSoon(problem, verdict, model.sources, patience);
+  const { why, flow } = explained ?? explainSoon(problem, verdict, model.sources, tuning.budgets.pageExplanation);
   const places = (flow ?? []).map(({ places: all, fresh }) =>
     all.map((place) => ({
       variable: place.variable,

@@ -1,3 +1,4 @@
+import { budgetOf, tuning } from "../runtime/index.ts";
 import { fileName } from "../base/path.ts";
 import { noSpan, type Span } from "../base/span.ts";
 import type { Written } from "../answer/index.ts";
@@ -89,12 +90,11 @@ interface Tried {
 
 /** The draft without invariants that cannot be evaluated in initial states: TLC cannot either. */
 async function evaluable(draft: Draft, model: Model, run: Run): Promise<Tried> {
-  const left = run.left();
   const { verdict } = await bounded(withConfig(model, draftConfig(draft)), {
     length: 0,
     findVacuous: false,
-    signal: run.signal,
-    timeoutSeconds: Math.min(left ?? trialSeconds, trialSeconds),
+    signal: budgetOf(run.signal, tuning.budgets.configure).signal,
+    timeoutSeconds: run.left() ?? undefined,
   });
   if (verdict.kind === "assumption") return { draft, unfit: verdict.diagnostic.span };
   if (verdict.kind !== "evaluation-error" || verdict.in !== "invariant") return { draft, unfit: null };
@@ -104,5 +104,3 @@ async function evaluable(draft: Draft, model: Model, run: Run): Promise<Tried> {
   const names = { ...draft.names, invariants };
   return evaluable({ ...draft, names, withheld: [...draft.withheld, property] }, model, run);
 }
-
-const trialSeconds = 5;

@@ -1,3 +1,4 @@
+import { tuning, workwatch } from "../runtime/index.ts";
 import { isEncodingName } from "../../encodings/index.ts";
 import type { Checked, Details } from "../answer/index.ts";
 import { choicesOf, type ChoicesResult, explainCounterexample } from "../engines/explain/index.ts";
@@ -5,11 +6,9 @@ import type { Counterexample } from "../engines/verdict.ts";
 import type { Problem } from "../ir/ir.ts";
 import type { Model } from "../model/index.ts";
 import { isSolverName, SolverUnavailable } from "../solver/index.ts";
+import { timeLimitOf } from "../solver/solver.ts";
 import type { ExplainOptions } from "./explain.ts";
 import type { Run } from "./options.ts";
-
-/** Seconds that looking for the choices may take where there is no time limit. */
-const patience = 30;
 
 /** The answer with an explanation of its counterexample. The choices that force it may take long to find, so
  *  `options.onDraft` is told the rest before. */
@@ -25,16 +24,16 @@ export async function explainVerdict(
   const from = options.trace === undefined ? { length: options.length ?? 10 } : { trace: options.trace };
   const unknown = (reason: string): Checked => answer({ explained, choices: { kind: "unknown", reason }, from });
   if (explained.why.kind === "fair") return unknown("they are not looked for where a whole behaviour is wrong");
-  const seconds = run.left() ?? patience;
-  options.onDraft?.(unknown("there was not enough time"), seconds * 1000);
-  const end = performance.now() + seconds * 1000;
+  options.onDraft?.(unknown("there was not enough time"), (run.left() ?? Infinity) * 1000);
+  const worked = workwatch();
+  const budget = run.left() === null ? tuning.budgets.choices : Infinity;
   const { solver = "auto", encoding = "mixed" } = options;
   let choices: ChoicesResult;
   try {
     choices = await choicesOf(problem, verdict, explained.flow, {
       solver: isSolverName(solver) ? solver : "auto",
       encoding: isEncodingName(encoding) ? encoding : "mixed",
-      limits: () => ({ milliseconds: Math.max(0, end - performance.now()), signal: run.signal }),
+      limits: () => ({ ...timeLimitOf(run), workSeconds: budget - worked(), signal: run.signal }),
     });
   } catch (error) {
     if (error instanceof SolverUnavailable) return unknown(error.message);

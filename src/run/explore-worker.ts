@@ -1,3 +1,4 @@
+import { epochSeconds } from "../runtime/index.ts";
 import { type MessagePort, parentPort, workerData } from "node:worker_threads";
 import { invariant } from "../base/invariant.ts";
 import { runHelper } from "../engines/explore/helper.ts";
@@ -17,4 +18,4 @@ invariant(parentPort !== null, "this is the entry of a thread");
 const { model, start, port } = workerData as ExploreWorkerData; // written by start-explore-helper.ts
 const { problem } = pose(reviveModel(model, diskHost()));
 invariant(problem !== null, "a helper reads the same model as the first thread");
-runHelper(problem, start, port, () => Date.now() / 1000);
+runHelper(problem, start, port, epochSeconds);

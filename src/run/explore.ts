@@ -1,3 +1,4 @@
+import { tuning } from "../runtime/index.ts";
 import { withoutChecks } from "../ir/checks-of.ts";
 import type { Checked, Details, StateGraph } from "../answer/index.ts";
 import { explore as exploreProblem } from "../engines/explore/explore.ts";
@@ -11,8 +12,7 @@ import { judge, refusalsOf } from "./judge.ts";
 import { defaultMegabytes, startExploreHelper } from "./machine.node.ts";
 import { begin, defaultLength, type ProfileOptions, type RunOptions } from "./options.ts";
 import { refused } from "./refused.ts";
-import { secondsAlone, workersFor } from "./workers.ts";
-import { tuning } from "../runtime/index.ts";
+import { workersFor } from "./workers.ts";
 
 export interface ExploreOptions extends RunOptions, ProfileOptions {
   /** Greatest number of steps: states that are that far away are checked and not expanded. Default: all states. */
@@ -56,7 +56,7 @@ export async function explore(model: Model, options: ExploreOptions = {}): Promi
         ...common,
         depth: options.depth ?? null,
         workers: common.profiler === undefined && startHelper !== undefined ? workers : 1,
-        secondsAlone: options.workers === undefined ? secondsAlone : 0,
+        secondsAlone: options.workers === undefined ? tuning.secondsAlone : 0,
         startHelper,
         seed: options.seed ?? 1,
         memoryBytes: Math.floor(memoryMegabytes * 2 ** 20),

@@ -1,3 +1,4 @@
+import { stopwatch } from "../runtime/index.ts";
 import type { Checked, Details, ExportFormat } from "../answer/index.ts";
 import { noSpan } from "../base/span.ts";
 import { checkAssumptions } from "../engines/check-assumptions.ts";
@@ -39,10 +40,10 @@ export async function exportModel(model: Model, options: ExportOptions = {}): Pr
   const wrong = checkAssumptions(problem);
   if (wrong !== null) return answer(wrong, "none", 0);
   const machine = createMachine(problem.program, "bits");
-  const begun = performance.now();
+  const elapsed = stopwatch();
   const built = await buildSystem(machine, problem, (round) => {
     const { size: terms } = machine.m.terms;
-    const seconds = (performance.now() - begun) / 1000;
+    const seconds = elapsed();
     run.reporter.step({ depth: 0, unit: "frame", seconds, terms, phase: `shapes of the variables, round ${round}` });
     return run.signal.aborted || run.expired();
   });

@@ -1,3 +1,4 @@
+import { budgetOf, tuning } from "../runtime/index.ts";
 import type { Checked, Induction } from "../answer/index.ts";
 import { noSpan, type Span } from "../base/span.ts";
 import { assemble } from "../config/assemble.ts";
@@ -25,7 +26,7 @@ import { begin, type ProfileOptions, type Run, type RunOptions } from "./options
 import { provedSizes } from "./proved-sizes.ts";
 import { refused } from "./refused.ts";
 import { theoremOf } from "./theorem-of.ts";
-import { secondsAlone, solversFor } from "./workers.ts";
+import { solversFor } from "./workers.ts";
 
 export interface InductOptions extends RunOptions, ProfileOptions {
   /** Names of the spec, or expressions, that together are the candidate for an inductive invariant. */
@@ -172,7 +173,7 @@ async function decide(
           solver,
           encoding,
           workers: solversFor(options.workers),
-          secondsAlone: options.workers === undefined ? secondsAlone : 0,
+          secondsAlone: options.workers === undefined ? tuning.secondsAlone : 0,
         },
         run.reporter,
       ),
@@ -200,15 +201,12 @@ function emptyFindings({ hasInitialState, impossible }: InductReport, problem: P
     : [noStates(problem, "initial")];
 }
 
-/** Seconds in which types are looked for. */
-const typeSeconds = 10;
-
 /** What the candidate leaves out about the values of variables. */
 async function missingTypes({ lowered }: Model, { problem, candidate }: Task, run: Run): Promise<readonly string[]> {
   const untyped = untypedVariables(problem.program, candidate).map((v) => v.id);
   if (untyped.length === 0 || lowered === null) return [];
-  const end = run.now() + Math.min(run.left() ?? typeSeconds, typeSeconds);
-  return typeConjuncts(problem, untyped, lowered.names, () => run.signal.aborted || run.now() > end);
+  const { signal } = budgetOf(run.signal, tuning.budgets.types);
+  return typeConjuncts(problem, untyped, lowered.names, () => signal.aborted || run.expired());
 }
 
 function verdictOf({ candidate, safety, obligations }: Induction, problem: Problem): Verdict {

@@ -1,4 +1,4 @@
-import { deadlineIn, epochSeconds, stopwatch, workwatch } from "../runtime/index.ts";
+import { deadlineIn, epochSeconds, repeatEvery, stopwatch, workwatch } from "../runtime/index.ts";
 import { type Profile, summarize } from "../engines/profile/index.ts";
 import type { Reporter, StepProgress } from "../engines/report.ts";
 import type { Program } from "../ir/ir.ts";
@@ -111,25 +111,25 @@ function draftingProfiler(
   program: Program,
   tell: ProfileOptions["onProfile"],
 ): { readonly profiler: Profiler; end(): void } {
-  if (tell === undefined) return { profiler: new Profiler(() => performance.now()), end: () => {} };
+  const elapsed = stopwatch();
+  const milliseconds = (): number => elapsed() * 1000;
+  if (tell === undefined) return { profiler: new Profiler(milliseconds), end: () => {} };
   let drafting = 0; // milliseconds so far, which are not the evaluation's
-  let due = performance.now() + draftMilliseconds;
+  let due = milliseconds() + draftMilliseconds;
   const now = (): number => {
-    const time = performance.now();
+    const time = milliseconds();
     const measured = time - drafting;
     if (time < due) return measured;
     due = Infinity;
     tell(profileOf(profiler, program));
-    const took = performance.now() - time;
+    const took = milliseconds() - time;
     drafting += took;
     due = time + took + Math.max(draftMilliseconds, leastRest * took);
     return measured;
   };
   const profiler = new Profiler(now);
   // while the solver works, nothing is evaluated
-  const timer = setInterval(now, draftMilliseconds);
-  if (typeof timer === "object") timer.unref();
-  return { profiler, end: () => clearInterval(timer) };
+  return { profiler, end: repeatEvery(draftMilliseconds / 1000, now) };
 }
 
 function roundAll(stats: Readonly<Record<string, number>>): Readonly<Record<string, number>> {

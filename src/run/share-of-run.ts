@@ -1,22 +1,23 @@
-import { linkedSignal } from "../runtime/index.ts";
+import { budgetOf, deadlineIn, linkedSignal, timeoutSignal, tuning } from "../runtime/index.ts";
 import type { Run } from "./options.ts";
 
-/** Time for a question that is only good to have. */
+/** The budget of an optional query. */
 export interface ShareOfRun {
-  readonly seconds: number;
-  /** Aborted when the time is over, or the run is ended. */
+  /** Its part of the user's time limit; null without one. */
+  readonly seconds: number | null;
+  /** Aborted when the budget or that time is spent, or the run is ended. */
   readonly signal: AbortSignal;
-  /** Whether it is over. The signal only says so after a pause of the thread. */
+  /** Whether it is over. The signal shows the end of the time only after a checkpoint. */
   readonly isOver: () => boolean;
 }
 
-/** So many seconds from now on; with a time limit, a quarter of what is left of the run at most. */
-export function shareOfRun(run: Pick<Run, "signal" | "left">, most: number): ShareOfRun {
-  const seconds = Math.min(most, (run.left() ?? Infinity) / 4);
-  const end = performance.now() + seconds * 1000;
-  return {
-    seconds,
-    signal: linkedSignal(run.signal, AbortSignal.timeout(Math.ceil(seconds * 1000))),
-    isOver: () => run.signal.aborted || performance.now() > end,
-  };
+/** Returns a budget for the work that an idle machine does in `maxSeconds`. With a time limit, it also ends after a
+ *  quarter of the time that is left. */
+export function shareOfRun(run: Pick<Run, "signal" | "left">, maxSeconds: number): ShareOfRun {
+  const left = run.left();
+  const seconds = left === null ? null : left / 4;
+  const deadline = deadlineIn(seconds);
+  const budget = budgetOf(run.signal, maxSeconds * tuning.budgets.margin);
+  const signal = linkedSignal(budget.signal, timeoutSignal(seconds));
+  return { seconds, signal, isOver: () => signal.aborted || deadline.expired() };
 }

@@ -1,8 +1,8 @@
-import { MessageChannel, Worker } from "node:worker_threads";
+import { MessageChannel } from "node:worker_threads";
 import { InternalError } from "../base/invariant.ts";
 import type { HelperThread, StartHelper } from "../engines/explore/helpers.ts";
 import { copyOf, type Model } from "../model/index.ts";
-import { workerFile } from "../runtime/worker-file.ts";
+import { startWorker } from "../runtime/start-worker.node.ts";
 import type { ExploreWorkerData } from "./explore-worker.ts";
 
 /** Starts helper threads of a search that get a copy of the model; undefined where only this thread can read its
@@ -13,11 +13,7 @@ export function startExploreHelper(model: Model, megabytes: number): StartHelper
   return (start): HelperThread => {
     const { port1, port2 } = new MessageChannel();
     const data: ExploreWorkerData = { model: copy, start, port: port2 };
-    const worker = new Worker(workerFile("explore-worker"), {
-      workerData: data,
-      transferList: [port2],
-      resourceLimits: { maxOldGenerationSizeMb: megabytes, stackSizeMb: 64 },
-    });
+    const worker = startWorker("explore-worker", data, { megabytes, ports: [port2] });
     let ended = false;
     const failure = new Promise<never>((_, reject) => {
       worker.on("error", reject);

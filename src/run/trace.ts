@@ -1,6 +1,6 @@
+import { checkpoint } from "../runtime/index.ts";
 import type { Checked, Followed } from "../answer/index.ts";
 import { unknownProcess } from "./unknown-process.ts";
-import { nextTurn } from "../runtime/next-turn.ts";
 import { noSpan } from "../base/span.ts";
 import type { Diagnostic } from "../diagnostic/index.ts";
 import { Follower, type FollowOptions, followTogether, type LineAnswer } from "../engines/follow/index.ts";
@@ -69,7 +69,7 @@ async function followed(
   let count = 0;
   const isOver = async (done: number): Promise<boolean> => {
     if (++count % between > 0 && !run.expired()) return false;
-    await nextTurn();
+    await checkpoint(run.signal);
     run.reporter.step({ depth: done, done: true, unit: "line", seconds: run.measured({}).wallSeconds, terms: 0 });
     return limitOf(run) !== null;
   };

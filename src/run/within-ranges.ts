@@ -1,10 +1,8 @@
+import { budgetOf, tuning } from "../runtime/index.ts";
 import { checkBounded } from "../engines/bmc/check-bounded.ts";
 import type { CheckOptions, Reporter } from "../engines/report.ts";
 import type { Problem } from "../ir/ir.ts";
 import type { Posed } from "../model/index.ts";
-
-/** Seconds after which the question is given up. */
-const mostSeconds = 30;
 
 /** The problem with only those integers to choose from for `Gen` that the spec writes there, so that the propositional core
  *  can answer (Ethereum's 3SF: a minute, and no answer in ten with all integers). Z3, which knows all integers, is asked
@@ -26,9 +24,9 @@ export async function withinRanges(
       seed: options.seed,
       solver: "auto",
       encoding: "auto",
-      timeoutSeconds: Math.min(mostSeconds, (options.timeoutSeconds ?? Infinity) / 4),
+      timeoutSeconds: options.timeoutSeconds === null ? null : options.timeoutSeconds / 4,
       crossCheck: options.crossCheck,
-      signal: options.signal,
+      signal: budgetOf(options.signal, tuning.budgets.withinRanges).signal,
     },
     { ...reporter, step: (progress) => reporter.step({ ...progress, done: false }) },
   );

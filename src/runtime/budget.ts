@@ -11,11 +11,13 @@ export function workwatch(): () => number {
 
 /** Returns a function that is true once for each so many work seconds; by default, whenever a `checkpoint` is due. */
 export function every(seconds: number = tuning.scheduler.slice): () => boolean {
-  const worked = workwatch();
-  let due = seconds;
+  const account = currentAccount();
+  const worked = (): number => ticksOf(account) + account.mutedTicks;
+  const interval = Math.round(seconds * ticksPerSecond);
+  let due = worked() + interval;
   return () => {
     if (worked() < due) return false;
-    due = worked() + seconds;
+    due = worked() + interval;
     return true;
   };
 }

@@ -41,3 +41,14 @@ export const epochMilliseconds = (): number => Date.now();
 
 /** Returns the start of this process, in milliseconds since 1970. */
 export const processStart = (): number => Date.now() - Math.round(performance.now());
+
+/** Returns a signal that is aborted after a part of the user's time limit; null: never. It keeps no process alive. */
+export const timeoutSignal = (seconds: number | null): AbortSignal =>
+  seconds === null ? new AbortController().signal : AbortSignal.timeout(timerMilliseconds(Math.ceil(seconds * 1000)));
+
+/** Calls `action` at this interval until the returned function is called. It keeps no process alive. */
+export function repeatEvery(seconds: number, action: () => void): () => void {
+  const timer = setInterval(action, seconds * 1000);
+  if (typeof timer === "object") timer.unref();
+  return () => clearInterval(timer);
+}

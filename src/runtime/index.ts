@@ -3,6 +3,6 @@
 // Start reading at `work.ts`, then `budget.ts` and `scheduler.ts`. All tuning constants are in `tuning.ts`.
 // Files named `*.node.ts` need Node and are imported directly.
 export { type Budget, budgetOf, checkpoint, every, linkedSignal, workwatch } from "./budget.ts";
-export { type Deadline, deadlineIn, epochSeconds, stopwatch } from "./clock.ts";
+export { type Deadline, deadlineIn, epochSeconds, repeatEvery, stopwatch, timeoutSignal } from "./clock.ts";
 export { ticks, tuning } from "./tuning.ts";
-export { metered, spend, spendSeconds, ticksPerSecond } from "./work.ts";
+export { metered, muteWork, spend, spendSeconds, ticksPerSecond } from "./work.ts";

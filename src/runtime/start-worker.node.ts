@@ -1,4 +1,4 @@
-import { type ResourceLimits, Worker } from "node:worker_threads";
+import { type MessagePort, type ResourceLimits, Worker } from "node:worker_threads";
 import { workerFile } from "./worker-file.ts";
 
 export interface WorkerOptions {
@@ -6,6 +6,8 @@ export interface WorkerOptions {
   readonly megabytes?: number | undefined;
   /** Keep the worker's standard output and error from the terminal, as Z3 writes there. Default false. */
   readonly isMuted?: boolean;
+  /** The ports within its data. */
+  readonly ports?: readonly MessagePort[];
 }
 
 /** Recursive operators nest deeply. */
@@ -15,10 +17,11 @@ const stackSizeMb = 64;
 export function startWorker(
   name: string | URL,
   data: unknown,
-  { megabytes, isMuted = false }: WorkerOptions = {},
+  { megabytes, isMuted = false, ports = [] }: WorkerOptions = {},
 ): Worker {
   return new Worker(typeof name === "string" ? workerFile(name) : name, {
     workerData: data,
+    transferList: [...ports],
     resourceLimits: { stackSizeMb, ...(megabytes === undefined ? {} : heapLimits(megabytes)) },
     stdout: isMuted,
     stderr: isMuted,

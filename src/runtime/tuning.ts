@@ -12,6 +12,8 @@ export const ticks = {
   /** One character of a module that is parsed, and one expression that is lowered. */
   character: 30,
   lowering: 800,
+  /** An expression that an explanation compiles to evaluate it once. */
+  compilation: 10_000,
   /** One visit of a vertex or an edge in the liveness graph. */
   edge: 10,
   /** One lookup in the term table, and one visit of a term in a traversal. */
@@ -96,7 +98,7 @@ export const tuning = {
     /** Conflicts of one such query. Its states are fixed, so propagation nearly always decides it. */
     conflicts: 500,
     /** Z3 takes no limit on conflicts. A query that is cut off tests nothing, and changes no verdict. */
-    z3Milliseconds: 2000,
+    z3Seconds: 4,
   },
 
   // Engines and solvers
@@ -116,12 +118,39 @@ export const tuning = {
   ic3: {
     /** Each search begins in one thread, also late in a proof: many are over by then. */
     minAlone: 0.3,
+    /** A thread sees the others' clauses this much later. Less makes threads wait, more makes them learn the same. */
+    lag: 0.03,
+    /** The clock of a new thread is this far ahead, so that no other waits for its start. */
+    warmUp: 0.3,
   },
 
   /** Steps that a command can do without. Work may be counted up to twice over, so each is twice the time it should get. */
   budgets: {
     /** The explicit search whose states suggest finite domains: enough for 150,000 states of most specs. */
     sampleStates: 12,
+    /** Whether Init allows integers outside the ranges of `Gen`; without an answer the result is only qualified. */
+    withinRanges: 60,
+    /** The choices that force a counterexample; the rest of the explanation is shown before. */
+    choices: 60,
+    /** One trial of a drafted configuration, while a person waits. */
+    configure: 10,
+    /** Types to suggest for variables that a candidate invariant leaves open. */
+    types: 20,
+    /** Each half of the explanation in a trace page: a page without one is better than none. */
+    pageExplanation: 4,
+    /** Whether Houdini's invariant implies the properties. Without an answer it still serves IC3 as a lemma. */
+    houdiniSafety: 30,
+    /** The same factor, for budgets that a caller states as time. */
+    margin: 2,
+  },
+
+  solvers: {
+    /** A further solver of a pool costs this much to start, so the first works alone for as long. */
+    poolStart: 0.3,
+    /** The first turn of each solver of `--solver portfolio`, doubled in each round: most queries need only one. */
+    firstTurn: 0.5,
+    /** Confirming an external solver may take as long as that took, up to `max`, and `min` more. */
+    confirm: { min: 1, max: 60 },
   },
 
   z3: {

@@ -10,6 +10,9 @@ const quantum = 200_000;
 export class Account {
   readonly parent: Account | null;
   ticks = 0;
+  /** Calls of `muteWork` that are in force, and the ticks that were not charged because of them. */
+  mutes = 0;
+  mutedTicks = 0;
   /** Called at each settlement. One may block the thread, or throw to abandon the work. */
   readonly observers = new Set<() => void>();
 
@@ -42,8 +45,10 @@ function settle(): void {
 }
 
 function book(): void {
-  for (let account: Account | null = current; account !== null; account = account.parent)
-    account.ticks += quantum - meter.left;
+  if (current.mutes > 0) current.mutedTicks += quantum - meter.left;
+  else
+    for (let account: Account | null = current; account !== null; account = account.parent)
+      account.ticks += quantum - meter.left;
   meter.left = quantum;
 }
 
@@ -57,7 +62,19 @@ export function switchTo(account: Account): void {
 }
 
 /** Returns the exact ticks of the current account, or of one above it. */
-export const ticksOf = (account: Account): number => account.ticks + quantum - meter.left;
+export const ticksOf = (account: Account): number => account.ticks + (current.mutes > 0 ? 0 : quantum - meter.left);
+
+/** Stops charging the calling task for `spend` until the returned function is called. For work whose amount depends on
+ *  timing: the caller charges an estimate with `spendSeconds` instead. */
+export function muteWork(): () => void {
+  const account = current;
+  book();
+  account.mutes++;
+  return () => {
+    book();
+    account.mutes--;
+  };
+}
 
 /** Thrown through a computation to abandon it. Code that catches errors must pass it on. */
 export class OutOfWork extends Error {}

@@ -1,3 +1,4 @@
+import { stopwatch } from "../runtime/index.ts";
 import { Evaluator } from "../term/evaluate.ts";
 import { FALSE, TRUE, type Term, type TermTable } from "../term/term-table.ts";
 import { CnfWriter } from "./cnf.ts";
@@ -49,13 +50,13 @@ class DimacsSolver implements Solver {
 
   async check(assumptions: readonly Term[], limits: CheckLimits = {}): Promise<Answer> {
     if (assumptions.includes(FALSE)) return { kind: "unsat", core: [FALSE] };
-    const began = performance.now();
+    const elapsed = stopwatch();
     const units = assumptions.filter((t) => t !== TRUE).map((t) => `${this.#cnf.assumption(t)} 0\n`);
     const header = `p cnf ${this.#variables} ${this.#clauses + units.length}\n`;
     const [program, ...programArguments] = invocations[this.name];
     const result = await runCommand(program, programArguments, [header, ...this.#chunks, ...units], limits);
     this.#checks++;
-    this.#seconds += (performance.now() - began) / 1000;
+    this.#seconds += elapsed();
     if (result.kind === "failed") return { kind: "unknown", reason: "incomplete", detail: result.detail };
     if (result.kind !== "done") return { kind: "unknown", reason: result.kind };
     if (/^(s )?UNSAT/m.test(result.output)) return { kind: "unsat", core: assumptions };

@@ -1,8 +1,6 @@
+import { tuning, workwatch } from "../runtime/index.ts";
 import type { Term } from "../term/term-table.ts";
-import type { Answer, CheckLimits, Solver } from "./solver.ts";
-
-/** Seconds that the second solver may take altogether: as many as the program took, up to `most`, and `least` more. */
-const patience = { least: 1, most: 60 };
+import { type Answer, type CheckLimits, deadlineOf, type Solver, timeLimitOf } from "./solver.ts";
 
 /** A program that Talus has not brought along, with its answers checked: a model by evaluating the formula, and
  *  "unsat", which no program proves here, by asking `own` as well. On the shipped specs that takes our core no longer
@@ -16,6 +14,7 @@ class DoubleChecked implements Solver {
   readonly #program: Solver;
   readonly #own: Solver;
   readonly #asserted: Term[] = [];
+  #worked = 0; // by `own`
   #trusted: "both" | "program" | "own" = "both";
 
   constructor(program: Solver, own: Solver) {
@@ -42,7 +41,7 @@ class DoubleChecked implements Solver {
 
   async check(assumptions: readonly Term[], { conflicts: _, ...limits }: CheckLimits = {}): Promise<Answer> {
     if (this.#trusted === "own") return this.#own.check(assumptions, limits);
-    const end = performance.now() + (limits.milliseconds ?? Infinity);
+    const deadline = deadlineOf(limits);
     const answer = await this.#program.check(assumptions, limits);
     const wrongModel =
       answer.kind === "sat" && ![...this.#asserted, ...assumptions].every((t) => answer.model.truth(t));
@@ -51,16 +50,22 @@ class DoubleChecked implements Solver {
       return wrongModel
         ? { kind: "unknown", reason: "incomplete", detail: `${this.#program.name} gave a wrong model` }
         : answer;
-    const left = Math.max(1, Math.min(end - performance.now(), wrongModel ? Infinity : this.#patience()));
-    const second = await this.#own.check(assumptions, left === Infinity ? limits : { ...limits, milliseconds: left });
+    const budget = wrongModel ? {} : { workSeconds: this.#budget() };
+    const worked = workwatch();
+    const second = await this.#own.check(assumptions, { ...limits, ...timeLimitOf(deadline), ...budget });
+    this.#worked += worked();
     if (wrongModel || second.kind === "sat") this.#trusted = "own";
     else if (second.kind === "unknown") this.#trusted = "program";
     return this.#trusted === "program" ? answer : second;
   }
 
-  /** Milliseconds that are left for second answers. */
-  #patience(): number {
-    return 1000 * (patience.least + Math.min(secondsOf(this.#program), patience.most) - secondsOf(this.#own));
+  /** Returns the work seconds that are left for second answers; always enough for an easy one. */
+  #budget(): number {
+    const { min, max } = tuning.solvers.confirm;
+    return Math.max(
+      tuning.scheduler.slice,
+      tuning.budgets.margin * (min + Math.min(secondsOf(this.#program), max)) - this.#worked,
+    );
   }
 
   statistics(): Readonly<Record<string, number>> {

@@ -1,23 +1,19 @@
-import { nextTurn } from "../runtime/next-turn.ts";
+import { tuning, workwatch } from "../runtime/index.ts";
 import type { Term } from "../term/term-table.ts";
-import type { Slots } from "../base/slots.ts";
+import { Slots } from "../base/slots.ts";
 import type { Answer, CheckLimits, Solver } from "./solver.ts";
 
 export interface LanesOptions {
   /** Makes one more solver over the same table; `isApart`: it works outside this thread. */
   readonly more: (isApart: boolean) => Promise<Solver>;
-  /** For how many solvers there are processors; the lanes of several tables may share them. */
-  readonly slots: Slots;
-  /** Before this time, as performance.now() has it, the first solver works alone: small questions are answered sooner
-   *  than another thread starts. */
-  readonly from: number;
+  /** For how many solvers there are processors. */
+  readonly size: number;
+  /** Work seconds in which the first solver works alone: small queries are answered sooner than a thread starts. */
+  readonly secondsAlone: number;
 }
 
-/** The processor time that a further solver takes to start; less work than that is not worth one. */
-const startMilliseconds = 300;
-
-/** Lets messages in after so many milliseconds. */
-const slice = 50;
+/** Answers a query with this solver; each check must include `limits`. */
+type Answerer<Q> = (question: Q, solver: Solver, limits: CheckLimits) => Promise<void>;
 
 /** A further solver, and how much it knows of what is asserted. */
 interface Informed {
@@ -31,6 +27,7 @@ export class Lanes {
   readonly #first: Solver;
   readonly #options: LanesOptions;
   readonly #others: Informed[] = [];
+  readonly #worked = workwatch();
   #witness: Informed | undefined;
   readonly #asserted: Term[] = [];
 
@@ -61,57 +58,40 @@ export class Lanes {
     return this.#first.check(assumptions, limits);
   }
 
-  /** Calls `answer` with each question and a solver for it; who gets which depends on time. */
-  async each<Q>(questions: readonly Q[], answer: (question: Q, solver: Solver) => Promise<void>): Promise<void> {
-    const { slots, from } = this.#options;
-    const open = [...questions];
-    const lanes: Promise<void>[] = [];
-    let yielded = performance.now();
-    const lane = async (solverOf: () => Promise<Solver>, isOver: () => boolean): Promise<void> => {
-      await slots.take();
-      try {
-        const solver = open.length === 0 ? this.#first : await solverOf();
-        for (let question = open.shift(); question !== undefined; question = isOver() ? undefined : open.shift()) {
-          await answer(question, solver);
-          if (performance.now() - yielded < slice) continue;
-          await nextTurn();
-          yielded = performance.now();
-        }
-      } catch (error) {
-        open.length = 0; // the others end soon
-        throw error;
-      } finally {
-        slots.release();
-      }
-    };
-    const startOthers = (): void => {
-      // a solver in this thread would keep it from serving the others
-      const count = this.#first.isApart === true ? slots.size - 1 : slots.size;
-      for (let i = 0; i < Math.min(open.length - 1, count); i++) {
-        const other = lane(
-          () => this.#other(i),
-          () => false,
-        );
-        other.catch(() => undefined); // it is looked at below
-        lanes.push(other);
-      }
-    };
-    const own = lane(
-      () => Promise.resolve(this.#first),
-      () => lanes.length > 0 && this.#first.isApart !== true,
-    );
-    const now = performance.now();
-    const wait = (this.#others.length > 0 ? from : Math.max(from, now + startMilliseconds)) - now;
-    if (slots.size > 1 && wait <= 0) startOthers();
-    const timer = slots.size > 1 && wait > 0 ? setTimeout(startOthers, wait) : undefined;
-    try {
-      await own;
-      clearTimeout(timer);
-      await Promise.all(lanes);
-    } finally {
-      clearTimeout(timer);
-      await Promise.allSettled(lanes);
+  /** Calls `answer` with each query and a solver for it. */
+  async each<Q>(questions: readonly Q[], answer: Answerer<Q>): Promise<void> {
+    const { size, secondsAlone } = this.#options;
+    const from = this.#others.length > 0 ? 0 : Math.max(secondsAlone, this.#worked() + tuning.solvers.poolStart);
+    for (const [i, question] of questions.entries()) {
+      if (size > 1 && i + 1 < questions.length && this.#worked() >= from)
+        return this.#share(questions.slice(i), answer);
+      await answer(question, this.#first, {});
     }
+  }
+
+  /** The solvers work in parallel, but this thread serves them in a fixed rotation, one reply at a time. So timing
+   *  affects neither their queries, nor the lemmas that they see, nor the work that is charged. */
+  async #share<Q>(open: Q[], answer: Answerer<Q>): Promise<void> {
+    const turn = new Slots(1);
+    const passTurn = (): Promise<void> => {
+      turn.release();
+      return turn.take();
+    };
+    // a solver in this thread would keep it from serving the others
+    const own = this.#first.isApart === true ? 1 : 0;
+    const lanes = Array.from({ length: Math.min(open.length, this.#options.size) }, async (_, i) => {
+      await turn.take();
+      try {
+        const solver = i < own ? this.#first : await this.#other(i - own);
+        for (let question = open.shift(); question !== undefined; question = open.shift())
+          await answer(question, solver, { passTurn });
+      } finally {
+        open.length = 0; // after an error the others end soon
+        turn.release();
+      }
+    });
+    await Promise.allSettled(lanes);
+    await Promise.all(lanes);
   }
 
   /** A solver that gets no questions from here: its models depend on nothing but what the caller asks it. */

@@ -1,11 +1,11 @@
+import { tuning, workwatch } from "../runtime/index.ts";
 import { invariant } from "../base/invariant.ts";
 import type { Term } from "../term/term-table.ts";
-import type { Answer, CheckLimits, Solver } from "./solver.ts";
+import { type Answer, budgetSpent, type CheckLimits, deadlineOf, type Solver, timeLimitOf } from "./solver.ts";
 
-/** Several solvers on one problem: the first that answers sat or unsat wins, the others are aborted. The first of the
- *  list gets `headStartMilliseconds` alone, because an aborted solver may have to start anew, which many quick
- *  questions should not pay for. Unknown only if all say so. */
-export function portfolioSolver(solvers: readonly Solver[], headStartMilliseconds = 500): Solver {
+/** Several solvers on one problem. They take turns with growing budgets, in the order of the list, until one answers sat
+ *  or unsat. Unknown only if all say so. */
+export function portfolioSolver(solvers: readonly Solver[]): Solver {
   invariant(solvers.length > 0, "a portfolio has a solver");
   const wins = new Map<string, number>();
   return {
@@ -14,7 +14,7 @@ export function portfolioSolver(solvers: readonly Solver[], headStartMillisecond
       for (const solver of solvers) solver.assert(t);
     },
     async check(assumptions: readonly Term[], limits: CheckLimits = {}): Promise<Answer> {
-      const { winner, answer } = await race(solvers, assumptions, limits, headStartMilliseconds);
+      const { winner, answer } = await takeTurns(solvers, assumptions, limits);
       if (winner !== null) wins.set(winner.name, (wins.get(winner.name) ?? 0) + 1);
       return answer;
     },
@@ -22,7 +22,7 @@ export function portfolioSolver(solvers: readonly Solver[], headStartMillisecond
       const entries = solvers.flatMap((s) =>
         Object.entries(s.statistics()).map(([key, value]) => [`${s.name} ${key}`, value] as const),
       );
-      const seconds = Math.max(...solvers.map((s) => s.statistics().seconds ?? 0));
+      const seconds = solvers.reduce((sum, s) => sum + (s.statistics().seconds ?? 0), 0);
       return {
         ...Object.fromEntries(entries),
         ...Object.fromEntries([...wins].map(([name, n]) => [`${name} wins`, n])),
@@ -40,57 +40,22 @@ interface Result {
   readonly answer: Answer;
 }
 
-/** Waits until all solvers have come to rest, so that each is free for the next question. */
-async function race(
+async function takeTurns(
   solvers: readonly Solver[],
   assumptions: readonly Term[],
-  limits: CheckLimits,
-  headStart: number,
+  { conflicts: _, ...limits }: CheckLimits,
 ): Promise<Result> {
-  const stop = new AbortController();
-  const abort = (): void => stop.abort();
-  limits.signal?.addEventListener("abort", abort);
-  if (limits.signal?.aborted === true) abort();
-  let best: Result = { winner: null, answer: { kind: "unknown", reason: "interrupted" } };
-  const began = performance.now();
-  const run = async (solver: Solver, place: number): Promise<void> => {
-    if (place > 0) await pause(headStart, stop.signal);
-    if (best.winner !== null) return;
-    const left =
-      limits.milliseconds === undefined
-        ? {}
-        : { milliseconds: Math.max(1, limits.milliseconds - (performance.now() - began)) };
-    const answer = await solver.check(assumptions, { ...left, signal: stop.signal });
-    if (best.winner !== null) return;
-    if (answer.kind !== "unknown") {
-      best = { winner: solver, answer };
-      abort();
-    } else if (
-      limits.signal?.aborted !== true &&
-      (best.answer.kind !== "unknown" || best.answer.reason === "interrupted")
-    )
-      best = { winner: null, answer };
-  };
-  try {
-    await Promise.all(solvers.map(run));
-  } finally {
-    limits.signal?.removeEventListener("abort", abort);
+  const deadline = deadlineOf(limits);
+  const worked = workwatch();
+  const open = new Set(solvers);
+  for (let turn: number = tuning.solvers.firstTurn; ; turn *= 2) {
+    for (const solver of open) {
+      const workSeconds = Math.min(turn, (limits.workSeconds ?? Infinity) - worked());
+      if (workSeconds <= 0) return { winner: null, answer: budgetSpent };
+      const answer = await solver.check(assumptions, { ...limits, ...timeLimitOf(deadline), workSeconds });
+      if (answer.kind !== "unknown") return { winner: solver, answer };
+      if (answer.detail !== budgetSpent.detail) open.delete(solver);
+      if (open.size === 0 || answer.reason === "timeout") return { winner: null, answer };
+    }
   }
-  return best;
-}
-
-/** Resolves after the time, or at once when the signal aborts. */
-function pause(milliseconds: number, signal: AbortSignal): Promise<void> {
-  return new Promise((resolve) => {
-    if (signal.aborted) return resolve();
-    const timer = setTimeout(resolve, milliseconds);
-    signal.addEventListener(
-      "abort",
-      () => {
-        clearTimeout(timer);
-        resolve();
-      },
-      { once: true },
-    );
-  });
 }

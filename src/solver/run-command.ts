@@ -1,8 +1,9 @@
+import { checkpoint, deadlineIn, repeatEvery, spendSeconds, tuning } from "../runtime/index.ts";
 import { spawn, type ChildProcess } from "node:child_process";
 import { accessSync, constants } from "node:fs";
 import { delimiter, join } from "node:path";
 import { type Leftover, noteLeftover } from "../base/leftover.ts";
-import type { CheckLimits } from "./solver.ts";
+import { budgetSpent, type CheckLimits, deadlineOf } from "./solver.ts";
 import { SolverUnavailable } from "./solver-unavailable.ts";
 
 /** Throws `SolverUnavailable` unless the program can be run. */
@@ -24,14 +25,29 @@ export type CommandResult =
   | { readonly kind: "failed"; readonly detail: string };
 
 /** Runs a program with these chunks as its input and gives back what it prints; kills it at a limit. The exit code is
- *  left to the reader of the output, since SAT solvers say 10 and 20. */
-export function runCommand(
+ *  left to the reader of the output, since SAT solvers say 10 and 20. A program's work cannot be counted, so the
+ *  caller is charged its time: with an external solver, a run depends on the load. */
+export async function runCommand(
   command: string,
   args: readonly string[],
   input: Iterable<string>,
   limits: CheckLimits,
 ): Promise<CommandResult> {
-  if (limits.signal?.aborted === true) return Promise.resolve({ kind: "interrupted" });
+  if (limits.signal?.aborted === true) return { kind: "interrupted" };
+  const running = spawnCommand(command, args, input, limits);
+  await limits.passTurn?.();
+  const stopCharging = repeatEvery(tuning.scheduler.slice, () => spendSeconds(tuning.scheduler.slice));
+  const result = await running.finally(stopCharging);
+  await checkpoint(limits.signal);
+  return result;
+}
+
+function spawnCommand(
+  command: string,
+  args: readonly string[],
+  input: Iterable<string>,
+  limits: CheckLimits,
+): Promise<CommandResult> {
   return new Promise((resolve) => {
     // In a group of its own, so that whatever it starts ends with it.
     const child = spawn(command, args, { stdio: ["pipe", "pipe", "pipe"], detached: true });
@@ -39,19 +55,22 @@ export function runCommand(
     if (leftover !== null) noteLeftover(leftover, true);
     const output: string[] = [];
     let errors = "";
-    let ending: "timeout" | "interrupted" | undefined;
-    const end = (why: "timeout" | "interrupted"): void => {
+    let ending: CommandResult | undefined;
+    const end = (why: CommandResult): void => {
       ending = why;
       killGroup(child);
     };
-    const abort = (): void => end("interrupted");
+    const abort = (): void => end({ kind: "interrupted" });
     limits.signal?.addEventListener("abort", abort);
-    const timer = limits.milliseconds === undefined ? undefined : setTimeout(() => end("timeout"), limits.milliseconds);
+    const timers = [
+      deadlineOf(limits).onExpiry(() => end({ kind: "timeout" })),
+      deadlineIn(limits.workSeconds ?? null).onExpiry(() => end({ kind: "failed", detail: budgetSpent.detail })),
+    ];
     const finish = (result: CommandResult): void => {
       if (leftover !== null) noteLeftover(leftover, false);
-      clearTimeout(timer);
+      for (const cancel of timers) cancel();
       limits.signal?.removeEventListener("abort", abort);
-      resolve(ending === undefined ? result : { kind: ending });
+      resolve(ending ?? result);
     };
     child.stdout.setEncoding("utf8").on("data", (text: string) => output.push(text));
     child.stderr.setEncoding("utf8").on("data", (text: string) => {

@@ -1,3 +1,4 @@
+import { stopwatch } from "../runtime/index.ts";
 import { Evaluator } from "../term/evaluate.ts";
 import { FALSE, TRUE, type Term, type TermTable } from "../term/term-table.ts";
 import { requireCommand, runCommand } from "./run-command.ts";
@@ -45,11 +46,11 @@ class SmtLibSolver implements Solver {
 
   async check(assumptions: readonly Term[], limits: CheckLimits = {}): Promise<Answer> {
     if (assumptions.includes(FALSE)) return { kind: "unsat", core: [FALSE] };
-    const began = performance.now();
+    const elapsed = stopwatch();
     const dialect = dialects[this.name];
     const result = await runCommand(dialect.command, dialect.arguments, this.#script(dialect, assumptions), limits);
     this.#checks++;
-    this.#seconds += (performance.now() - began) / 1000;
+    this.#seconds += elapsed();
     if (result.kind === "failed") return { kind: "unknown", reason: "incomplete", detail: result.detail };
     if (result.kind !== "done") return { kind: "unknown", reason: result.kind };
     const word = /^(sat|unsat|unknown)$/m.exec(result.output)?.[1];

@@ -34,6 +34,8 @@ export interface CheckLimits {
   /** The answer is "unknown" for "timeout" after so many conflicts of the propositional core. Other solvers take no notice. */
   readonly conflicts?: number;
   readonly signal?: AbortSignal;
+  /** Awaited after each request to a thread or a program, before its reply: a pool serves its other solvers meanwhile. */
+  readonly passTurn?: () => Promise<void>;
 }
 
 /** An incremental solver over the terms of one table. Terms are sent when they are first used. */

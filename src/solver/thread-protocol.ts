@@ -30,7 +30,7 @@ export interface ThreadRequest {
   /** What others have learned, see `flatLemmas`. */
   readonly lemmas: Int32Array;
   readonly assumptions: Int32Array;
-  readonly limits: Omit<CheckLimits, "signal">;
+  readonly limits: Omit<CheckLimits, "signal" | "passTurn">;
 }
 
 /** To the main thread. */

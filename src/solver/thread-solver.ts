@@ -90,7 +90,8 @@ export class ThreadSolver implements Solver {
       const worker = (this.#worker ??= this.#startWorker());
       const conflicts = lastConflict - (this.#counts.conflicts ?? 0);
       const slice = { ...limits, ...timeLimitOf(deadline), conflicts, workSeconds };
-      const ending = await this.#ask(worker, this.#request(literals, slice), slice);
+      const asked = this.#ask(worker, this.#request(literals, slice), slice);
+      const [ending] = await Promise.all([asked, limits.passTurn?.()]);
       spend(ticks.request);
       if (ending.kind === "reply") this.#slices.end(ending.reply.workSeconds ?? 0);
       const answer = this.#answer(ending, literals);
@@ -126,7 +127,7 @@ export class ThreadSolver implements Solver {
     void worker?.terminate();
   }
 
-  #request(assumptions: readonly Term[], { signal: _, ...limits }: CheckLimits): ThreadRequest {
+  #request(assumptions: readonly Term[], { signal: _, passTurn: __, ...limits }: CheckLimits): ThreadRequest {
     const assertions = this.#asserted.slice(this.#sent);
     this.#sent = this.#asserted.length;
     const definitions = this.#encoder.packet([...assertions, ...assumptions]);

@@ -1,4 +1,4 @@
-import { timerMilliseconds } from "../runtime/timer-milliseconds.ts";
+import { deadlineIn } from "../runtime/index.ts";
 import { spawn } from "node:child_process";
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -96,9 +96,9 @@ function start(args: readonly string[], directory: string, settings: TlcSettings
       stopped = true;
       child.kill("SIGKILL");
     };
-    const timer = settings.milliseconds === null ? null : setTimeout(stop, timerMilliseconds(settings.milliseconds));
+    const cancelTimer = deadlineIn(settings.milliseconds === null ? null : settings.milliseconds / 1000).onExpiry(stop);
     const end = (answer: TlcAnswer): void => {
-      if (timer !== null) clearTimeout(timer);
+      cancelTimer();
       settings.signal.removeEventListener("abort", stop);
       if (leftover !== null) noteLeftover(leftover, false);
       done(answer);

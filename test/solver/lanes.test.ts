@@ -1,5 +1,4 @@
 import { expect, test } from "vitest";
-import { Slots } from "../../src/base/slots.ts";
 import { createSolver, Lanes } from "../../src/solver/index.ts";
 import { type Term, TermTable } from "../../src/term/term-table.ts";
 import { pigeonhole } from "./circuits.ts";
@@ -9,7 +8,7 @@ import { pigeonhole } from "./circuits.ts";
 async function ask(name: "auto" | "z3", size: number, holes: number): Promise<readonly [readonly string[], number]> {
   const table = new TermTable();
   const make = (isApart: boolean): ReturnType<typeof createSolver> => createSolver(name, table, { isApart });
-  const lanes = new Lanes(await make(false), { slots: new Slots(size), from: 0, more: () => make(true) });
+  const lanes = new Lanes(await make(false), { size, secondsAlone: 0, more: () => make(true) });
   const [a, b] = [table.fresh(), table.fresh()];
   lanes.assert(table.or(a, b));
   const questions = Array.from({ length: 12 }, (_, i): readonly Term[] =>
@@ -17,9 +16,9 @@ async function ask(name: "auto" | "z3", size: number, holes: number): Promise<re
   );
   const answers = new Map<readonly Term[], string>();
   const solvers = new Set<unknown>();
-  await lanes.each(questions, async (question, solver) => {
+  await lanes.each(questions, async (question, solver, limits) => {
     solvers.add(solver);
-    answers.set(question, (await solver.check(question)).kind);
+    answers.set(question, (await solver.check(question, limits)).kind);
   });
   lanes.dispose();
   return [questions.map((question) => answers.get(question) ?? "none"), solvers.size];
@@ -52,11 +51,11 @@ test("the propositional core in a thread of its own finds the models and cores o
 test("an error in a question ends all lanes", async () => {
   const table = new TermTable();
   const make = (): ReturnType<typeof createSolver> => createSolver("sat", table, { isApart: true });
-  const lanes = new Lanes(await make(), { slots: new Slots(3), from: 0, more: make });
+  const lanes = new Lanes(await make(), { size: 3, secondsAlone: 0, more: make });
   const asked: number[] = [];
-  const failing = lanes.each([...Array(100).keys()], async (question, solver) => {
+  const failing = lanes.each([...Array(100).keys()], async (question, solver, limits) => {
     asked.push(question);
-    await solver.check([table.fresh()]);
+    await solver.check([table.fresh()], limits);
     if (question === 4) throw new Error("no");
   });
   await expect(failing).rejects.toThrow("no");

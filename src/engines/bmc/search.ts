@@ -1,7 +1,8 @@
+import { type Deadline, deadlineIn, stopwatch } from "../../runtime/index.ts";
 import { InternalError } from "../../base/invariant.ts";
 import type { Diagnostic } from "../../diagnostic/diagnostic.ts";
 import type { Expr, Problem } from "../../ir/ir.ts";
-import type { Answer, Solver } from "../../solver/solver.ts";
+import { type Answer, type Solver, timeLimitOf } from "../../solver/solver.ts";
 import {
   type Machine,
   OrderMatters,
@@ -57,7 +58,8 @@ export class Search {
   readonly #options: CheckOptions;
   readonly #reporter: Reporter;
   readonly #steps: Step[] = []; // steps[k].state is the state after k steps
-  readonly #begin = performance.now();
+  readonly #elapsed = stopwatch();
+  readonly #deadline: Deadline;
   readonly #vacuity: Vacuity | null;
   readonly #assertions: Assertions;
   readonly #liveness: BoundedLiveness | null;
@@ -68,12 +70,11 @@ export class Search {
     this.#machine = machine;
     this.#solver = solver;
     this.#options = options;
+    this.#deadline = deadlineIn(options.timeoutSeconds);
     this.#reporter = reporter;
     this.#vacuity =
       options.findVacuous === true
-        ? new Vacuity(problem, machine, (assumptions, milliseconds) =>
-            this.#check(assumptions, emptyChecks, milliseconds),
-          )
+        ? new Vacuity(problem, machine, (assumptions, budget) => this.#check(assumptions, emptyChecks, budget))
         : null;
     this.#assertions = new Assertions(machine, solver);
     this.crossCheck = options.crossCheck === false ? null : new BoundedCrossCheck(problem, machine, solver, options);
@@ -341,22 +342,17 @@ export class Search {
     return false;
   }
 
-  async #check(assumptions: readonly Term[], { about, span }: Subject, most = Infinity): Promise<Answer> {
+  async #check(assumptions: readonly Term[], { about, span }: Subject, workSeconds?: number): Promise<Answer> {
     const { profiler } = this.#options;
-    const answer = (): Promise<Answer> => this.#answer(assumptions, most);
+    const answer = (): Promise<Answer> => this.#answer(assumptions, workSeconds);
     return profiler === undefined ? answer() : profiler.ask(about, span, answer);
   }
 
-  async #answer(assumptions: readonly Term[], most: number): Promise<Answer> {
-    const { timeoutSeconds, signal } = this.#options;
+  async #answer(assumptions: readonly Term[], workSeconds?: number): Promise<Answer> {
+    const { signal } = this.#options;
     if (signal.aborted) return { kind: "unknown", reason: "interrupted" };
-    const milliseconds = Math.min(
-      most,
-      timeoutSeconds === null ? Infinity : timeoutSeconds * 1000 - (performance.now() - this.#begin),
-    );
-    if (milliseconds === Infinity) return this.#solver.check(assumptions, { signal });
-    if (milliseconds <= 0) return { kind: "unknown", reason: "timeout" };
-    return this.#solver.check(assumptions, { signal, milliseconds });
+    if (this.#deadline.expired()) return { kind: "unknown", reason: "timeout" };
+    return this.#solver.check(assumptions, { signal, workSeconds, ...timeLimitOf(this.#deadline) });
   }
 
   #stop(answer: Extract<Answer, { kind: "unknown" }>): false {
@@ -396,7 +392,7 @@ export class Search {
       depth,
       phase,
       done,
-      seconds: (performance.now() - this.#begin) / 1000,
+      seconds: this.#elapsed(),
       terms: this.#machine.m.terms.size,
       solver: this.#solver.name,
     });

@@ -1,3 +1,4 @@
+import { tuning, workwatch } from "../../runtime/index.ts";
 import type { Diagnostic } from "../../diagnostic/diagnostic.ts";
 import { checksOf } from "../../ir/checks-of.ts";
 import type { Problem } from "../../ir/ir.ts";
@@ -11,21 +12,17 @@ import { keyOf, type NamedAction, namedActions } from "../named-actions.ts";
 import { noStates } from "../no-states.ts";
 import { type Untaken, untakenFindings } from "../untaken.ts";
 
-/** Asks the solver of the search, under what it has asserted so far, for at most so many milliseconds. */
-export type Ask = (assumptions: readonly Term[], milliseconds: number) => Promise<Answer>;
-
-/** Time that the questions below may take: so much in any case, and this share of the search. */
-const leastMilliseconds = 1_000;
-const share = 0.1;
+/** Asks the solver of the search, under what it has asserted so far, for at most so many work seconds. */
+export type Ask = (assumptions: readonly Term[], workSeconds: number) => Promise<Answer>;
 
 /** Watches a search for signs that it could not have found anything: an Init without states, constraints that cut every
  *  behaviour off, actions that are never taken, invariants that nothing could violate. What is not decided within its
- *  time is not reported. */
+ *  budget is not reported. */
 export class Vacuity {
   readonly #problem: Problem;
   readonly #machine: Machine;
   readonly #ask: Ask;
-  readonly #begin = performance.now();
+  readonly #worked = workwatch();
   readonly #untaken: Map<string, NamedAction>;
   readonly #idle: Set<string>;
   #spent = 0;
@@ -131,12 +128,12 @@ export class Vacuity {
   }
 
   async #query(t: Term): Promise<Answer | null> {
-    const left = Math.max(leastMilliseconds, (performance.now() - this.#begin) * share) - this.#spent;
+    const left = Math.max(tuning.vacuity.min, this.#worked() * tuning.vacuity.share) - this.#spent;
     if (left <= 0) this.#decided = false;
     if (!this.#decided) return null;
-    const from = performance.now();
+    const from = this.#worked();
     const answer = await this.#ask(t === TRUE ? [] : [t], left);
-    this.#spent += performance.now() - from;
+    this.#spent += this.#worked() - from;
     if (answer.kind !== "unknown") return answer;
     this.#decided = false;
     return null;

@@ -1,3 +1,4 @@
+import { deadlineIn } from "../../runtime/index.ts";
 import { withoutChecks } from "../../ir/checks-of.ts";
 import type { Problem } from "../../ir/ir.ts";
 import type { Trace } from "../../trace/trace.ts";
@@ -41,8 +42,8 @@ export async function compareLiveness(problem: Problem, settings: LivenessSettin
   const names = livenessNames(problem);
   if (names.length === 0) return noLiveness;
   const { options, share, engines } = settings;
-  const end = endOf(share(0.2));
-  const expired = (): boolean => options.signal.aborted || performance.now() > end;
+  const deadline = deadlineIn(share(0.2));
+  const expired = (): boolean => options.signal.aborted || deadline.expired();
   const finite = engines.enumerate(about(problem, []), { depth: Infinity, states: mostStates, expired }).complete;
   const opinions = [
     await opinionsOf("check", names, async (some) => {
@@ -76,10 +77,6 @@ function about(problem: Problem, names: readonly string[]): Problem {
     view: null,
     symmetry: null,
   };
-}
-
-function endOf(seconds: number | null): number {
-  return seconds === null ? Infinity : performance.now() + seconds * 1000;
 }
 
 /** A counterexample that the engine itself has refused is one, too: it is judged once more below. */

@@ -1,3 +1,5 @@
+import { deadlineIn } from "../../runtime/index.ts";
+import { timeLimitOf } from "../../solver/solver.ts";
 import { isEncodingName } from "../../../encodings/index.ts";
 import { createLevelled, replay } from "../../explicit/index.ts";
 import { withoutChecks } from "../../ir/checks-of.ts";
@@ -137,9 +139,8 @@ const nothingSpent = { solverSeconds: 0, terms: 0 };
 
 /** Seconds for the next part of the work: so much of what is left of the time limit, null without one. */
 function sharesOf(total: number | null): (fraction: number) => number | null {
-  const begin = performance.now();
-  return (fraction) =>
-    total === null ? null : Math.max(0.001, (total - (performance.now() - begin) / 1000) * fraction);
+  const { left } = deadlineIn(total);
+  return (fraction) => (total === null ? null : Math.max(0.001, (left() ?? 0) * fraction));
 }
 
 /** Assumptions, and nothing else, are judged by the same evaluator for all engines here: only TLC can say something
@@ -206,17 +207,15 @@ function enumerateWith(
   seconds: number | null,
   engines: Engines,
 ): Enumeration {
-  const begin = performance.now();
-  const limit = seconds === null ? Infinity : seconds * 1000;
-  const expired = (): boolean => options.signal.aborted || performance.now() - begin > limit;
+  const deadline = deadlineIn(seconds);
+  const expired = (): boolean => options.signal.aborted || deadline.expired();
   return engines.enumerate(problem, { depth: options.length, states: options.states, expired });
 }
 
 function symbolicSettings(options: CheckOptions, seconds: number | null): AcceptanceOptions {
-  const until = seconds === null ? null : performance.now() + seconds * 1000;
+  const deadline = deadlineIn(seconds);
   const { signal } = options;
-  const limits = (): CheckLimits =>
-    until === null ? { signal } : { signal, milliseconds: Math.max(1, until - performance.now()) };
+  const limits = (): CheckLimits => ({ signal, ...timeLimitOf(deadline) });
   return {
     solver: isSolverName(options.solver) ? options.solver : "auto",
     encoding: isEncodingName(options.encoding) ? options.encoding : "mixed",

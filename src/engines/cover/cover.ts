@@ -1,3 +1,4 @@
+import { stopwatch } from "../../runtime/index.ts";
 import type { Sources } from "../../diagnostic/index.ts";
 import { createLevelled } from "../../explicit/index.ts";
 import { checksOf } from "../../ir/checks-of.ts";
@@ -91,7 +92,7 @@ class Search {
   /** What ended the search; null where no state is left, or nothing to cover. */
   async run({ step }: Reporter): Promise<CoverReport["cut"]> {
     const { length, most } = this.#options;
-    const start = performance.now();
+    const elapsed = stopwatch();
     const limits = new Limits(this.#options);
     const { evaluator, atLevel } = this.#levelled;
     for (const { values } of evaluator.initialStates(this.#problem.init)) this.#add(values, null);
@@ -99,7 +100,7 @@ class Search {
       const from = this.states[i];
       if (from.depth > this.depth) {
         const states = { generated: this.#generated, distinct: this.states.length, queue: this.states.length - i };
-        step({ depth: this.depth, done: true, seconds: (performance.now() - start) / 1000, terms: 0, states });
+        step({ depth: this.depth, done: true, seconds: elapsed(), terms: 0, states });
       }
       this.depth = from.depth;
       if (from.depth === length) return "length";

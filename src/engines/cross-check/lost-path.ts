@@ -1,3 +1,4 @@
+import { tuning } from "../../runtime/index.ts";
 import type { Answer, CheckLimits } from "../../solver/solver.ts";
 import type { Machine, StateSym } from "../../symbolic/index.ts";
 import { hasIntegers } from "../../term/has-integers.ts";
@@ -6,7 +7,6 @@ import type { Trace } from "../../trace/trace.ts";
 import type { Value } from "../../value/value.ts";
 import { keyOf } from "../named-actions.ts";
 import { hashOf } from "../state-map.ts";
-import { tuning } from "../../runtime/index.ts";
 import { Disagreement } from "./disagreement.ts";
 import { Matcher } from "./matcher.ts";
 import { type Sample, statesWithin } from "./sample.ts";
@@ -30,7 +30,7 @@ export async function lostPath(encoding: Encoding, paths: readonly Trace[]): Pro
   const matcher = new Matcher(m, encoding.groups ?? []);
   const limits = {
     conflicts: tuning.crossCheck.conflicts,
-    ...(encoding.hasIntegers ? { milliseconds: tuning.crossCheck.z3Milliseconds } : {}),
+    ...(encoding.hasIntegers ? { workSeconds: tuning.crossCheck.z3Seconds } : {}),
   };
   const marks = { seen: new Uint8Array(0) };
   const isSupported = (t: Term): boolean => {

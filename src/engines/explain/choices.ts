@@ -18,7 +18,7 @@ import { NoAnswer } from "../compare/symbolic-states.ts";
 import type { Counterexample } from "../verdict.ts";
 import { type Fact, factExpr, factsOf } from "./facts.ts";
 import type { Flow } from "./flow.ts";
-import { badTerm, type Unrolling, unroll } from "./unroll.ts";
+import { badTerm, throwAtLimit, type Unrolling, unroll } from "./unroll.ts";
 
 /** What of one state of a trace, and of the step to it, has to be as it is. */
 export interface ForcedState {
@@ -223,9 +223,10 @@ class Chooser {
 
   async #check(assumptions: readonly Term[]): Promise<Exclude<Answer, { kind: "unknown" }>> {
     const limits = this.#options.limits();
-    if (limits.milliseconds !== undefined && limits.milliseconds <= 0) throw new NoAnswer(timeIsUp);
+    throwAtLimit(limits);
     const answer = await this.#solver.check(assumptions, limits);
-    if (answer.kind === "unknown") throw new NoAnswer(answer.reason === "timeout" ? timeIsUp : answer.reason);
+    if (answer.kind === "unknown")
+      throw new NoAnswer(answer.reason === "timeout" ? timeIsUp : (answer.detail ?? answer.reason));
     return answer;
   }
 }

@@ -1,8 +1,8 @@
+import { metered, ticksPerSecond } from "../../runtime/index.ts";
 import type { Sources } from "../../diagnostic/index.ts";
 import type { Problem } from "../../ir/ir.ts";
 import { type Flow, flowOf } from "./flow.ts";
 import type { Counterexample } from "../verdict.ts";
-import { within } from "./scene.ts";
 import { type Why, whyOf } from "./why.ts";
 
 /** What the explicit evaluator has to say about a counterexample besides its states. */
@@ -13,15 +13,16 @@ export interface Explained {
 }
 
 /** What fails at the end of a counterexample, and what it follows from, each as far as it is known soon: null where
- *  finding it out takes more than `milliseconds`. */
+ *  finding it out takes more than `workSeconds`. */
 export function explainSoon(
   problem: Problem,
   verdict: Counterexample,
   sources: Sources,
-  milliseconds: number,
+  workSeconds: number,
 ): { readonly why: Why | null; readonly flow: Flow | null } {
-  const why = within(milliseconds, () => whyOf(problem, verdict, sources));
-  return { why, flow: why && within(milliseconds, () => flowOf(problem, verdict.trace, why.reads)) };
+  const within = <T>(explain: () => T): T | null => metered(workSeconds * ticksPerSecond, explain).result ?? null;
+  const why = within(() => whyOf(problem, verdict, sources));
+  return { why, flow: why && within(() => flowOf(problem, verdict.trace, why.reads)) };
 }
 
 /** Explains a counterexample: what is wrong at its end, down to the values, and the places of its states that this

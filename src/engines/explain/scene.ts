@@ -1,3 +1,4 @@
+import { spend, ticks } from "../../runtime/index.ts";
 import { close, type Frame, type Part } from "../../config/part.ts";
 import type { Sources } from "../../diagnostic/index.ts";
 import { EvaluationError, type Evaluator, createLevelled, isUnlistable, witnessesIn } from "../../explicit/index.ts";
@@ -42,27 +43,9 @@ export function makeScene(
   };
 }
 
-/** When evaluating for an explanation has to end; see `within`. */
-let deadline = Infinity;
-
-class TooLate extends Error {}
-
-/** The result of explaining, or null where that takes more than so many milliseconds. */
-export function within<T>(milliseconds: number, explain: () => T): T | null {
-  deadline = performance.now() + milliseconds;
-  try {
-    return explain();
-  } catch (error) {
-    if (error instanceof TooLate) return null;
-    throw error;
-  } finally {
-    deadline = Infinity;
-  }
-}
-
 /** The value of a part; why it has none; null where it mentions something that is not bound here. */
 export function evaluate(scene: Scene, { expr, frames }: Part): Value | EvaluationError | null {
-  if (performance.now() > deadline) throw new TooLate();
+  spend(ticks.compilation);
   const closed = close({ expr, frames });
   if (freeLocals(closed).size > 0) return null;
   scene.enter();

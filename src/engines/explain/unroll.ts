@@ -1,6 +1,6 @@
 import { invariant } from "../../base/invariant.ts";
 import type { Problem } from "../../ir/ir.ts";
-import type { CheckLimits } from "../../solver/index.ts";
+import { budgetSpent, type CheckLimits } from "../../solver/solver.ts";
 import {
   initialStep,
   type Machine,
@@ -64,9 +64,7 @@ export function unroll(
     machine.levels.set(step.state, k + 1);
     const isLast = k === verdict.trace.states.length - 1;
     if (isLast && !looksAhead(verdict)) return { steps, following: null, inputs, reached };
-    const { milliseconds, signal } = limits();
-    if (signal?.aborted === true || (milliseconds !== undefined && milliseconds <= 0))
-      throw new NoAnswer("there was not enough time");
+    throwAtLimit(limits());
     const following = add(nextStep(machine, next, step.state));
     if (isLast) return { steps, following, inputs, reached };
     step = following;
@@ -110,4 +108,10 @@ function matches(claim: Target["claim"], verdict: Counterexample): boolean {
     case "assert":
       return claim.kind === "evaluation-error";
   }
+}
+
+/** Throws `NoAnswer` if one of the limits is reached. */
+export function throwAtLimit({ milliseconds = Infinity, workSeconds = Infinity, signal }: CheckLimits): void {
+  if (signal?.aborted === true || milliseconds <= 1) throw new NoAnswer("there was not enough time");
+  if (workSeconds <= 0) throw new NoAnswer(budgetSpent.detail);
 }

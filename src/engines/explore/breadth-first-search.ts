@@ -1,4 +1,4 @@
-import { every, tuning } from "../../runtime/index.ts";
+import { every, muteWork, tuning, workwatch } from "../../runtime/index.ts";
 import { Asymmetry } from "../../explicit/index.ts";
 import { LimitReached, type Limits } from "../limits.ts";
 import type { Reporter } from "../report.ts";
@@ -9,7 +9,8 @@ import { Explorer } from "./explorer.ts";
 import type { ExploreOptions, SearchStatistics } from "./explore-options.ts";
 import type { Finding } from "./finding.ts";
 import { FingerprintSet } from "./fingerprint-set.ts";
-import { Helpers } from "./helpers.ts";
+import { FlatRate } from "./flat-rate.ts";
+import { Helpers, isOutOfHeap } from "./helpers.ts";
 import { rebuildTrace } from "./rebuild-trace.ts";
 import type { Batch } from "./state-batches.ts";
 import { StateCodec } from "./state-codec.ts";
@@ -53,6 +54,11 @@ export class BreadthFirstSearch {
   readonly #isReportDue = every(tuning.progress);
   /** There is no memory for more fingerprints. */
   #isFull = false;
+  readonly #worked = workwatch();
+  #initialStates = 0;
+  /** Replaces counting from the start of the helpers on. */
+  #rate: FlatRate | null = null;
+  #unmute = (): void => {};
 
   constructor(tools: SearchTools, settings: BreadthFirstSettings, reporter: Reporter) {
     const { workers, limits, wantsGraph } = settings;
@@ -95,9 +101,15 @@ export class BreadthFirstSearch {
       if (isOutOfHeap(error)) return new LimitReached("memory").verdict(this.#steps);
       throw error;
     } finally {
+      this.#unmute();
       this.#tools.facts.shared.stop();
       await this.#helpers.end();
     }
+  }
+
+  /** Runs work on the finished graph, whose order depends on timing if there were several threads. */
+  onGraph<T>(work: () => Promise<T>): Promise<T> {
+    return this.#rate === null ? work() : this.#rate.pass(work);
   }
 
   holds(): Extract<Verdict, { kind: "holds" }> {
@@ -147,8 +159,11 @@ export class BreadthFirstSearch {
     const wrong = this.#explorer.start();
     if (wrong !== null) return this.#conclude(wrong);
     this.#begin(this.#explorer.takeBatches(), []);
+    this.#initialStates = this.#waiting;
     while (this.#waiting > 0 && this.#steps !== this.#settings.depth) {
+      const total = this.#tools.facts.shared.expanded + this.#waiting;
       const found = await this.#expandLevel();
+      this.#rate?.chargeUpTo(total); // the whole level, wherever a violation has ended it
       if (found !== null) return this.#conclude(found);
       this.#tell(true);
       const seen = await observe();
@@ -171,6 +186,7 @@ export class BreadthFirstSearch {
     const { shared } = this.#tools.facts;
     this.#helpers.learn(0, this.#codec.news());
     this.#startHelpers();
+    this.#helpers.throwIfCrashed();
     const isShared = this.#helpers.ready > 0 && this.#waiting >= worthSharing;
     shared.beginLevel(isShared ? this.#helpers.ready : 0);
     const others = isShared ? this.#helpers.expand(this.#steps, this.#level) : null;
@@ -206,6 +222,7 @@ export class BreadthFirstSearch {
         const finding = explorer.next(this.#steps + 1);
         if (finding !== null) return finding;
         if (!this.#limits.due) continue;
+        this.#rate?.chargeUpTo(shared.expanded);
         await this.#limits.pause(this.#bytes);
         this.#tell(false);
       }
@@ -218,7 +235,10 @@ export class BreadthFirstSearch {
   #startHelpers(): void {
     const { workers, startHelper, seed, aspect, wantsGraph, secondsAlone = 0 } = this.#settings;
     if (this.#helpers.started || startHelper === undefined || this.#waiting < worthSharing) return;
-    if (this.#tools.facts.duration() < secondsAlone) return;
+    if (workers === 1 || this.#worked() < secondsAlone) return;
+    const { expanded } = this.#tools.facts.shared;
+    this.#rate = new FlatRate(this.#worked() / Math.max(expanded, this.#initialStates) / workers, expanded);
+    this.#unmute = muteWork();
     for (let thread = 1; thread < workers; thread++) {
       this.#helpers.start(
         startHelper({
@@ -293,8 +313,4 @@ function shortest(findings: readonly Finding[]): Finding {
   const length = ({ claim }: Finding): number =>
     claim.kind === "deadlock" || (claim.kind === "evaluation-error" && claim.check === null) ? 0 : 1;
   return findings.reduce((a, b) => (length(b) < length(a) ? b : a));
-}
-
-function isOutOfHeap(error: unknown): boolean {
-  return error instanceof Error && "code" in error && error.code === "ERR_WORKER_OUT_OF_MEMORY";
 }

@@ -154,7 +154,7 @@ async function searchBehaviours(
     detail: `${liveness.names.join(", ")}: the VIEW leaves out what makes more than ${most} states, and behaviours are judged by whole states`,
   };
   const verdict = await search.run(async () => (await liveness.look()) ?? (graph.size > most ? tooMany : null));
-  if (verdict === null) return liveness.conclude(search.holds(), search.isCut, warn);
+  if (verdict === null) return search.onGraph(() => liveness.conclude(search.holds(), search.isCut, warn));
   return [verdict.kind === "unknown" ? (liveness.found ?? verdict) : verdict];
 }
 

@@ -43,6 +43,7 @@ export class Helpers {
   readonly #helpers: Helper[] = [];
   /** All of each thread's log so far. */
   readonly #logs: { readonly pages: SharedArrayBuffer[]; readonly index: SharedArrayBuffer[] }[];
+  readonly #crashes: unknown[] = [];
   readonly #onFull: () => void;
   readonly #onNote: (text: string) => void;
   readonly #onNews: (thread: number, news: LogPages) => void;
@@ -95,7 +96,13 @@ export class Helpers {
       link: null,
     };
     helper.port.on("message", (reply: HelperReply) => this.#receive(helper, reply));
+    helper.failure.catch((error: unknown) => this.#crashes.push(error));
     this.#helpers.push(helper);
+  }
+
+  /** Throws the error of a helper that has crashed, even before it got any work. */
+  throwIfCrashed(): void {
+    for (const error of this.#crashes) if (!isOutOfHeap(error)) throw error;
   }
 
   /** Adds to what is known of a thread's log. */
@@ -171,4 +178,9 @@ export class Helpers {
         return helper.level?.(reply);
     }
   }
+}
+
+/** Whether a helper has failed because its heap is full. */
+export function isOutOfHeap(error: unknown): boolean {
+  return error instanceof Error && "code" in error && error.code === "ERR_WORKER_OUT_OF_MEMORY";
 }

@@ -1,6 +1,5 @@
-import { linkedSignal } from "../../runtime/index.ts";
+import { deadlineIn, linkedSignal, stopwatch, workwatch } from "../../runtime/index.ts";
 import { invariant } from "../../base/invariant.ts";
-import { Slots } from "../../base/slots.ts";
 import { isEncodingName } from "../../../encodings/index.ts";
 import type { NamedExpr, Problem } from "../../ir/ir.ts";
 import { createSolver, isProgram, isSolverName, Lanes, LemmaLog, type Solver } from "../../solver/index.ts";
@@ -9,7 +8,7 @@ import { createMachine } from "../create-machine.ts";
 import { type Disagreement, type Sample, testInvariant } from "../cross-check/index.ts";
 import type { NamedAction } from "../named-actions.ts";
 import type { Reporter } from "../report.ts";
-import { Induction } from "./induction.ts";
+import { Induction, type InductionContext } from "./induction.ts";
 import { type Obligation, type Share, undecided } from "./obligation.ts";
 import type { Profiler } from "../../profile/index.ts";
 
@@ -45,7 +44,7 @@ export interface InductOptions {
   readonly isProving?: boolean;
   /** Threads that answer obligations, beside the one that writes them; absent: 1. */
   readonly workers?: number;
-  /** For so long one thread works alone; absent: 0. */
+  /** For so many work seconds one thread works alone; absent: 0. */
   readonly secondsAlone?: number;
   /** Decides these obligations only; absent: all. */
   readonly share?: Share;
@@ -77,13 +76,13 @@ export async function checkInductive(
     options.length >= 1 && options.maxErrors >= 1,
     "k-induction assumes at least one state, and an obligation has at least one counterexample",
   );
-  const begin = performance.now();
+  const clocks = { elapsed: stopwatch(), deadline: deadlineIn(options.timeoutSeconds) };
   const refused = new AbortController();
   const signal = linkedSignal(options.signal, refused.signal);
-  const report = await checkWithin(problem, { ...options, signal }, reporter, begin, Infinity, () => {
+  const report = await checkWithin(problem, { ...options, signal }, reporter, clocks, Infinity, () => {
     if (options.unfolds === true) refused.abort();
   });
-  return refused.signal.aborted ? checkWithin(problem, options, reporter, begin, fewUnfoldings) : report;
+  return refused.signal.aborted ? checkWithin(problem, options, reporter, clocks, fewUnfoldings) : report;
 }
 
 /** All parts have the same limit of `unfoldings`: one of them shows for all that no state needs more. `tooDeep` is called
@@ -92,7 +91,7 @@ async function checkWithin(
   problem: Problem,
   options: InductOptions,
   reporter: Reporter,
-  begin: number,
+  clocks: Pick<InductionContext, "elapsed" | "deadline">,
   unfoldings: number,
   tooDeep: () => void = () => {},
 ): Promise<InductReport> {
@@ -100,19 +99,19 @@ async function checkWithin(
   const solverName = options.solver;
   invariant(isEncodingName(encoding) && isSolverName(solverName), "encoding and solver are among the known ones");
   // a profile is of one thing at a time
-  const slots = new Slots(options.profiler === undefined ? (options.workers ?? 1) : 1);
-  const from = begin + (options.secondsAlone ?? 0) * 1000;
+  const size = options.profiler === undefined ? (options.workers ?? 1) : 1;
+  const worked = workwatch();
   const run = async <T>(kind: Obligation["kind"], part: (induction: Induction) => Promise<T>): Promise<Part<T>> => {
     const machine = createMachine(problem.program, encoding, { unfoldings }, options.profiler ?? null);
     const { terms } = machine.m;
-    const shared = { isProving: options.isProving, lemmas: slots.size === 1 ? undefined : new LemmaLog() };
+    const shared = { isProving: options.isProving, lemmas: size === 1 ? undefined : new LemmaLog() };
     const solvers = new Lanes(await createSolver(solverName, terms, shared), {
-      slots,
-      from,
-      // the witness hears nothing of the others: what it hears when would depend on time
+      size,
+      secondsAlone: (options.secondsAlone ?? 0) - worked(),
+      // the witness hears nothing of the others: its models would depend on their number
       more: (isApart): Promise<Solver> => createSolver(solverName, terms, isApart ? { isApart, ...shared } : {}),
     });
-    const induction = new Induction({ problem, machine, solvers, options, reporter, begin });
+    const induction = new Induction({ problem, machine, solvers, options, reporter, ...clocks });
     const { obligations } = induction;
     let result: T | null = null;
     try {
@@ -135,11 +134,11 @@ async function checkWithin(
       terms: machine.m.terms.size,
     };
   };
-  const initiation = run("initiation", (induction) => induction.initiation());
-  if (slots.size === 1) await initiation;
-  const consecution = run("consecution", (induction) => induction.consecution());
-  if (slots.size === 1) await consecution;
-  const parts = await Promise.all([initiation, consecution, run("safety", (induction) => induction.safety())]);
+  const parts = [
+    await run("initiation", (induction) => induction.initiation()),
+    await run("consecution", (induction) => induction.consecution()),
+    await run("safety", (induction) => induction.safety()),
+  ] as const;
   const obligations = parts.flatMap((part) => part.obligations);
   invariant(obligations.length > 0, "an induction proof has obligations");
   const proved = obligations.every((o) => o.answer === "holds");

@@ -1,3 +1,4 @@
+import { stopwatch } from "../../runtime/index.ts";
 import type { Lanes } from "../../solver/lanes.ts";
 import type { Answer, CheckLimits, Solver } from "../../solver/solver.ts";
 import type { Term } from "../../term/term-table.ts";
@@ -28,16 +29,21 @@ export async function decide<C extends Claim>(
   let open = claims.map((claim) => ({ claim, terms: claim.bad, splits: claim.splits }));
   while (open.length > 0) {
     const parts: typeof open = [];
-    await solvers.each(open, async ({ claim, terms, splits: [split, ...splits] }, solver) => {
+    await solvers.each(open, async ({ claim, terms, splits: [split, ...splits] }, solver, limits) => {
       if (known.get(claim)?.answer.kind === "sat") return;
-      const start = performance.now();
-      const answer = await check(claim, terms, solver, split === undefined ? {} : { conflicts: patience });
+      const elapsed = stopwatch();
+      const answer = await check(
+        claim,
+        terms,
+        solver,
+        split === undefined ? limits : { ...limits, conflicts: patience },
+      );
       const isOpen = split !== undefined && answer.kind === "unknown" && answer.reason === "timeout";
       if (isOpen) parts.push(...split.map((part) => ({ claim, terms: [...part, ...terms], splits })));
       const before = known.get(claim) ?? { answer, seconds: 0 };
       known.set(claim, {
         answer: isOpen || weight[answer.kind] < weight[before.answer.kind] ? before.answer : answer,
-        seconds: before.seconds + (performance.now() - start) / 1000,
+        seconds: before.seconds + elapsed(),
       });
     });
     open = parts;

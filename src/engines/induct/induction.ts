@@ -1,10 +1,11 @@
+import type { Deadline } from "../../runtime/index.ts";
 import { invariant } from "../../base/invariant.ts";
 import { checksOf } from "../../ir/checks-of.ts";
 import type { Check, NamedExpr, Problem } from "../../ir/ir.ts";
 import type { Wrong } from "../../ir/wrong.ts";
 import type { Lanes } from "../../solver/lanes.ts";
 import { knowsIntegers } from "../../solver/names.ts";
-import type { Answer, CheckLimits, Solver } from "../../solver/solver.ts";
+import { type Answer, type CheckLimits, type Solver, timeLimitOf } from "../../solver/solver.ts";
 import {
   type Machine,
   type StateSym,
@@ -42,7 +43,9 @@ export interface InductionContext {
   readonly solvers: Lanes;
   readonly options: InductOptions;
   readonly reporter: Reporter;
-  readonly begin: number; // of the whole proof, as performance.now() has it
+  /** Both are of the whole proof. */
+  readonly elapsed: () => number;
+  readonly deadline: Deadline;
 }
 
 /** When a conjunct does not hold: it is false, or cannot be evaluated although all conjuncts before it are true. */
@@ -81,7 +84,7 @@ interface Asked extends Claim {
 
 /** One of the three parts of an induction proof, over the terms of one machine. Obligations are collected for as long as
  *  nothing more is asserted, and then answered side by side. NOTE(witness): which of them a solver has seen before
- *  depends on time, and so does the model that it finds. So counterexamples come from a solver of their own, which is
+ *  depends on the number of threads, and so does the model that it finds. So counterexamples come from a solver of their own, which is
  *  asked for nothing else, in the order of the obligations. */
 export class Induction {
   /** In the order in which they were asked. */
@@ -348,7 +351,7 @@ export class Induction {
     const asked = this.#open;
     this.#open = [];
     if (asked.length === 0) return;
-    const { machine, options, reporter, solvers, begin } = this.#cx;
+    const { machine, options, reporter, solvers, elapsed } = this.#cx;
     const { share = { rest: 0, of: 1 } } = options;
     const own = asked.filter((_, i) => (this.#asked + i) % share.of === share.rest);
     this.#asked += asked.length;
@@ -356,7 +359,7 @@ export class Induction {
       if (terms.includes(FALSE)) return excluded;
       reporter.step({
         depth: this.#steps.length - 1,
-        seconds: (performance.now() - begin) / 1000,
+        seconds: elapsed(),
         terms: machine.m.terms.size,
         phase: describe(question, options.candidate.name),
         solver: solver.name,
@@ -430,15 +433,9 @@ export class Induction {
     solver: Pick<Solver, "check"> = this.#cx.solvers,
     limits: CheckLimits = {},
   ): Promise<Answer> {
-    const {
-      options: { timeoutSeconds, signal },
-      begin,
-    } = this.#cx;
+    const { signal } = this.#cx.options;
     if (signal.aborted) return { kind: "unknown", reason: "interrupted" };
-    if (timeoutSeconds === null) return solver.check(assumptions, { ...limits, signal });
-    const milliseconds = timeoutSeconds * 1000 - (performance.now() - begin);
-    return milliseconds <= 0
-      ? { kind: "unknown", reason: "timeout" }
-      : solver.check(assumptions, { ...limits, signal, milliseconds });
+    if (this.#cx.deadline.expired()) return { kind: "unknown", reason: "timeout" };
+    return solver.check(assumptions, { ...limits, ...timeLimitOf(this.#cx.deadline), signal });
   }
 }

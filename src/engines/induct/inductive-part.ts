@@ -1,3 +1,4 @@
+import { budgetOf, deadlineIn, tuning } from "../../runtime/index.ts";
 import type { NamedExpr, Problem } from "../../ir/ir.ts";
 import { initialStep, isUnsupported, predicate } from "../../symbolic/index.ts";
 import { TRUE } from "../../term/term-table.ts";
@@ -22,15 +23,15 @@ export async function inductivePart(
   options: Pick<InductOptions, "safety" | "timeoutSeconds" | "signal" | "workers">,
 ): Promise<InductivePart | null> {
   const { program } = problem;
-  const { signal, timeoutSeconds } = options;
-  const begin = performance.now();
+  const { timeoutSeconds } = options;
+  const deadline = deadlineIn(timeoutSeconds);
   const check = (part: readonly NamedExpr[], complete: boolean): Promise<InductReport> => {
     const [{ name, span }] = part;
     const candidate = { name, expr: { kind: "and", items: part.map(({ expr }) => expr), span }, span } as const;
-    const left = timeoutSeconds === null ? null : timeoutSeconds - (performance.now() - begin) / 1000;
+    const { signal } = complete ? budgetOf(options.signal, tuning.budgets.houdiniSafety) : options;
     const asked = { candidate, complete, safety: complete ? options.safety : [], perAction: true, length: 1 };
     const means = { maxErrors: 1, view: null, solver: "auto", encoding: "auto", workers: options.workers };
-    return checkInductive(problem, { ...asked, ...means, signal, timeoutSeconds: left }, silentReporter);
+    return checkInductive(problem, { ...asked, ...means, signal, timeoutSeconds: deadline.left() }, silentReporter);
   };
   const all = predicates.flatMap((predicate) => splitConjuncts(program, predicate));
   let part = withValues(problem, [...new Map(all.map((conjunct) => [conjunct.expr, conjunct])).values()]);

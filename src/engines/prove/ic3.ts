@@ -105,13 +105,14 @@ export class Ic3 {
   }
 
   /** Also takes in what other searches have learned. */
-  #stop(): Promise<boolean> {
+  async #stop(): Promise<boolean> {
+    if (await this.#options.stop(this.progress())) return true;
     for (const { level, cubes, isOrbit } of this.#options.log?.read() ?? []) {
       while (this.#frames.length <= level) this.#addFrame();
       if (!isOrbit && this.#isSymmetric) this.#endSymmetry();
       for (const orbit of this.#isSymmetric ? [cubes] : cubes.map((cube) => [cube])) this.#add(orbit, level);
     }
-    return this.#options.stop(this.progress());
+    return false;
   }
 
   /** Excludes a bad cube from its level, or finds that it is reachable. */

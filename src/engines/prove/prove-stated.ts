@@ -1,3 +1,4 @@
+import { deadlineIn, stopwatch } from "../../runtime/index.ts";
 import type { Expr, NamedExpr, Problem, Program } from "../../ir/ir.ts";
 import { checksOf } from "../../ir/checks-of.ts";
 import type { InductReport } from "../induct/check-inductive.ts";
@@ -20,9 +21,6 @@ export interface StatedResult {
   readonly lemmas: readonly string[];
 }
 
-/** Seconds for finding the part that is inductive; checking its text may take longer. */
-const mostSeconds = 15;
-
 /** Tries to prove the problem by what its spec says of single states, as far as that is inductive. Numbers need no bits
  *  then: they may be large, or have no bound. `proved` is said only after the certificate's text was checked by `recheck`.
  *  `textsOf`: how a certificate can say conjuncts of definitions that it cannot name as a whole; without those that it
@@ -35,15 +33,12 @@ export async function proveStated(
   reporter: Reporter,
 ): Promise<StatedResult> {
   const { signal, workers } = options;
-  const begin = performance.now();
-  const seconds = (): number => (performance.now() - begin) / 1000;
-  const left = (): number | null =>
-    options.timeoutSeconds === null ? null : Math.max(0.001, options.timeoutSeconds - seconds());
+  const seconds = stopwatch();
+  const { left } = deadlineIn(options.timeoutSeconds);
   const nothing = { report: null, lemmas: [] };
   if ((await settledAtFirst(problem, options, reporter)) !== null) return nothing;
   const safety = checksOf(problem, "required", "state");
-  const timeoutSeconds = Math.min(left() ?? Infinity, mostSeconds);
-  const part = await inductivePart(problem, stated, { safety, signal, workers, timeoutSeconds });
+  const part = await inductivePart(problem, stated, { safety, signal, workers, timeoutSeconds: left() });
   if (part === null) return nothing;
   const { names, others } = namesOf(problem.program, stated, part.conjuncts);
   const lemmas = [...names, ...(others.length === 0 ? [] : await textsOf(others))];

@@ -405,6 +405,7 @@ class Proof {
     const { result, queries } = await searchTogether(system, symmetry, {
       workers: this.#options.workers ?? 1,
       secondsAlone: Math.max(tuning.ic3.minAlone, tuning.secondsAlone - this.#clocks.worked()),
+      note: (text) => this.#reporter.note(text),
       preferred: (bit) => system.bits[bit].variable >= own,
       stop: (progress) => {
         if (isReportDue()) this.#step(progress.frames, `${progress.clauses} clauses, ${progress.queries} queries`);

@@ -1,14 +1,24 @@
 // Starts further searches. A browser gets `start-search.browser.ts` in place of this file.
-import { Worker } from "node:worker_threads";
+import { InternalError } from "../../base/invariant.ts";
 import { heapForHelper } from "../../runtime/memory.node.ts";
-import { workerFile } from "../../runtime/worker-file.ts";
-import type { SearchOrder, SentResult } from "./search-together.ts";
+import { isOutOfMemory, startWorker } from "../../runtime/start-worker.node.ts";
+import type { SearchEnd, SearchOrder } from "./search-together.ts";
 
-/** Starts a search in a thread of its own; the function that comes back ends it. A thread that fails tells nothing. */
-export function startSearch(order: SearchOrder, tell: (result: SentResult) => void): () => Promise<unknown> {
-  const resourceLimits = { maxOldGenerationSizeMb: heapForHelper() };
-  const worker = new Worker(workerFile("ic3-worker"), { workerData: order, resourceLimits });
-  worker.on("message", tell);
-  worker.on("error", () => undefined);
-  return () => worker.terminate();
+/** Starts a search in a thread of its own, and returns a function that terminates it. `onEnd` is called at most once. */
+export function startSearch(order: SearchOrder, onEnd: (end: SearchEnd) => void): () => Promise<unknown> {
+  let hasEnded = false;
+  const end = (how: SearchEnd): void => {
+    if (!hasEnded) onEnd(how);
+    hasEnded = true;
+  };
+  const worker = startWorker("ic3-worker", order, { megabytes: heapForHelper() })
+    .on("message", end)
+    .on("error", (error) => end(isOutOfMemory(error) ? { kind: "memory" } : { kind: "crash", error }))
+    .on("exit", (code) =>
+      end({ kind: "crash", error: new InternalError(`an IC3 thread ends with a result (exit code ${code})`) }),
+    );
+  return () => {
+    hasEnded = true;
+    return worker.terminate();
+  };
 }

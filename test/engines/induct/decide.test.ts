@@ -1,5 +1,4 @@
 import { expect, test } from "vitest";
-import { Slots } from "../../../src/base/slots.ts";
 import { decide } from "../../../src/engines/induct/decide.ts";
 import { createSolver, Lanes } from "../../../src/solver/index.ts";
 import { not, type Term, TermTable } from "../../../src/term/term-table.ts";
@@ -8,7 +7,7 @@ import { pigeonhole } from "../../solver/circuits.ts";
 test.each([1, 2])("what takes long is decided by its parts, in %i threads", async (threads) => {
   const table = new TermTable();
   const more = (isApart: boolean): ReturnType<typeof createSolver> => createSolver("sat", table, { isApart });
-  const lanes = new Lanes(await more(false), { slots: new Slots(threads), from: 0, more });
+  const lanes = new Lanes(await more(false), { size: threads, secondsAlone: 0, more });
   const [a, b] = [table.fresh(), table.fresh()];
   const hard = (): Term => pigeonhole(table, 8);
   const byTruthOf = (t: Term): readonly (readonly Term[])[] => [[t], [not(t)]];
@@ -38,7 +37,7 @@ test.each([1, 2])("what takes long is decided by its parts, in %i threads", asyn
 test("one part that can be true is enough", async () => {
   const table = new TermTable();
   const more = (): ReturnType<typeof createSolver> => createSolver("sat", table);
-  const lanes = new Lanes(await more(), { slots: new Slots(1), from: 0, more });
+  const lanes = new Lanes(await more(), { size: 1, secondsAlone: 0, more });
   const parts = [table.fresh(), table.fresh(), table.fresh()];
   const claim = { bad: [table.fresh()], splits: [parts.map((t) => [t])] };
   const asked: Term[] = [];

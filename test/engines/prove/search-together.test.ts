@@ -8,6 +8,7 @@ import { Minimizer } from "../../../src/engines/prove/minimize.ts";
 import { searchTogether } from "../../../src/engines/prove/search-together.ts";
 import { noSymmetry, type Symmetry, symmetryOf } from "../../../src/engines/prove/symmetry.ts";
 import type { Problem } from "../../../src/ir/ir.ts";
+import { spendSeconds, workwatch } from "../../../src/runtime/index.ts";
 import { createMachine } from "../../../src/symbolic/index.ts";
 import { buildSystem } from "../../../src/system/build-system.ts";
 import type { TransitionSystem } from "../../../src/system/transition-system.ts";
@@ -22,12 +23,17 @@ async function systemOf(problem: Problem): Promise<TransitionSystem | null> {
 
 const never = (): Promise<boolean> => Promise.resolve(false);
 
+let epoch = 0;
+
+/** A clock by which every entry is visible at once. */
+const clockOf = (thread: number, threads: number) => ({ thread, threads, now: () => epoch++, horizon: Infinity });
+
 /** Several searches that take turns in this thread, so that each learns from the others at many points. */
 async function takeTurns(system: Circuit, { images }: Symmetry, searches: number): Promise<readonly string[]> {
-  const { memory } = new ClauseLog(0);
+  const { memory } = new ClauseLog(clockOf(0, searches));
   return Promise.all(
     Array.from({ length: searches }, async (_, thread) => {
-      const log = new ClauseLog(thread, memory);
+      const log = new ClauseLog(clockOf(thread, searches), memory);
       const bias = (literal: number): number => ((literal + 1) * thread * 0.37) % 1;
       const stop = (): Promise<boolean> => new Promise((resolve) => setImmediate(resolve, false));
       return (await new Ic3(system, { images, log, bias, stop }).run()).kind;
@@ -94,8 +100,13 @@ test.each([
 test("the result of another thread ends the search of this one", async () => {
   const system = await systemOf(ring(5, "Alone"));
   if (system === null) return expect.unreachable("Next bounds the variables");
-  // this thread does no more than wait
-  const stop = (): Promise<boolean> => new Promise((resolve) => setTimeout(resolve, 50, false));
+  // this thread pays dearly for each step
+  let last: unknown;
+  const stop = async (progress: unknown): Promise<boolean> => {
+    if (progress !== last) spendSeconds(0.1);
+    last = progress;
+    return false;
+  };
   const { result, queries } = await searchTogether(system, noSymmetry, { workers: 2, secondsAlone: 0, stop });
   const alone = new Ic3(system, { images: noSymmetry.images, stop: never });
   await alone.run();
@@ -103,9 +114,36 @@ test("the result of another thread ends the search of this one", async () => {
   expect(queries).toBeLessThan(alone.progress().queries);
 });
 
+test("threads find the same result after the same work, however slow one of them is", async () => {
+  const system = await systemOf(ring(22, "Never"));
+  if (system === null) return expect.unreachable("Next bounds the variables");
+  const search = async (workers: number, milliseconds: number) => {
+    let calls = 0;
+    const stop = (): Promise<boolean> =>
+      ++calls % 50 > 0 ? never() : new Promise((resolve) => setTimeout(resolve, milliseconds, false));
+    const worked = workwatch();
+    return { ...(await searchTogether(system, noSymmetry, { workers, secondsAlone: 0, stop })), worked: worked() };
+  };
+  const alone = await search(1, 0);
+  const together = await search(3, 0);
+  expect(together.queries).not.toBe(alone.queries);
+  expect(await search(3, 20)).toEqual(together);
+});
+
+test("a thread that crashes fails the search", async () => {
+  const system = await systemOf(ring(5, "Alone"));
+  if (system === null) return expect.unreachable("Next bounds the variables");
+  const stop = async (): Promise<boolean> => {
+    spendSeconds(1);
+    return false;
+  };
+  const broken = { ...noSymmetry, exchanges: null as never }; // only the other threads read it
+  await expect(searchTogether(system, broken, { workers: 2, secondsAlone: 0, stop })).rejects.toThrow(/null/);
+});
+
 test("the log has whole entries of others, in their order, until it is full", () => {
-  const first = new ClauseLog(0, new SharedArrayBuffer(4 * 40));
-  const second = new ClauseLog(1, first.memory);
+  const first = new ClauseLog(clockOf(0, 2), new SharedArrayBuffer(4 * 80));
+  const second = new ClauseLog(clockOf(1, 2), first.memory);
   const cubes = [[bitLiteral(3, true)], [bitLiteral(4, false), bitLiteral(7, true)]];
   first.write({ level: 2, cubes, isOrbit: true });
   second.write({ level: 5, cubes: cubes.slice(1), isOrbit: false });
