@@ -3,7 +3,7 @@ import { InternalError, invariant } from "../../base/invariant.ts";
 import { checksOf } from "../../ir/checks-of.ts";
 import type { Problem } from "../../ir/ir.ts";
 import { type Held, holdCounters } from "../../ir/hold-counters.ts";
-import { type Machine, type Step, endless, fewUnfoldings, isUnsupported, predicate } from "../../symbolic/index.ts";
+import { type Machine, endless, fewUnfoldings, isUnsupported, predicate } from "../../symbolic/index.ts";
 import {
   type BuildResult,
   type Growth,
@@ -12,7 +12,7 @@ import {
   growsWithoutEnd,
 } from "../../system/build-system.ts";
 import { openSystem } from "../../system/open-system.ts";
-import { type Shape, sameShape } from "../../system/shape.ts";
+import { sameShape } from "../../system/shape.ts";
 import type { TransitionSystem } from "../../system/transition-system.ts";
 import { TRUE, type Term, not } from "../../term/term-table.ts";
 import { checkBounded } from "../bmc/check-bounded.ts";
@@ -33,6 +33,7 @@ import { searchTogether } from "./search-together.ts";
 import { shapesNearby } from "./shapes-nearby.ts";
 import { settledAtFirst } from "./settled-at-first.ts";
 import { untakenActions } from "./untaken-actions.ts";
+import { mostWidenings, type Widening } from "./widening.ts";
 import { withPredicates, type WithPredicates } from "./with-predicates.ts";
 import { findMixture } from "./writable.ts";
 import { type Symmetry, noSymmetry, symmetryOf } from "./symmetry.ts";
@@ -75,23 +76,6 @@ interface Decided {
 interface Escape {
   readonly kind: "escape";
   readonly excluded: readonly Cube[];
-}
-
-/** Shapes that grew so often count as growing without bound. A queue or a log of a protocol takes as many widenings as it
- *  gets long; a counter without a bound would take them all, each with a deeper search. */
-const mostWidenings = 60;
-
-/** Shapes that what is reachable may bound. Changes as they grow. */
-interface Widening {
-  readonly initial: Step;
-  shapes: readonly Shape[];
-  /** The shapes cover all reachable states. */
-  readonly isComplete: boolean;
-  count: number;
-  /** Why there is no bound, as far as is known. */
-  reason: string;
-  /** More widenings are possible. */
-  goesOn: boolean;
 }
 
 /** Before IC3 the invariants may prove themselves, in one step: docs/adr/0010. */
