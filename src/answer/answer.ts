@@ -1,6 +1,6 @@
 import type { Diagnostic } from "../diagnostic/index.ts";
 import type { LostState, Point } from "../engines/compare/index.ts";
-import type { SearchStatistics } from "../engines/explore/explore-options.ts";
+import type { SearchStatistics } from "../engines/explore/counters.ts";
 import type { ChoicesResult, Explained, SearchEnd, WhyFair } from "../engines/explain/index.ts";
 import type { CoverGoal, CoverReport } from "../engines/cover/index.ts";
 import type { Circuit } from "../engines/export/index.ts";

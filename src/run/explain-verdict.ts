@@ -7,7 +7,7 @@ import type { Problem } from "../ir/ir.ts";
 import type { Model } from "../model/index.ts";
 import { isSolverName, SolverUnavailable } from "../solver/index.ts";
 import { timeLimitOf } from "../solver/solver.ts";
-import type { ExplainOptions } from "./explain.ts";
+import type { BoundedOptions } from "./bounded.ts";
 import type { Run } from "./options.ts";
 
 /** The answer with an explanation of its counterexample. The choices that force it may take long to find, so
@@ -16,7 +16,7 @@ export async function explainVerdict(
   problem: Problem,
   verdict: Counterexample,
   model: Model,
-  options: ExplainOptions,
+  options: BoundedOptions & { readonly trace?: string },
   run: Run,
   answer: (explanation: NonNullable<Details["explanation"]>) => Checked,
 ): Promise<Checked> {

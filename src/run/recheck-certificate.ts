@@ -3,7 +3,7 @@ import { InternalError, invariant } from "../base/invariant.ts";
 import { directoryOf, inDirectory } from "../base/path.ts";
 import { type Sample, sampleFor } from "../engines/cross-check/index.ts";
 import { type InductReport, checkInductive } from "../engines/induct/check-inductive.ts";
-import type { RecheckLimits } from "../engines/prove/prove-options.ts";
+import type { RecheckLimits } from "../engines/prove/recheck-limits.ts";
 import type { Reporter } from "../engines/report.ts";
 import { checksOf } from "../ir/checks-of.ts";
 import type { NamedExpr, Problem } from "../ir/ir.ts";

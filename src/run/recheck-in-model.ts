@@ -1,7 +1,7 @@
 import { sampleOf } from "../engines/cross-check/index.ts";
 import type { InductReport } from "../engines/induct/check-inductive.ts";
 import type { Certificate } from "../engines/prove/certificate-module.ts";
-import type { RecheckLimits } from "../engines/prove/prove-options.ts";
+import type { RecheckLimits } from "../engines/prove/recheck-limits.ts";
 import type { Reporter } from "../engines/report.ts";
 import type { Problem } from "../ir/ir.ts";
 import { type Model, writtenExpressions } from "../model/index.ts";

@@ -1,6 +1,5 @@
 import type { Sources } from "../../diagnostic/index.ts";
-import { outDegree } from "../../engines/explore/counters.ts";
-import type { SearchStatistics } from "../../engines/explore/explore-options.ts";
+import { outDegree, type SearchStatistics } from "../../engines/explore/counters.ts";
 import { actionPlace } from "../../trace/index.ts";
 
 /** What is said at the end of a search through states, in TLC's words. `whole` says that no state is left; only then is

@@ -21,6 +21,24 @@ export interface Counts {
   readonly possible: readonly (number | null)[];
 }
 
+/** What a search has counted; see TLC's last lines. */
+export interface SearchStatistics {
+  readonly generated: number;
+  readonly distinct: number;
+  /** States that were found and not expanded. */
+  readonly queue: number;
+  /** The greatest level reached; an initial state has level 1. */
+  readonly depth: number;
+  readonly degrees: Counts["degrees"];
+  /** Whether several threads have searched: which of the states, or actions, that lead to a new state has found it is
+   *  then chance. */
+  readonly isShared: boolean;
+  readonly actions: Counts["actions"];
+  readonly possible: Counts["possible"];
+  /** Bytes of fingerprints, links and queues. */
+  readonly bytes: number;
+}
+
 /** The sums of two lists of counts. */
 function sum(a: readonly (number | null)[], b: readonly (number | null)[]): readonly (number | null)[] {
   return a.map((n, i) => (n === null && b[i] === null ? null : (n ?? 0) + (b[i] ?? 0)));

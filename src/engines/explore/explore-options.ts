@@ -1,7 +1,7 @@
 import type { Profiler } from "../../profile/index.ts";
 import type { Value } from "../../value/value.ts";
 import type { CheckReport } from "../report.ts";
-import type { Counts } from "./counters.ts";
+import type { SearchStatistics } from "./counters.ts";
 import type { StartHelper } from "./helpers.ts";
 
 /** What an explicit search is asked to do. */
@@ -39,24 +39,6 @@ export interface ExploreOptions {
 export interface Bound {
   readonly steps: number;
   readonly tell: (report: ExploreReport) => void;
-}
-
-/** What a search has counted; see TLC's last lines. */
-export interface SearchStatistics {
-  readonly generated: number;
-  readonly distinct: number;
-  /** States that were found and not expanded. */
-  readonly queue: number;
-  /** The greatest level reached; an initial state has level 1. */
-  readonly depth: number;
-  readonly degrees: Counts["degrees"];
-  /** Whether several threads have searched: which of the states, or actions, that lead to a new state has found it is
-   *  then chance. */
-  readonly isShared: boolean;
-  readonly actions: Counts["actions"];
-  readonly possible: Counts["possible"];
-  /** Bytes of fingerprints, links and queues. */
-  readonly bytes: number;
 }
 
 export interface ExploreReport extends CheckReport {

@@ -4,8 +4,7 @@ import { namedActions } from "../named-actions.ts";
 import { noStates } from "../no-states.ts";
 import { type Untaken, untakenFindings } from "../untaken.ts";
 import type { Verdict } from "../verdict.ts";
-import type { ActionCount } from "./counters.ts";
-import type { SearchStatistics } from "./explore-options.ts";
+import type { ActionCount, SearchStatistics } from "./counters.ts";
 
 /** Signs that a search that found nothing wrong could not have found anything, by its counts. With a VIEW it is not
  *  known which actions the states that were left out would take. */

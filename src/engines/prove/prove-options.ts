@@ -4,6 +4,7 @@ import { defaultSystemLimits, type SystemLimits } from "../../system/build-syste
 import type { InductReport } from "../induct/check-inductive.ts";
 import type { CheckOptions, CheckReport } from "../report.ts";
 import type { Certificate, CertificateSubject } from "./certificate-module.ts";
+import type { RecheckLimits } from "./recheck-limits.ts";
 import type { Predicate } from "./with-predicates.ts";
 
 /** What is left of `CheckOptions` where there is no bound. */
@@ -32,13 +33,6 @@ export interface ProveOptions extends Omit<CheckOptions, "length" | "maxErrors">
   readonly expressions?: Pick<WrittenExpressions, "definitions" | "nameOf">;
   /** What certificates say of themselves; absent: that they are about the invariants of the spec. */
   readonly about?: CertificateSubject;
-}
-
-export interface RecheckLimits extends Pick<CheckOptions, "crossCheck"> {
-  /** How integers become formulas; absent: "auto". */
-  readonly encoding?: string;
-  readonly timeoutSeconds: number | null;
-  readonly signal: AbortSignal;
 }
 
 export interface ProveReport extends CheckReport {
