@@ -1,11 +1,10 @@
-import { resultOf } from "../portfolio/result.ts";
-import { emitEvents, type StrategyEvent } from "../portfolio/strategy.ts";
-import { serveTask } from "../runtime/run-in-worker.node.ts";
+import { type Result, resultOf } from "../portfolio/result.ts";
+import { serveSupervisor } from "../runtime/serve-supervisor.node.ts";
 import { answerJob } from "./answer-job.ts";
 import type { Bundle } from "./bundle.ts";
 import type { Job } from "./job.ts";
 
-// Entry of the thread of one job.
-serveTask<{ readonly job: Job; readonly bundle: Bundle }, StrategyEvent>(({ job, bundle }, emit) =>
-  emitEvents(emit, () => answerJob(job, bundle).then(resultOf)),
+// Entry of the supervised worker of one job.
+serveSupervisor<{ readonly job: Job; readonly bundle: Bundle }, never, Result>(({ job, bundle }) =>
+  answerJob(job, bundle).then(resultOf),
 );

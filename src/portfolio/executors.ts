@@ -44,7 +44,7 @@ export interface WorkerRequest {
 }
 
 /** The last event of a worker that has died. */
-export const deathEvent = (failure: "memory" | "bug", message: string): StrategyEvent => ({
+const deathEvent = (failure: "memory" | "bug", message: string): StrategyEvent => ({
   kind: "failure",
   failure,
   message,

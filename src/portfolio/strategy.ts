@@ -4,6 +4,7 @@ import type { Model } from "../model/index.ts";
 import type { EngineOptions } from "../run/engines.ts";
 import type { Run } from "../run/options.ts";
 import type { Result } from "./result.ts";
+import { isOutOfMemory } from "../runtime/is-out-of-memory.ts";
 
 /** The options of a strategy, as plain data for a worker or a job. */
 export type PlainOptions = Omit<
@@ -66,6 +67,6 @@ export async function emitEvents(
     const error = thrown instanceof Error ? thrown : new Error(String(thrown));
     if (error instanceof RangeError && /call stack/.test(error.message))
       emit({ kind: "failure", failure: "nesting", message: "something in the spec is nested too deeply", error });
-    else emit({ kind: "failure", failure: "bug", message: error.message, error });
+    else emit({ kind: "failure", failure: isOutOfMemory(error) ? "memory" : "bug", message: error.message, error });
   }
 }

@@ -1,7 +1,8 @@
 import { tuning, workwatch } from "../runtime/index.ts";
 import { isEncodingName } from "../../encodings/index.ts";
 import type { Checked, Details } from "../answer/index.ts";
-import { choicesOf, type ChoicesResult, explainCounterexample } from "../engines/explain/index.ts";
+import { type ChoicesResult, explainCounterexample } from "../engines/explain/index.ts";
+import { choicesOf } from "../engines/explain/choices.ts";
 import type { Counterexample } from "../engines/verdict.ts";
 import type { Problem } from "../ir/ir.ts";
 import type { Model } from "../model/index.ts";

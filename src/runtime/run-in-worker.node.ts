@@ -1,6 +1,7 @@
 import { parentPort, type Worker, workerData } from "node:worker_threads";
 import type { Listener, Running } from "./executor.ts";
-import { isOutOfMemory, startWorker } from "./start-worker.node.ts";
+import { startWorker } from "./start-worker.node.ts";
+import { isOutOfMemory } from "./is-out-of-memory.ts";
 import { reportTask, type WorkerBody, WorkerInbox, type WorkerMessage, type WorkerTask } from "./worker-protocol.ts";
 
 interface Start<Data> {

@@ -2,8 +2,9 @@ import { parentPort, receiveMessageOnPort, workerData } from "node:worker_thread
 import { InternalError, invariant } from "../base/invariant.ts";
 import { watchLeftovers } from "../base/leftover.ts";
 import { writeFrame } from "./frames.node.ts";
-import { isOutOfMemory } from "./start-worker.node.ts";
+import { isOutOfMemory } from "./is-out-of-memory.ts";
 import type { ChildMessage, Crash, Ending, LeftoverMessage, WorkerStart } from "./supervised-messages.ts";
+import { dedicateThread } from "./trial.ts";
 
 /** The work's connection to `supervise`. */
 export interface Supervisor<Event> {
@@ -22,6 +23,7 @@ export function serveSupervisor<Request, Event, Result>(
   invariant(port !== null, "supervised work runs in a worker");
   const { request, pipe }: WorkerStart<Request> = workerData;
   const send = (message: ChildMessage<Event, Result>): void => writeFrame(pipe, message);
+  dedicateThread();
   const interruption = new AbortController();
   port.on("message", () => interruption.abort());
   const poll = (): void => {

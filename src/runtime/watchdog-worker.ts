@@ -3,7 +3,8 @@ import { setFlagsFromString } from "node:v8";
 import type { Worker } from "node:worker_threads";
 import { Leftovers } from "./leftovers.node.ts";
 import { heapOfWorker, residentLimit } from "./memory.node.ts";
-import { isOutOfMemory, startWorker } from "./start-worker.node.ts";
+import { startWorker } from "./start-worker.node.ts";
+import { isOutOfMemory } from "./is-out-of-memory.ts";
 import type { Crash, LeftoverMessage, ParentMessage } from "./supervised-messages.ts";
 import { tuning } from "./tuning.ts";
 

@@ -1,6 +1,7 @@
 import { checkpoint, spend, ticks, ticksPerSecond, tuning } from "../runtime/index.ts";
 import { InternalError } from "../base/invariant.ts";
-import { isOutOfMemory, startWorker } from "../runtime/start-worker.node.ts";
+import { startWorker } from "../runtime/start-worker.node.ts";
+import { isOutOfMemory } from "../runtime/is-out-of-memory.ts";
 import { defaultMegabytes } from "./node-threads.ts";
 import type { QuantifiedSolver } from "./quantified.ts";
 import { Slices } from "./slices.ts";

@@ -9,13 +9,14 @@ import type { Signals } from "../signals.ts";
 import type { Terminal } from "../terminal.ts";
 import { sentenceOf } from "./sentence-of.ts";
 import { UsageError } from "../usage-error.ts";
-import { defaultMegabytes } from "../../runtime/memory.node.ts";
+import { megabytesOfProcess, processesWithin } from "../../runtime/memory.node.ts";
 
 /** `talus worker`: answers jobs of a queue until Ctrl-C, and comes back with the exit code. */
 export async function worker(settings: Settings, terminal: Terminal, signals: Signals): Promise<number> {
   const [url] = settings.paths;
-  const places = settings.workers ?? availableParallelism();
-  const memoryMegabytes = Math.floor((settings.memoryMegabytes ?? defaultMegabytes()) / places);
+  const budget = settings.memoryMegabytes ?? undefined;
+  const places = settings.workers ?? Math.min(availableParallelism(), processesWithin(budget));
+  const memoryMegabytes = megabytesOfProcess(budget, places);
   const tell = (text: string): void => {
     if (!settings.quiet) terminal.tell(`${text}\n`);
   };

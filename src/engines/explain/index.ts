@@ -12,5 +12,6 @@ export { makeScene } from "./scene.ts";
 export type { Erring } from "./erring.ts";
 export type { Fact } from "./facts.ts";
 export type { NamedValue, Reason } from "./reason.ts";
-export { type Choices, choicesOf, type ChoicesResult, type ForcedState } from "./choices.ts";
+// `choicesOf` is imported directly: it needs the solvers, which a worker that only prints an answer should not load.
+export type { Choices, ChoicesResult, ForcedState } from "./choices.ts";
 export type { Flow, FlowState, TracePlace } from "./flow.ts";

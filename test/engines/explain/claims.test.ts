@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { choicesOf, explainCounterexample } from "../../../src/engines/explain/index.ts";
+import { explainCounterexample } from "../../../src/engines/explain/index.ts";
+import { choicesOf } from "../../../src/engines/explain/choices.ts";
 import type { Problem } from "../../../src/ir/ir.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 import { specArbitrary } from "../../fuzz/spec-arbitrary.ts";

@@ -1,5 +1,6 @@
 import { checkBounded } from "../../../src/engines/bmc/index.ts";
-import { choicesOf, type Choices, type Explained, explainCounterexample } from "../../../src/engines/explain/index.ts";
+import { type Choices, type Explained, explainCounterexample } from "../../../src/engines/explain/index.ts";
+import { choicesOf } from "../../../src/engines/explain/choices.ts";
 import { silentReporter } from "../../../src/engines/report.ts";
 import { type Counterexample, isCounterexample } from "../../../src/engines/verdict.ts";
 import type { Problem } from "../../../src/ir/ir.ts";
