@@ -32,7 +32,7 @@ export default {
         items: [
           { text: "Reference", link: "/guide/reference" },
           { text: "Codes", link: "/guide/codes" },
-          { text: "Logs", link: "/logs" },
+          { text: "Soundness", link: "/soundness" },
           { text: "Library", link: "/library" },
         ],
       },
