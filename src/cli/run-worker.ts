@@ -25,6 +25,7 @@ serveSupervisor<RunOrder, RunMessage, Outcome>(async (order, { emit, signal, pol
   const common = (): Common => ({
     ...timeLeft(order),
     ...(options.memoryMegabytes === null ? {} : { memoryMegabytes: options.memoryMegabytes }),
+    crossCheck: options.crossCheck,
     signal,
     poll,
     onProgress: (progress) => emit({ kind: "step", progress }),
