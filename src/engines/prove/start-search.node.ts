@@ -1,7 +1,8 @@
 // Starts further searches. A browser gets `start-search.browser.ts` in place of this file.
 import { InternalError } from "../../base/invariant.ts";
 import { heapForHelper } from "../../runtime/memory.node.ts";
-import { isOutOfMemory, startWorker } from "../../runtime/start-worker.node.ts";
+import { isOutOfMemory } from "../../runtime/is-out-of-memory.ts";
+import { startWorker } from "../../runtime/start-worker.node.ts";
 import type { SearchEnd, SearchOrder } from "./search-together.ts";
 
 /** Starts a search in a thread of its own, and returns a function that terminates it. `onEnd` is called at most once. */
