@@ -11,7 +11,7 @@ export default defineConfig({
   test: {
     include: ["test/**/*.test.ts"],
     globalSetup: "test/build-talus.ts",
-    setupFiles: "test/random-seed.ts",
+    setupFiles: ["test/random-seed.ts", "test/clean-up.ts"],
     testTimeout: 120_000,
     hookTimeout: 120_000,
     maxWorkers: 2,

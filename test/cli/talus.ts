@@ -2,7 +2,8 @@ import { spawn } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, openSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { afterAll, expect, inject } from "vitest";
+import { expect, inject } from "vitest";
+import { afterEachFile } from "../after-each-file.ts";
 
 export type Files = Readonly<Record<string, string>>;
 
@@ -37,7 +38,7 @@ export interface Run {
 
 const start = join(inject("dist"), "start.mjs");
 const made: string[] = [];
-afterAll(() => made.forEach((path) => rmSync(path, { recursive: true, force: true })));
+afterEachFile(() => made.splice(0).forEach((path) => rmSync(path, { recursive: true, force: true })));
 
 /** The command, bundled from the present sources; a process of its own for each run. */
 export const talus = {

@@ -3,7 +3,8 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { afterAll, inject } from "vitest";
+import { inject } from "vitest";
+import { afterEachFile } from "../after-each-file.ts";
 import {
   type ClientCapabilities,
   createProtocolConnection,
@@ -22,7 +23,7 @@ import {
 } from "vscode-languageserver-protocol/node";
 
 const started: Editor[] = [];
-afterAll(() => Promise.all(started.map((editor) => editor.end())));
+afterEachFile(() => Promise.all(started.splice(0).map((editor) => editor.end())));
 
 /** An editor that speaks to the bundled `talus lsp`, in a folder of its own. */
 export class Editor {

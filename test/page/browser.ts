@@ -1,13 +1,17 @@
 import { existsSync } from "node:fs";
 import { type Browser, chromium, type Page } from "playwright-core";
-import { afterAll } from "vitest";
+import { afterEachFile } from "../after-each-file.ts";
 
 /** Chromium, where it is installed; CI has it. */
 const program = ["/usr/bin/chromium", "/usr/bin/chromium-browser", "/usr/bin/google-chrome"].find(existsSync);
 export const hasBrowser = program !== undefined || process.env.CI !== undefined;
 
 let browser: Promise<Browser> | undefined;
-afterAll(async () => (await browser)?.close());
+afterEachFile(async () => {
+  const closing = browser;
+  browser = undefined;
+  await (await closing)?.close();
+});
 
 /** An open page, and what went wrong in it so far. */
 export interface Opened {
