@@ -5,13 +5,13 @@ export const ticks = {
   /** One call or loop iteration in the explicit evaluator's generated code, or one element of a set that it lists. */
   explicitStep: 5,
   /** One element of a value that is built, compared or hashed. */
-  element: 2,
+  element: 3,
   /** A state that a search generates or expands, and each of its variables. */
   state: 30,
   variable: 3,
   /** One character of a module that is parsed, and one expression that is lowered. */
-  character: 30,
-  lowering: 800,
+  character: 60,
+  lowering: 1500,
   /** An expression that an explanation compiles to evaluate it once. */
   compilation: 10_000,
   /** One visit of a vertex or an edge in the liveness graph. */
@@ -20,25 +20,25 @@ export const ticks = {
   term: 12,
   termVisit: 3,
   /** One expression in the symbolic evaluator, and one operation on a symbolic value or a finite domain. */
-  symbolicExpr: 100,
+  symbolicExpr: 150,
   symbolicValue: 25,
   /** One expression in the first-order encoding. */
   firstOrderExpr: 300,
   /** SAT solver: a cache line in unit propagation, a conflict, a new clause with its encoding, a query. */
   propagation: 3,
-  conflict: 800,
+  conflict: 1000,
   clause: 100,
   satQuery: 400,
   /** A subsumption test of two cubes, and one literal of a cube that is built. */
   subsumption: 3,
   cubeLiteral: 20,
   /** A message to a solver's thread, with its reply. */
-  request: 30_000,
+  request: 15_000,
   /** Z3: its start, one unit of `rlimit` without and with quantifiers, and a fresh context for a quantified query. */
-  z3Start: 40_000_000,
-  z3Step: 80,
-  z3QuantifiedStep: 200,
-  z3Context: 2_000_000,
+  z3Start: 16_000_000,
+  z3Step: 28,
+  z3QuantifiedStep: 80,
+  z3Context: 800_000,
 } as const;
 
 export const tuning = {

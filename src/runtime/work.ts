@@ -1,10 +1,10 @@
 /** NOTE(work): effort is counted in ticks, as in CaDiCaL: each hot loop spends a fixed number per unit of its work
  *  (`ticks` in `tuning.ts`). A work second is this many, about one second on an idle core. The count is module state,
  *  one per thread, so that a hot loop pays one subtraction and needs no parameter. */
-export const ticksPerSecond = 100_000_000;
+export const ticksPerSecond = 40_000_000;
 
 /** Ticks between two settlements, at which budgets expire and a worker may be paused. */
-const quantum = 200_000;
+const quantum = 100_000;
 
 /** The work of one task, with that of the tasks it runs in the same thread. */
 export class Account {
