@@ -3,7 +3,7 @@
 /** Ticks that each kind of work costs. */
 export const ticks = {
   /** One call or loop iteration in the explicit evaluator's generated code, or one element of a set that it lists. */
-  explicitStep: 5,
+  explicitStep: 6,
   /** One element of a value that is built, compared or hashed. */
   element: 3,
   /** A state that a search generates or expands, and each of its variables. */
@@ -25,13 +25,13 @@ export const ticks = {
   /** One expression in the first-order encoding. */
   firstOrderExpr: 300,
   /** SAT solver: a cache line in unit propagation, a conflict, a new clause with its encoding, a query. */
-  propagation: 3,
+  propagation: 4,
   conflict: 1000,
   clause: 100,
   satQuery: 400,
-  /** A subsumption test of two cubes, and one literal of a cube that is built. */
+  /** A subsumption test of two cubes, and one assumption of a query. */
   subsumption: 3,
-  cubeLiteral: 20,
+  assumption: 10,
   /** A message to a solver's thread, with its reply. */
   request: 15_000,
   /** Z3: its start, one unit of `rlimit` without and with quantifiers, and a fresh context for a quantified query. */
@@ -85,9 +85,9 @@ export const tuning = {
     /** Steps of one walk: deep enough for a round of most protocols, and short enough for several walks. */
     length: 40,
     /** Ticks of the explicit evaluator for the walks, and again for each claim that is evaluated on them. */
-    ticks: 2_400_000,
+    ticks: 4_000_000,
     /** Ticks of one evaluation, so that one costly action or invariant does not starve the others. */
-    ticksAtOnce: 600_000,
+    ticksAtOnce: 1_000_000,
     /** Lassos on which temporal properties are evaluated. */
     lassos: 48,
     /** Paths that an encoding must admit: each costs a model of the whole formula. More are taken only for new actions. */

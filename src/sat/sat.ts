@@ -66,7 +66,7 @@ export class Sat {
   /** Is there a model of all clauses in which all `assumptions` are true? "unknown" when a limit was reached: what was
    *  learned is kept, so that the same call again goes on. Calls whose assumptions begin alike share that work. */
   solve(assumptions: readonly number[] | Int32Array = [], limits: Limits = {}): SatAnswer {
-    spend(ticks.satQuery + assumptions.length * ticks.cubeLiteral);
+    spend(ticks.satQuery + assumptions.length * ticks.assumption);
     const state = this.#state;
     state.counters.solves++;
     state.core = [];

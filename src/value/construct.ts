@@ -60,6 +60,7 @@ export function sortDistinct(list: Value[], mismatch?: Mismatch): Value[] {
   let ascending = true;
   for (let i = 1; i < list.length && ascending; i++) ascending = order(list[i - 1], list[i]) < 0;
   if (ascending) return list;
+  spend(list.length * (32 - Math.clz32(list.length)));
   list.sort(order);
   let kept = 1;
   for (let i = 1; i < list.length; i++) {

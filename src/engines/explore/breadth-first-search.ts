@@ -1,5 +1,6 @@
-import { every, muteWork, tuning, workwatch } from "../../runtime/index.ts";
+import { every, spend, ticks, tuning, workwatch } from "../../runtime/index.ts";
 import { Asymmetry } from "../../explicit/index.ts";
+import { isOutOfMemory } from "../../runtime/is-out-of-memory.ts";
 import { LimitReached, type Limits } from "../limits.ts";
 import type { Reporter } from "../report.ts";
 import type { Verdict } from "../verdict.ts";
@@ -10,7 +11,7 @@ import type { ExploreOptions } from "./explore-options.ts";
 import type { Finding } from "./finding.ts";
 import { FingerprintSet } from "./fingerprint-set.ts";
 import { FlatRate } from "./flat-rate.ts";
-import { Helpers, isOutOfHeap } from "./helpers.ts";
+import { Helpers } from "./helpers.ts";
 import { rebuildTrace } from "./rebuild-trace.ts";
 import type { Batch } from "./state-batches.ts";
 import { StateCodec } from "./state-codec.ts";
@@ -98,7 +99,7 @@ export class BreadthFirstSearch {
       return await this.#search(observe);
     } catch (error) {
       if (error instanceof LimitReached) return error.verdict(this.#steps);
-      if (isOutOfHeap(error)) return new LimitReached("memory").verdict(this.#steps);
+      if (isOutOfMemory(error)) return new LimitReached("memory").verdict(this.#steps);
       throw error;
     } finally {
       this.#unmute();
@@ -266,6 +267,7 @@ export class BreadthFirstSearch {
     const { shared } = this.#tools.facts;
     shared.alone(() => {
       if (shared.distinct < this.#set.capacity) return;
+      spend(this.#set.capacity * ticks.element);
       if (this.#limits.allows(this.#bytes + 2 * this.#set.bytes) && this.#set.grow())
         return this.#helpers.tellSet(this.#set.buffer);
       this.#isFull = true;

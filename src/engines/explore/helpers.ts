@@ -1,5 +1,6 @@
 import type { MessagePort } from "node:worker_threads";
 import { invariant } from "../../base/invariant.ts";
+import { isOutOfMemory } from "../../runtime/is-out-of-memory.ts";
 import type { Counts } from "./counters.ts";
 import type { Finding } from "./finding.ts";
 import type { HelperReply, HelperRequest, HelperStart, ThreadNews } from "./helper-protocol.ts";
@@ -102,7 +103,7 @@ export class Helpers {
 
   /** Throws the error of a helper that has crashed, even before it got any work. */
   throwIfCrashed(): void {
-    for (const error of this.#crashes) if (!isOutOfHeap(error)) throw error;
+    for (const error of this.#crashes) if (!isOutOfMemory(error)) throw error;
   }
 
   /** Adds to what is known of a thread's log. */
@@ -178,9 +179,4 @@ export class Helpers {
         return helper.level?.(reply);
     }
   }
-}
-
-/** Whether a helper has failed because its heap is full. */
-export function isOutOfHeap(error: unknown): boolean {
-  return error instanceof Error && "code" in error && error.code === "ERR_WORKER_OUT_OF_MEMORY";
 }

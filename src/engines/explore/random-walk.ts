@@ -1,3 +1,4 @@
+import { spend, ticks } from "../../runtime/index.ts";
 import type { Verdict } from "../verdict.ts";
 import { Expander, type State, type Visitor } from "./expander.ts";
 import type { Claim } from "./finding.ts";
@@ -36,6 +37,7 @@ export class RandomWalker implements Visitor {
 
   /** One walk of up to `length` steps; comes back with what was wrong. */
   walk(length: number): Verdict | null {
+    spend(ticks.state);
     const { facts } = this.#tools;
     this.#way = [];
     if (this.#starts === null) {

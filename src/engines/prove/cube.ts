@@ -17,6 +17,7 @@ export const isPositive = (l: BitLiteral): boolean => (l & 1) === 0;
 export const negated = (l: BitLiteral): BitLiteral => bitLiteral(bitOf(l), !isPositive(l));
 
 export function sortCube(literals: Iterable<BitLiteral>): Cube {
+  spend(ticks.clause);
   return [...new Set(literals)].sort((a, b) => a - b);
 }
 

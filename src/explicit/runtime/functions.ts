@@ -1,3 +1,4 @@
+import { spend, ticks } from "../../runtime/index.ts";
 import { applyFunction, domainOf, indexOfKey, isFunction } from "../../value/apply.ts";
 import { functionOfSorted, makeFunction, makeTuple, recordOfSorted, sameDomain } from "../../value/construct.ts";
 import type { FunctionValue, RecordValue, SetValue, TupleValue, Value } from "../../value/value.ts";
@@ -146,6 +147,7 @@ export function at(f: Value, path: readonly Value[], site: Site): Value | undefi
 
 /** `f` with `value` at `path`, which is inside its domains. */
 export function updateAt(f: Value, path: readonly Value[], depth: number, value: Value, site: Site): Value {
+  spend(2 * ticks.explicitStep);
   if (!isFunction(f)) return f;
   const key = path[depth];
   const index = indexOf(f, key, site);

@@ -1,3 +1,4 @@
+import { spend, ticks } from "../../runtime/index.ts";
 import {
   functionOfSorted,
   makeTuple,
@@ -220,6 +221,7 @@ export class FunctionSet extends LazySet {
     );
   }
   has(value: Value, site: Site): boolean {
+    spend(2 * ticks.explicitStep);
     if (typeof value !== "object" || value.kind === "model" || value.kind === "set")
       return wrongKind(value, this, site);
     const domain = this.domain.kind === "set" || this.domain.finite ? listOf(this.domain, site) : null;
@@ -258,6 +260,7 @@ export class RecordSet extends LazySet {
     return `[${this.fields.map((f, i) => `${f}: ${textOf(this.sets[i])}`).join(", ")}]`;
   }
   has(value: Value, site: Site): boolean {
+    spend(2 * ticks.explicitStep);
     if (typeof value !== "object" || value.kind !== "record") {
       return typeof value === "object" && value.kind === "tuple" && value.elements.length === 0
         ? false
