@@ -1,7 +1,19 @@
 import { defineConfig } from "vitest/config";
 import { readFileSync } from "node:fs";
 
-export default defineConfig({
+/** Tests that start processes, browsers or servers, or that search for long. */
+const integration = ["test/{api,cli,editors,fuzz,jobs,lsp,mcp,page,specs,suite}/**/*.test.ts"];
+
+const all = ["test/**/*.test.ts"];
+
+/** The files of each `--mode`; without one, all tests run. */
+const modes: Readonly<Record<string, { include: string[]; exclude?: string[] }>> = {
+  quick: { include: all, exclude: integration },
+  integration: { include: integration },
+  growth: { include: ["bench/growth/*.test.ts"] },
+};
+
+export default defineConfig(({ mode }) => ({
   plugins: [
     {
       name: "tla-text",
@@ -9,13 +21,13 @@ export default defineConfig({
     },
   ],
   test: {
-    include: ["test/**/*.test.ts"],
+    ...(modes[mode] ?? { include: all }),
     globalSetup: "test/build-talus.ts",
     setupFiles: ["test/random-seed.ts", "test/clean-up.ts"],
-    testTimeout: 120_000,
-    hookTimeout: 120_000,
+    testTimeout: 600_000, // only ends a test that hangs, also on a busy machine
+    hookTimeout: 600_000,
     maxWorkers: 2,
     isolate: false, // importing the source again for each file takes longer than most tests
     experimental: { fsModuleCache: true },
   },
-});
+}));

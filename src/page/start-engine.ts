@@ -1,4 +1,5 @@
 import { type Answered, type Ask, type Asked, engineName } from "./questions.ts";
+import { type Port, startWebWorker } from "../runtime/web-worker.ts";
 
 export interface Engine<Q extends { readonly [K in keyof Q]: (question: never) => unknown }> {
   readonly ask: Ask<Q>;
@@ -10,13 +11,13 @@ export interface Engine<Q extends { readonly [K in keyof Q]: (question: never) =
 export function startEngine<Q extends { readonly [K in keyof Q]: (question: never) => unknown }>(
   library: () => Promise<string>,
 ): Engine<Q> {
-  let worker: Promise<Worker> | null = null;
+  let worker: Promise<Port> | null = null;
   let last = 0;
   const waiting = new Map<number, (answer: Answered) => void>();
-  const start = async (): Promise<Worker> => {
+  const start = async (): Promise<Port> => {
     const script = new Blob([await library()], { type: "text/javascript" });
-    const started = new Worker(URL.createObjectURL(script), { name: engineName });
-    started.addEventListener("message", ({ data }: MessageEvent<Answered>) => waiting.get(data.id)?.(data));
+    const started = startWebWorker(URL.createObjectURL(script), engineName);
+    started.onmessage = ({ data }: { readonly data: Answered }) => waiting.get(data.id)?.(data);
     return started;
   };
   return {

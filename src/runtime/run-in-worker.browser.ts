@@ -1,16 +1,8 @@
 import type { Listener, Running } from "./executor.ts";
 import { reportTask, type WorkerBody, WorkerInbox, type WorkerMessage, type WorkerTask } from "./worker-protocol.ts";
-
-/** The part of a web worker, seen from outside or inside, that is used here. */
-interface Port {
-  onmessage: (event: { readonly data: never }) => void;
-  onerror: (event: { readonly message?: string }) => void;
-  postMessage(message: unknown): void;
-  terminate(): void;
-}
+import { type Port, startWebWorker } from "./web-worker.ts";
 
 declare const self: Port & { readonly name: string; readonly location: { readonly href: string } };
-declare const Worker: new (script: string, options: { readonly name: string }) => Port;
 
 const workerName = "talus-task";
 
@@ -25,7 +17,7 @@ export function runInWorker<Event>(task: WorkerTask<Event>, listener: Listener<E
   };
   const allow = (seconds: number): void => {
     if (seconds === 0 || worker !== undefined || inbox.isClosed) return;
-    worker = new Worker(self.location.href, { name: workerName });
+    worker = startWebWorker(self.location.href, workerName);
     worker.onmessage = ({ data }: { readonly data: WorkerMessage<Event> }) => {
       inbox.receive(data);
       if (inbox.isClosed) void stop();

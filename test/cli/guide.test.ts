@@ -18,8 +18,8 @@ afterAll(() => made.forEach((path) => rmSync(path, { recursive: true, force: tru
 
 test("the guide has pages with commands", ({ expect }) => expect(pages.length).toBeGreaterThan(5));
 
-/** `vitest -u` writes what the commands print now. Twice, because a busy machine may take a second way to a verdict. */
-test.concurrent.for(pages)("the commands of %s print what it says", { retry: 1, timeout }, async (name, { expect }) => {
+/** `vitest -u` writes what the commands print now. */
+test.concurrent.for(pages)("the commands of %s print what it says", { timeout }, async (name, { expect }) => {
   const directory = mkdtempSync(join(tmpdir(), "talus-guide-"));
   made.push(directory);
   const renewed = await renewPage(readFileSync(guide + name, "utf8"), directory, (words) =>

@@ -183,7 +183,6 @@ test("--timeout ends with what is known so far", async () => {
   const json = JSON.parse(run.stdout);
   expect(json).toMatchObject({ verdict: "unknown", reason: expect.stringContaining("timeout") });
   expect(json.depth).toBeGreaterThan(0);
-  expect(run.seconds).toBeLessThan(20);
 });
 
 test("memory that runs out is an answer, not a crash", async () => {

@@ -32,7 +32,6 @@ export interface Run {
   readonly code: number | null;
   readonly stdout: string;
   readonly stderr: string;
-  readonly seconds: number;
   readonly directory: string;
 }
 
@@ -82,7 +81,6 @@ const apart = 200;
 
 function launch(args: readonly string[], directory: string, settings: Settings): Promise<Run> {
   return new Promise((resolve) => {
-    const began = performance.now();
     const { NO_COLOR: _, FORCE_COLOR: __, ...inherited } = process.env;
     const output = settings.outputFile === undefined ? ("pipe" as const) : openSync(settings.outputFile, "w");
     const child = spawn(process.execPath, [start, ...args], {
@@ -125,7 +123,7 @@ function launch(args: readonly string[], directory: string, settings: Settings):
     });
     child.on("close", (code) => {
       clearInterval(look);
-      resolve({ code, stdout, stderr, seconds: (performance.now() - began) / 1000, directory });
+      resolve({ code, stdout, stderr, directory });
     });
   });
 }

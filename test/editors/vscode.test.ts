@@ -1,6 +1,7 @@
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { isInstalled, showInEditor, type Shown } from "./code-server.ts";
+import { installed } from "../installed.ts";
 
 const lock = `---- MODULE Lock ----
 CONSTANT Clients
@@ -43,7 +44,9 @@ const verdicts = (page: Page): Promise<readonly string[]> =>
       .filter((text) => text.startsWith('"'))`,
   );
 
-describe.runIf(isInstalled)("VS Code with the extension (skipped where code-server or Chromium is not on PATH)", () => {
+const hasEditor = installed(isInstalled, "Chromium, and code-server on PATH (conda-forge: code-server)");
+
+describe.runIf(hasEditor)("VS Code with the extension", () => {
   let shown: Shown;
   beforeAll(async () => {
     shown = await showInEditor(files, "Lock.tla");

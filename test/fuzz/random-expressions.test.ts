@@ -2,20 +2,20 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { disagreement, inputs } from "./agreement.ts";
 import { expressionArbitrary } from "./expression-arbitrary.ts";
+import { mostlyDecided } from "./mostly-decided.ts";
 
 const runs = process.env.TALUS_NIGHTLY === undefined ? 150 : 5000;
 
 test("random expressions mean the same to both evaluators", async () => {
-  await fc.assert(
-    fc.asyncProperty(
-      expressionArbitrary().filter((text) => text.length < 160),
-      async (text) => {
-        // every combination of inputs is a solver query
-        fc.pre(new Set(text.split(/\W+/).filter((word) => word in inputs)).size <= 5);
-        const found = await disagreement(text);
-        if (found !== "unsupported") expect(found, text).toBe(null);
-      },
-    ),
-    { numRuns: runs },
+  await mostlyDecided(
+    expressionArbitrary().filter((text) => text.length < 160),
+    runs,
+    async (text) => {
+      // every combination of inputs is a solver query
+      fc.pre(new Set(text.split(/\W+/).filter((word) => word in inputs)).size <= 5);
+      const found = await disagreement(text);
+      if (found !== "unsupported") expect(found, text).toBe(null);
+      return found !== "unsupported";
+    },
   );
 }, 1_200_000);

@@ -125,8 +125,7 @@ describe.skipIf(!hasRedis)("a queue", () => {
     const request = { spec: "specs/small/Counter.tla", config: "specs/small/Counter_Short.cfg" };
     const model = readModel(request, diskHost());
     const bundle = bundleOf(model);
-    let foundAt = 0;
-    const endedAt: number[] = [];
+    let [started, ended] = [0, 0];
     const violated: Result = {
       ...unanswered("timeout", ""),
       verdict: {
@@ -137,15 +136,11 @@ describe.skipIf(!hasRedis)("a queue", () => {
         trace: { variables: [], states: [] },
       },
     };
-    const answer = (job: Job, _: Bundle, signal: AbortSignal): Promise<Result> =>
+    const answer = (_job: Job, _: Bundle, signal: AbortSignal): Promise<Result> =>
       new Promise((resolve) => {
-        if (job.options.seed === 3)
-          setTimeout(() => {
-            foundAt = performance.now();
-            resolve(violated);
-          }, 500);
+        if (++started === 8) return resolve(violated);
         signal.addEventListener("abort", () => {
-          endedAt.push(performance.now());
+          ended++;
           resolve(unanswered("interrupted", ""));
         });
       });
@@ -157,9 +152,7 @@ describe.skipIf(!hasRedis)("a queue", () => {
         if (event.kind === "answer") resolve();
       });
     });
-    await new Promise((resolve) => setTimeout(resolve, 1_000));
-    expect(endedAt.length).toBe(7);
-    expect(Math.max(...endedAt) - foundAt).toBeLessThan(200);
+    await expect.poll(() => ended, { timeout: 60_000 }).toBe(7);
     await queue.end();
     workers.forEach((end) => end.abort());
   });

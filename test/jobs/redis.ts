@@ -3,11 +3,13 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { installed } from "../installed.ts";
 
 /** Whether there is a server to test with. Says so where not: these tests are skipped then. */
-export const hasRedis = spawnSync("redis-server", ["--version"]).status === 0;
-if (!hasRedis)
-  process.stderr.write("\nSKIPPED: the tests of a queue need redis-server (Debian: apt-get install redis-server).\n");
+export const hasRedis = installed(
+  spawnSync("redis-server", ["--version"]).status === 0,
+  "redis-server (Debian: apt-get install redis-server)",
+);
 
 /** A Redis server on this machine. */
 export interface Server {

@@ -3,6 +3,7 @@ import { chmodSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, w
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { afterAll, expect, inject, test } from "vitest";
+import { installed } from "../installed.ts";
 
 // The templates of the guide: each has to answer every job of a check, as the system that it is for would run it.
 const page = readFileSync("docs/guide/cluster.md", "utf8");
@@ -39,9 +40,10 @@ function split(): readonly number[] {
 }
 
 const proved = /^No error in any reachable state: each is reached within \d+ steps\./;
-const hasParallel = spawnSync("parallel", ["--version"]).status === 0;
-if (!hasParallel)
-  process.stderr.write("\nSKIPPED: one template needs GNU parallel (Debian: apt-get install parallel).\n");
+const hasParallel = installed(
+  spawnSync("parallel", ["--version"]).status === 0,
+  "parallel (Debian: apt-get install parallel)",
+);
 
 test("Slurm", () => {
   for (const job of split()) run(files.get("jobs.slurm") ?? "", { SLURM_ARRAY_TASK_ID: `${job}` });

@@ -1,10 +1,14 @@
 import { existsSync } from "node:fs";
 import { type Browser, chromium, type Page } from "playwright-core";
 import { afterEachFile } from "../after-each-file.ts";
+import { installed } from "../installed.ts";
 
 /** Chromium, where it is installed; CI has it. */
 const program = ["/usr/bin/chromium", "/usr/bin/chromium-browser", "/usr/bin/google-chrome"].find(existsSync);
-export const hasBrowser = program !== undefined || process.env.CI !== undefined;
+export const hasBrowser = installed(
+  program !== undefined || process.env.CI !== undefined,
+  "Chromium (Debian: apt-get install chromium)",
+);
 
 let browser: Promise<Browser> | undefined;
 afterEachFile(async () => {

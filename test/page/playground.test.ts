@@ -74,3 +74,15 @@ test.runIf(hasBrowser)("only proofs about unbounded integers need Z3 and a page 
   expect(await said(true, withCounter)).toBe(proved);
   expect(await said(false, withCounter)).toContain("but the check of its text did not finish");
 });
+
+test.runIf(hasBrowser).each(["check", "explain"])("%s finds a deep error without COOP and COEP", async (command) => {
+  const { page, complaints } = await open(await serve(folder, false), own);
+  await page.selectOption("select", { label: "Peterson" });
+  await page.click(".cm-content");
+  await page.keyboard.press("Control+A");
+  await page.keyboard.insertText(withCounter.replace("Inductive == TypeOK", "Inductive == steps < 11"));
+  await page.click(`button.run >> text=${command}`);
+  await page.waitForSelector(".trace-view", { timeout: 90_000 });
+  expect(await page.innerText(".trace-view h1")).toBe("Invariant Inductive is violated after 11 steps.");
+  expect(complaints).toEqual([]);
+});

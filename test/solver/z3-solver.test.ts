@@ -4,6 +4,7 @@ import { describe, expect, inject, test } from "vitest";
 import { z3Solver } from "../../src/solver/index.ts";
 import { TermTable } from "../../src/term/term-table.ts";
 import { pigeonhole } from "./circuits.ts";
+import { fileURLToPath } from "node:url";
 
 describe("embedded Z3", () => {
   test.each([
@@ -43,7 +44,7 @@ describe("embedded Z3", () => {
       const solver = await z3Solver(table);
       solver.assert(pigeonhole(table, 8));
       solver.check([]).then((answer) => console.log(answer.kind, answer.detail ?? ""));`;
-    const root = new URL("../..", import.meta.url).pathname;
+    const root = fileURLToPath(new URL("../..", import.meta.url));
     // beside the bundles of the workers, where a built program looks for them
     const outfile = `${inject("dist")}/program-of-a-test.mjs`;
     await build({

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, expect, test } from "vitest";
 import { module, type Run, talus } from "../../cli/talus.ts";
+import { installed } from "../../installed.ts";
 
 const made: string[] = [];
 afterAll(() => made.forEach((path) => rmSync(path, { recursive: true, force: true })));
@@ -343,7 +344,12 @@ test("errors of the input are what they are for check", async () => {
   expect(await compare([], null, { "Spec.cfg": "INIT Start\nNEXT Next\n" })).toMatchObject({ code: 151 });
 });
 
-test.runIf(process.env.TLA2TOOLS_JAR !== undefined)("the real TLC", async () => {
+const hasTlc = installed(
+  process.env.TLA2TOOLS_JAR !== undefined,
+  "Java, and the path of tla2tools.jar in TLA2TOOLS_JAR",
+);
+
+test.runIf(hasTlc)("the real TLC", async () => {
   const run = await talus.run(["compare", "Spec.tla", "--length", "4", "-q"], files);
   expect(run.code, run.stdout).toBe(0);
   expect(run.stdout).toMatch(/^the trace of check, in TLC +found +confirmed +agree$/m);

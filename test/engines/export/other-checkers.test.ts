@@ -9,6 +9,7 @@ import { specArbitrary } from "../../fuzz/spec-arbitrary.ts";
 import { enumerate } from "../prove/enumerate.ts";
 import { specProblem } from "../spec-problem.ts";
 import { exportProblem, isOnPath } from "./export-text.ts";
+import { installed } from "../../installed.ts";
 
 const nightly = process.env.TALUS_NIGHTLY !== undefined;
 const runs = nightly ? 40 : 2;
@@ -56,16 +57,18 @@ const ours: readonly (readonly [string, string, Verdict])[] = [
 ];
 
 for (const { name, ask } of checkers) {
-  test.runIf(nightly && isOnPath(name))(
-    `${name} answers as Talus does on our specs`,
-    async () => {
-      for (const [spec, config, expected] of ours)
-        expect(ask(await exportProblem(specProblem(spec, config))), config).toBe(expected);
-    },
-    600_000,
-  );
+  const isThere = installed(isOnPath(name), `${name} on PATH`);
+  if (nightly)
+    test.runIf(isThere)(
+      `${name} answers as Talus does on our specs`,
+      async () => {
+        for (const [spec, config, expected] of ours)
+          expect(ask(await exportProblem(specProblem(spec, config))), config).toBe(expected);
+      },
+      600_000,
+    );
 
-  test.runIf(isOnPath(name))(
+  test.runIf(isThere)(
     `${name} answers as enumeration does on random specs`,
     async () => {
       await fc.assert(

@@ -10,6 +10,7 @@ import { provingOf } from "../../engines/prove/prove-text.ts";
 import { problemOf } from "../problem-of.ts";
 import { disagreementIn } from "../agreement.ts";
 import { expressionModels, models } from "./spec.ts";
+import { mostlyDecided } from "../mostly-decided.ts";
 
 const nightly = process.env.TALUS_NIGHTLY !== undefined;
 const options = {
@@ -61,13 +62,12 @@ test("engines agree on models of all kinds of values and actions", async () => {
 }, 7_200_000);
 
 test("expressions of all kinds mean the same to both evaluators", async () => {
-  await fc.assert(
-    fc.asyncProperty(expressionModels(), fc.constantFrom({}, { expansion: 1 }), async ({ spec, config }, limits) => {
-      const found = await disagreementIn(problemOf(spec, config), limits);
-      if (found !== "unsupported") expect(found, spec).toBe(null);
-    }),
-    { numRuns: nightly ? 10_000 : 100 },
-  );
+  const inputs = fc.tuple(expressionModels(), fc.constantFrom({}, { expansion: 1 }));
+  await mostlyDecided(inputs, nightly ? 10_000 : 100, async ([{ spec, config }, limits]) => {
+    const found = await disagreementIn(problemOf(spec, config), limits);
+    if (found !== "unsupported") expect(found, spec).toBe(null);
+    return found !== "unsupported";
+  });
 }, 3_600_000);
 
 test("encodings and solvers agree with enumeration", async () => {
@@ -87,29 +87,28 @@ test("encodings and solvers agree with enumeration", async () => {
 }, 3_600_000);
 
 test("a proof is found where enumeration finds nothing bad, and nowhere else", async () => {
-  await fc.assert(
-    fc.asyncProperty(models(), async ({ spec, config }) => {
-      let proving: ReturnType<typeof provingOf>;
-      try {
-        proving = provingOf(spec, config);
-      } catch (error) {
-        expect(String(error)).toMatch(/E(334|404)/);
-        return;
-      }
-      const {
-        verdicts: [verdict],
-      } = await proving.prove();
-      const said =
-        verdict.kind === "proved" || verdict.kind === "holds"
-          ? "safe"
-          : verdict.kind === "unknown" || verdict.kind === "assumption"
-            ? "nothing"
-            : "bad";
-      const expected = enumerated(proving.problem);
-      if (said !== "nothing" && expected !== "large") expect(said, `${spec}\n${config}`).toBe(expected);
-    }),
-    { numRuns: nightly ? 2000 : 12 },
-  );
+  await mostlyDecided(models(), nightly ? 2000 : 12, async ({ spec, config }) => {
+    let proving: ReturnType<typeof provingOf>;
+    try {
+      proving = provingOf(spec, config);
+    } catch (error) {
+      expect(String(error)).toMatch(/E(334|404)/);
+      return false;
+    }
+    const {
+      verdicts: [verdict],
+    } = await proving.prove();
+    const said =
+      verdict.kind === "proved" || verdict.kind === "holds"
+        ? "safe"
+        : verdict.kind === "unknown" || verdict.kind === "assumption"
+          ? "nothing"
+          : "bad";
+    const expected = enumerated(proving.problem);
+    if (said === "nothing" || expected === "large") return false;
+    expect(said, `${spec}\n${config}`).toBe(expected);
+    return true;
+  });
 }, 7_200_000);
 
 /** Like `enumerate`; where Init cannot be evaluated, that is what is bad. */

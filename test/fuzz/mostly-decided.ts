@@ -1,0 +1,18 @@
+import fc from "fast-check";
+import { expect } from "vitest";
+
+/** Runs a fuzzer whose `check` returns false for an input that it could not decide, and fails if that is half of them. */
+export async function mostlyDecided<T>(
+  inputs: fc.Arbitrary<T>,
+  numRuns: number,
+  check: (input: T) => Promise<boolean>,
+) {
+  let decided = 0;
+  await fc.assert(
+    fc.asyncProperty(inputs, async (input) => {
+      if (await check(input)) decided++;
+    }),
+    { numRuns },
+  );
+  expect(decided).toBeGreaterThan(numRuns / 2);
+}
