@@ -93,7 +93,7 @@ function proveWatched(watched: WatchedModel, property: NamedExpr, task: Liveness
 
 /** Null: the spec has no action property that helps, or it does not say what finite sets its variables are in. Without
  *  that, a behaviour need not come back to any of its states. */
-async function proveByProgress(
+export async function proveByProgress(
   watched: WatchedModel,
   property: NamedExpr,
   task: LivenessTask,

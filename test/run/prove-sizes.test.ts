@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { type Checked, memoryHost, prove, readModel as readFiles } from "../../src/index.ts";
+import { type Checked, memoryHost, prove, readModel as readFiles, toJson, toText } from "../../src/index.ts";
 import { pose } from "../../src/model/index.ts";
 import { readModel } from "../../src/model/read-model.ts";
 import { begin } from "../../src/run/options.ts";
@@ -30,6 +30,8 @@ const keys = [
 
 test("a proof for a few nodes holds for thirty", async () => {
   const answer = await proofOf(keys, 30);
+  expect(toJson(answer)).toMatchObject({ verdict: "proved", restsOn: "first-order-encoding" });
+  expect(toText(answer, { color: false, width: 100 })).toContain("rests on the first-order encoding");
   expect(sizesOf(answer)).toEqual({ sets: ["Node"], quorums: [] });
 });
 

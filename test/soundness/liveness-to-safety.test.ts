@@ -1,6 +1,10 @@
 import { expect, test } from "vitest";
+import { pose } from "../../src/model/index.ts";
 import { explore } from "../../src/run/explore.ts";
 import { prove } from "../../src/run/prove.ts";
+import { begin } from "../../src/run/options.ts";
+import { proveByProgress } from "../../src/run/prove-liveness.ts";
+import { watchedModels } from "../../src/run/watched-model.ts";
 import { modelOfLines } from "./model-of-lines.ts";
 
 const network = [
@@ -42,4 +46,28 @@ test.each([
   expect((await prove(model, { workers: 1, besideOthers: true })).verdict.kind).toBe(expected);
   if (expected === "unknown") return;
   expect((await explore(model, { workers: 1 })).verdict.kind).toBe(expected === "proved" ? "holds" : expected);
+});
+
+test.each([
+  ["0..3", "proved"],
+  ["Nat", undefined],
+])("a proof by progress needs a finite type in the root module: S == %s", async (set, expected) => {
+  const inner = "---- MODULE Inner ----\nVARIABLE x\nS == {0}\nTypeOK == x \\in S\n====";
+  const lines = [
+    "VARIABLE x",
+    `S == ${set}`,
+    "I == INSTANCE Inner",
+    "AtStart == I!TypeOK",
+    "Init == x = 0",
+    "Next == x + 1 \\in S /\\ x' = x + 1",
+    "Spec == Init /\\ [][Next]_x /\\ WF_x(Next)",
+    "Up == [][x' > x]_x",
+    "Stops == <>(x + 1 \\notin S)",
+  ];
+  const model = modelOfLines(lines, "SPECIFICATION Spec PROPERTIES Up Stops", { "Inner.tla": inner });
+  const problem = pose(model).problem ?? expect.unreachable("the model is valid");
+  const [property] = problem.liveness;
+  const [watched] = await watchedModels(model, problem, property);
+  const task = { model, problem, options: {}, run: begin({}), workers: 1, seconds: null, modules: [] };
+  expect((await proveByProgress(watched, property, task))?.verdicts[0].kind).toBe(expected);
 });
