@@ -21,6 +21,9 @@ import { reportBound } from "../run/length-bound.ts";
 import { markSampled } from "../run/mark-sampled.ts";
 import { decideObligations } from "../run/obligations/decide-obligations.ts";
 import { listObligations } from "../run/obligations/list-obligations.ts";
+import { InternalError } from "../base/invariant.ts";
+import { isDisagreement } from "../engines/cross-check/disagreement.ts";
+import { isCounterexample } from "../engines/verdict.ts";
 
 /** The model that the jobs of a folder are about, read from their texts; with E750 where there are none. */
 export function modelOfRun(read: ReadFile): Model {
@@ -52,6 +55,11 @@ export async function mergeRun(model: Model, read: ReadFile, options: RunOptions
   });
   const merged = await Promise.all(merging);
   const answer = merged.length === 1 && merged[0].constants.length === 0 ? merged[0].answer : joinSweep(merged);
+  // a job stores an internal error as `unknown`; a refuted result must not hide behind the success of another engine
+  const refuted = answers
+    .map((one) => (one?.verdict.kind === "unknown" ? one.verdict.detail : ""))
+    .find(isDisagreement);
+  if (refuted !== undefined && !isCounterexample(answer.verdict)) throw new InternalError(refuted);
   const isOpen = merged.some(({ answer: { verdict } }) => ["bounded", "unknown"].includes(strengthOf(verdict)));
   return isOpen ? { ...answer, warnings: [...answer.warnings, ...openJobs(listed.jobs, answers)] } : answer;
 }

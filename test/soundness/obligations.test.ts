@@ -7,6 +7,8 @@ import type { Model, ModelRequest } from "../../src/model/index.ts";
 import { check, explore, induct, prove } from "../../src/run/index.ts";
 import { sweep } from "../../src/run/sweep.ts";
 import { counterModel, splitAndMerge } from "./counter-model.ts";
+import { Disagreement } from "../../src/engines/cross-check/disagreement.ts";
+import { unanswered } from "../../src/jobs/index.ts";
 
 const definitions = `CONSTANT N
 Next == x' = (x + 1) % N
@@ -108,6 +110,18 @@ test("a list of jobs that lacks a check is no success", async () => {
     files.set("run.json", JSON.stringify({ ...run, jobs: run.jobs.slice(0, 1) }));
   });
   expect(told(answer)).toBe("20 Type: holds to depth 2; Low, no deadlock: not checked (no engine decided it)");
+});
+
+test("a job that the cross-check refutes fails the merge", async () => {
+  const { message } = new Disagreement("a step is missing", { variables: [], states: [] });
+  const name = "answer-of-job-1.json";
+  const merged = splitAndMerge(model(both), { engines: ["bounded", "explore"], parts: 1 }, (files) =>
+    files.set(
+      name,
+      JSON.stringify({ ...JSON.parse(files.get(name) ?? ""), answer: unanswered("incomplete", message) }),
+    ),
+  );
+  await expect(merged).rejects.toThrow("a step is missing");
 });
 
 test("jobs check the same default specification as the whole", async () => {
