@@ -1,4 +1,4 @@
-import { every, spend, ticks, tuning, workwatch } from "../../runtime/index.ts";
+import { every, muteWork, spend, ticks, tuning, workwatch } from "../../runtime/index.ts";
 import { Asymmetry } from "../../explicit/index.ts";
 import { isOutOfMemory } from "../../runtime/is-out-of-memory.ts";
 import { LimitReached, type Limits } from "../limits.ts";

@@ -19,8 +19,6 @@ export interface ProveOptions extends Omit<CheckOptions, "length" | "maxErrors">
   readonly induction?: number;
   /** Names of the root module, so that the certificate's are different. */
   readonly names: readonly string[];
-  /** Lets others work after so many milliseconds of search; absent: what waits has its turn. */
-  readonly pause?: (milliseconds: number) => Promise<void>;
   /** Called with the report of a complete search without an error, before the search for an invariant begins. */
   readonly onSeen?: (report: ProveReport) => void;
   /** Threads that search; absent: 1. */
