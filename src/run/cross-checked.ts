@@ -1,25 +1,24 @@
 import { freeSets } from "../engines/all-sizes/free-sets.ts";
-import { checkAssumptions } from "../engines/check-assumptions.ts";
-import { sampleBehaviours, sampleOf, testClaim } from "../engines/cross-check/index.ts";
+import { assumptionsHold, sampleBehaviours, sampleOf, testClaim } from "../engines/cross-check/index.ts";
 import type { CheckReport } from "../engines/report.ts";
 import type { Problem } from "../ir/ir.ts";
 import { makeSet, modelValue } from "../value/index.ts";
 import type { Run } from "./options.ts";
 
-/** Returns the report after its proof, if it has one, passed the cross-check on the model as the user configured it;
+/** Returns the report after its proof or complete search, if any, passed the cross-check on the configured model;
  *  throws `Disagreement` otherwise. `claimed`: the same model with only the checks that the proof covers. */
 export function crossChecked<R extends CheckReport>(problem: Problem, report: R, run: Run, claimed = problem): R {
-  const proof = report.verdicts.find((v) => v.kind === "proved");
-  if (proof === undefined || !run.crossCheck) return report;
+  const proof = report.verdicts.find((v) => v.kind === "proved" || (v.kind === "holds" && v.complete));
+  if ((proof?.kind !== "proved" && proof?.kind !== "holds") || !run.crossCheck) return report;
   const sample = sampleOf(problem);
   testClaim(claimed, sample, { temporal: proof.temporal, untaken: report.untaken });
-  const larger = enlarged(claimed, proof.anySize?.sets ?? []);
+  const larger = enlarged(claimed, proof.kind === "proved" ? (proof.anySize?.sets ?? []) : []);
   if (larger !== null) testClaim(larger, sampleBehaviours(larger), {});
   return { ...report, stats: { ...report.stats, crossCheckedStates: sample.states } };
 }
 
 /** The problem with one more element in each of these sets, to test a proof for any size. Null if there are none, or
- *  if the assumptions exclude that size. */
+ *  if the assumptions are not known to allow that size. */
 function enlarged(problem: Problem, names: readonly string[]): Problem | null {
   if (names.length === 0) return null;
   const definitions = problem.program.definitions.slice();
@@ -31,5 +30,5 @@ function enlarged(problem: Problem, names: readonly string[]): Problem | null {
     definitions[definition] = { ...definitions[definition], body: { kind: "literal", value, span } };
   }
   const larger = { ...problem, program: { ...problem.program, definitions }, checkDeadlock: false };
-  return checkAssumptions(larger) === null ? larger : null;
+  return assumptionsHold(larger) ? larger : null;
 }

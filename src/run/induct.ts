@@ -94,11 +94,13 @@ export async function induct(given: Model, options: InductOptions): Promise<Chec
   const verdicts = [anySize === undefined ? verdict : { ...verdict, anySize }];
   const theorem = anySize === undefined ? null : theoremOf(model, problem, candidate.name, safety, anySize);
   const report = { ...base, warnings: isProved ? empty : [], verdicts, stats, solver };
+  // the candidate need not hold after a step outside an ACTION_CONSTRAINT
+  const claimed = checksOf(problem, "restriction", "step").length > 0 ? safety : [candidate, ...safety];
   return checked(
     "induct",
     model,
     problem,
-    crossChecked(problem, report, run, requiring(problem, [candidate, ...safety])),
+    crossChecked(problem, report, run, requiring(problem, claimed)),
     diagnostics,
     run,
     {

@@ -1,6 +1,12 @@
 import { describe, expect, test } from "vitest";
 import { createMachine } from "../../src/engines/create-machine.ts";
-import { lostPath, pathsIn, sampleBehaviours, testClaim } from "../../src/engines/cross-check/index.ts";
+import {
+  assumptionsHold,
+  lostPath,
+  pathsIn,
+  sampleBehaviours,
+  testClaim,
+} from "../../src/engines/cross-check/index.ts";
 import { checkInductive } from "../../src/engines/induct/check-inductive.ts";
 import { namedActions } from "../../src/engines/named-actions.ts";
 import { silentReporter } from "../../src/engines/report.ts";
@@ -146,4 +152,17 @@ test.each([true, false])("every symbolic success is cross-checked, on by default
   ];
   expect(answers.map((a) => a.verdict.kind)).toEqual(["holds", "proved", "proved"]);
   expect(answers.map((a) => a.stats.crossCheckedStates > 0)).toEqual([isOn, isOn, isOn]);
+});
+
+test("a candidate need not hold after a step outside an action constraint", async () => {
+  const model = modelOf("Init == x = 0\nNext == x' = x + 1\nC == x' < 3\nP == x \\in 0..2", "ACTION_CONSTRAINT C");
+  expect((await induct(model, { candidate: ["P"] })).verdict.kind).toBe("proved");
+});
+
+test.each([
+  ["Cardinality(S) = 3", true],
+  ["Cardinality(S) = 4", false],
+  ["\\A s \\in SUBSET (1..60) : 0 \\notin s", false],
+])("the assumption %s of a larger model is known to hold: %s", (assumption, expected) => {
+  expect(assumptionsHold(problemOf(`ASSUME ${assumption}\nInit == x = 0\n${ring}`))).toBe(expected);
 });

@@ -4,4 +4,4 @@
 export { Disagreement } from "./disagreement.ts";
 export { coveringPaths, type Encoding, lostPath, pathsIn } from "./lost-path.ts";
 export { type Sample, sampleBehaviours, sampleFor, sampleOf } from "./sample.ts";
-export { testClaim, testInvariant } from "./test-claim.ts";
+export { assumptionsHold, testClaim, testInvariant } from "./test-claim.ts";

@@ -41,6 +41,13 @@ export function testInvariant(problem: Problem, sample: Sample, invariant: Named
   for (const walk of sample.walks) testChecks(probe, [check], { ...walk, states: statesWithin(walk) });
 }
 
+/** Whether all assumptions evaluate to TRUE within the budget of the cross-check. */
+export function assumptionsHold(problem: Problem): boolean {
+  const probe = new Probe(problem);
+  const { evaluator } = probe.levelled;
+  return problem.program.assumptions.every(({ expr }) => probe.attempt(expr, () => evaluator.constant(expr)) === true);
+}
+
 function testChecks(probe: Probe, checks: readonly Check[], { variables, states }: Trace): void {
   for (const [i, { values }] of states.entries())
     for (const check of checks) {
