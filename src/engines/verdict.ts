@@ -14,7 +14,7 @@ export type Verdict =
       readonly except?: string;
       /** The search was not exhaustive, because the spec depends on this: "random values". */
       readonly sampled?: string;
-      /** Complete by a proof, so `depth` is the bound that was asked for and not the diameter. */
+      /** Complete by a proof, so `depth` is not the diameter. */
       readonly isProved?: true;
       readonly within?: readonly Restriction[];
       // complete: no state is left beyond the bound; temporal: properties of whole behaviours that hold; except: what was

@@ -1,6 +1,8 @@
+import { remember } from "../base/remember.ts";
 import { children } from "./children.ts";
 import type { Argument, Expr, Problem, Program, VariableId } from "./ir.ts";
 import { mapParts } from "./map-parts.ts";
+import { mentionedVariables } from "./mentioned-variables.ts";
 
 /** A problem whose counters do not count. */
 export interface Held {
@@ -24,6 +26,28 @@ export function holdCounters(problem: Problem): Held {
   };
   const definitions = program.definitions.map((d) => ({ ...d, body: held(d.body) }));
   return { problem: { ...problem, program: { ...program, definitions }, next: held(next) }, counters };
+}
+
+/** Whether holding these counters may hide a deadlock of `problem`: `n' = n + 1 /\ UNCHANGED n` is never enabled, but its
+ *  held form is. False only if no branch of Next constrains a counter twice. */
+export function mayHideDeadlock({ program, next, checkDeadlock }: Problem, counters: Held["counters"]): boolean {
+  return checkDeadlock && next !== null && [...counters.keys()].some((v) => maxAssignments(program, next, v) > 1);
+}
+
+/** An upper bound on the assignments to a counter in one branch of an action; 2 or more stands for any number. */
+function maxAssignments(program: Program, action: Expr, variable: VariableId): number {
+  const count: (e: Argument) => number = remember((e: Argument): number => {
+    if (e.kind === "lambda" || !mentionedVariables(program, e).has(variable)) return 0;
+    if (e.kind === "unchanged" || counterIn(e, false) !== null) return 1;
+    if (e.kind === "apply") {
+      const { recursive, body } = program.definitions[e.definition];
+      return recursive ? 2 : count(body);
+    }
+    const parts = takenParts(e).map(count);
+    if (e.kind === "and") return parts.reduce((sum, n) => sum + n, 0);
+    return Math.max(0, ...parts) * (e.kind === "forall" ? 2 : 1);
+  });
+  return count(action);
 }
 
 function countersOf({ program, init, next, view, liveness, checks }: Problem): Held["counters"] {

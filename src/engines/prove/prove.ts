@@ -2,8 +2,8 @@ import { checkpoint, type Deadline, deadlineIn, every, stopwatch, tuning, workwa
 import { InternalError, invariant } from "../../base/invariant.ts";
 import { checksOf } from "../../ir/checks-of.ts";
 import type { Problem } from "../../ir/ir.ts";
-import { type Held, holdCounters } from "../../ir/hold-counters.ts";
 import { type Machine, endless, fewUnfoldings, isUnsupported, predicate } from "../../symbolic/index.ts";
+import { type Held, holdCounters, mayHideDeadlock } from "../../ir/hold-counters.ts";
 import {
   type BuildResult,
   type Growth,
@@ -144,10 +144,8 @@ class Proof {
         if (widening === null) {
           const limits = { ...this.#options, timeoutSeconds: this.#clocks.deadline.left() };
           const { found, ...nearby } = await shapesNearby(this.#machine.m, this.#problem, start, limits);
-          if (found?.verdicts[0].kind === "holds") {
-            this.#options.onSeen?.({ ...found, certificate: null });
-            this.#reporter.note("No reachable state has an error. Looking for an inductive invariant.");
-          } else if (found !== null)
+          if (found?.verdicts[0].kind === "holds") this.#searchedAll(found);
+          else if (found !== null)
             return this.#counters.size === 0 ? { ...found, certificate: null } : this.#counterexample(found.depth + 1);
           widening = { initial, ...nearby, count: 0, reason: built.reason, goesOn: true };
         }
@@ -157,6 +155,15 @@ class Proof {
     }
     invariant(widening !== null, "shapes that have no end are looked at both ways");
     return this.#unknown(widening.reason);
+  }
+
+  /** Reports a complete search. With held counters it is of an abstraction, so its depth is not the spec's diameter. */
+  #searchedAll(found: Omit<ProveReport, "certificate">): void {
+    if (mayHideDeadlock(this.#given, this.#counters)) return;
+    const proved = (v: Verdict): Verdict =>
+      v.kind === "holds" && this.#counters.size > 0 ? { ...v, isProved: true } : v;
+    this.#options.onSeen?.({ ...found, verdicts: found.verdicts.map(proved), certificate: null });
+    this.#reporter.note("No reachable state has an error. Looking for an inductive invariant.");
   }
 
   #grows(round: number): Promise<boolean> {

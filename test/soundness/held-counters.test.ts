@@ -1,0 +1,54 @@
+import { expect, test } from "vitest";
+import { holdCounters, mayHideDeadlock } from "../../src/ir/hold-counters.ts";
+import { silentReporter } from "../../src/engines/report.ts";
+import { prove } from "../../src/engines/prove/prove.ts";
+import { pose } from "../../src/model/index.ts";
+import { crossChecked } from "../../src/run/cross-checked.ts";
+import { begin } from "../../src/run/options.ts";
+import { engineOptions, quietly } from "../../src/run/prove-one-way.ts";
+import { defaultSystemLimits } from "../../src/system/build-system.ts";
+import { modelOfLines } from "./model-of-lines.ts";
+
+/** A log that only reachability bounds, and a counter `n`; `last` is its part of the final action. */
+function subject(last: string, config = "") {
+  const lines = [
+    "VARIABLES log, left, n",
+    "Init == log = <<>> /\\ left = 1 /\\ n = 0",
+    "Count == n' = n + 1",
+    "Write == left = 1 /\\ log' = Append(log, 0) /\\ left' = 0 /\\ Count",
+    `Next == Write \\/ (left = 0 /\\ UNCHANGED <<log, left>> /\\ (${last}))`,
+  ];
+  const model = modelOfLines(lines, `INIT Init NEXT Next ${config}`);
+  return { model, problem: pose(model).problem ?? expect.unreachable("the model is valid") };
+}
+
+const stuck = "Count /\\ UNCHANGED n";
+
+test.each([
+  [stuck, "", true],
+  ["Count /\\ \\E i \\in 1..2 : n' = 0", "", true],
+  ["\\A i \\in 1..2 : IF i = 1 THEN Count ELSE n' = 0", "", true],
+  [stuck, "CHECK_DEADLOCK FALSE", false],
+  ["n \\in Nat /\\ (Count \\/ UNCHANGED n)", "", false],
+])("holding the counter in %s %s may hide a deadlock: %s", (last, config, expected) => {
+  const { problem } = subject(last, config);
+  const { counters } = holdCounters(problem);
+  expect(counters.size).toBe(1);
+  expect(mayHideDeadlock(problem, counters)).toBe(expected);
+});
+
+test.each([
+  [stuck, { kind: "unknown" }],
+  ["Count", { kind: "holds", complete: true, isProved: true }],
+])("a complete search with the counter held in %s gives %o", async (last, expected) => {
+  const { model, problem } = subject(last);
+  const turns = [{ limits: { ...defaultSystemLimits, rounds: 3 }, queries: 0 }];
+  const options = { ...engineOptions(model, problem, {}, quietly(begin({}))), turns };
+  expect((await prove(problem, options, silentReporter)).verdicts).toMatchObject([expected]);
+});
+
+test("a complete search of a reduced model is cross-checked", () => {
+  const verdicts = [{ kind: "holds", depth: 1, complete: true }] as const;
+  const report = { verdicts, warnings: [], stats: { solverSeconds: 0, terms: 0 }, depth: 1, engine: "", solver: "" };
+  expect(() => crossChecked(subject(stuck).problem, report, begin({}))).toThrow("a deadlock is reachable");
+});
