@@ -99,11 +99,13 @@ function common(verdicts: readonly Verdict[]): Verdict {
   }
   const temporal = [...new Set(verdicts.flatMap((verdict) => ("temporal" in verdict ? (verdict.temporal ?? []) : [])))];
   const proofs = verdicts.flatMap((verdict) => (verdict.kind === "proved" ? [verdict] : []));
+  const restsOn = proofs.find((proof) => proof.restsOn !== undefined)?.restsOn;
   if (proofs.length === verdicts.length)
     return {
       kind: "proved",
       invariant: proofs.map(({ invariant }) => invariant).join("\n"),
       properties: proofs.flatMap(({ properties }) => properties),
+      ...(restsOn === undefined ? {} : { restsOn }),
       ...(temporal.length === 0 ? {} : { temporal }),
       ...restriction,
     };

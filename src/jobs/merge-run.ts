@@ -1,5 +1,7 @@
 import { type Checked, engineNames } from "../answer/index.ts";
 import type { Diagnostic } from "../diagnostic/index.ts";
+import { InternalError } from "../base/invariant.ts";
+import { isCounterexample } from "../engines/verdict.ts";
 import { noSpan } from "../base/span.ts";
 import { type Model, pose } from "../model/index.ts";
 import { readModel } from "../model/read-model.ts";
@@ -15,15 +17,13 @@ import { jobDiagnostic } from "./catalogue.ts";
 import { jobFile, type ListedJob, type ReadFile, readAnswer, readBundle, readRun, runFile } from "./job-files.ts";
 import { concludeInduction } from "./conclude-induction.ts";
 import { type Answered, hasReachedItsLimit, joinAnswers, strongerOf } from "./join-answers.ts";
+import { disagreementIn } from "./disagreement-in.ts";
 import { unanswered } from "./run-job.ts";
 import type { Job } from "./job.ts";
 import { reportBound } from "../run/length-bound.ts";
 import { markSampled } from "../run/mark-sampled.ts";
 import { decideObligations } from "../run/obligations/decide-obligations.ts";
 import { listObligations } from "../run/obligations/list-obligations.ts";
-import { InternalError } from "../base/invariant.ts";
-import { isDisagreement } from "../engines/cross-check/disagreement.ts";
-import { isCounterexample } from "../engines/verdict.ts";
 
 /** The model that the jobs of a folder are about, read from their texts; with E750 where there are none. */
 export function modelOfRun(read: ReadFile): Model {
@@ -34,7 +34,7 @@ export function modelOfRun(read: ReadFile): Model {
 }
 
 /** The strongest answer that the jobs of a folder give together, for each combination of constants. A job without an answer
- *  counts as `unknown` (W750). */
+ *  counts as `unknown` (W750). Throws `InternalError` if the cross-check refuted a job and no job has a counterexample. */
 export async function mergeRun(model: Model, read: ReadFile, options: RunOptions = {}): Promise<Checked> {
   const run = begin(options);
   const listed = readRun(read);
@@ -55,10 +55,7 @@ export async function mergeRun(model: Model, read: ReadFile, options: RunOptions
   });
   const merged = await Promise.all(merging);
   const answer = merged.length === 1 && merged[0].constants.length === 0 ? merged[0].answer : joinSweep(merged);
-  // a job stores an internal error as `unknown`; a refuted result must not hide behind the success of another engine
-  const refuted = answers
-    .map((one) => (one?.verdict.kind === "unknown" ? one.verdict.detail : ""))
-    .find(isDisagreement);
+  const refuted = answers.flatMap((one) => disagreementIn(one ?? none) ?? []).at(0);
   if (refuted !== undefined && !isCounterexample(answer.verdict)) throw new InternalError(refuted);
   const isOpen = merged.some(({ answer: { verdict } }) => ["bounded", "unknown"].includes(strengthOf(verdict)));
   return isOpen ? { ...answer, warnings: [...answer.warnings, ...openJobs(listed.jobs, answers)] } : answer;

@@ -3,6 +3,8 @@ import type { Model } from "../model/index.ts";
 import type { Result } from "../portfolio/result.ts";
 import { strengthOf } from "../portfolio/rank.ts";
 import type { StartEngine } from "../portfolio/remote-executor.ts";
+import type { LastEvent } from "../portfolio/strategy.ts";
+import { disagreementIn } from "./disagreement-in.ts";
 import { hasReachedItsLimit, joinAnswers, ofPart, strongerOf } from "./join-answers.ts";
 import { type Job, newJob, optionsFor } from "./job.ts";
 import { smallerJobs, splitterOf, spread } from "./split-job.ts";
@@ -29,13 +31,16 @@ export function jobStarter(model: Model, bundle: string, runner: Runner): StartE
     const signal = AbortSignal.any([found.signal, ended.signal]);
     setMaxListeners(0, signal); // every job listens
     let isTold = false;
-    const finish = (answer: Result): void => {
+    const end = (event: LastEvent): void => {
       if (isTold || ended.signal.aborted) return;
       isTold = true;
-      tell({ kind: "answer", answer });
+      tell(event);
     };
+    const finish = (answer: Result): void => end({ kind: "answer", answer });
     const ask = async (job: Job): Promise<Result> => {
       const given = await runner.run(job, signal);
+      const message = disagreementIn(given);
+      if (message !== null) end({ kind: "failure", failure: "bug", message });
       const answer = job.request === model.request ? given : ofPart(job, given);
       if (strengthOf(answer.verdict) === "violated") {
         finish(answer);

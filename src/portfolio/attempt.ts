@@ -1,4 +1,5 @@
 import type { EngineName } from "../answer/index.ts";
+import { isDisagreement } from "../engines/cross-check/disagreement.ts";
 import type { StepProgress } from "../engines/report.ts";
 import type { Counterexample } from "../engines/verdict.ts";
 import { isUnlistable } from "../explicit/index.ts";
@@ -75,8 +76,11 @@ export function afterEvent<Name extends string>(
       if (strengthOf(state.answer.verdict) === "violated" && strengthOf(verdict) !== "violated") return ended;
       return { ...ended, answer, seconds: strengthOf(state.answer.verdict) === "violated" ? state.seconds : seconds };
     }
-    case "failure":
-      return { ...state, isRunning: false, seconds, failure: event };
+    case "failure": {
+      // a refuted search has missed behaviours, so its steps do not show that a trace is a shortest one
+      const isThorough = state.isThorough && !isDisagreement(event.message);
+      return { ...state, isRunning: false, isThorough, seconds, failure: event };
+    }
   }
 }
 

@@ -27,10 +27,16 @@ export function endOfRun(states: readonly Attempt[], length: number, hasTimeLimi
   // an explicit search that has ended without a complete answer was a sample, or has stopped at the bound
   const searched = states.find((s) => s.engine === "explore" && !s.isRunning && isBounded(s));
   if (hasTimeLimit && (searched === undefined || !isInexact(searched))) return Infinity;
-  const bounded = states.find((s) => s.engine === "bounded") ?? searched;
+  const bounded = states.find((s) => s.engine === "bounded") ?? searched ?? lastBesideWalks(states);
   if (bounded === undefined || bounded.isRunning) return Infinity;
   const rest = states.some(isBounded) && !awaitsSearch ? Math.max(minBeyondBound, bounded.seconds) : maxBeyondBound;
   return bounded.seconds + Math.min(maxBeyondBound, rest);
+}
+
+/** The strategy that ended last, once only the walks are left: they never end by themselves. */
+function lastBesideWalks(states: readonly Attempt[]): Attempt | undefined {
+  const others = states.filter((s) => s.engine !== "walks");
+  return others.some((s) => s.isRunning) ? undefined : others.sort((a, b) => a.seconds - b.seconds).at(-1);
 }
 
 /** Whether the explicit search is still at work on an obligation that no other engine can decide. */

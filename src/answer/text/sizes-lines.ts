@@ -6,12 +6,13 @@ export function sizesLines({
   restsOn,
   temporal = [],
 }: Extract<Verdict, { kind: "proved" }>): readonly string[] {
-  if (anySize === undefined || anySize.sets.length === 0) return [];
+  const trust = restsOn === undefined ? [] : [firstOrderLine];
+  if (anySize === undefined || anySize.sets.length === 0) return trust;
   const subject = temporal.length === 0 ? "This also holds" : "The invariants also hold";
   const quorums = anySize.quorums.map((name) => `any ${name} whose sets intersect as these do`);
   return [
     `${subject} for ${[`any number of elements in ${list(anySize.sets)}`, ...quorums].join(", and ")}, as long as no set is empty.`,
-    ...(restsOn === undefined ? [] : [firstOrderLine]),
+    ...trust,
   ];
 }
 

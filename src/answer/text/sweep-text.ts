@@ -14,7 +14,8 @@ export function sweepText(sweep: NonNullable<Details["sweep"]>, { color }: Style
     const isDecided = candidate !== null && (verdict.kind === "proved" || isCounterexample(verdict));
     const not = verdict.kind === "proved" ? "" : "not ";
     const text = isDecided ? `${candidate} is ${not}an inductive invariant.` : headline(verdict);
-    return `${names[i].padEnd(width)}  ${isCounterexample(verdict) ? paint.error(text) : text}\n`;
+    const trust = "restsOn" in verdict ? " The proof rests on the first-order encoding and Z3." : "";
+    return `${names[i].padEnd(width)}  ${isCounterexample(verdict) ? paint.error(text) : text}${trust}\n`;
   });
   return lines.join("");
 }

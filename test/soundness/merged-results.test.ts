@@ -1,0 +1,62 @@
+import { expect, test } from "vitest";
+import { Disagreement } from "../../src/engines/cross-check/index.ts";
+import type { Verdict } from "../../src/engines/verdict.ts";
+import { toText } from "../../src/index.ts";
+import { fileOfAnswer, readJob } from "../../src/jobs/index.ts";
+import { jobStarter } from "../../src/jobs/start-jobs.ts";
+import { afterEvent, isShortest, newAttempt } from "../../src/portfolio/attempt.ts";
+import { endOfRun } from "../../src/portfolio/end-of-run.ts";
+import { bareResult } from "../../src/portfolio/result.ts";
+import { counterModel, splitAndMerge } from "./counter-model.ts";
+
+const ring = (invariants: string) =>
+  counterModel(
+    "Next == x' = (x + 1) % 4\nP == x < 4\nQ == x < 5\nR == x < 3",
+    `INIT Init NEXT Next INVARIANT ${invariants}`,
+  );
+
+const { message } = new Disagreement("a step is lost", { variables: [], states: [] });
+const unknown = (detail: string): Verdict => ({ kind: "unknown", depth: -1, reason: "incomplete", detail });
+
+const firstJobSays = (verdict: Verdict) => (files: Map<string, string>) => {
+  const found = readJob("job-1.json", (name) => files.get(name) ?? null);
+  if ("code" in found) throw new Error(found.message);
+  const { name, text } = fileOfAnswer("job-1.json", found.job, bareResult(verdict));
+  files.set(name, text);
+};
+
+test("only a counterexample outweighs a refuted job", async () => {
+  const merge = (invariant: string) =>
+    splitAndMerge(ring(invariant), { engines: ["proof", "bounded"], parts: 1 }, firstJobSays(unknown(message)));
+  await expect(merge("P")).rejects.toThrow("a step is lost");
+  expect((await merge("R")).verdict.kind).toBe("violated");
+});
+
+test("a refuted job on a queue fails its strategy", async () => {
+  const start = jobStarter(ring("P"), "", { places: 1, run: async () => bareResult(unknown(message)) });
+  expect(await new Promise((emit) => start("bounded", {}, emit))).toEqual({ kind: "failure", failure: "bug", message });
+});
+
+test("the depth of a refuted search does not make a trace a shortest one", () => {
+  const trace = { variables: ["x"], states: [0, 1, 2].map((x) => ({ values: [x], action: null })) };
+  const found = afterEvent(newAttempt("walks"), { kind: "answer", answer: bareResult({ kind: "deadlock", trace }) }, 0);
+  const failed = (text: string) =>
+    afterEvent({ ...newAttempt("bounded"), depth: 5 }, { kind: "failure", failure: "bug", message: text }, 0);
+  expect(isShortest(found, [failed("a crash"), found])).toBe(true);
+  expect(isShortest(found, [failed(message), found])).toBe(false);
+});
+
+test("merges and sweeps say when a proof rests on the first-order encoding", async () => {
+  const verdict: Verdict = { kind: "proved", invariant: "", properties: ["P"], restsOn: "first-order-encoding" };
+  const merged = await splitAndMerge(ring("P Q"), { engines: ["proof"] }, firstJobSays(verdict));
+  expect(merged.verdict).toMatchObject({ kind: "proved", restsOn: "first-order-encoding" });
+  const swept = { ...merged, details: { sweep: [{ constants: ["N = 9"], verdict, depth: 0 }] } };
+  for (const answer of [merged, swept])
+    expect(toText(answer, { color: false, width: 120 })).toContain("rests on the first-order encoding");
+});
+
+test("walks get a finite budget once every other strategy has given up", () => {
+  const proof = afterEvent(newAttempt("proof"), { kind: "answer", answer: bareResult(unknown("unsupported")) }, 1);
+  expect(endOfRun([newAttempt("walks"), newAttempt("proof")], 10, false)).toBe(Infinity);
+  expect(endOfRun([newAttempt("walks"), proof], 10, false)).toBeLessThan(Infinity);
+});
