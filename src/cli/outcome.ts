@@ -12,6 +12,7 @@ import { directoryOf } from "../base/path.ts";
 import { renderDiagnostics } from "../diagnostic/index.ts";
 import { nextCommand } from "./next-command.ts";
 import type { RunOrder } from "./run-messages.ts";
+import { formatCount } from "../base/format-count.ts";
 
 /** What a run leaves to be shown and written, as plain data that crosses from the checking thread to the one that owns
  *  the terminal. */
@@ -66,8 +67,7 @@ export function outcomeOf(answer: Answer, order: RunOrder, now: number): Outcome
 /** Time, sizes and the speed of a search. */
 function summaryOf(answer: Answer): string {
   const { wallSeconds, solverSeconds = 0, terms = 0, distinct = 0, peakMegabytes } = answer.stats;
-  const count = (n: number): string => n.toLocaleString("en");
-  const rate = (n: number): string => count(Math.round(n / Math.max(wallSeconds, 0.001)));
+  const rate = (n: number): string => formatCount(Math.round(n / Math.max(wallSeconds, 0.001)));
   const [time, memory] = [`${wallSeconds} s`, `${peakMegabytes} MB`];
   if (
     answer.kind === "parsed" ||
@@ -84,6 +84,6 @@ function summaryOf(answer: Answer): string {
   if ((search !== undefined || walks !== undefined) && answer.problem?.init === null) return "";
   if (search !== undefined) return `${time}, ${rate(distinct)} distinct states a second, ${memory}`;
   if (walks !== undefined) return `${time}, ${rate(walks.generated)} states generated a second`;
-  if (terms === 0 && distinct > 0) return `${time}, ${count(distinct)} distinct states, ${memory}`;
-  return `${time} (${solverSeconds} s in ${answer.solver}), ${count(terms)} ${terms === 1 ? "term" : "terms"}, ${memory}`;
+  if (terms === 0 && distinct > 0) return `${time}, ${formatCount(distinct)} distinct states, ${memory}`;
+  return `${time} (${solverSeconds} s in ${answer.solver}), ${formatCount(terms)} ${terms === 1 ? "term" : "terms"}, ${memory}`;
 }

@@ -2,6 +2,7 @@ import { paintFor } from "../diagnostic/index.ts";
 import type { Reporter, StateProgress, StepProgress } from "../engines/report.ts";
 import { epochMilliseconds } from "../runtime/clock.ts";
 import { repeatEvery } from "../runtime/timers.node.ts";
+import { formatCount } from "../base/format-count.ts";
 
 /** A reporter that writes to a person; `end` leaves the terminal clean and must be called before anything else is
  *  printed. Steps that are reported afterwards are not shown. */
@@ -104,11 +105,11 @@ function statusLine(running: readonly StepProgress[], { now, startedAt, length }
   const seconds = (now() - startedAt) / 1000;
   const named = ({ engine }: StepProgress, text: string): string => (engine === undefined ? text : `${engine} ${text}`);
   if (running.length === 1) return named(running[0], describe({ ...running[0], seconds }, length));
-  const count = new Intl.NumberFormat("en", { notation: "compact" }).format;
+  const compact = new Intl.NumberFormat("en", { notation: "compact" }).format;
   const brief = ({ states, phase, unit = "step", depth }: StepProgress): string =>
     states === undefined
       ? `${unit} ${depth}`
-      : `${count(phase === undefined ? states.distinct : states.generated)} states`;
+      : `${compact(phase === undefined ? states.distinct : states.generated)} states`;
   return [...running.map((one) => named(one, brief(one))), `${seconds.toFixed(0)} s`].join(" · ");
 }
 
@@ -120,7 +121,7 @@ function describe(progress: StepProgress, length: number): string {
   else if (progress.phase !== undefined) parts.push(progress.phase);
   parts.push(
     `${progress.seconds.toFixed(1)} s`,
-    `${progress.terms.toLocaleString("en")} ${progress.terms === 1 ? "term" : "terms"}`,
+    `${formatCount(progress.terms)} ${progress.terms === 1 ? "term" : "terms"}`,
   );
   if (progress.solver !== undefined) parts.push(progress.solver);
   return parts.join(" · ");
@@ -131,15 +132,14 @@ function describeStates(
   { depth, seconds, phase }: StepProgress,
   { generated, distinct, queue }: StateProgress,
 ): string {
-  const count = (n: number): string => n.toLocaleString("en");
   // of random walks
-  if (phase !== undefined) return `${phase} · ${count(generated)} states generated · ${seconds.toFixed(1)} s`;
-  const rate = seconds > 0 ? ` (${count(Math.round(distinct / seconds))}/s)` : "";
+  if (phase !== undefined) return `${phase} · ${formatCount(generated)} states generated · ${seconds.toFixed(1)} s`;
+  const rate = seconds > 0 ? ` (${formatCount(Math.round(distinct / seconds))}/s)` : "";
   return [
     `step ${depth}`,
-    `${count(generated)} states generated`,
-    `${count(distinct)} distinct${rate}`,
-    `${count(queue)} left`,
+    `${formatCount(generated)} states generated`,
+    `${formatCount(distinct)} distinct${rate}`,
+    `${formatCount(queue)} left`,
     `${seconds.toFixed(1)} s`,
   ].join(" · ");
 }

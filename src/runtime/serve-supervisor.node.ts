@@ -1,3 +1,4 @@
+import { setFlagsFromString } from "node:v8";
 import { parentPort, receiveMessageOnPort, workerData } from "node:worker_threads";
 import { InternalError, invariant } from "../base/invariant.ts";
 import { watchLeftovers } from "../base/leftover.ts";
@@ -24,6 +25,7 @@ export function serveSupervisor<Request, Event, Result>(
   const { request, pipe }: WorkerStart<Request> = workerData;
   const send = (message: ChildMessage<Event, Result>): void => writeFrame(pipe, message);
   dedicateThread();
+  delayOptimization();
   const interruption = new AbortController();
   port.on("message", () => interruption.abort());
   const poll = (): void => {
@@ -38,6 +40,13 @@ export function serveSupervisor<Request, Event, Result>(
   work(request, { emit: (event) => send({ kind: "event", event }), signal: interruption.signal, poll })
     .then((result) => send({ kind: "done", result }))
     .catch((error: unknown) => send(endingOf(error instanceof Error ? error : new Error(String(error)))));
+}
+
+/** Most runs last a second or two, and V8 spent a third of that optimizing code that was hardly used. A changed flag
+ *  invalidates Node's built-in code cache, so it is set after the worker has booted. Later versions than Node 20 count
+ *  calls in place of this budget. */
+function delayOptimization(): void {
+  if (process.versions.node.startsWith("20.")) setFlagsFromString("--interrupt-budget=500000");
 }
 
 function endingOf(error: Error): Ending<never> | Crash {

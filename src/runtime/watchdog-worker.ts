@@ -1,5 +1,4 @@
 import { writeSync } from "node:fs";
-import { setFlagsFromString } from "node:v8";
 import type { Worker } from "node:worker_threads";
 import { Leftovers } from "./leftovers.node.ts";
 import { heapOfWorker, residentLimit } from "./memory.node.ts";
@@ -22,18 +21,10 @@ process.on("message", (message: ParentMessage) => {
   if (message.kind === "interrupt") return worker?.postMessage(message);
   watchMemory(residentLimit(message.megabytes));
   worker = startWorker(message.name, message.data, { megabytes: heapOfWorker(message.megabytes, 1) })
-    .on("online", delayOptimization)
     .on("message", (noted: LeftoverMessage) => leftovers.note(noted))
     .on("error", fail)
     .on("exit", (code) => fail(new Error(`the checking thread ends with a result (it ended with code ${code})`)));
 });
-
-/** Most runs last a second or two, and V8 spent a third of that optimizing code that was hardly used. A changed flag
- *  invalidates Node's built-in code cache, so it is set after the worker has booted. Later versions than Node 20 count
- *  calls in place of this budget. */
-function delayOptimization(): void {
-  if (process.versions.node.startsWith("20.")) setFlagsFromString("--interrupt-budget=500000");
-}
 
 /** Samples more often as the limit comes nearer. */
 function watchMemory(limit: () => number): void {

@@ -86,3 +86,19 @@ test("a live line fits the terminal, also after a resize", () => {
   width = 80;
   expect(written).toBe("<over>step 2 of 10 · NoSplitB<over>step 2 of<over>");
 });
+
+test("the status line shows each running engine", () => {
+  const progress = liveProgress({ ...options, width: () => 80 });
+  const common = { depth: 3, seconds: 0, terms: 0 };
+  const line = (): string | undefined => {
+    vi.advanceTimersByTime(500);
+    return written.split("<over>").at(-1);
+  };
+  progress.step({ ...common, engine: "bounded" });
+  progress.step({ ...common, engine: "explore", states: { generated: 90_000, distinct: 12_000, queue: 1 } });
+  progress.step({ ...common, engine: "proof", unit: "frame" });
+  expect(line()).toBe("bounded step 3 · explore 12K states · proof frame 3 · 0 s");
+  progress.step({ ...common, engine: "bounded", ended: true });
+  expect(line()).toBe("explore 12K states · proof frame 3 · 0 s");
+  progress.end();
+});

@@ -134,3 +134,13 @@ test("the server ends with its editor", async () => {
   const editor = await Editor.start({});
   expect(await editor.end()).toBe(0);
 });
+
+test("explain finds an error beyond ten steps", async () => {
+  const deep = count.replace("n < Most", "n < 20").replace("n < 3", "n < 12");
+  const editor = await Editor.start({ "Count.tla": deep, "Count.cfg": config });
+  const answer = await editor.connection.sendRequest(ExecuteCommandRequest.type, {
+    command: "talus.run",
+    arguments: [{ command: "explain", uri: editor.uri("Count.tla"), name: "Small" }],
+  });
+  expect(answer).toMatchObject({ headline: "Invariant Small is violated after 12 steps." });
+});

@@ -149,3 +149,10 @@ test("a client that goes away in the middle of a call ends the server; an older 
 });
 
 test("the server writes nothing but answers", () => expect(errors).toBe(""));
+
+test("a huge allocation is unknown, and the server then explains an error beyond ten steps", async () => {
+  const expression = "LET RECURSIVE Twice(_) Twice(s) == IF Len(s) = 0 THEN 0 ELSE Twice(s \\o s) IN Twice(<<0>>)";
+  expect(await call("evaluate", { expression, timeout: 100 })).toMatchObject({ verdict: "unknown" });
+  const deep = { spec: "Count.tla", const: ["Most = 20"], inv: ["n < 12"] };
+  expect(await call("explain", deep)).toMatchObject({ verdict: "violated" });
+});

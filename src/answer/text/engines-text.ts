@@ -3,6 +3,7 @@ import type { EngineSummary } from "../answer.ts";
 import type { EngineName } from "../engine-names.ts";
 import { steps } from "../headline.ts";
 import type { Style } from "./style.ts";
+import { formatCount } from "../../base/format-count.ts";
 
 const names: Readonly<Record<EngineName, string>> = {
   bounded: "bounded search",
@@ -38,7 +39,6 @@ function isExhaustive({ verdict }: EngineSummary): boolean {
 }
 
 function finding({ engine, verdict, depth, states, walks, failure }: EngineSummary, hasLonger: boolean): string {
-  const count = (n: number): string => n.toLocaleString("en");
   const upTo = depth < 0 ? "no step finished" : `no error up to ${steps(depth)}`;
   const unfinished = { memory: "out of memory", nesting: "the spec is nested too deeply", bug: "internal error" };
   const end = failure === null ? "" : `; ${unfinished[failure]}`;
@@ -48,13 +48,13 @@ function finding({ engine, verdict, depth, states, walks, failure }: EngineSumma
       return isComplete ? `all behaviours end or repeat within ${steps(depth)}` : `${upTo}${end}`;
     case "explore":
       if (verdict !== null && "sampled" in verdict)
-        return `${count(states?.distinct ?? 0)} states, not exhaustive${end}`;
-      if (isComplete && states !== null) return `all ${count(states.distinct)} reachable states`;
-      return states === null ? `${upTo}${end}` : `${count(states.distinct)} states, ${upTo}${end}`;
+        return `${formatCount(states?.distinct ?? 0)} states, not exhaustive${end}`;
+      if (isComplete && states !== null) return `all ${formatCount(states.distinct)} reachable states`;
+      return states === null ? `${upTo}${end}` : `${formatCount(states.distinct)} states, ${upTo}${end}`;
     case "walks":
       return states === null
         ? `no walk finished${end}`
-        : `${walks === null ? "" : `${count(walks)} ${walks === 1 ? "walk" : "walks"}, `}${count(states.generated)} states${hasLonger ? "" : ", no error"}${end}`;
+        : `${walks === null ? "" : `${formatCount(walks)} ${walks === 1 ? "walk" : "walks"}, `}${formatCount(states.generated)} states${hasLonger ? "" : ", no error"}${end}`;
     case "proof":
       return verdict?.kind === "proved"
         ? "an inductive invariant"

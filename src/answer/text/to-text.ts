@@ -22,6 +22,7 @@ import { summaryText } from "./summary-text.ts";
 import { traceText } from "./trace-text.ts";
 import { verdictsText } from "./verdict-text.ts";
 import { obligationsText } from "./obligations-text.ts";
+import { formatCount } from "../../base/format-count.ts";
 
 /** What of an answer is shown. */
 export interface TextOptions extends Style {
@@ -127,8 +128,7 @@ function mainText(answer: Checked, options: TextOptions): string {
 }
 
 function walksText({ walks, longest, generated, seed }: NonNullable<Checked["details"]["walks"]>): string {
-  const count = (n: number): string => n.toLocaleString("en");
-  return `${count(walks)} random ${walks === 1 ? "walk" : "walks"} of up to ${steps(longest)}, ${count(generated)} ${generated === 1 ? "state" : "states"} generated, seed ${seed}.`;
+  return `${formatCount(walks)} random ${walks === 1 ? "walk" : "walks"} of up to ${steps(longest)}, ${formatCount(generated)} ${generated === 1 ? "state" : "states"} generated, seed ${seed}.`;
 }
 
 /** Certificates of up to so many lines are shown. */

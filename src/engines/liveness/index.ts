@@ -3,6 +3,6 @@
 // here. The negated property with the fairness becomes alternatives (`conditions.ts`); for each, a product of the state
 // graph with an automaton (`tableau.ts`) is searched for a component that keeps all promises (`fair-components.ts`).
 // Start reading at `liveness-search.ts`.
-export { BoundedLiveness, type Unrolled } from "./bounded-liveness.ts";
+// `BoundedLiveness` is imported directly, so that the explicit search does not load the symbolic evaluator.
 export { trueOfAll } from "./true-of-all.ts";
 export { LivenessSearch } from "./liveness-search.ts";

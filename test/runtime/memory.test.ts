@@ -1,0 +1,35 @@
+import { mkdtempSync, closeSync, openSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { frameReader, writeFrame } from "../../src/runtime/frames.node.ts";
+import { defaultMegabytes, heapOfWorker, megabytesOfProcess } from "../../src/runtime/memory.node.ts";
+
+test.each([
+  { machine: 10_000, container: 0, budget: 6000 },
+  { machine: 10_000, container: 2 ** 44, budget: 6000 },
+  { machine: 10_000, container: 1000, budget: 600 },
+  { machine: 10_000, container: 512, budget: 212 },
+])("the default budget with a container limit of $container MB is $budget MB", ({ machine, container, budget }) => {
+  expect(defaultMegabytes(machine * 2 ** 20, container * 2 ** 20)).toBe(budget);
+});
+
+test("workers and processes share one budget", () => {
+  expect(heapOfWorker(400, 4)).toBe(100);
+  expect(megabytesOfProcess(2000, 1)).toBe(2000);
+  expect(megabytesOfProcess(2000, 4)).toBeLessThan(500);
+});
+
+test.each([1, 3, 7, 10_000])("frames arrive in chunks of %i bytes, and a cut one does not", (size) => {
+  const messages = [{ n: 2n ** 70n }, "", new Map([[1, "x".repeat(500)]])];
+  const folder = mkdtempSync(join(tmpdir(), "talus-frames-"));
+  const pipe = openSync(join(folder, "pipe"), "w");
+  for (const message of [...messages, "cut"]) writeFrame(pipe, message);
+  closeSync(pipe);
+  const bytes = readFileSync(join(folder, "pipe")).subarray(0, -1);
+  rmSync(folder, { recursive: true });
+  const received: unknown[] = [];
+  const read = frameReader((message) => received.push(message));
+  for (let at = 0; at < bytes.length; at += size) read(bytes.subarray(at, at + size));
+  expect(received).toEqual(messages);
+});

@@ -1,0 +1,41 @@
+import { expect, test } from "vitest";
+import { type Checked, exitCodeOf, toText } from "../../src/answer/index.ts";
+import { check } from "../../src/run/check.ts";
+import { induct } from "../../src/run/induct.ts";
+import { type SweepOptions, sweep } from "../../src/run/sweep.ts";
+import { counterModel } from "./counter-model.ts";
+
+const model = counterModel(
+  "CONSTANT N\nNext == x' = (x + 1) % 4\nSafe == x \\in 0..N",
+  "INIT Init NEXT Next INVARIANT Safe CONSTANT N = 1",
+);
+
+async function draftsOf(run: (options: SweepOptions) => Promise<Checked>): Promise<readonly number[]> {
+  const codes: number[] = [];
+  await run({
+    onDraft: (draft) => {
+      expect(toText(draft, { color: false, width: 100 })).not.toBe("");
+      codes.push(exitCodeOf(draft));
+    },
+  });
+  return codes;
+}
+
+test("a search for several errors emits the first one", async () => {
+  expect(await draftsOf((options) => check(model, { ...options, maxErrors: 3 }))).toContain(12);
+});
+
+test("an induction emits its first failure", async () => {
+  expect(await draftsOf((options) => induct(model, { ...options, candidate: ["Safe"] }))).toEqual([12]);
+});
+
+test("a partial sweep never holds, and a later combination's draft does not hide a violation", async () => {
+  const codes = await draftsOf((options) =>
+    sweep(model, [["N=5"], ["N=1"], ["N=6"]], options, async (one, { onDraft }) => {
+      const answer = await check(one, { engines: ["explore"] });
+      onDraft?.(answer, Infinity);
+      return answer;
+    }),
+  );
+  expect(codes).toEqual([20, 20, 12, 12, 12, 12]);
+});

@@ -1,0 +1,34 @@
+import { expect, test } from "vitest";
+import { check } from "../../src/run/check.ts";
+import { dfs } from "../../src/run/dfs.ts";
+import { explore } from "../../src/run/explore.ts";
+import { counterModel } from "./counter-model.ts";
+
+const behaviour = "INIT Init NEXT Next";
+const next = "Next == x' = (x + 1) % 3";
+const threeThreads: typeof explore = (model, options) => explore(model, { ...options, workers: 3 });
+
+test.each([
+  { text: "ASSUME PrintT(1 + 1)", config: "", lines: ["2"], commands: [check, explore] },
+  { text: `ASSUME PrintT(7)\n${next}`, config: behaviour, lines: ["7"], commands: [check, threeThreads] },
+  {
+    text: "Size == Print(9, 3)\nNext == x' = (x + 1) % Size /\\ PrintT(x)",
+    config: behaviour,
+    lines: ["9  3", "0", "1", "2"],
+    commands: [check, explore],
+  },
+  { text: "Next == x' = (x + 1) % TLCEval(Print(9, 3))", config: behaviour, lines: ["9  3"], commands: [explore] },
+  { text: `${next} /\\ PrintT(5)`, config: behaviour, lines: ["5", "5", "5"], commands: [explore] },
+  {
+    text: `${next} /\\ PrintT(x)\nSafe == x < 2`,
+    config: `${behaviour} INVARIANT Safe`,
+    lines: ["0", "1"],
+    commands: [check, explore, dfs],
+  },
+])("$text prints $lines", async ({ text, config, lines, commands }) => {
+  for (const command of commands) {
+    const printed: string[] = [];
+    await command(counterModel(text, config), { onNote: (line) => printed.push(line) });
+    expect(printed, command.name).toEqual(lines);
+  }
+});
