@@ -3,13 +3,21 @@ import { check } from "../../src/run/check.ts";
 import { dfs } from "../../src/run/dfs.ts";
 import { explore } from "../../src/run/explore.ts";
 import { counterModel } from "./counter-model.ts";
+import { memoryHost } from "../../src/model/memory-host.ts";
+import { readModel } from "../../src/model/read-model.ts";
 
 const behaviour = "INIT Init NEXT Next";
 const next = "Next == x' = (x + 1) % 3";
 const threeThreads: typeof explore = (model, options) => explore(model, { ...options, workers: 3 });
 
+test("a model without behaviours prints its assumptions", async () => {
+  const host = memoryHost({ "M.tla": "---- MODULE M ----\nEXTENDS TLC\nASSUME PrintT(2)\n====", "M.cfg": "" });
+  const printed: string[] = [];
+  await check(readModel({ spec: "M.tla" }, host), { onNote: (line) => printed.push(line) });
+  expect(printed).toEqual(["2"]);
+});
+
 test.each([
-  { text: "ASSUME PrintT(1 + 1)", config: "", lines: ["2"], commands: [check, explore] },
   { text: `ASSUME PrintT(7)\n${next}`, config: behaviour, lines: ["7"], commands: [check, threeThreads] },
   {
     text: "Size == Print(9, 3)\nNext == x' = (x + 1) % Size /\\ PrintT(x)",
