@@ -47,7 +47,7 @@ export function answerIn(text: string): Result | null {
       if (Array.isArray(value["$map"])) return new Map(value["$map"] as [unknown, unknown][]); // see above
       return value;
     });
-    return isObject(read) && isAnswer(read) ? revived(read as unknown as Result) : null;
+    return isObject(read) && read["kind"] === "checked" && isAnswer(read) ? revived(read as unknown as Result) : null;
   } catch {
     return null;
   }

@@ -94,6 +94,7 @@ test("the explicit search does not report the bound without a witness for _POSSI
 
 test.each<[string, (text: string) => string]>([
   ["is empty", () => ""],
+  ["is of another kind", (text) => text.replace('"kind":"checked"', '"kind":"Checked"')],
   ["has an unknown verdict", (text) => text.replace('"kind":"holds"', '"kind":"fine"')],
   ["has a field of another type", (text) => text.replace('"complete":false', '"complete":"no"')],
 ])("an answer that %s leaves only its own invariant open", async (_, damage) => {
