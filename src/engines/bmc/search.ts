@@ -117,8 +117,8 @@ export class Search {
       if (!(await this.#repetitions(allowed))) return this.#safetyFirst(k, following, allowed);
       if (!(await this.#witnesses(k, wanted))) return;
       await this.crossCheck?.unrolled(this.#steps.map((s) => s.state));
-      this.depth = k;
-      this.#progress(k, "solve", true);
+      if (this.#machine.cuts.length === 0) this.depth = k; // a truncated choice leaves out behaviours
+      this.#progress(k, "solve", this.depth === k);
       if (following === null) return this.#finish(k, expands); // below the bound: nothing is expanded any more
       this.#assertions.assert(allowed);
       step = following;

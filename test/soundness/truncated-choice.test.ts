@@ -1,0 +1,20 @@
+import { expect, test } from "vitest";
+import { bounded } from "../../src/run/bounded.ts";
+import { counterModel } from "./counter-model.ts";
+
+test("an interrupted search claims no depth beyond a truncated choice", async () => {
+  // a sequence of 9 elements violates P after 3 steps
+  const next = "Next == IF x < 2 THEN x' = x + 1 ELSE \\E s \\in Seq({1}) : x' = Len(s)";
+  const model = counterModel(`${next}\nP == x < 9`, "INIT Init NEXT Next INVARIANT P");
+  const interrupt = new AbortController();
+  const finished: number[] = [];
+  const { verdict } = await bounded(model, {
+    signal: interrupt.signal,
+    onProgress: ({ depth, done }) => {
+      if (done === true) finished.push(depth);
+      if (depth === 6) interrupt.abort();
+    },
+  });
+  expect(verdict).toMatchObject({ kind: "unknown", reason: "interrupted", depth: 1 });
+  expect(finished).toEqual([0, 1]);
+});
