@@ -1,0 +1,79 @@
+import { expect, test } from "vitest";
+import { explore, memoryHost, readModel } from "../../src/index.ts";
+import { spendSeconds, tuning, workwatch } from "../../src/runtime/index.ts";
+import { createSolver, Lanes, LemmaLog, quantifiedSolver } from "../../src/solver/index.ts";
+import { budgetSpent } from "../../src/solver/solver.ts";
+import { TermTable } from "../../src/term/term-table.ts";
+import { pigeonhole } from "../solver/circuits.ts";
+
+test.each(["sat", "z3", "portfolio"] as const)("%s stops at a budget, charges it, and stays usable", async (name) => {
+  const table = new TermTable();
+  const solver = await createSolver(name, table);
+  const worked = workwatch();
+  expect(await solver.check([pigeonhole(table, 12)], { workSeconds: 0.4 })).toEqual(budgetSpent);
+  expect(worked()).toBeGreaterThanOrEqual(0.4);
+  expect((await solver.check([pigeonhole(table, 3)])).kind).toBe("unsat");
+  solver.dispose();
+});
+
+test("Z3 keeps its assertions when a slice ends while it reads them", async () => {
+  const table = new TermTable();
+  const { integers } = table;
+  const solver = await createSolver("z3", table);
+  const xs = Array.from({ length: 40 }, (_, i) => integers.fresh(`x${i}`, { low: null, high: null }).value);
+  for (let i = 1; i < xs.length; i++) solver.assert(integers.le(integers.add(xs[i - 1], integers.constant(1n)), xs[i]));
+  const within = (span: bigint) => [integers.le(xs[39], integers.add(xs[0], integers.constant(span)))];
+  for (const workSeconds of [1e-6, 1e-5, 1e-4])
+    expect(await solver.check(within(39n), { workSeconds })).toEqual(budgetSpent);
+  expect((await solver.check(within(39n))).kind).toBe("sat");
+  expect((await solver.check(within(38n))).kind).toBe("unsat");
+  solver.dispose();
+});
+
+test("a quantified query is refuted only by a plain unsat", async () => {
+  const solver = await quantifiedSolver(new AbortController().signal);
+  expect(await solver.refutes(["(assert (forall ((x Int)) (> x 0)))"])).toBe(true);
+  expect(await solver.refutes(["(assert (exists ((x Int)) (> x 0)))"])).toBe(false);
+  expect(await solver.refutes(["(assert undeclared)", "(assert false)"])).toBe(false);
+  solver.dispose();
+});
+
+test("a solver pool assigns and charges the same, however slow one of its queries is", async () => {
+  const run = async (slow: number) => {
+    const table = new TermTable();
+    const lemmas = new LemmaLog();
+    const more = (isApart: boolean) => createSolver("sat", table, { isApart, lemmas });
+    const lanes = new Lanes(await more(false), { size: 2, secondsAlone: 0, more });
+    const worked = workwatch();
+    const solvers: unknown[] = [];
+    await lanes.each([...Array(8).keys()], async (i, solver, limits) => {
+      spendSeconds(tuning.solvers.poolStart);
+      if (i === slow) await new Promise((resolve) => setTimeout(resolve, 300));
+      await solver.check([pigeonhole(table, 4 + (i % 3))], limits);
+      solvers[i] = solver;
+    });
+    lanes.dispose();
+    return { worked: worked(), assigned: solvers.map((solver) => solvers.indexOf(solver)) };
+  };
+  const first = await run(3);
+  expect(new Set(first.assigned).size).toBe(3);
+  expect(await run(4)).toEqual(first);
+});
+
+test("a parallel search is charged the same, however much its helper takes over", async () => {
+  const text = `---- MODULE Wide ----
+EXTENDS Naturals
+VARIABLES x, y
+Init == x \\in 1..5000 /\\ y = 0
+Next == x' = x /\\ y' = (y + 1) % 12
+====`;
+  const run = async (milliseconds: number): Promise<number> => {
+    const model = await readModel({ spec: "Wide.tla" }, memoryHost({ "Wide.tla": text }));
+    const onProgress = (): void => void Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, milliseconds);
+    const { stats } = await explore(model, { workers: 2, onProgress });
+    expect(stats.distinct).toBe(60_000);
+    expect(stats.workSeconds).toBeGreaterThan(0);
+    return stats.workSeconds;
+  };
+  expect(await run(200)).toBe(await run(0));
+});
