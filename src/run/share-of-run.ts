@@ -17,7 +17,8 @@ export function shareOfRun(run: Pick<Run, "signal" | "left">, maxSeconds: number
   const left = run.left();
   const seconds = left === null ? null : left / 4;
   const deadline = deadlineIn(seconds);
-  const budget = budgetOf(run.signal, maxSeconds * tuning.budgets.margin);
+  // Z3 is paid one query in advance
+  const budget = budgetOf(run.signal, maxSeconds * tuning.budgets.margin + tuning.z3.quantifiedQuery);
   const signal = linkedSignal(budget.signal, timeoutSignal(seconds));
   return { seconds, signal, isOver: () => signal.aborted || deadline.expired() };
 }

@@ -156,10 +156,10 @@ export const tuning = {
   z3: {
     /** The first `rlimit` slice of a query. Nearly all queries end within it, and are charged afterwards. */
     firstSlice: 0.3,
-    /** Z3 repeats some work in each slice, with quantifiers all of it, so slices grow quickly. */
+    /** Z3 repeats some work in each slice, so slices grow quickly. */
     growth: 3,
-    /** `rlimit` of a quantified query: if instantiation has not succeeded by then, it rarely does. */
-    quantifiedSteps: 1_000_000,
+    /** A quantified query, an `rlimit` of a million: if instantiation has not succeeded by then, it rarely does. */
+    quantifiedQuery: 2,
   },
 
   // Portfolios

@@ -16,9 +16,9 @@ export async function quantifiedSolver(signal: AbortSignal): Promise<QuantifiedS
   spend(ticks.z3Start);
   await checkpoint(signal);
   const { run, dispose } = startThread({ module: await z3Module(), megabytes: defaultMegabytes }, signal);
-  const slices = new Slices();
+  const slices = new Slices(Infinity); // each slice starts from scratch, so the second is the last
   const refutes = async (lines: readonly string[]): Promise<boolean> => {
-    const maxSeconds = tuning.z3.quantifiedSteps * secondsPerStep;
+    const maxSeconds = tuning.z3.quantifiedQuery;
     for (let index = 0; !signal.aborted; index++) {
       spend(ticks.z3Context);
       const seconds = await slices.begin(index, maxSeconds, signal);

@@ -4,11 +4,17 @@ import { checkpoint, every, spendSeconds, tuning } from "../runtime/index.ts";
  *  slice is paid in advance, so that other tasks need not wait for it; its unused part pays for later slices. */
 export class Slices {
   readonly #isCheckpointDue = every();
+  readonly #growth: number;
   #credit = 0;
+
+  /** `growth`: the ratio of two consecutive slices. */
+  constructor(growth: number = tuning.z3.growth) {
+    this.#growth = growth;
+  }
 
   /** Returns the work seconds of a query's slice with this number, from 0 on; `left` at most. */
   async begin(index: number, left: number, signal: AbortSignal | undefined): Promise<number> {
-    const seconds = Math.min(left, tuning.z3.firstSlice * tuning.z3.growth ** index);
+    const seconds = Math.min(left, tuning.z3.firstSlice * this.#growth ** index);
     if (index > 0) this.#pay(seconds);
     if (this.#isCheckpointDue()) await checkpoint(signal);
     return seconds;

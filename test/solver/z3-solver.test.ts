@@ -38,8 +38,8 @@ describe("embedded Z3", () => {
   test("a process waits for its running check, and then ends by itself", async () => {
     const script = `
       import { z3Solver } from "./src/solver/index.ts";
-      import { TermTable } from "../../src/term/term-table.ts";
-      import { pigeonhole } from "./circuits.ts";
+      import { TermTable } from "./src/term/term-table.ts";
+      import { pigeonhole } from "./test/solver/circuits.ts";
       const table = new TermTable();
       const solver = await z3Solver(table);
       solver.assert(pigeonhole(table, 8));

@@ -115,12 +115,17 @@ test("the result of another thread ends the search of this one", async () => {
 });
 
 test("threads find the same result after the same work, however slow one of them is", async () => {
-  const system = await systemOf(ring(22, "Never"));
+  const system = await systemOf(ring(12, "Never"));
   if (system === null) return expect.unreachable("Next bounds the variables");
   const search = async (workers: number, milliseconds: number) => {
-    let calls = 0;
-    const stop = (): Promise<boolean> =>
-      ++calls % 50 > 0 ? never() : new Promise((resolve) => setTimeout(resolve, milliseconds, false));
+    const steps = new Set<unknown>();
+    const stop = (progress: unknown): Promise<boolean> => {
+      if (steps.has(progress)) return never();
+      spendSeconds(0.003); // so that the others get ahead
+      return steps.add(progress).size % 20 > 0
+        ? never()
+        : new Promise((resolve) => setTimeout(resolve, milliseconds, false));
+    };
     const worked = workwatch();
     return { ...(await searchTogether(system, noSymmetry, { workers, secondsAlone: 0, stop })), worked: worked() };
   };
