@@ -100,7 +100,8 @@ function common(verdicts: readonly Verdict[]): Verdict {
   const temporal = [...new Set(verdicts.flatMap((verdict) => ("temporal" in verdict ? (verdict.temporal ?? []) : [])))];
   const proofs = verdicts.flatMap((verdict) => (verdict.kind === "proved" ? [verdict] : []));
   const restsOn = proofs.find((proof) => proof.restsOn !== undefined)?.restsOn;
-  if (proofs.length === verdicts.length)
+  // only "proved" can say what it rests on
+  if (proofs.length === verdicts.length || (restsOn !== undefined && depth === Infinity))
     return {
       kind: "proved",
       invariant: proofs.map(({ invariant }) => invariant).join("\n"),

@@ -2,6 +2,7 @@ import { type Attempt, isBounded, isInexact, isShortest, refusalIn, violationsIn
 import { strengthOf } from "./rank.ts";
 import { unmet } from "../answer/obligation.ts";
 import { tuning } from "../runtime/index.ts";
+import { isRefuted } from "./failures.ts";
 
 /** Returns the second of the schedule at which `check` ends: 0 for now, `Infinity` for not yet. It ends with a complete
  *  answer, with a shortest counterexample, or when all strategies have. Otherwise they get the whole time limit if there
@@ -18,6 +19,9 @@ export function endOfRun(states: readonly Attempt[], length: number, hasTimeLimi
     const isBoundOpen = thorough.some((s) => s.isRunning) && thorough.every((s) => s.depth < length);
     return first + (isBoundOpen ? maxShortening : Math.min(first, maxShortening));
   }
+  // a success that was reported as a partial result must not outlive its refutation
+  if (states.some(isRefuted) && states.some((s) => s.answer !== null && strengthOf(s.answer.verdict) !== "unknown"))
+    return 0;
   const awaitsSearch = needsExplicitSearch(states);
   if (!awaitsSearch && states.some((s) => isComplete(s, states))) return 0;
   // with an error beyond the bound, no engine can say more than that the bound holds

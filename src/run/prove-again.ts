@@ -2,6 +2,7 @@ import type { Certificate } from "../engines/prove/certificate-module.ts";
 import { type Model, pose } from "../model/index.ts";
 import { begin, type RunOptions } from "./options.ts";
 import { recheckInModel } from "./recheck-in-model.ts";
+import { sampleOf, testClaim } from "../engines/cross-check/index.ts";
 
 /** Whether the certificate of an earlier proof still proves the same model: its text is checked, and nothing is
  *  searched for. False also where a limit comes first. */
@@ -10,5 +11,7 @@ export async function proveAgain(model: Model, certificate: Certificate, options
   const { problem } = pose(model);
   if (problem === null) return false;
   const limits = { crossCheck: run.crossCheck, signal: run.signal, timeoutSeconds: run.left() };
-  return (await recheckInModel(certificate, problem, model, limits, run.reporter)).proved;
+  const { proved } = await recheckInModel(certificate, problem, model, limits, run.reporter);
+  if (proved && run.crossCheck) testClaim(problem, sampleOf(problem), {});
+  return proved;
 }

@@ -24,6 +24,7 @@ import { runProofPortfolio } from "../portfolio/proof-portfolio.ts";
 import { resultOfProof } from "../portfolio/result.ts";
 import type { Strategy } from "../portfolio/strategy.ts";
 import { deadlineIn, tuning } from "../runtime/index.ts";
+import { sampleOf } from "../engines/cross-check/index.ts";
 
 /** The proof of one property about whole behaviours, or of a part of it. */
 type LivenessCertificate = NonNullable<Details["liveness"]>[number];
@@ -141,7 +142,8 @@ function optionsOf(
     recheck: async (certificate, limits) => {
       const { recheckCertificate } = await import("./recheck-certificate.ts"); // with the parser
       const text = { certificate, config: configOf(certificate), request };
-      return recheckCertificate(text, problem, host, { ...limits, workers }, run.reporter);
+      const sample = run.crossCheck ? sampleOf(problem) : undefined;
+      return recheckCertificate(text, problem, host, { ...limits, sample, workers }, run.reporter);
     },
   };
 }
