@@ -1,0 +1,39 @@
+// The cross-check notices a wrongly TRUE invariant or a lost error only if a walk reaches it, and random expressions
+// rarely pair a value with a set that it almost belongs to. So these operators get all pairs of symbolic operands.
+// Kinds are not mixed: for a tuple in a record set and the like, one evaluator returns FALSE and the other an error.
+import { expect, test } from "vitest";
+import { disagreement } from "./agreement.ts";
+
+const integers = ["i", "j"];
+const sets = ["s", "t", "1..j", "UNION {{x, 1} : x \\in t}"];
+const sequences = ["q", "<<j, 2>>"];
+const functions = [...sequences, "g", "[x \\in t |-> x]"];
+const records = ["r", "u", "[a |-> j]"];
+
+const integerSets = [...sets, "Nat \\ t"];
+const powersets = ["SUBSET t", "SUBSET (Nat \\ {j})", "{t, {j}}"];
+const functionSets = ["[1..j -> Nat]", "[t -> 0..j]"];
+const sequenceSets = ["Seq(1..j)", "Nat \\X t", "Nat \\X Nat \\X (1..j)"];
+const recordSets = ["[a : 1..j]", "[a : Nat, c : {b}]", "[a : t] \\union [d : Nat]"];
+
+const pairs = (template: string, lefts: readonly string[], rights: readonly string[]): readonly string[] =>
+  lefts.flatMap((left) => rights.map((right) => template.replace("$L", `(${left})`).replace("$R", `(${right})`)));
+
+test.each([
+  ...pairs("$L \\in $R", integers, integerSets),
+  ...pairs("$L \\in $R", sets, powersets),
+  ...pairs("$L \\in $R", functions, functionSets),
+  ...pairs("$L \\in $R", sequences, sequenceSets),
+  ...pairs("$L \\in $R", records, recordSets),
+  ...pairs("$L \\subseteq $R", sets, integerSets),
+  ...[sets, functions, records].flatMap((operands) => pairs("$L = $R", operands, operands)),
+  ...pairs("$L[$R]", functions, integers),
+])("both evaluators agree on %s", async (text) => {
+  expect(await disagreement(text)).toBe(null);
+});
+
+test("applications of an operator are shared only if all arguments are the same", async () => {
+  const operands = ["j", "b", "1"];
+  const calls = operands.flatMap((last) => pairs(`Triple($L, $R, ${last})`, operands, operands));
+  expect(await disagreement(`<<${calls.join(", ")}>>`, "Triple(x1, x2, x3) == <<x1, x2, x3>>")).toBe(null);
+});
