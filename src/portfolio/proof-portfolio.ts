@@ -54,7 +54,12 @@ const isDecided = ({ answer, isRunning }: Attempt<string>): boolean =>
 function endOfProof(attempts: readonly Attempt<string>[]): number {
   const [main, ...others] = attempts;
   if (main.failure !== null || attempts.some(isRefuted) || others.some(isDecided)) return 0;
-  if (!isDecided(main)) return Infinity;
+  if (!isDecided(main)) {
+    const isHoudiniLast = attempts.every(
+      (a) => !a.isRunning || (a !== main && a.engine === "houdini" && a.answer === null),
+    );
+    return isHoudiniLast ? Math.max(...attempts.map((a) => a.seconds)) + tuning.prove.houdiniAlone : Infinity;
+  }
   const { readableClauses, hopelessClauses, minWait, shorterWait, generalWait } = tuning.prove;
   const clauses = main.answer?.details.certificate?.clauses ?? 0;
   const runs = (name: string): boolean => others.some((a) => a.engine === name && a.isRunning);

@@ -207,6 +207,8 @@ export const tuning = {
     minWait: 1.5,
     shorterWait: 3,
     generalWait: 10,
+    /** For Houdini to find any lemma after all others have given up: Z3 may never end on nonlinear arithmetic. */
+    houdiniAlone: 60,
     /** Each attempt at a proof for any size gets the effort of the first proof, within these. */
     minGeneralizing: 4,
     maxGeneralizing: 10,
