@@ -7,6 +7,7 @@ export const cliCatalogue = {
     hint: "give --out a directory that can be written",
   },
   W705: {
+    severity: "warning",
     text: (p: { cause: string }) => `${p.cause}; the answer is what had been found until then`,
   },
 } as const satisfies Catalogue;

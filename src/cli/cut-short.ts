@@ -12,6 +12,7 @@ import { diagnosticToJson, renderDiagnostics } from "../diagnostic/index.ts";
 import { cliDiagnostic } from "./catalogue.ts";
 import { epochMilliseconds } from "../runtime/clock.ts";
 import { noSpan } from "../base/span.ts";
+import { exitCodes } from "../answer/exit-code.ts";
 
 export type LimitReason = Extract<Verdict, { kind: "unknown" }>["reason"];
 
@@ -29,7 +30,7 @@ export interface KnownSoFar {
 
 /** What is known when a run is cut short, as its command would say it, with what `--profile` has measured. */
 export function outcomeOfCutShort(reason: LimitReason, known: KnownSoFar, order: RunOrder): Outcome {
-  if (known.draft !== undefined) return outcomeOfDraft(reason, known.draft, order);
+  if (known.draft !== undefined) return outcomeOfDraft(reason, withoutEarlySuccess(reason, known.draft), order);
   const detail = {
     timeout: "",
     interrupted: "",
@@ -73,6 +74,20 @@ const causes: Readonly<Record<LimitReason, string>> = {
   memory: "memory ran out",
   incomplete: "something in the spec is nested too deeply",
 };
+
+/** A bounded success stands if the user ended the run. After an overflow it is `unknown`: the engines that were killed
+ *  might still have found an error. */
+function withoutEarlySuccess(reason: LimitReason, draft: Outcome): Outcome {
+  const { json, text } = draft;
+  if (reason === "timeout" || reason === "interrupted" || json.verdict !== "holds" || json.complete) return draft;
+  return {
+    ...draft,
+    exitCode: exitCodes.unknown.code,
+    text: `Unknown: ${causes[reason]}. Known until then:\n${text}`,
+    json: { ...json, verdict: "unknown" },
+    next: "",
+  };
+}
 
 /** A partial result as the outcome, with a warning that says what ended the run. */
 function outcomeOfDraft(reason: LimitReason, draft: Outcome, { color, width, startedAt }: RunOrder): Outcome {
