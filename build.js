@@ -18,7 +18,7 @@ export async function bundle(outdir, compact = false) {
     .filter((path) => path.endsWith("-worker.ts"));
   const { metafile } = await build({
     absWorkingDir: root,
-    entryPoints: ["src/cli/main.ts", "src/index.ts", ...workers.map((path) => `src/${path}`)],
+    entryPoints: ["src/apps/cli/main.ts", "src/index.ts", ...workers.map((path) => `src/${path}`)],
     entryNames: "[name]",
     outdir,
     bundle: true,
@@ -39,7 +39,7 @@ export async function bundle(outdir, compact = false) {
   });
   await build({
     absWorkingDir: root,
-    entryPoints: { browser: "src/page/engine.ts" },
+    entryPoints: { browser: "src/apps/web/engine.ts" },
     outdir,
     bundle: true,
     minify: true,
@@ -55,11 +55,11 @@ export async function bundle(outdir, compact = false) {
   writeFileSync(resolve(root, outdir, "licenses.txt"), licensesOf(Object.keys(metafile.inputs)));
 }
 
-/** Writes trace-page.html: the page of a trace, which lacks the trace and the engine (`src/answer/page-files.ts`). */
+/** Writes trace-page.html: the page of a trace, which lacks the trace and the engine (`src/api/report/page-files.ts`). */
 async function writeTracePage(outdir) {
   const [SCRIPT, STYLE] = await Promise.all(["main.tsx", "style.css"].map((name) => forPage(`trace/${name}`)));
   const parts = { STYLE, SCRIPT: SCRIPT.replaceAll("</script", "<\\/script") };
-  const page = readFileSync(join(root, "src/page/trace/page.html"), "utf8");
+  const page = readFileSync(join(root, "src/apps/web/trace/page.html"), "utf8");
   writeFileSync(
     join(outdir, "trace-page.html"),
     page.replace(/STYLE|SCRIPT/g, (name) => parts[name].trim()),
@@ -68,7 +68,7 @@ async function writeTracePage(outdir) {
 
 /** Writes the playground, a static page with its engine and the specs of this project as examples, into `outdir`. */
 export async function writePlayground(outdir) {
-  const folder = join(root, "src/page/playground");
+  const folder = join(root, "src/apps/web/playground");
   const parts = { "playground.js": "main.tsx", "playground.css": "style.css", "engine.js": "engine.ts" };
   mkdirSync(outdir, { recursive: true });
   for (const [name, entry] of Object.entries(parts))
@@ -113,7 +113,7 @@ function modulesOf(spec, modules, folder, found = new Set([spec])) {
 async function forPage(entry) {
   const { outputFiles } = await build({
     absWorkingDir: root,
-    entryPoints: [`src/page/${entry}`],
+    entryPoints: [`src/apps/web/${entry}`],
     write: false,
     bundle: true,
     minify: true,

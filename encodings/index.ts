@@ -1,6 +1,6 @@
 // The ways to write scalars as formulas. All implement `IntegerEncoding` and are held to the laws of `test/encodings/`.
 import { absurd } from "../src/base/invariant.ts";
-import type { TermTable } from "../src/term/term-table.ts";
+import type { TermTable } from "../src/solver/term/term-table.ts";
 import { BitsEncoding } from "./bits/index.ts";
 import { IntegersEncoding } from "./integers/index.ts";
 import { MixedEncoding, type MixedInteger } from "./mixed/index.ts";

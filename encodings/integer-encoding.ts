@@ -1,4 +1,4 @@
-import type { Term } from "../src/term/term-table.ts";
+import type { Term } from "../src/solver/term/term-table.ts";
 
 /** Closed interval that an integer term is known to lie in; null where there is no bound on that side. */
 export interface Range {

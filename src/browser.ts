@@ -1,17 +1,18 @@
 // Talus in a browser: the library without what needs a disk, a process or a thread. Integers without a range are
 // `unknown` here, for they need Z3.
-import type { FileHost } from "./module/loaded.ts";
-import type { Model, ModelRequest } from "./model/index.ts";
-import { readModel as readFrom } from "./model/read-model.ts";
+import type { FileHost } from "./frontend/module/loaded.ts";
+import type { Model, ModelRequest } from "./frontend/model/index.ts";
+import { readModel as readFrom } from "./frontend/model/read-model.ts";
 import type { Checked, Replayed } from "./answer/index.ts";
-import { bounded } from "./run/bounded.ts";
-import { type ExplainOptions, explainWith } from "./run/explain-with.ts";
+import { bounded } from "./portfolio/commands/bounded.ts";
+import { type ExplainOptions, explainWith } from "./api/explain-with.ts";
 
-export { type Answer, type Checked, exitCodeOf, headline, toJson, toText, version } from "./answer/index.ts";
-export { memoryHost } from "./model/memory-host.ts";
-export { bounded as check, type BoundedOptions as CheckOptions } from "./run/bounded.ts";
+export { type Answer, type Checked, exitCodeOf, headline } from "./answer/index.ts";
+export { toJson, toText, version } from "./api/report/index.ts";
+export { memoryHost } from "./frontend/model/memory-host.ts";
+export { bounded as check, type BoundedOptions as CheckOptions } from "./portfolio/commands/bounded.ts";
 export type { ExplainOptions };
-export { parse } from "./run/parse.ts";
+export { parse } from "./api/parse.ts";
 
 /** Reads a spec with its configuration from a `host`, such as `memoryHost`. */
 export async function readModel(request: ModelRequest, host: FileHost): Promise<Model> {

@@ -1,9 +1,9 @@
 // Talus as a library. `readModel` reads a spec with its configuration; every other function asks one question about it
 // and answers with values. `toJson`, `toText`, `filesOf` and `exitCodeOf` write an answer down as the command line does.
-import { diskHost } from "./model/disk-host.ts";
-import type { Model, ModelRequest } from "./model/index.ts";
-import { readModel as readFrom } from "./model/read-model.ts";
-import type { FileHost } from "./module/loaded.ts";
+import { diskHost } from "./frontend/model/disk-host.ts";
+import type { Model, ModelRequest } from "./frontend/model/index.ts";
+import { readModel as readFrom } from "./frontend/model/read-model.ts";
+import type { FileHost } from "./frontend/module/loaded.ts";
 
 export {
   type Answer,
@@ -12,27 +12,29 @@ export {
   type Covered,
   type Evaluated,
   exitCodeOf,
-  filesOf,
   type Followed,
   headline,
-  type OutFile,
-  pageFiles,
   type Parsed,
   type Replayed,
+  type Written,
+} from "./answer/index.ts";
+export {
+  filesOf,
+  type OutFile,
+  pageFiles,
   type Report,
   type TextOptions,
   toJson,
   toText,
   version,
-  type Written,
-} from "./answer/index.ts";
+} from "./api/report/index.ts";
 export type { Obligation } from "./answer/obligation.ts";
-export type { Diagnostic } from "./diagnostic/index.ts";
-export type { Verdict } from "./engines/verdict.ts";
-export { diskHost } from "./model/disk-host.ts";
-export type { Model, ModelRequest } from "./model/index.ts";
-export { memoryHost } from "./model/memory-host.ts";
-export type { FileHost } from "./module/loaded.ts";
+export type { Diagnostic } from "./core/diagnostic/index.ts";
+export type { Verdict } from "./eval/verdict/verdict.ts";
+export { diskHost } from "./frontend/model/disk-host.ts";
+export type { Model, ModelRequest } from "./frontend/model/index.ts";
+export { memoryHost } from "./frontend/model/memory-host.ts";
+export type { FileHost } from "./frontend/module/loaded.ts";
 export {
   check,
   type CheckOptions,
@@ -69,7 +71,7 @@ export {
   type TraceOptions,
   translate,
   type TranslateOptions,
-} from "./run/index.ts";
+} from "./api/index.ts";
 export {
   exitCodeOfSuite,
   junitXml,
@@ -81,9 +83,9 @@ export {
   type Tested,
   testModels,
   type TestOptions,
-} from "./suite/index.ts";
-export type { Trace, TraceState } from "./trace/index.ts";
-export type { Value } from "./value/value.ts";
+} from "./apps/suite/index.ts";
+export type { Trace, TraceState } from "./core/trace/index.ts";
+export type { Value } from "./core/value/value.ts";
 
 /** Reads a spec with its configuration: from the disk, or from a `host` that has other texts (see `memoryHost`). A model
  *  with errors is returned like any other: `diagnostics` says what is wrong, and so does every answer about it. */

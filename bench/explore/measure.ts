@@ -1,13 +1,13 @@
-import { readArguments } from "../../src/cli/arguments.ts";
+import { readArguments } from "../../src/apps/cli/arguments.ts";
 import { headline } from "../../src/answer/headline.ts";
-import { readOptions } from "../../src/cli/read-options.ts";
-import { requestOf } from "../../src/cli/request-of.ts";
-import { diskHost } from "../../src/model/disk-host.ts";
-import { pose } from "../../src/model/index.ts";
-import { readModel } from "../../src/model/read-model.ts";
-import { startExploreHelper } from "../../src/run/start-explore-helper.ts";
-import { explore } from "../../src/engines/explore/explore.ts";
-import { silentReporter } from "../../src/engines/report.ts";
+import { readOptions } from "../../src/apps/cli/read-options.ts";
+import { requestOf } from "../../src/apps/cli/request-of.ts";
+import { diskHost } from "../../src/frontend/model/disk-host.ts";
+import { pose } from "../../src/frontend/model/index.ts";
+import { readModel } from "../../src/frontend/model/read-model.ts";
+import { startExploreHelper } from "../../src/engines/bfs/start-explore-helper.ts";
+import { explore } from "../../src/engines/bfs/explore.ts";
+import { silentReporter } from "../../src/eval/verdict/report.ts";
 
 // One search, measured: the counts, states a second of the search alone, and what memory a state takes.
 const request = readArguments(["explore", ...process.argv.slice(2)], ["explore"]);

@@ -7,7 +7,7 @@ const here = new URL(".", import.meta.url).pathname;
 const outdir = `${here}../../node_modules/.cache/talus-bench/explore-${process.pid}`;
 mkdirSync(outdir, { recursive: true });
 await build({
-  entryPoints: [`${here}measure.ts`, `${here}../../src/run/explore-worker.ts`],
+  entryPoints: [`${here}measure.ts`, `${here}../../src/engines/bfs/explore-worker.ts`],
   outdir,
   entryNames: "[name]",
   bundle: true,

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { parseConfig } from "../../src/config/parse-config.ts";
-import { positionOf } from "../../src/diagnostic/index.ts";
-import { fromJson } from "../../src/outside/from-json.ts";
-import { Refusal } from "../../src/outside/outside.ts";
-import { parse } from "../../src/syntax/index.ts";
+import { parseConfig } from "../../src/frontend/config/parse-config.ts";
+import { positionOf } from "../../src/core/diagnostic/index.ts";
+import { fromJson } from "../../src/core/outside/from-json.ts";
+import { Refusal } from "../../src/core/outside/outside.ts";
+import { parse } from "../../src/frontend/syntax/index.ts";
 
 /** Milliseconds of processor time. */
 function timed(run: () => unknown): number {

@@ -2,8 +2,8 @@
 // and depth of nesting as Markdown, the median over some orders of the state bits; then the geometric means of the
 // ratios to the first depth.
 import { parseArgs } from "node:util";
-import { Ic3 } from "../../src/engines/prove/ic3.ts";
-import { noSymmetry, symmetryOf } from "../../src/engines/prove/symmetry.ts";
+import { Ic3 } from "../../src/engines/ic3/ic3.ts";
+import { noSymmetry, symmetryOf } from "../../src/transforms/symmetry/symmetry-of.ts";
 import { type Model, ownModels, publicModels } from "./models.ts";
 import { type Subject, permuted, systemOf } from "./system-of.ts";
 

@@ -1,15 +1,15 @@
-import { diskHost } from "../../src/model/disk-host.ts";
-import { pose } from "../../src/model/index.ts";
-import { readModel } from "../../src/model/read-model.ts";
-import { Ic3 } from "../../src/engines/prove/ic3.ts";
-import type { Program } from "../../src/ir/ir.ts";
-import { createMachine } from "../../src/symbolic/index.ts";
-import { buildSystem } from "../../src/system/build-system.ts";
-import { openSystem } from "../../src/system/open-system.ts";
-import type { Shape } from "../../src/system/shape.ts";
-import type { TransitionSystem } from "../../src/system/transition-system.ts";
-import { not } from "../../src/term/term-table.ts";
-import { bitOf, isPositive } from "../../src/engines/prove/cube.ts";
+import { diskHost } from "../../src/frontend/model/disk-host.ts";
+import { pose } from "../../src/frontend/model/index.ts";
+import { readModel } from "../../src/frontend/model/read-model.ts";
+import { Ic3 } from "../../src/engines/ic3/ic3.ts";
+import type { Program } from "../../src/core/ir/ir.ts";
+import { createMachine } from "../../src/eval/symbolic/index.ts";
+import { buildSystem } from "../../src/transforms/finite-domains/build-system.ts";
+import { openSystem } from "../../src/transforms/finite-domains/open-system.ts";
+import type { Shape } from "../../src/transforms/finite-domains/shape.ts";
+import type { TransitionSystem } from "../../src/transforms/finite-domains/transition-system.ts";
+import { not } from "../../src/solver/term/term-table.ts";
+import { bitOf, isPositive } from "../../src/transforms/finite-domains/cube.ts";
 import type { Model } from "./models.ts";
 
 export interface Subject {

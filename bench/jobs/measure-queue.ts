@@ -1,7 +1,7 @@
-import { type Bundle, newJob, unanswered } from "../../src/jobs/index.ts";
-import { joinQueue } from "../../src/jobs/queue/join-queue.ts";
-import { work } from "../../src/jobs/queue/work.ts";
-import { hashOf } from "../../src/suite/inputs.ts";
+import { type Bundle, newJob, unanswered } from "../../src/apps/cluster/index.ts";
+import { joinQueue } from "../../src/apps/cluster/queue/join-queue.ts";
+import { work } from "../../src/apps/cluster/queue/work.ts";
+import { hashOf } from "../../src/apps/suite/inputs.ts";
 import { startRedis } from "../../test/jobs/redis.ts";
 
 const jobs = 20;

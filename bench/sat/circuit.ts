@@ -1,5 +1,5 @@
 // A small circuit builder that writes clauses as it goes (Tseitin 1968), for the benchmark's formulas.
-import type { Cnf } from "../../src/sat/index.ts";
+import type { Cnf } from "../../src/solver/sat/index.ts";
 
 /** Clauses of a circuit. A wire is a DIMACS literal; wire 1 is true. */
 export class Circuit {

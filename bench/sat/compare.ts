@@ -7,7 +7,7 @@ import { spawnSync } from "node:child_process";
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
-import { writeDimacs } from "../../src/sat/index.ts";
+import { writeDimacs } from "../../src/solver/sat/index.ts";
 import { instances } from "./instances.ts";
 
 interface Run {

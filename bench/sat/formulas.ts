@@ -1,5 +1,5 @@
 // Formulas of fixed seeds, for comparisons: random, combinatorial, arithmetic.
-import type { Cnf } from "../../src/sat/index.ts";
+import type { Cnf } from "../../src/solver/sat/index.ts";
 import { Circuit } from "./circuit.ts";
 
 /** Numbers in [0, 1) from a 32-bit state (mulberry32). */

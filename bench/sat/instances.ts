@@ -1,4 +1,4 @@
-import type { Cnf } from "../../src/sat/index.ts";
+import type { Cnf } from "../../src/solver/sat/index.ts";
 import { adderMiter, factoring, multiplierMiter, oddParity, pigeonhole, randomKSat } from "./formulas.ts";
 import { consensus, tickets, unroll } from "./protocols.ts";
 

@@ -1,6 +1,6 @@
 // Protocols as transition circuits, one action a step chosen by inputs, unrolled with the question whether a bad state
 // is reachable: the formulas that bounded model checking asks.
-import type { Cnf } from "../../src/sat/index.ts";
+import type { Cnf } from "../../src/solver/sat/index.ts";
 import { Circuit } from "./circuit.ts";
 
 type Bits = readonly number[];

@@ -2,7 +2,7 @@
 // with the report of the last, shows what is left when the compiler is warm. Exit code 10 sat, 20 unsat, as solvers
 // have it.
 import { readFileSync, writeFileSync } from "node:fs";
-import { readDimacs, Sat, textProof, type Cnf, type Options, type SatAnswer } from "../../src/sat/index.ts";
+import { readDimacs, Sat, textProof, type Cnf, type Options, type SatAnswer } from "../../src/solver/sat/index.ts";
 
 /** Adds the formula to a new solver. */
 function load(cnf: Cnf, options: Options): Sat {

@@ -1,6 +1,6 @@
 // Writes the formulas of the comparison as DIMACS files: `node bench/sat/run.js write DIRECTORY [NAME...]`.
 import { mkdirSync, writeFileSync } from "node:fs";
-import { writeDimacs } from "../../src/sat/index.ts";
+import { writeDimacs } from "../../src/solver/sat/index.ts";
 import { instances } from "./instances.ts";
 
 const [directory = ".", ...names] = process.argv.slice(2);

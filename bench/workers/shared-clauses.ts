@@ -1,6 +1,6 @@
-import { ClauseLog } from "../../src/engines/prove/clause-log.ts";
-import { Ic3 } from "../../src/engines/prove/ic3.ts";
-import { symmetryOf } from "../../src/engines/prove/symmetry.ts";
+import { ClauseLog } from "../../src/engines/ic3/clause-log.ts";
+import { Ic3 } from "../../src/engines/ic3/ic3.ts";
+import { symmetryOf } from "../../src/transforms/symmetry/symmetry-of.ts";
 import type { Subject } from "../ic3/system-of.ts";
 
 /** Queries that each of so many searches makes until the first of them has the proof, all at the same speed. They take

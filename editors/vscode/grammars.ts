@@ -1,6 +1,6 @@
-import { algorithmWords } from "../../src/pluscal/words.ts";
-import { symbols } from "../../src/syntax/scan.ts";
-import { keywords } from "../../src/syntax/tokens.ts";
+import { algorithmWords } from "../../src/frontend/pluscal/words.ts";
+import { symbols } from "../../src/frontend/syntax/scan.ts";
+import { keywords } from "../../src/frontend/syntax/tokens.ts";
 
 /** A rule of a TextMate grammar. Where two rules match at one place, the first one counts. */
 interface Rule {

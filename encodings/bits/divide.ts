@@ -1,4 +1,4 @@
-import { FALSE, TRUE, not, type Term, type TermTable } from "../../src/term/term-table.ts";
+import { FALSE, TRUE, not, type Term, type TermTable } from "../../src/solver/term/term-table.ts";
 import { addWithCarry } from "./vector.ts";
 
 /** Quotient and remainder of unsigned vectors (least bit first, no sign bit) by restoring division: `x = quotient * y +

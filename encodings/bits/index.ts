@@ -1,8 +1,8 @@
 // Integers as two's complement vectors of boolean terms. A vector is as wide as its exact range needs, so nothing
 // overflows, and every operation folds what the ranges decide. Needs finite ranges. Start with `vector.ts`.
 import { invariant } from "../../src/base/invariant.ts";
-import { hull, intersection, negated, product, quotient, remainder, sum } from "../../src/term/interval.ts";
-import { FALSE, TRUE, not, type Term, type TermTable } from "../../src/term/term-table.ts";
+import { hull, intersection, negated, product, quotient, remainder, sum } from "../../src/solver/term/interval.ts";
+import { FALSE, TRUE, not, type Term, type TermTable } from "../../src/solver/term/term-table.ts";
 import type { Assignment, IntegerEncoding, Range } from "../integer-encoding.ts";
 import { Unsupported } from "../unsupported.ts";
 import { divideFloor } from "./divide.ts";

@@ -1,4 +1,4 @@
-import { FALSE, not, type Term, type TermTable } from "../../src/term/term-table.ts";
+import { FALSE, not, type Term, type TermTable } from "../../src/solver/term/term-table.ts";
 import { addBits, bit } from "./vector.ts";
 
 /** The low `width` bits of `x * y` by shift and add: one row for each bit of `y`, the row of its sign subtracted. Size:

@@ -1,6 +1,6 @@
 import { invariant } from "../../src/base/invariant.ts";
-import { intersection } from "../../src/term/interval.ts";
-import { FALSE, TRUE, type Term, type TermTable } from "../../src/term/term-table.ts";
+import { intersection } from "../../src/solver/term/interval.ts";
+import { FALSE, TRUE, type Term, type TermTable } from "../../src/solver/term/term-table.ts";
 
 /** An integer as a two's complement vector, least bit first; the last bit is the sign. The value always lies in `low ..
  *  high`, and the vector is exactly as wide as that range needs; the sign is a constant where the range does not change

@@ -1,4 +1,4 @@
-import { FALSE, TRUE, not, type Term, type TermTable } from "../../src/term/term-table.ts";
+import { FALSE, TRUE, not, type Term, type TermTable } from "../../src/solver/term/term-table.ts";
 
 /** Lists up to this length are compared pair by pair, which needs no gates of its own. */
 const pairwise = 5;

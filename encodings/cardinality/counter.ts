@@ -1,4 +1,4 @@
-import { FALSE, type Term, type TermTable } from "../../src/term/term-table.ts";
+import { FALSE, type Term, type TermTable } from "../../src/solver/term/term-table.ts";
 
 /** The number of true terms in unary: output `i` says that more than `i` are true. Outputs are sorted (each implies the
  *  one before it), and unit propagation carries through them in both directions. With `bound`, only the first `bound`

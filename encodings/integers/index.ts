@@ -1,9 +1,9 @@
-// Integers as integer terms of the solver (`src/term/integer-table.ts`), without bound; comparisons become atoms. Small
+// Integers as integer terms of the solver (`src/solver/term/integer-table.ts`), without bound; comparisons become atoms. Small
 // factors and divisors are split into cases, so that the solver sees linear arithmetic wherever the ranges allow it.
-import { count } from "../../src/term/interval.ts";
-import type { IntegerTerm } from "../../src/term/integer-table.ts";
-import { Evaluator } from "../../src/term/evaluate.ts";
-import { not, type Term, type TermTable } from "../../src/term/term-table.ts";
+import { count } from "../../src/solver/term/interval.ts";
+import type { IntegerTerm } from "../../src/solver/term/integer-table.ts";
+import { Evaluator } from "../../src/solver/term/evaluate.ts";
+import { not, type Term, type TermTable } from "../../src/solver/term/term-table.ts";
 import type { Assignment, IntegerEncoding, Range } from "../integer-encoding.ts";
 
 /** Up to this many values of a factor or divisor are written as a case distinction over constants. */

@@ -1,8 +1,8 @@
 // Bits wherever a range is finite, integers of the solver only for what is computed from an integer without bound. A
 // vector that meets such an integer is read as the sum of its bits. So a spec without unbounded choices stays
 // propositional.
-import type { IntegerTerm } from "../../src/term/integer-table.ts";
-import type { Term, TermTable } from "../../src/term/term-table.ts";
+import type { IntegerTerm } from "../../src/solver/term/integer-table.ts";
+import type { Term, TermTable } from "../../src/solver/term/term-table.ts";
 import { BitsEncoding, type BitVector } from "../bits/index.ts";
 import type { Assignment, IntegerEncoding, Range } from "../integer-encoding.ts";
 import { IntegersEncoding } from "../integers/index.ts";

@@ -1,6 +1,6 @@
 import { absurd } from "../base/invariant.ts";
-import type { Diagnostic } from "../diagnostic/diagnostic.ts";
-import type { Verdict } from "../engines/verdict.ts";
+import type { Diagnostic } from "../core/diagnostic/diagnostic.ts";
+import type { Verdict } from "../eval/verdict/verdict.ts";
 import type { Answer } from "./answer.ts";
 
 /** Exit codes, as TLC has them where TLC has one. The reference's table is made from this one. */

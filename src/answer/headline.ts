@@ -1,7 +1,7 @@
 import { absurd } from "../base/invariant.ts";
-import { type Restriction, restrictionText } from "../engines/restriction.ts";
-import type { Verdict } from "../engines/verdict.ts";
-import type { Trace } from "../trace/trace.ts";
+import { type Restriction, restrictionText } from "../eval/verdict/restriction.ts";
+import type { Verdict } from "../eval/verdict/verdict.ts";
+import type { Trace } from "../core/trace/trace.ts";
 
 /** The sentence that says what was found, and how far it reaches. `brief`: the diagnostic stands below, so its message
  *  is left out. */

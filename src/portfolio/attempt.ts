@@ -1,8 +1,8 @@
 import type { EngineName } from "../answer/index.ts";
-import { isDisagreement } from "../engines/cross-check/disagreement.ts";
-import type { StepProgress } from "../engines/report.ts";
-import type { Counterexample } from "../engines/verdict.ts";
-import { isUnlistable } from "../explicit/index.ts";
+import { isDisagreement } from "../certificate/cross-check/disagreement.ts";
+import type { StepProgress } from "../eval/verdict/report.ts";
+import type { Counterexample } from "../eval/verdict/verdict.ts";
+import { isUnlistable } from "../eval/explicit/index.ts";
 import type { Result } from "./result.ts";
 import type { Failure, StrategyEvent } from "./strategy.ts";
 import { compareResults, skipsStates, type Strength, strengthOf, traceLength, violatesLiveness } from "./rank.ts";

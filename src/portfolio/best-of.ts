@@ -1,5 +1,5 @@
 import type { EngineSummary } from "../answer/index.ts";
-import type { Verdict } from "../engines/verdict.ts";
+import type { Verdict } from "../eval/verdict/verdict.ts";
 import { type Result, bareResult } from "./result.ts";
 import { type Attempt, ranked, isShortest, refusalIn, violationsIn } from "./attempt.ts";
 import { findingsOf } from "./findings-of.ts";

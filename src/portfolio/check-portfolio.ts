@@ -1,6 +1,6 @@
 import { type EngineName, headline } from "../answer/index.ts";
-import type { Reporter } from "../engines/report.ts";
-import { defaultLength, type Run } from "../run/options.ts";
+import type { Reporter } from "../eval/verdict/report.ts";
+import { defaultLength, type Run } from "./run/options.ts";
 import { tuning } from "../runtime/index.ts";
 import { type Attempt, isBounded, isShortest, lengthOf, newAttempt, violationsIn } from "./attempt.ts";
 import { checkWeight } from "./check-weight.ts";

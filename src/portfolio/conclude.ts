@@ -1,22 +1,22 @@
 import type { Checked } from "../answer/index.ts";
 import { InternalError } from "../base/invariant.ts";
-import type { Diagnostic } from "../diagnostic/index.ts";
-import type { Abilities, Model, Posed } from "../model/index.ts";
-import { aliasOf } from "../run/apply-alias.ts";
-import type { Run } from "../run/options.ts";
-import { refused } from "../run/refused.ts";
-import { unchecked } from "../run/unchecked.ts";
+import type { Diagnostic } from "../core/diagnostic/index.ts";
+import type { Abilities, Model, Posed } from "../frontend/model/index.ts";
+import { aliasOf } from "./run/apply-alias.ts";
+import type { Run } from "./run/options.ts";
+import { refused } from "./run/refused.ts";
+import { unchecked } from "./run/unchecked.ts";
 import { bestOf } from "./best-of.ts";
 import { type Attempt, isInexact } from "./attempt.ts";
 import { strengthOf } from "./rank.ts";
 import { type Result, bareResult } from "./result.ts";
 import { mergeObligations, type Obligation } from "../answer/obligation.ts";
-import { hiddenInput } from "../engines/explore/hidden-input.ts";
-import { constraintsOf, restricted } from "../engines/restriction.ts";
-import type { Problem } from "../ir/ir.ts";
-import { decideObligations } from "../run/obligations/decide-obligations.ts";
-import { listObligations } from "../run/obligations/list-obligations.ts";
-import { requireObligations } from "../run/obligations/require-obligations.ts";
+import { hiddenInput } from "../search/hidden-input.ts";
+import { constraintsOf, restricted } from "../eval/verdict/restriction.ts";
+import type { Problem } from "../core/ir/ir.ts";
+import { decideObligations } from "./obligations/decide-obligations.ts";
+import { listObligations } from "./obligations/list-obligations.ts";
+import { requireObligations } from "./obligations/require-obligations.ts";
 import { failureWarnings } from "./failures.ts";
 
 /** What a run of all engines can check. */

@@ -1,7 +1,7 @@
-import type { Problem } from "../ir/ir.ts";
-import type { Model, ModelCopy } from "../model/index.ts";
-import { withholdEnvironment } from "../outside/index.ts";
-import type { Run } from "../run/options.ts";
+import type { Problem } from "../core/ir/ir.ts";
+import type { Model, ModelCopy } from "../frontend/model/index.ts";
+import { withholdEnvironment } from "../core/outside/index.ts";
+import type { Run } from "./run/options.ts";
 import type { Executor } from "../runtime/executor.ts";
 import { runInWorker } from "../runtime/run-in-worker.node.ts";
 import { type Body, runInline } from "../runtime/run-inline.ts";

@@ -1,9 +1,9 @@
 import { InternalError } from "../base/invariant.ts";
 import { noSpan } from "../base/span.ts";
-import type { Diagnostic } from "../diagnostic/index.ts";
-import { isDisagreement } from "../engines/cross-check/disagreement.ts";
-import { isCounterexample, type Verdict } from "../engines/verdict.ts";
-import { runDiagnostic } from "../run/catalogue.ts";
+import type { Diagnostic } from "../core/diagnostic/index.ts";
+import { isDisagreement } from "../certificate/cross-check/disagreement.ts";
+import { isCounterexample, type Verdict } from "../eval/verdict/verdict.ts";
+import { runDiagnostic } from "./run/catalogue.ts";
 import type { Attempt } from "./attempt.ts";
 
 /** Whether the cross-check has refuted this strategy's result. */

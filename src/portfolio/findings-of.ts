@@ -1,5 +1,5 @@
-import type { Diagnostic } from "../diagnostic/index.ts";
-import { untakenByAll, untakenFindings } from "../engines/untaken.ts";
+import type { Diagnostic } from "../core/diagnostic/index.ts";
+import { untakenByAll, untakenFindings } from "../eval/verdict/untaken.ts";
 import type { Result } from "./result.ts";
 import type { Attempt } from "./attempt.ts";
 

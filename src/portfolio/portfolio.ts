@@ -1,5 +1,5 @@
 import { invariant } from "../base/invariant.ts";
-import type { Run } from "../run/options.ts";
+import type { Run } from "./run/options.ts";
 import { deadlineIn } from "../runtime/index.ts";
 import { Scheduler } from "../runtime/scheduler.ts";
 import { afterEvent, type Attempt, newAttempt } from "./attempt.ts";

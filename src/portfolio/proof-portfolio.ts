@@ -1,7 +1,7 @@
 import { InternalError } from "../base/invariant.ts";
-import type { ProveReport } from "../engines/prove/prove-options.ts";
-import type { Verdict } from "../engines/verdict.ts";
-import { copyOf } from "../model/index.ts";
+import type { ProveReport } from "./proof/prove-options.ts";
+import type { Verdict } from "../eval/verdict/verdict.ts";
+import { copyOf } from "../frontend/model/index.ts";
 import { heapForHelper } from "../runtime/memory.node.ts";
 import { tuning } from "../runtime/index.ts";
 import { type Attempt, ranked } from "./attempt.ts";

@@ -1,9 +1,9 @@
 import type { ProofEngineName } from "../answer/engine-names.ts";
-import type { ProveReport } from "../engines/prove/prove-options.ts";
-import { silentReporter } from "../engines/report.ts";
-import { proveByStated } from "../run/prove-by-stated.ts";
-import { proveOneWay, proveWithGuards, quietly } from "../run/prove-one-way.ts";
-import { proveSmaller } from "../run/prove-smaller.ts";
+import type { ProveReport } from "./proof/prove-options.ts";
+import { silentReporter } from "../eval/verdict/report.ts";
+import { proveByStated } from "./proof/prove-by-stated.ts";
+import { proveOneWay, proveWithGuards, quietly } from "./proof/prove-one-way.ts";
+import { proveSmaller } from "./proof/prove-smaller.ts";
 import { resultOfProof } from "./result.ts";
 import type { Task } from "./strategy.ts";
 

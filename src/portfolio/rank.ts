@@ -1,4 +1,4 @@
-import type { Verdict } from "../engines/verdict.ts";
+import type { Verdict } from "../eval/verdict/verdict.ts";
 import type { Result } from "./result.ts";
 import { unmet } from "../answer/obligation.ts";
 

@@ -1,8 +1,8 @@
 import type { Checked, Induction } from "../answer/index.ts";
-import type { ProveReport } from "../engines/prove/prove-options.ts";
-import type { Verdict } from "../engines/verdict.ts";
-import { reviveTrace } from "../trace/index.ts";
-import { modelValue } from "../value/index.ts";
+import type { ProveReport } from "./proof/prove-options.ts";
+import type { Verdict } from "../eval/verdict/verdict.ts";
+import { reviveTrace } from "../core/trace/index.ts";
+import { modelValue } from "../core/value/index.ts";
 
 /** The result of a strategy or a job as plain data: an answer without the parts that each thread derives from the model. */
 export type Result = Omit<Checked, "model" | "problem" | "shown">;

@@ -1,9 +1,9 @@
 import { invariant } from "../base/invariant.ts";
-import type { Problem } from "../ir/ir.ts";
-import { pose } from "../model/index.ts";
-import { reviveModel } from "../model/revive-model.ts";
-import type { FileHost } from "../module/loaded.ts";
-import { begin } from "../run/options.ts";
+import type { Problem } from "../core/ir/ir.ts";
+import { pose } from "../frontend/model/index.ts";
+import { reviveModel } from "../frontend/model/revive-model.ts";
+import type { FileHost } from "../frontend/module/loaded.ts";
+import { begin } from "./run/options.ts";
 import { serveTask } from "../runtime/run-in-worker.node.ts";
 import type { WorkerRequest } from "./executors.ts";
 import { checkStrategies, proofStrategies } from "./strategies.ts";

@@ -1,5 +1,5 @@
 import type { EngineName, ProofEngineName } from "../answer/engine-names.ts";
-import { engines } from "../run/engines.ts";
+import { engines } from "./commands/engines.ts";
 import { tuning } from "../runtime/index.ts";
 import { resultOf, resultOfProof } from "./result.ts";
 import type { Strategy, Task } from "./strategy.ts";

@@ -1,4 +1,4 @@
-import { diskHost } from "../model/disk-host.ts";
+import { diskHost } from "../frontend/model/disk-host.ts";
 import { serveStrategy } from "./serve-strategy.ts";
 
 serveStrategy(diskHost());

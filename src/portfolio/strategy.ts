@@ -1,8 +1,8 @@
-import type { Reporter, StepProgress } from "../engines/report.ts";
-import type { Problem } from "../ir/ir.ts";
-import type { Model } from "../model/index.ts";
-import type { EngineOptions } from "../run/engines.ts";
-import type { Run } from "../run/options.ts";
+import type { Reporter, StepProgress } from "../eval/verdict/report.ts";
+import type { Problem } from "../core/ir/ir.ts";
+import type { Model } from "../frontend/model/index.ts";
+import type { EngineOptions } from "./commands/engines.ts";
+import type { Run } from "./run/options.ts";
 import type { Result } from "./result.ts";
 import { isOutOfMemory } from "../runtime/is-out-of-memory.ts";
 

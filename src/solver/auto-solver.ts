@@ -1,5 +1,5 @@
-import { hasIntegers } from "../term/has-integers.ts";
-import type { Term, TermTable } from "../term/term-table.ts";
+import { hasIntegers } from "./term/has-integers.ts";
+import type { Term, TermTable } from "./term/term-table.ts";
 import { satSolver } from "./sat-solver.ts";
 import type { Answer, CheckLimits, Solver } from "./solver.ts";
 import { z3Solver } from "./threads.node.ts";

@@ -1,5 +1,5 @@
 import { invariant } from "../base/invariant.ts";
-import { FALSE, TRUE, nodeKind, not, type Term, type TermTable } from "../term/term-table.ts";
+import { FALSE, TRUE, nodeKind, not, type Term, type TermTable } from "./term/term-table.ts";
 import { conjuncts } from "./flatten.ts";
 
 /** Where clauses go: signed variable numbers from 1 on. */

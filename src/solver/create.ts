@@ -1,4 +1,4 @@
-import type { TermTable } from "../term/term-table.ts";
+import type { TermTable } from "./term/term-table.ts";
 import { absurd } from "../base/invariant.ts";
 import { autoSolver } from "./auto-solver.ts";
 import { type SatOptions, satSolver } from "./sat-solver.ts";

@@ -1,5 +1,5 @@
 import { tuning, workwatch } from "../runtime/index.ts";
-import type { Term } from "../term/term-table.ts";
+import type { Term } from "./term/term-table.ts";
 import { type Answer, type CheckLimits, deadlineOf, type Solver, timeLimitOf } from "./solver.ts";
 
 /** A program that Talus has not brought along, with its answers checked: a model by evaluating the formula, and

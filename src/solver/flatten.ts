@@ -1,5 +1,5 @@
-import { integerConditions } from "../term/cone.ts";
-import { nodeKind, type Term, type TermTable } from "../term/term-table.ts";
+import { integerConditions } from "./term/cone.ts";
+import { nodeKind, type Term, type TermTable } from "./term/term-table.ts";
 
 /** Which `and` nodes of a cone disappear into the one `and` node that uses them, as `x /\ (y /\ z)` becomes a
  *  conjunction of three. `nodes` is an ascending cone, `roots` what it was made of; the result is indexed by place in

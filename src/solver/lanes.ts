@@ -1,5 +1,5 @@
 import { tuning, workwatch } from "../runtime/index.ts";
-import type { Term } from "../term/term-table.ts";
+import type { Term } from "./term/term-table.ts";
 import { Slots } from "../base/slots.ts";
 import type { Answer, CheckLimits, Solver } from "./solver.ts";
 

@@ -1,4 +1,4 @@
-import type { Term } from "../term/term-table.ts";
+import type { Term } from "./term/term-table.ts";
 
 /** A clause that a solver has learned: it follows from what is asserted. */
 export interface Lemma<Literal> {

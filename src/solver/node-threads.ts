@@ -1,4 +1,4 @@
-import type { TermTable } from "../term/term-table.ts";
+import type { TermTable } from "./term/term-table.ts";
 import { heapForHelper } from "../runtime/memory.node.ts";
 import type { SatOptions } from "./sat-solver.ts";
 import type { Solver } from "./solver.ts";

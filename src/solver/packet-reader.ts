@@ -1,5 +1,5 @@
 import { invariant } from "../base/invariant.ts";
-import { not, type Term, TermTable, TRUE } from "../term/term-table.ts";
+import { not, type Term, TermTable, TRUE } from "./term/term-table.ts";
 import { op } from "./thread-protocol.ts";
 
 /** Propositional terms that another thread has written with a `PacketWriter`, in a table of this thread. */

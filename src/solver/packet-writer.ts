@@ -1,8 +1,8 @@
 import { spend, ticks } from "../runtime/index.ts";
 import { absurd } from "../base/invariant.ts";
-import { cone } from "../term/cone.ts";
-import type { IntegerTerm } from "../term/integer-table.ts";
-import { nodeKind, type Term, type TermTable } from "../term/term-table.ts";
+import { cone } from "./term/cone.ts";
+import type { IntegerTerm } from "./term/integer-table.ts";
+import { nodeKind, type Term, type TermTable } from "./term/term-table.ts";
 import { absorbed, conjuncts } from "./flatten.ts";
 import { op } from "./thread-protocol.ts";
 

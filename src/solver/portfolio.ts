@@ -1,6 +1,6 @@
 import { tuning, workwatch } from "../runtime/index.ts";
 import { invariant } from "../base/invariant.ts";
-import type { Term } from "../term/term-table.ts";
+import type { Term } from "./term/term-table.ts";
 import { type Answer, budgetSpent, type CheckLimits, deadlineOf, type Solver, timeLimitOf } from "./solver.ts";
 
 /** Several solvers on one problem. They take turns with growing budgets, in the order of the list, until one answers sat

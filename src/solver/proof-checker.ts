@@ -1,7 +1,7 @@
 import { spend, ticks } from "../runtime/index.ts";
 import { growInt32, growInt8 } from "../base/grow.ts";
 import { invariant } from "../base/invariant.ts";
-import { nodeKind, not, TRUE, type Term, type TermTable } from "../term/term-table.ts";
+import { nodeKind, not, TRUE, type Term, type TermTable } from "./term/term-table.ts";
 
 /** Checks the clauses that a propositional solver derives from asserted terms, one by one, by reverse unit propagation
  *  (Goldberg and Novikov, DATE'03). Clauses consist of terms, and the checker reads the meaning of a term from the table. So

@@ -1,6 +1,6 @@
 import { workwatch } from "../runtime/index.ts";
 import { absurd } from "../base/invariant.ts";
-import type { Term } from "../term/term-table.ts";
+import type { Term } from "./term/term-table.ts";
 import { flatLemmas, type Lemma, LemmaLog, lemmasIn } from "./lemma-log.ts";
 import { PacketReader } from "./packet-reader.ts";
 import { satSolver } from "./sat-solver.ts";

@@ -1,8 +1,8 @@
 import { checkpoint, every, stopwatch, workwatch } from "../runtime/index.ts";
 import { invariant } from "../base/invariant.ts";
-import { type ProofSink, Sat, type SatAnswer } from "../sat/index.ts";
-import { Evaluator } from "../term/evaluate.ts";
-import { FALSE, not, TRUE, type Term, type TermTable } from "../term/term-table.ts";
+import { type ProofSink, Sat, type SatAnswer } from "./sat/index.ts";
+import { Evaluator } from "./term/evaluate.ts";
+import { FALSE, not, TRUE, type Term, type TermTable } from "./term/term-table.ts";
 import { CnfWriter } from "./cnf.ts";
 import { ProofChecker } from "./proof-checker.ts";
 import { type LemmaLog, lemmasIn } from "./lemma-log.ts";

@@ -1,5 +1,5 @@
 import { invariant } from "../base/invariant.ts";
-import type { Term } from "../term/term-table.ts";
+import type { Term } from "./term/term-table.ts";
 import type { Answer, CheckLimits, Solver } from "./solver.ts";
 
 /** The same solver, with every model evaluated on all assertions and assumptions, and every core compared with the

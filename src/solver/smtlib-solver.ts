@@ -1,6 +1,6 @@
 import { stopwatch } from "../runtime/index.ts";
-import { Evaluator } from "../term/evaluate.ts";
-import { FALSE, TRUE, type Term, type TermTable } from "../term/term-table.ts";
+import { Evaluator } from "./term/evaluate.ts";
+import { FALSE, TRUE, type Term, type TermTable } from "./term/term-table.ts";
 import { requireCommand, runCommand } from "./run-command.ts";
 import { SmtLibText } from "./smtlib-text.ts";
 import type { Answer, CheckLimits, Solver } from "./solver.ts";

@@ -1,7 +1,7 @@
 import { absurd } from "../base/invariant.ts";
-import { cone } from "../term/cone.ts";
-import type { IntegerTerm } from "../term/integer-table.ts";
-import { nodeKind, type Term, type TermTable } from "../term/term-table.ts";
+import { cone } from "./term/cone.ts";
+import type { IntegerTerm } from "./term/integer-table.ts";
+import { nodeKind, type Term, type TermTable } from "./term/term-table.ts";
 
 /** Writes terms as SMT-LIB 2 definitions, each node once: `b` and a number is a boolean, `i` and a number an
  *  integer. */

@@ -1,5 +1,5 @@
 import { type Deadline, deadlineIn } from "../runtime/index.ts";
-import type { Term } from "../term/term-table.ts";
+import type { Term } from "./term/term-table.ts";
 import type { Assignment } from "../../encodings/integer-encoding.ts";
 
 export type Answer =

@@ -1,7 +1,7 @@
 import { spend, stopwatch, ticks } from "../runtime/index.ts";
 import { invariant } from "../base/invariant.ts";
-import { Evaluator } from "../term/evaluate.ts";
-import { FALSE, TRUE, type Term, type TermTable } from "../term/term-table.ts";
+import { Evaluator } from "./term/evaluate.ts";
+import { FALSE, TRUE, type Term, type TermTable } from "./term/term-table.ts";
 import { flatLemmas, type LemmaLog, lemmasIn } from "./lemma-log.ts";
 import { Slices } from "./slices.ts";
 import { type Answer, budgetSpent, type CheckLimits, deadlineOf, type Solver, timeLimitOf } from "./solver.ts";

@@ -1,4 +1,4 @@
-import type { TermTable } from "../term/term-table.ts";
+import type { TermTable } from "./term/term-table.ts";
 import type { Solver } from "./solver.ts";
 import { SolverUnavailable } from "./solver-unavailable.ts";
 import type { ThreadRequest } from "./thread-protocol.ts";

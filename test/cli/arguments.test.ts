@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { readArguments } from "../../src/cli/arguments.ts";
+import { readArguments } from "../../src/apps/cli/arguments.ts";
 import { encodingNames } from "../../encodings/index.ts";
-import { options } from "../../src/cli/options.ts";
-import { readOptions } from "../../src/cli/read-options.ts";
-import { UsageError } from "../../src/cli/usage-error.ts";
+import { options } from "../../src/apps/cli/options.ts";
+import { readOptions } from "../../src/apps/cli/read-options.ts";
+import { UsageError } from "../../src/apps/cli/usage-error.ts";
 import { solverNames } from "../../src/solver/index.ts";
 
 /** The run that a command line asks for, or the message and hint of its usage error. */

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { certificateConfig } from "../../src/answer/certificate-config.ts";
-import { parseConfig } from "../../src/config/parse-config.ts";
-import { modelValue } from "../../src/value/index.ts";
+import { certificateConfig } from "../../src/certificate/validate/certificate-config.ts";
+import { parseConfig } from "../../src/frontend/config/parse-config.ts";
+import { modelValue } from "../../src/core/value/index.ts";
 
 test("a value that the certificate declares as a constant is given once", () => {
   const { config } = parseConfig("CONSTANTS Value = {v1, v2}\n v1 = v1\n v2 = v2\nINIT Init\nNEXT Next\n", "Spec.cfg");

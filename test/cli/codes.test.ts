@@ -1,11 +1,11 @@
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import type { Answer } from "../../src/answer/index.ts";
-import { codePage, codes } from "../../src/cli/codes/code-page.ts";
-import { codeExamples } from "../../src/cli/codes/code-examples.ts";
-import { memoryHost } from "../../src/model/memory-host.ts";
-import { readModel } from "../../src/model/read-model.ts";
-import { explore } from "../../src/run/explore.ts";
+import { codePage, codes } from "../../src/apps/cli/codes/code-page.ts";
+import { codeExamples } from "../../src/apps/cli/codes/code-examples.ts";
+import { memoryHost } from "../../src/frontend/model/memory-host.ts";
+import { readModel } from "../../src/frontend/model/read-model.ts";
+import { explore } from "../../src/portfolio/commands/explore.ts";
 import { sourceFiles } from "../tidy/sources.ts";
 import { talus } from "./talus.ts";
 

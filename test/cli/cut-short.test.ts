@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { outcomeOfCutShort } from "../../src/cli/cut-short.ts";
-import { readOptions } from "../../src/cli/read-options.ts";
-import { unanswered } from "../../src/cli/unanswered.ts";
+import { outcomeOfCutShort } from "../../src/apps/cli/cut-short.ts";
+import { readOptions } from "../../src/apps/cli/read-options.ts";
+import { unanswered } from "../../src/apps/cli/unanswered.ts";
 
 test.each([
   { reason: "memory", complete: false, verdict: "unknown", exitCode: 20 },

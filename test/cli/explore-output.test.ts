@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { toText } from "../../src/answer/index.ts";
-import { readModel } from "../../src/model/read-model.ts";
-import { memoryHost } from "../../src/model/memory-host.ts";
-import { explore } from "../../src/run/explore.ts";
+import { toText } from "../../src/api/report/index.ts";
+import { readModel } from "../../src/frontend/model/read-model.ts";
+import { memoryHost } from "../../src/frontend/model/memory-host.ts";
+import { explore } from "../../src/portfolio/commands/explore.ts";
 import { check, module, type Run, type Settings, talus } from "./talus.ts";
 
 const counter = [

@@ -2,8 +2,8 @@ import { chmodSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { findModel } from "../../src/model/find-model.ts";
-import { prepareDirectory, writeFiles } from "../../src/cli/write-files.ts";
+import { findModel } from "../../src/frontend/model/find-model.ts";
+import { prepareDirectory, writeFiles } from "../../src/apps/cli/write-files.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "talus-files-"));
 afterAll(() => rmSync(directory, { recursive: true, force: true }));

@@ -1,12 +1,13 @@
 import { expect, test } from "vitest";
-import { type Answer, type CommandName, exitCodeOf, toJson, toText } from "../../src/answer/index.ts";
-import { commands } from "../../src/cli/commands.ts";
-import { noOperands } from "../../src/cli/operands.ts";
-import { readOptions } from "../../src/cli/read-options.ts";
-import { requestOf } from "../../src/cli/request-of.ts";
-import { evaluationCatalogue } from "../../src/explicit/index.ts";
-import { readModel } from "../../src/model/read-model.ts";
-import { memoryHost } from "../../src/model/memory-host.ts";
+import { type Answer, type CommandName, exitCodeOf } from "../../src/answer/index.ts";
+import { toJson, toText } from "../../src/api/report/index.ts";
+import { commands } from "../../src/apps/cli/commands.ts";
+import { noOperands } from "../../src/apps/cli/operands.ts";
+import { readOptions } from "../../src/apps/cli/read-options.ts";
+import { requestOf } from "../../src/apps/cli/request-of.ts";
+import { evaluationCatalogue } from "../../src/eval/explicit/index.ts";
+import { readModel } from "../../src/frontend/model/read-model.ts";
+import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 
 /** True conditions in which the explicit evaluator meets a limit of its own, by the code of the finding. */
 const limits: Readonly<Record<string, string>> = {

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { lineProgress, liveProgress } from "../../src/cli/progress.ts";
+import { lineProgress, liveProgress } from "../../src/apps/cli/progress.ts";
 
 let written = "";
 let now = 0;

@@ -3,8 +3,8 @@ import { chmodSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, truncateSync, w
 import { devNull, tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { readText } from "../../src/model/read-text.ts";
-import { systemRefusal } from "../../src/cli/system-refusal.ts";
+import { readText } from "../../src/frontend/model/read-text.ts";
+import { systemRefusal } from "../../src/apps/cli/system-refusal.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "talus-read-"));
 const at = (name: string): string => join(directory, name);

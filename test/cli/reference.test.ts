@@ -1,10 +1,10 @@
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
-import { commands } from "../../src/cli/commands.ts";
+import { commands } from "../../src/apps/cli/commands.ts";
 import { exitCodes } from "../../src/answer/exit-code.ts";
-import { optionHead, optionText } from "../../src/cli/help.ts";
-import { type OptionEntry, options } from "../../src/cli/options.ts";
+import { optionHead, optionText } from "../../src/apps/cli/help.ts";
+import { type OptionEntry, options } from "../../src/apps/cli/options.ts";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 

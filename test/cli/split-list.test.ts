@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { splitList } from "../../src/cli/split-list.ts";
+import { splitList } from "../../src/apps/cli/split-list.ts";
 
 test.each<readonly [string, readonly string[]]>([
   ["A, B,,C ", ["A", "B", "C"]],

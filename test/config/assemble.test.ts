@@ -1,11 +1,11 @@
 import { describe, expect, test } from "vitest";
-import { assemble } from "../../src/config/assemble.ts";
-import type { Overrides } from "../../src/config/config.ts";
-import { parseConfig } from "../../src/config/parse-config.ts";
-import { checksOf } from "../../src/ir/checks-of.ts";
-import type { Check, Expr, NamedExpr, Problem } from "../../src/ir/ir.ts";
-import { lower } from "../../src/lower/lower.ts";
-import { load } from "../../src/module/load.ts";
+import { assemble } from "../../src/frontend/config/assemble.ts";
+import type { Overrides } from "../../src/frontend/config/config.ts";
+import { parseConfig } from "../../src/frontend/config/parse-config.ts";
+import { checksOf } from "../../src/core/ir/checks-of.ts";
+import type { Check, Expr, NamedExpr, Problem } from "../../src/core/ir/ir.ts";
+import { lower } from "../../src/frontend/lower/lower.ts";
+import { load } from "../../src/frontend/module/load.ts";
 
 const base = `
 VARIABLES x, y

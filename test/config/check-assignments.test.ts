@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { checkAssignments } from "../../src/config/check-assignments.ts";
-import { parseConfig } from "../../src/config/parse-config.ts";
-import { lower } from "../../src/lower/lower.ts";
-import { load } from "../../src/module/load.ts";
+import { checkAssignments } from "../../src/frontend/config/check-assignments.ts";
+import { parseConfig } from "../../src/frontend/config/parse-config.ts";
+import { lower } from "../../src/frontend/lower/lower.ts";
+import { load } from "../../src/frontend/module/load.ts";
 
 /** What is warned of `Next`: a code, the message and the text it points to, up to its first line break. */
 function warnings(body: string, config = ""): readonly string[] {

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
-import { readModel } from "../../src/model/read-model.ts";
-import { memoryHost } from "../../src/model/memory-host.ts";
-import { bounded } from "../../src/run/bounded.ts";
-import { dfs } from "../../src/run/dfs.ts";
-import { explore } from "../../src/run/explore.ts";
-import { induct } from "../../src/run/induct.ts";
-import { prove } from "../../src/run/prove.ts";
-import { simulate } from "../../src/run/simulate.ts";
+import { readModel } from "../../src/frontend/model/read-model.ts";
+import { memoryHost } from "../../src/frontend/model/memory-host.ts";
+import { bounded } from "../../src/portfolio/commands/bounded.ts";
+import { dfs } from "../../src/api/dfs.ts";
+import { explore } from "../../src/portfolio/commands/explore.ts";
+import { induct } from "../../src/api/induct.ts";
+import { prove } from "../../src/portfolio/commands/prove.ts";
+import { simulate } from "../../src/portfolio/commands/simulate.ts";
 
 /** What `check --cinit CInit` says of a spec without a config, or the codes of its errors. */
 async function verdict(lines: readonly string[]): Promise<string> {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { parseConfig } from "../../src/config/parse-config.ts";
-import type { Config } from "../../src/config/config.ts";
-import { printValue } from "../../src/value/print.ts";
+import { parseConfig } from "../../src/frontend/config/parse-config.ts";
+import type { Config } from "../../src/frontend/config/config.ts";
+import { printValue } from "../../src/core/value/print.ts";
 
 /** The config as one line a section, in a fixed order; only what is there. */
 function show(config: Config): string {

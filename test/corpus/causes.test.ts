@@ -2,8 +2,8 @@
 // that is right.
 import { expect, test } from "vitest";
 import { checkBounded } from "../../src/engines/bmc/index.ts";
-import { silentReporter } from "../../src/engines/report.ts";
-import type { Verdict } from "../../src/engines/verdict.ts";
+import { silentReporter } from "../../src/eval/verdict/report.ts";
+import type { Verdict } from "../../src/eval/verdict/verdict.ts";
 import { problemOf } from "../fuzz/problem-of.ts";
 
 interface Row {

@@ -1,8 +1,8 @@
 // Gen of the module Apalache: what it is taken for, by its uses, and what is found with it.
 import { expect, test } from "vitest";
 import { checkBounded } from "../../src/engines/bmc/index.ts";
-import { silentReporter } from "../../src/engines/report.ts";
-import { withGenerators } from "../../src/generate/index.ts";
+import { silentReporter } from "../../src/eval/verdict/report.ts";
+import { withGenerators } from "../../src/frontend/generate/index.ts";
 import { problemOf } from "../fuzz/problem-of.ts";
 
 const config = "INIT Init\nNEXT Next\nINVARIANT Inv\nCHECK_DEADLOCK FALSE\n";

@@ -1,5 +1,10 @@
 import { expect, test } from "vitest";
-import { diagnosticToJson, renderDiagnostic, sortDiagnostics, type Diagnostic } from "../../src/diagnostic/index.ts";
+import {
+  diagnosticToJson,
+  renderDiagnostic,
+  sortDiagnostics,
+  type Diagnostic,
+} from "../../src/core/diagnostic/index.ts";
 
 /** Renders a diagnostic for the part of `text` between `«` and `»`. */
 function check(marked: string, expected: string, more: Partial<Diagnostic> = {}): void {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { paintFor, terminalText, visible } from "../../src/diagnostic/index.ts";
-import { printString } from "../../src/value/index.ts";
+import { paintFor, terminalText, visible } from "../../src/core/diagnostic/index.ts";
+import { printString } from "../../src/core/value/index.ts";
 
 test.each([
   ["\u001b[2J\u0007", "\\u001b[2J\\u0007"],

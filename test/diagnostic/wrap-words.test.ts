@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { paintFor, terminalText, wrapWords } from "../../src/diagnostic/index.ts";
+import { paintFor, terminalText, wrapWords } from "../../src/core/diagnostic/index.ts";
 
 test.each<readonly [what: string, text: string, width: number, wrapped: string]>([
   ["a short line", "No error.", 9, "No error."],

@@ -14,7 +14,7 @@ test("the page of a trace has the colors of the editor", () => {
   const namesIn = (text: string): readonly string[] => [
     ...new Set([...text.matchAll(/^ *(--[a-z-]+):/gm)].map(([, name]) => name)),
   ];
-  const [style] = sourceFiles(["src/page/trace/style.css"], [".css"]);
+  const [style] = sourceFiles(["src/apps/web/trace/style.css"], [".css"]);
   expect(namesIn(style.text).length).toBeGreaterThan(5);
   expect(namesIn(answerPage({ ...answer, page: "<head></head>" }))).toEqual(namesIn(style.text));
 });

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { scan } from "../../src/syntax/scan.ts";
+import { scan } from "../../src/frontend/syntax/scan.ts";
 import { sourceFiles } from "../tidy/sources.ts";
 import { colours } from "./colours.ts";
 
@@ -56,7 +56,7 @@ const allowed: Readonly<Record<string, RegExp>> = {
   Symbol: /^$|^keyword\.operator/,
 };
 
-const specs = sourceFiles(["specs", "src/module/library"], [".tla"]);
+const specs = sourceFiles(["specs", "src/frontend/module/library"], [".tla"]);
 
 test("editors and Talus find the same tokens in every spec that comes with Talus", () => {
   expect(specs.length).toBeGreaterThan(30);

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { atMostOne, counter, exactlyOne } from "../../encodings/index.ts";
-import { Evaluator } from "../../src/term/evaluate.ts";
-import { TermTable } from "../../src/term/term-table.ts";
+import { Evaluator } from "../../src/solver/term/evaluate.ts";
+import { TermTable } from "../../src/solver/term/term-table.ts";
 
 describe("cardinalities", () => {
   test.each(Array.from({ length: 13 }, (_, n) => n))("of %i terms are right in every row of the truth table", (n) => {

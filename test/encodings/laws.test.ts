@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { Unsupported, encodingNames, encodingNamed, type Range } from "../../encodings/index.ts";
 import { createSolver } from "../../src/solver/index.ts";
-import { TRUE, not } from "../../src/term/term-table.ts";
+import { TRUE, not } from "../../src/solver/term/term-table.ts";
 import { operations, subjects } from "./operations.ts";
 
 const smallRanges: readonly (readonly [bigint, bigint])[] = [

@@ -7,8 +7,8 @@ import {
   type IntegerEncoding,
   type Range,
 } from "../../encodings/index.ts";
-import { Evaluator } from "../../src/term/evaluate.ts";
-import { type Term, TermTable } from "../../src/term/term-table.ts";
+import { Evaluator } from "../../src/solver/term/evaluate.ts";
+import { type Term, TermTable } from "../../src/solver/term/term-table.ts";
 
 /** Floor division from its definition: the greatest q with q * b <= a (for b > 0), not from our own code. */
 export function divOracle(a: bigint, b: bigint): bigint {

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { constantValues } from "../../src/engines/constant-values.ts";
-import { printValue } from "../../src/value/print.ts";
-import { readModel } from "../../src/model/read-model.ts";
-import { memoryHost } from "../../src/model/memory-host.ts";
-import { bounded } from "../../src/run/bounded.ts";
+import { constantValues } from "../../src/eval/problem/constant-values.ts";
+import { printValue } from "../../src/core/value/print.ts";
+import { readModel } from "../../src/frontend/model/read-model.ts";
+import { memoryHost } from "../../src/frontend/model/memory-host.ts";
+import { bounded } from "../../src/portfolio/commands/bounded.ts";
 import { problemOf } from "../fuzz/problem-of.ts";
 
 const moduleOf = (definitions: readonly string[]): string =>

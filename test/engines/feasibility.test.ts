@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { Feasibility } from "../../src/engines/bmc/feasibility.ts";
-import { evaluate } from "../../src/term/evaluate.ts";
-import { TermTable, not, type Term } from "../../src/term/term-table.ts";
+import { Feasibility } from "../../src/eval/unrolling/feasibility.ts";
+import { evaluate } from "../../src/solver/term/evaluate.ts";
+import { TermTable, not, type Term } from "../../src/solver/term/term-table.ts";
 import { randomSource, randomTerms } from "../solver/circuits.ts";
 
 const inputs = 6;

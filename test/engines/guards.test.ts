@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { checkBounded } from "../../src/engines/bmc/index.ts";
-import { explore } from "../../src/engines/explore/explore.ts";
-import { silentReporter } from "../../src/engines/report.ts";
+import { explore } from "../../src/engines/bfs/explore.ts";
+import { silentReporter } from "../../src/eval/verdict/report.ts";
 import { problemOf } from "../fuzz/problem-of.ts";
 
 /** Conjuncts of actions that assign nothing, and whether TLC meets an error in them. It goes on once for each way to

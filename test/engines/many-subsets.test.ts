@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { checkBounded } from "../../src/engines/bmc/index.ts";
-import { explore } from "../../src/engines/explore/explore.ts";
-import { silentReporter } from "../../src/engines/report.ts";
-import { createMachine, initialStep, nextStep } from "../../src/symbolic/index.ts";
+import { explore } from "../../src/engines/bfs/explore.ts";
+import { silentReporter } from "../../src/eval/verdict/report.ts";
+import { createMachine, initialStep, nextStep } from "../../src/eval/symbolic/index.ts";
 import { problemOf } from "../fuzz/problem-of.ts";
 
 /** Invariants about the subsets of `s`, which has one more element of 1..9 after each step, and the number of steps after

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { createMachine, initialStep, nextStep, type Step } from "../../src/symbolic/index.ts";
+import { createMachine, initialStep, nextStep, type Step } from "../../src/eval/symbolic/index.ts";
 import { problemOf } from "../fuzz/problem-of.ts";
 
 /** The first step of a spec with variables a, b and c, and the number of terms that it takes. */

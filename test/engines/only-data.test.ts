@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { createMachine } from "../../src/engines/create-machine.ts";
-import { initialStep, nextStep } from "../../src/symbolic/index.ts";
+import { createMachine } from "../../src/eval/unrolling/create-machine.ts";
+import { initialStep, nextStep } from "../../src/eval/symbolic/index.ts";
 import { problemOf } from "../fuzz/problem-of.ts";
 
 /** Actions, and in how many ways they are walked: once for each element, or once for all of them. */

@@ -2,9 +2,9 @@
 // use, or a parameter under ENABLED.
 import { expect, test } from "vitest";
 import { checkBounded } from "../../src/engines/bmc/index.ts";
-import { explore } from "../../src/engines/explore/explore.ts";
-import { silentReporter } from "../../src/engines/report.ts";
-import { createMachine, initialStep, nextStep, predicate } from "../../src/symbolic/index.ts";
+import { explore } from "../../src/engines/bfs/explore.ts";
+import { silentReporter } from "../../src/eval/verdict/report.ts";
+import { createMachine, initialStep, nextStep, predicate } from "../../src/eval/symbolic/index.ts";
 import { problemOf } from "../fuzz/problem-of.ts";
 
 const spec = (invariant: string): string => `---- MODULE Spec ----

@@ -1,10 +1,10 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { assemble } from "../../src/config/assemble.ts";
-import { parseConfig } from "../../src/config/parse-config.ts";
-import type { Problem } from "../../src/ir/ir.ts";
-import { lower } from "../../src/lower/lower.ts";
-import { load } from "../../src/module/load.ts";
+import { assemble } from "../../src/frontend/config/assemble.ts";
+import { parseConfig } from "../../src/frontend/config/parse-config.ts";
+import type { Problem } from "../../src/core/ir/ir.ts";
+import { lower } from "../../src/frontend/lower/lower.ts";
+import { load } from "../../src/frontend/module/load.ts";
 
 const specs = join(import.meta.dirname, "../../specs");
 

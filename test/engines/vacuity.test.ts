@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import { assemble } from "../../src/config/assemble.ts";
-import { parseConfig } from "../../src/config/parse-config.ts";
+import { assemble } from "../../src/frontend/config/assemble.ts";
+import { parseConfig } from "../../src/frontend/config/parse-config.ts";
 import { checkBounded } from "../../src/engines/bmc/check-bounded.ts";
-import { silentReporter } from "../../src/engines/report.ts";
-import { lower } from "../../src/lower/lower.ts";
-import { load } from "../../src/module/load.ts";
+import { silentReporter } from "../../src/eval/verdict/report.ts";
+import { lower } from "../../src/frontend/lower/lower.ts";
+import { load } from "../../src/frontend/module/load.ts";
 
 /** The verdict of a check to length 4, and what it says about itself. */
 async function check(lines: readonly string[], sections: string): Promise<readonly string[]> {

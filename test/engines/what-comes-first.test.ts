@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { checkBounded } from "../../src/engines/bmc/index.ts";
-import { silentReporter } from "../../src/engines/report.ts";
+import { silentReporter } from "../../src/eval/verdict/report.ts";
 import { problemOf } from "../fuzz/problem-of.ts";
 
 async function verdict(init: string, next: string, config: string): Promise<string> {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { EvaluationError, isAssertion } from "../../src/explicit/index.ts";
+import { EvaluationError, isAssertion } from "../../src/eval/explicit/index.ts";
 import { failureOf, initialStates, initOf, nextOf, specOf, successors } from "./spec.ts";
 
 const xy = (next: string): string => `VARIABLES x, y\nInit == x = 0 /\\ y = 0\n${next}`;

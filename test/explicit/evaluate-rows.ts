@@ -1,10 +1,10 @@
-import type { Config } from "../../src/config/config.ts";
-import { type Evaluator, EvaluationError } from "../../src/explicit/index.ts";
-import { lower, type Lowered } from "../../src/lower/index.ts";
-import { load } from "../../src/module/index.ts";
-import { modelValue } from "../../src/value/index.ts";
-import { printValue } from "../../src/value/print.ts";
-import type { Value } from "../../src/value/value.ts";
+import type { Config } from "../../src/frontend/config/config.ts";
+import { type Evaluator, EvaluationError } from "../../src/eval/explicit/index.ts";
+import { lower, type Lowered } from "../../src/frontend/lower/index.ts";
+import { load } from "../../src/frontend/module/index.ts";
+import { modelValue } from "../../src/core/value/index.ts";
+import { printValue } from "../../src/core/value/print.ts";
+import type { Value } from "../../src/core/value/value.ts";
 
 const span = { file: "test", start: 0, end: 0 };
 

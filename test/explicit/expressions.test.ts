@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { createEvaluator } from "../../src/explicit/index.ts";
-import { Profiler } from "../../src/profile/index.ts";
+import { createEvaluator } from "../../src/eval/explicit/index.ts";
+import { Profiler } from "../../src/core/profile/index.ts";
 import { expressionRows, rowDefinitions, rowModelValues, rowModules } from "../tables/expressions.ts";
 import { lowerModule, outcomeOf } from "./evaluate-rows.ts";
 

@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
-import { replaceAt } from "../../src/explicit/runtime/functions.ts";
-import { difference, intersect, makeSetOf, makeTupleOf, union } from "../../src/explicit/runtime/sets.ts";
-import { hashValue } from "../../src/value/hash.ts";
-import { makeFunction, makeSet, makeTuple, modelValue } from "../../src/value/construct.ts";
-import { printValue } from "../../src/value/print.ts";
-import type { SetValue, Value } from "../../src/value/value.ts";
-import { memoryHost } from "../../src/model/memory-host.ts";
-import { readModel } from "../../src/model/read-model.ts";
-import { explore } from "../../src/run/explore.ts";
+import { replaceAt } from "../../src/eval/explicit/runtime/functions.ts";
+import { difference, intersect, makeSetOf, makeTupleOf, union } from "../../src/eval/explicit/runtime/sets.ts";
+import { hashValue } from "../../src/core/value/hash.ts";
+import { makeFunction, makeSet, makeTuple, modelValue } from "../../src/core/value/construct.ts";
+import { printValue } from "../../src/core/value/print.ts";
+import type { SetValue, Value } from "../../src/core/value/value.ts";
+import { memoryHost } from "../../src/frontend/model/memory-host.ts";
+import { readModel } from "../../src/frontend/model/read-model.ts";
+import { explore } from "../../src/portfolio/commands/explore.ts";
 
 const atoms: readonly Value[] = [0, 1, 2, 3, 40, -7, 5_000_000_000, 1 + 2 ** 32];
 const names: readonly Value[] = ["a", "b", "ab", "aXb", "aYb", ""];

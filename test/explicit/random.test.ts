@@ -1,9 +1,9 @@
 // What is drawn at random: of the right size, from the set, and the same whenever a state is looked at again.
-import { checksOf } from "../../src/ir/checks-of.ts";
-import type { Check } from "../../src/ir/ir.ts";
+import { checksOf } from "../../src/core/ir/checks-of.ts";
+import type { Check } from "../../src/core/ir/ir.ts";
 import { expect, test } from "vitest";
-import { createEvaluator, EvaluationError, type Evaluator } from "../../src/explicit/index.ts";
-import { printValue } from "../../src/value/print.ts";
+import { createEvaluator, EvaluationError, type Evaluator } from "../../src/eval/explicit/index.ts";
+import { printValue } from "../../src/core/value/print.ts";
 import { problemOf } from "../fuzz/problem-of.ts";
 
 const text = `---- MODULE Spec ----

@@ -2,7 +2,7 @@
 // refuted.
 import { expect, test } from "vitest";
 import { noSpan } from "../../src/base/span.ts";
-import { createEvaluator, replay } from "../../src/explicit/index.ts";
+import { createEvaluator, replay } from "../../src/eval/explicit/index.ts";
 import { problemOf } from "../fuzz/problem-of.ts";
 
 const problem = problemOf(

@@ -1,11 +1,11 @@
 import { describe, expect, test } from "vitest";
-import { falseConjunct } from "../../src/engines/false-conjunct.ts";
-import { replay } from "../../src/explicit/index.ts";
-import { checksOf } from "../../src/ir/checks-of.ts";
-import type { Wrong } from "../../src/ir/wrong.ts";
-import type { Check } from "../../src/ir/ir.ts";
-import type { Trace } from "../../src/trace/trace.ts";
-import type { Value } from "../../src/value/value.ts";
+import { falseConjunct } from "../../src/eval/problem/false-conjunct.ts";
+import { replay } from "../../src/eval/explicit/index.ts";
+import { checksOf } from "../../src/core/ir/checks-of.ts";
+import type { Wrong } from "../../src/core/ir/wrong.ts";
+import type { Check } from "../../src/core/ir/ir.ts";
+import type { Trace } from "../../src/core/trace/trace.ts";
+import type { Value } from "../../src/core/value/value.ts";
 import { specOf, type Spec } from "./spec.ts";
 
 const span = { file: "", start: 0, end: 0 };

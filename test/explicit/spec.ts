@@ -1,17 +1,17 @@
-import { assemble } from "../../src/config/assemble.ts";
-import { parseConfig } from "../../src/config/parse-config.ts";
+import { assemble } from "../../src/frontend/config/assemble.ts";
+import { parseConfig } from "../../src/frontend/config/parse-config.ts";
 import {
   createEvaluator,
   type Evaluator,
   EvaluationError,
   type EvaluatorOptions,
   type Successor,
-} from "../../src/explicit/index.ts";
-import type { Problem } from "../../src/ir/ir.ts";
-import { lower } from "../../src/lower/index.ts";
-import { load } from "../../src/module/index.ts";
-import { printValue } from "../../src/value/print.ts";
-import type { Value } from "../../src/value/value.ts";
+} from "../../src/eval/explicit/index.ts";
+import type { Problem } from "../../src/core/ir/ir.ts";
+import { lower } from "../../src/frontend/lower/index.ts";
+import { load } from "../../src/frontend/module/index.ts";
+import { printValue } from "../../src/core/value/print.ts";
+import type { Value } from "../../src/core/value/value.ts";
 
 export interface Spec {
   readonly problem: Problem;

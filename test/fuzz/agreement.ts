@@ -1,6 +1,6 @@
-import { createEvaluator } from "../../src/explicit/evaluator.ts";
-import { EvaluationError } from "../../src/explicit/evaluation-error.ts";
-import type { Problem } from "../../src/ir/ir.ts";
+import { createEvaluator } from "../../src/eval/explicit/evaluator.ts";
+import { EvaluationError } from "../../src/eval/explicit/evaluation-error.ts";
+import type { Problem } from "../../src/core/ir/ir.ts";
 import { createSolver } from "../../src/solver/index.ts";
 import {
   type Limits,
@@ -11,12 +11,12 @@ import {
   evaluate,
   initialStep,
   rootContext,
-} from "../../src/symbolic/index.ts";
-import { unlistedIn } from "../../src/symbolic/infinite.ts";
-import { equal } from "../../src/symbolic/equal.ts";
-import { listedInside } from "../../src/symbolic/pointwise.ts";
+} from "../../src/eval/symbolic/index.ts";
+import { unlistedIn } from "../../src/eval/symbolic/infinite.ts";
+import { equal } from "../../src/eval/symbolic/equal.ts";
+import { listedInside } from "../../src/eval/symbolic/pointwise.ts";
 import { noSpan } from "../../src/base/span.ts";
-import { printValue } from "../../src/value/print.ts";
+import { printValue } from "../../src/core/value/print.ts";
 import { problemOf } from "./problem-of.ts";
 
 /** Inputs of expressions: a variable for each kind of value, with the set that its initial value is picked from. */

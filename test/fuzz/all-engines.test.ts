@@ -1,10 +1,10 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Checked } from "../../src/answer/index.ts";
-import { readModel } from "../../src/model/read-model.ts";
-import { memoryHost } from "../../src/model/memory-host.ts";
-import { check } from "../../src/run/check.ts";
-import { explore } from "../../src/run/explore.ts";
+import { readModel } from "../../src/frontend/model/read-model.ts";
+import { memoryHost } from "../../src/frontend/model/memory-host.ts";
+import { check } from "../../src/api/check.ts";
+import { explore } from "../../src/portfolio/commands/explore.ts";
 import { specArbitrary } from "./spec-arbitrary.ts";
 
 const config = "INIT Init\nNEXT Next\nCONSTRAINT Bound\nINVARIANT Inv\nCONSTANTS P = {p1, p2}\n N = N\n";

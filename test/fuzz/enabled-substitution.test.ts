@@ -3,9 +3,9 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { checkBounded } from "../../src/engines/bmc/index.ts";
-import { explore } from "../../src/engines/explore/explore.ts";
-import { silentReporter } from "../../src/engines/report.ts";
-import { createEvaluator } from "../../src/explicit/index.ts";
+import { explore } from "../../src/engines/bfs/explore.ts";
+import { silentReporter } from "../../src/eval/verdict/report.ts";
+import { createEvaluator } from "../../src/eval/explicit/index.ts";
 import { problemOf } from "./problem-of.ts";
 
 const runs = process.env.TALUS_NIGHTLY === undefined ? 50 : 1000;

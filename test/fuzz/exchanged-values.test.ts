@@ -1,10 +1,10 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { checkBounded } from "../../src/engines/bmc/index.ts";
-import { exchangesOf } from "../../src/engines/bmc/exchanges-of.ts";
-import { explore } from "../../src/engines/explore/explore.ts";
-import { silentReporter } from "../../src/engines/report.ts";
-import type { Verdict } from "../../src/engines/verdict.ts";
+import { exchangesOf } from "../../src/transforms/symmetry/exchanges-of.ts";
+import { explore } from "../../src/engines/bfs/explore.ts";
+import { silentReporter } from "../../src/eval/verdict/report.ts";
+import type { Verdict } from "../../src/eval/verdict/verdict.ts";
 import { problemOf } from "./problem-of.ts";
 
 const runs = process.env.TALUS_NIGHTLY === undefined ? 20 : 2000;

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { createEvaluator } from "../../src/explicit/evaluator.ts";
-import { EvaluationError } from "../../src/explicit/evaluation-error.ts";
-import { printValue } from "../../src/value/print.ts";
+import { createEvaluator } from "../../src/eval/explicit/evaluator.ts";
+import { EvaluationError } from "../../src/eval/explicit/evaluation-error.ts";
+import { printValue } from "../../src/core/value/print.ts";
 import { disagreementIn } from "./agreement.ts";
 import { problemOf } from "./problem-of.ts";
 

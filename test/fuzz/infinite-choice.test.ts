@@ -2,7 +2,7 @@
 // property and depth, deadlocks above all.
 import { expect, test } from "vitest";
 import { checkBounded } from "../../src/engines/bmc/index.ts";
-import { silentReporter } from "../../src/engines/report.ts";
+import { silentReporter } from "../../src/eval/verdict/report.ts";
 import { problemOf } from "./problem-of.ts";
 
 const config = "INIT Init\nNEXT Next\nINVARIANT Inv\n";

@@ -1,13 +1,13 @@
 import fc from "fast-check";
 import { afterAll, expect, test } from "vitest";
-import { holdForAll } from "../../src/engines/all-sizes/hold-for-all.ts";
-import { checkInductive } from "../../src/engines/induct/check-inductive.ts";
-import { silentReporter } from "../../src/engines/report.ts";
-import type { NamedExpr, Problem } from "../../src/ir/ir.ts";
-import { checksOf } from "../../src/ir/checks-of.ts";
-import { createEvaluator } from "../../src/explicit/index.ts";
+import { holdForAll } from "../../src/eval/first-order/hold-for-all.ts";
+import { checkInductive } from "../../src/certificate/induction/check-inductive.ts";
+import { silentReporter } from "../../src/eval/verdict/report.ts";
+import type { NamedExpr, Problem } from "../../src/core/ir/ir.ts";
+import { checksOf } from "../../src/core/ir/checks-of.ts";
+import { createEvaluator } from "../../src/eval/explicit/index.ts";
 import { quantifiedSolver } from "../../src/solver/index.ts";
-import { freeSets } from "../../src/engines/all-sizes/free-sets.ts";
+import { freeSets } from "../../src/eval/first-order/free-sets.ts";
 import { problemOf } from "./problem-of.ts";
 
 const runs = process.env.TALUS_NIGHTLY === undefined ? 24 : 2000;

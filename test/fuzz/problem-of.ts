@@ -1,9 +1,9 @@
-import { assemble } from "../../src/config/assemble.ts";
-import type { Overrides } from "../../src/config/config.ts";
-import { parseConfig } from "../../src/config/parse-config.ts";
-import type { Problem } from "../../src/ir/ir.ts";
-import { lower } from "../../src/lower/lower.ts";
-import { load } from "../../src/module/load.ts";
+import { assemble } from "../../src/frontend/config/assemble.ts";
+import type { Overrides } from "../../src/frontend/config/config.ts";
+import { parseConfig } from "../../src/frontend/config/parse-config.ts";
+import type { Problem } from "../../src/core/ir/ir.ts";
+import { lower } from "../../src/frontend/lower/lower.ts";
+import { load } from "../../src/frontend/module/load.ts";
 
 /** The problem of a module text, with `files` beside it, and a config text; throws with all diagnostics if there are
  *  errors. */

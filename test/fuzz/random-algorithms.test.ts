@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { findAlgorithm, linesOf, translate } from "../../src/pluscal/index.ts";
+import { findAlgorithm, linesOf, translate } from "../../src/frontend/pluscal/index.ts";
 import { randomAlgorithm } from "./random-algorithm.ts";
 import { translationSum } from "./translation-sum.ts";
 

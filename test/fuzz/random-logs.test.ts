@@ -1,10 +1,10 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { Follower, followTogether } from "../../src/engines/follow/index.ts";
-import { createEvaluator } from "../../src/explicit/index.ts";
-import type { Problem } from "../../src/ir/ir.ts";
-import { jsonOf, type LogLine, readLine } from "../../src/log/index.ts";
-import { printValue, type Value } from "../../src/value/index.ts";
+import { Follower, followTogether } from "../../src/analysis/trace-validation/index.ts";
+import { createEvaluator } from "../../src/eval/explicit/index.ts";
+import type { Problem } from "../../src/core/ir/ir.ts";
+import { jsonOf, type LogLine, readLine } from "../../src/core/log/index.ts";
+import { printValue, type Value } from "../../src/core/value/index.ts";
 import { problemOf } from "./problem-of.ts";
 import { specArbitrary } from "./spec-arbitrary.ts";
 

@@ -1,11 +1,11 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { explore } from "../../src/index.ts";
-import { silentReporter } from "../../src/engines/report.ts";
-import { pose } from "../../src/model/index.ts";
-import { readModel } from "../../src/model/read-model.ts";
-import { proveByStated } from "../../src/run/prove-by-stated.ts";
-import { proveWithGuards } from "../../src/run/prove-one-way.ts";
+import { silentReporter } from "../../src/eval/verdict/report.ts";
+import { pose } from "../../src/frontend/model/index.ts";
+import { readModel } from "../../src/frontend/model/read-model.ts";
+import { proveByStated } from "../../src/portfolio/proof/prove-by-stated.ts";
+import { proveWithGuards } from "../../src/portfolio/proof/prove-one-way.ts";
 
 const runs = process.env.TALUS_NIGHTLY === undefined ? 40 : 1000;
 

@@ -1,5 +1,5 @@
-import { checksumOf } from "../../src/pluscal/index.ts";
-import { parseUnits } from "../../src/syntax/index.ts";
+import { checksumOf } from "../../src/frontend/pluscal/index.ts";
+import { parseUnits } from "../../src/frontend/syntax/index.ts";
 
 /** A short text that two translations share when they define the same, whatever their layout and parentheses are, and
  *  whether conjunctions are written as lists. */

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { explicitLayers } from "../../src/engines/compare/explicit-layers.ts";
-import { type Layer, symbolicLayers } from "../../src/engines/compare/symbolic-states.ts";
-import { printValue } from "../../src/value/print.ts";
+import { explicitLayers } from "../../src/analysis/compare/explicit-layers.ts";
+import { type Layer, symbolicLayers } from "../../src/eval/unrolling/symbolic-states.ts";
+import { printValue } from "../../src/core/value/print.ts";
 import { problemOf } from "./problem-of.ts";
 
 /** Actions that give a value to one variable, which is called v. */

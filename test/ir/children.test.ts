@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { children } from "../../src/ir/children.ts";
-import { reachable } from "../../src/ir/reachable.ts";
+import { children } from "../../src/core/ir/children.ts";
+import { reachable } from "../../src/core/ir/reachable.ts";
 import { printExpr } from "../lower/print-expr.ts";
 import { bodyOfE } from "./lowered-program.ts";
 

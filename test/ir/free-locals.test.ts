@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { freeLocals } from "../../src/ir/free-locals.ts";
+import { freeLocals } from "../../src/core/ir/free-locals.ts";
 import { bodyOfE } from "./lowered-program.ts";
 
 /** The body of an operator with the parameters p, q and o(_), and its free locals in their order. */

@@ -1,5 +1,5 @@
 import { invariant } from "../../src/base/invariant.ts";
-import type { Definition, Expr, Program } from "../../src/ir/ir.ts";
+import type { Definition, Expr, Program } from "../../src/core/ir/ir.ts";
 import { lowerTexts } from "../lower/lower-text.ts";
 
 /** The program of one module's text, which must be without errors. */

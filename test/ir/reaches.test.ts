@@ -1,10 +1,10 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import type { Argument, Program } from "../../src/ir/ir.ts";
-import { mentionedVariables } from "../../src/ir/mentioned-variables.ts";
-import { mentionsPrime } from "../../src/ir/mentions-prime.ts";
-import { evaluatedParts, reachable } from "../../src/ir/reachable.ts";
-import { reaches } from "../../src/ir/reaches.ts";
+import type { Argument, Program } from "../../src/core/ir/ir.ts";
+import { mentionedVariables } from "../../src/core/ir/mentioned-variables.ts";
+import { mentionsPrime } from "../../src/core/ir/mentions-prime.ts";
+import { evaluatedParts, reachable } from "../../src/core/ir/reachable.ts";
+import { reaches } from "../../src/core/ir/reaches.ts";
 import { bodyOfE, definitionOf, programOf } from "./lowered-program.ts";
 
 const head = "EXTENDS Naturals\nVARIABLES x, y\n";

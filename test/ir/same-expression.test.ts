@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { sameExpression } from "../../src/ir/same-expression.ts";
+import { sameExpression } from "../../src/core/ir/same-expression.ts";
 import { definitionOf, programOf } from "./lowered-program.ts";
 
 test.each([

@@ -3,10 +3,10 @@ import { setMaxListeners } from "node:events";
 import { join } from "node:path";
 import { build } from "esbuild";
 import { expect, inject, test } from "vitest";
-import { type Answered, bundleOf, type Job, joinAnswers, newJob } from "../../src/jobs/index.ts";
-import { joinQueue } from "../../src/jobs/queue/join-queue.ts";
-import { diskHost } from "../../src/model/disk-host.ts";
-import { readModel } from "../../src/model/read-model.ts";
+import { type Answered, bundleOf, type Job, joinAnswers, newJob } from "../../src/apps/cluster/index.ts";
+import { joinQueue } from "../../src/apps/cluster/queue/join-queue.ts";
+import { diskHost } from "../../src/frontend/model/disk-host.ts";
+import { readModel } from "../../src/frontend/model/read-model.ts";
 import { lightAnswer } from "./light-answer.ts";
 import { hasRedis, startRedis } from "./redis.ts";
 

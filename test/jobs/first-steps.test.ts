@@ -1,11 +1,11 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { explicitLayers } from "../../src/engines/compare/explicit-layers.ts";
-import { type Layer, symbolicLayers } from "../../src/engines/compare/symbolic-states.ts";
-import type { Problem } from "../../src/ir/ir.ts";
-import { splitNext } from "../../src/ir/split-next.ts";
-import { startingWith } from "../../src/model/first-steps.ts";
-import { printValue } from "../../src/value/print.ts";
+import { explicitLayers } from "../../src/analysis/compare/explicit-layers.ts";
+import { type Layer, symbolicLayers } from "../../src/eval/unrolling/symbolic-states.ts";
+import type { Problem } from "../../src/core/ir/ir.ts";
+import { splitNext } from "../../src/core/ir/split-next.ts";
+import { startingWith } from "../../src/frontend/model/first-steps.ts";
+import { printValue } from "../../src/core/value/print.ts";
 import { messageSpecArbitrary } from "../fuzz/message-spec-arbitrary.ts";
 import { problemOf } from "../fuzz/problem-of.ts";
 import { specArbitrary } from "../fuzz/spec-arbitrary.ts";

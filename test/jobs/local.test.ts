@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import { bundleOf, jobStarter, newJob, runJob } from "../../src/jobs/index.ts";
+import { bundleOf, jobStarter, newJob, runJob } from "../../src/apps/cluster/index.ts";
 import { localRunner } from "./local-runner.ts";
-import { diskHost } from "../../src/model/disk-host.ts";
-import { memoryHost } from "../../src/model/memory-host.ts";
-import type { ModelRequest } from "../../src/model/index.ts";
-import { readModel } from "../../src/model/read-model.ts";
+import { diskHost } from "../../src/frontend/model/disk-host.ts";
+import { memoryHost } from "../../src/frontend/model/memory-host.ts";
+import type { ModelRequest } from "../../src/frontend/model/index.ts";
+import { readModel } from "../../src/frontend/model/read-model.ts";
 import type { Result } from "../../src/portfolio/result.ts";
 
 const signal = new AbortController().signal;

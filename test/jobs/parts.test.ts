@@ -1,9 +1,9 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { diskHost } from "../../src/model/disk-host.ts";
-import { memoryHost } from "../../src/model/memory-host.ts";
-import type { ModelRequest } from "../../src/model/index.ts";
-import { readModel } from "../../src/model/read-model.ts";
+import { diskHost } from "../../src/frontend/model/disk-host.ts";
+import { memoryHost } from "../../src/frontend/model/memory-host.ts";
+import type { ModelRequest } from "../../src/frontend/model/index.ts";
+import { readModel } from "../../src/frontend/model/read-model.ts";
 import {
   type Answered,
   answerIn,
@@ -16,9 +16,9 @@ import {
   newJob,
   splitterOf,
   spread,
-} from "../../src/jobs/index.ts";
-import { askEngine } from "../../src/jobs/answer-job.ts";
-import { engines } from "../../src/run/engines.ts";
+} from "../../src/apps/cluster/index.ts";
+import { askEngine } from "../../src/apps/cluster/answer-job.ts";
+import { engines } from "../../src/portfolio/commands/engines.ts";
 import { strengthOf } from "../../src/portfolio/rank.ts";
 
 interface Row {

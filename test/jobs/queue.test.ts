@@ -1,12 +1,12 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { type Bundle, bundleOf, type Job, jobStarter, newJob, unanswered } from "../../src/jobs/index.ts";
-import { connect, keys, NoQueue } from "../../src/jobs/queue/connect.ts";
-import { joinQueue } from "../../src/jobs/queue/join-queue.ts";
-import { work, type WorkOptions } from "../../src/jobs/queue/work.ts";
-import { diskHost } from "../../src/model/disk-host.ts";
-import { readModel } from "../../src/model/read-model.ts";
+import { type Bundle, bundleOf, type Job, jobStarter, newJob, unanswered } from "../../src/apps/cluster/index.ts";
+import { connect, keys, NoQueue } from "../../src/apps/cluster/queue/connect.ts";
+import { joinQueue } from "../../src/apps/cluster/queue/join-queue.ts";
+import { work, type WorkOptions } from "../../src/apps/cluster/queue/work.ts";
+import { diskHost } from "../../src/frontend/model/disk-host.ts";
+import { readModel } from "../../src/frontend/model/read-model.ts";
 import type { Result } from "../../src/portfolio/result.ts";
 import { talus } from "../cli/talus.ts";
 import { hasRedis, type Server, startRedis } from "./redis.ts";

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
-import type { Checked, OutFile } from "../../src/answer/index.ts";
-import { continueRun } from "../../src/jobs/continue-run.ts";
+import type { Checked } from "../../src/answer/index.ts";
+import type { OutFile } from "../../src/api/report/index.ts";
+import { continueRun } from "../../src/apps/cluster/continue-run.ts";
 import {
   fileOfAnswer,
   mergeRun,
@@ -10,11 +11,11 @@ import {
   splitRun,
   type SplitOptions,
   unanswered,
-} from "../../src/jobs/index.ts";
-import { memoryHost } from "../../src/model/memory-host.ts";
-import type { ModelRequest } from "../../src/model/index.ts";
-import { readModel } from "../../src/model/read-model.ts";
-import { induct } from "../../src/run/induct.ts";
+} from "../../src/apps/cluster/index.ts";
+import { memoryHost } from "../../src/frontend/model/memory-host.ts";
+import type { ModelRequest } from "../../src/frontend/model/index.ts";
+import { readModel } from "../../src/frontend/model/read-model.ts";
+import { induct } from "../../src/api/induct.ts";
 
 const spec = `---- MODULE M ----
 EXTENDS Naturals

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { declarationOf, mentionsOf, wordAt } from "../../src/language/index.ts";
+import { declarationOf, mentionsOf, wordAt } from "../../src/apps/language/index.ts";
 import { module } from "../cli/talus.ts";
 import { type Files, shown, withCursor } from "./place.ts";
 

@@ -1,5 +1,5 @@
-import { parseAlgorithms, type Place, rememberParsed, type View, viewOf } from "../../src/language/index.ts";
-import { memoryHost } from "../../src/model/memory-host.ts";
+import { parseAlgorithms, type Place, rememberParsed, type View, viewOf } from "../../src/apps/language/index.ts";
+import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import type { Span } from "../../src/base/span.ts";
 
 export type Files = Readonly<Record<string, string>>;

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { findingsOf, quickFixOf, viewOf } from "../../src/language/index.ts";
+import { findingsOf, quickFixOf, viewOf } from "../../src/apps/language/index.ts";
 import { module } from "../cli/talus.ts";
 import { placeOf } from "./place.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { occurrenceAt, rename } from "../../src/language/index.ts";
+import { occurrenceAt, rename } from "../../src/apps/language/index.ts";
 import { module } from "../cli/talus.ts";
 import { type Files, withCursor } from "./place.ts";
 

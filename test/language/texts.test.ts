@@ -9,7 +9,7 @@ import {
   outlineOf,
   suggestionsAt,
   wordAt,
-} from "../../src/language/index.ts";
+} from "../../src/apps/language/index.ts";
 import { module } from "../cli/talus.ts";
 import { type Files, withCursor } from "./place.ts";
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { jsonOf, misfitsOf } from "../../src/log/index.ts";
-import { placeText } from "../../src/trace/index.ts";
+import { jsonOf, misfitsOf } from "../../src/core/log/index.ts";
+import { placeText } from "../../src/core/trace/index.ts";
 import {
   makeFunction,
   makeRecord,
@@ -9,7 +9,7 @@ import {
   modelValue,
   printValue,
   type Value,
-} from "../../src/value/index.ts";
+} from "../../src/core/value/index.ts";
 
 const [s1, s2] = [modelValue("s1"), modelValue("s2")];
 const terms = makeFunction([

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { parseConfig } from "../../src/config/parse-config.ts";
-import { missingConstants } from "../../src/lower/index.ts";
+import { parseConfig } from "../../src/frontend/config/parse-config.ts";
+import { missingConstants } from "../../src/frontend/lower/index.ts";
 import { lowerTexts, printDiagnostic, type Texts } from "./lower-text.ts";
 import { printDefinition } from "./print-expr.ts";
 

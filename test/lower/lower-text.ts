@@ -1,8 +1,8 @@
-import { lower } from "../../src/lower/index.ts";
-import type { Lowered } from "../../src/lower/index.ts";
-import { load } from "../../src/module/index.ts";
-import type { Config } from "../../src/config/config.ts";
-import type { Diagnostic } from "../../src/diagnostic/diagnostic.ts";
+import { lower } from "../../src/frontend/lower/index.ts";
+import type { Lowered } from "../../src/frontend/lower/index.ts";
+import { load } from "../../src/frontend/module/index.ts";
+import type { Config } from "../../src/frontend/config/config.ts";
+import type { Diagnostic } from "../../src/core/diagnostic/diagnostic.ts";
 
 /** The texts of modules, by name; the first is the root. A text without a head gets one. */
 export type Texts = Readonly<Record<string, string>>;

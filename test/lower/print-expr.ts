@@ -1,6 +1,6 @@
-import type { Argument, Binding, BoundVariable, Level, LocalId, Program } from "../../src/ir/ir.ts";
-import { builtin } from "../../src/ir/builtins.ts";
-import type { Value } from "../../src/value/value.ts";
+import type { Argument, Binding, BoundVariable, Level, LocalId, Program } from "../../src/core/ir/ir.ts";
+import { builtin } from "../../src/core/ir/builtins.ts";
+import type { Value } from "../../src/core/value/value.ts";
 
 /** A compact form of the IR: definitions and variables by name, locals as `name` with a number appended where names
  *  repeat. */

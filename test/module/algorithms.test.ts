@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
-import { load } from "../../src/module/load.ts";
+import { load } from "../../src/frontend/module/load.ts";
 
 const lines = (...text: readonly string[]): string => text.join("\n");
 const module = (name: string, ...body: readonly string[]): string =>

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { load } from "../../src/module/index.ts";
+import { load } from "../../src/frontend/module/index.ts";
 
 /** Loads `dir/Root.tla` from the given files, with `lib` on the search path. */
 function loadFiles(

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { findAlgorithm, translate } from "../../src/pluscal/index.ts";
+import { findAlgorithm, translate } from "../../src/frontend/pluscal/index.ts";
 
 /** The findings about an algorithm: code, and the text that they point at. */
 function check(algorithm: string): readonly string[] {

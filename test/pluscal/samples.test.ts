@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
-import { findAlgorithm, linesOf, translate } from "../../src/pluscal/index.ts";
+import { findAlgorithm, linesOf, translate } from "../../src/frontend/pluscal/index.ts";
 
 const folder = fileURLToPath(new URL("samples/", import.meta.url));
 

@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import type { EngineName } from "../../src/answer/index.ts";
 import { noSpan } from "../../src/base/span.ts";
-import { silentReporter } from "../../src/engines/report.ts";
-import type { Verdict } from "../../src/engines/verdict.ts";
+import { silentReporter } from "../../src/eval/verdict/report.ts";
+import type { Verdict } from "../../src/eval/verdict/verdict.ts";
 import { bestOf } from "../../src/portfolio/best-of.ts";
 import { isLast, type StrategyEvent } from "../../src/portfolio/strategy.ts";
 import type { Result } from "../../src/portfolio/result.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { memoryHost } from "../../src/model/memory-host.ts";
-import { readModel } from "../../src/model/read-model.ts";
-import { answerLines } from "../../src/run/answer-lines.ts";
+import { memoryHost } from "../../src/frontend/model/memory-host.ts";
+import { readModel } from "../../src/frontend/model/read-model.ts";
+import { answerLines } from "../../src/api/answer-lines.ts";
 
 const count = `---- MODULE Count ----
 EXTENDS Integers, Sequences

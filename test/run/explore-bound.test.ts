@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import type { Checked } from "../../src/answer/index.ts";
-import { memoryHost } from "../../src/model/memory-host.ts";
-import { readModel } from "../../src/model/read-model.ts";
-import { explore } from "../../src/run/explore.ts";
+import { memoryHost } from "../../src/frontend/model/memory-host.ts";
+import { readModel } from "../../src/frontend/model/read-model.ts";
+import { explore } from "../../src/portfolio/commands/explore.ts";
 
 const text = `---- MODULE Spec ----
 EXTENDS Naturals

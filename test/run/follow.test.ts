@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { memoryHost } from "../../src/model/memory-host.ts";
-import { readModel } from "../../src/model/read-model.ts";
-import { follow, type Step } from "../../src/run/index.ts";
+import { memoryHost } from "../../src/frontend/model/memory-host.ts";
+import { readModel } from "../../src/frontend/model/read-model.ts";
+import { follow, type Step } from "../../src/api/index.ts";
 
 const spec = [
   "---- MODULE Spec ----",

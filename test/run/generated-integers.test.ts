@@ -1,8 +1,8 @@
 // Gen with the integers that a spec writes: fewer to choose from, and the same answer.
 import { expect, test } from "vitest";
-import { memoryHost } from "../../src/model/memory-host.ts";
-import { readModel } from "../../src/model/read-model.ts";
-import { bounded } from "../../src/run/bounded.ts";
+import { memoryHost } from "../../src/frontend/model/memory-host.ts";
+import { readModel } from "../../src/frontend/model/read-model.ts";
+import { bounded } from "../../src/portfolio/commands/bounded.ts";
 
 const header = `---- MODULE Spec ----
 EXTENDS Integers, FiniteSets, Apalache

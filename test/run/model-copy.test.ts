@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
-import { toJson } from "../../src/answer/index.ts";
+import { toJson } from "../../src/api/report/index.ts";
 import { invariant } from "../../src/base/invariant.ts";
-import { copyOf } from "../../src/model/index.ts";
-import { memoryHost } from "../../src/model/memory-host.ts";
-import { readModel } from "../../src/model/read-model.ts";
-import { reviveModel } from "../../src/model/revive-model.ts";
-import { bounded } from "../../src/run/bounded.ts";
-import { explore, prove } from "../../src/run/index.ts";
-import { diskHost } from "../../src/model/disk-host.ts";
+import { copyOf } from "../../src/frontend/model/index.ts";
+import { memoryHost } from "../../src/frontend/model/memory-host.ts";
+import { readModel } from "../../src/frontend/model/read-model.ts";
+import { reviveModel } from "../../src/frontend/model/revive-model.ts";
+import { bounded } from "../../src/portfolio/commands/bounded.ts";
+import { explore, prove } from "../../src/api/index.ts";
+import { diskHost } from "../../src/frontend/model/disk-host.ts";
 
 /** Model values on their own, in sets, in functions, in the text of the configuration and of an operator; an instance
  *  with a name; a file and a variable of the environment. */

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { memoryHost } from "../../src/model/memory-host.ts";
-import { readModel } from "../../src/model/read-model.ts";
-import { prove } from "../../src/run/prove.ts";
-import { proveAgain } from "../../src/run/prove-again.ts";
+import { memoryHost } from "../../src/frontend/model/memory-host.ts";
+import { readModel } from "../../src/frontend/model/read-model.ts";
+import { prove } from "../../src/portfolio/commands/prove.ts";
+import { proveAgain } from "../../src/portfolio/proof/prove-again.ts";
 
 const spec = `---- MODULE Steps ----
 EXTENDS Naturals

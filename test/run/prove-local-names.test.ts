@@ -1,8 +1,8 @@
 // LOCAL definitions: the module of a certificate extends the spec and does not see them.
 import { expect, test } from "vitest";
-import { memoryHost } from "../../src/model/memory-host.ts";
-import { readModel } from "../../src/model/read-model.ts";
-import { prove } from "../../src/run/prove.ts";
+import { memoryHost } from "../../src/frontend/model/memory-host.ts";
+import { readModel } from "../../src/frontend/model/read-model.ts";
+import { prove } from "../../src/portfolio/commands/prove.ts";
 
 const color = `---- MODULE Spec ----
 LOCAL Color == {"red", "green"}

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { type Checked, memoryHost, prove, readModel as readFiles, toJson, toText } from "../../src/index.ts";
-import { pose } from "../../src/model/index.ts";
-import { readModel } from "../../src/model/read-model.ts";
-import { begin } from "../../src/run/options.ts";
-import { proveSmaller } from "../../src/run/prove-smaller.ts";
+import { pose } from "../../src/frontend/model/index.ts";
+import { readModel } from "../../src/frontend/model/read-model.ts";
+import { begin } from "../../src/portfolio/run/options.ts";
+import { proveSmaller } from "../../src/portfolio/proof/prove-smaller.ts";
 
 /** What `prove` says of a spec over the set Node, with so many elements; 0: the spec defines it. */
 async function proofOf(body: readonly string[], size: number, more = ""): Promise<Checked> {

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { silentReporter } from "../../src/engines/report.ts";
-import { pose, type Model } from "../../src/model/index.ts";
-import { readModel } from "../../src/model/read-model.ts";
-import { proveByStated } from "../../src/run/prove-by-stated.ts";
+import { silentReporter } from "../../src/eval/verdict/report.ts";
+import { pose, type Model } from "../../src/frontend/model/index.ts";
+import { readModel } from "../../src/frontend/model/read-model.ts";
+import { proveByStated } from "../../src/portfolio/proof/prove-by-stated.ts";
 
 const host = (body: readonly string[], more: string): { readonly read: (path: string) => string | null } => {
   const texts: Readonly<Record<string, string>> = {

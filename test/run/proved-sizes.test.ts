@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { checksOf } from "../../src/ir/checks-of.ts";
-import { provedSizes } from "../../src/run/proved-sizes.ts";
+import { checksOf } from "../../src/core/ir/checks-of.ts";
+import { provedSizes } from "../../src/portfolio/proof/proved-sizes.ts";
 import { problemOf } from "../fuzz/problem-of.ts";
 
 const text = `---- MODULE Spec ----

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { refusalSentence } from "../../src/answer/index.ts";
-import { memoryHost } from "../../src/model/memory-host.ts";
-import { readModel } from "../../src/model/read-model.ts";
-import { trace } from "../../src/run/index.ts";
+import { refusalSentence } from "../../src/api/report/index.ts";
+import { memoryHost } from "../../src/frontend/model/memory-host.ts";
+import { readModel } from "../../src/frontend/model/read-model.ts";
+import { trace } from "../../src/api/index.ts";
 
 const spec = `---- MODULE Mail ----
 EXTENDS Integers

@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
-import { type Answer, filesOf } from "../../src/answer/index.ts";
+import type { Answer } from "../../src/answer/index.ts";
+import { filesOf } from "../../src/api/report/index.ts";
 import { induct, memoryHost, prove } from "../../src/index.ts";
-import { readModel } from "../../src/model/read-model.ts";
+import { readModel } from "../../src/frontend/model/read-model.ts";
 
 const spec = `---- MODULE Election ----
 EXTENDS FiniteSets, Naturals

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { filesOf } from "../../src/answer/index.ts";
-import { memoryHost } from "../../src/model/memory-host.ts";
-import { readModel } from "../../src/model/read-model.ts";
-import { bounded } from "../../src/run/bounded.ts";
-import { explore } from "../../src/run/index.ts";
+import { filesOf } from "../../src/api/report/index.ts";
+import { memoryHost } from "../../src/frontend/model/memory-host.ts";
+import { readModel } from "../../src/frontend/model/read-model.ts";
+import { bounded } from "../../src/portfolio/commands/bounded.ts";
+import { explore } from "../../src/api/index.ts";
 
 const spec = [
   "---- MODULE Spec ----",

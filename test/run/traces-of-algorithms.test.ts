@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { type Checked, explore, memoryHost, readModel, toJson, toText, translate } from "../../src/index.ts";
-import type { ItfTrace } from "../../src/trace/index.ts";
+import type { ItfTrace } from "../../src/core/trace/index.ts";
 
 const algorithm = `---- MODULE M ----
 EXTENDS Integers, Sequences

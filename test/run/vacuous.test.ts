@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
 import type { Checked } from "../../src/answer/index.ts";
-import { type Untaken, untakenByAll, untakenFindings } from "../../src/engines/untaken.ts";
-import type { Model } from "../../src/model/index.ts";
-import { readModel } from "../../src/model/read-model.ts";
-import { memoryHost } from "../../src/model/memory-host.ts";
-import { bounded } from "../../src/run/bounded.ts";
+import { type Untaken, untakenByAll, untakenFindings } from "../../src/eval/verdict/untaken.ts";
+import type { Model } from "../../src/frontend/model/index.ts";
+import { readModel } from "../../src/frontend/model/read-model.ts";
+import { memoryHost } from "../../src/frontend/model/memory-host.ts";
+import { bounded } from "../../src/portfolio/commands/bounded.ts";
 import { bestOf } from "../../src/portfolio/best-of.ts";
 import { afterEvent, type Attempt, newAttempt } from "../../src/portfolio/attempt.ts";
-import { dfs, explore, induct, prove, simulate } from "../../src/run/index.ts";
+import { dfs, explore, induct, prove, simulate } from "../../src/api/index.ts";
 
 const base = [
   "EXTENDS Integers, TLC",

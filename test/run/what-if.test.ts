@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import { check, diskHost, memoryHost, readModel } from "../../src/index.ts";
-import { replayTrace } from "../../src/engines/replay/index.ts";
-import { isCounterexample } from "../../src/engines/verdict.ts";
-import { whatIf } from "../../src/run/what-if.ts";
-import { actionText, type Trace } from "../../src/trace/index.ts";
-import { printValue } from "../../src/value/index.ts";
+import { replayTrace } from "../../src/eval/replay/index.ts";
+import { isCounterexample } from "../../src/eval/verdict/verdict.ts";
+import { whatIf } from "../../src/api/what-if.ts";
+import { actionText, type Trace } from "../../src/core/trace/index.ts";
+import { printValue } from "../../src/core/value/index.ts";
 
 const spec = "specs/cluster-membership/ClusterMembership.tla";
 const config = "specs/cluster-membership/ClusterMembership_Buggy.cfg";

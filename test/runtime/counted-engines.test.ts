@@ -3,7 +3,7 @@ import { explore, memoryHost, readModel } from "../../src/index.ts";
 import { spendSeconds, tuning, workwatch } from "../../src/runtime/index.ts";
 import { createSolver, Lanes, LemmaLog, quantifiedSolver } from "../../src/solver/index.ts";
 import { budgetSpent } from "../../src/solver/solver.ts";
-import { TermTable } from "../../src/term/term-table.ts";
+import { TermTable } from "../../src/solver/term/term-table.ts";
 import { pigeonhole } from "../solver/circuits.ts";
 
 test.each(["sat", "z3", "portfolio"] as const)("%s stops at a budget, charges it, and stays usable", async (name) => {

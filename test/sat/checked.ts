@@ -1,5 +1,5 @@
 import { expect } from "vitest";
-import { Sat, type Limits, type Options, type SatAnswer } from "../../src/sat/index.ts";
+import { Sat, type Limits, type Options, type SatAnswer } from "../../src/solver/sat/index.ts";
 import { RupChecker } from "./rup-checker.ts";
 
 /** A solver all of whose answers are checked: models against every clause given, every derived clause and every core by

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { readDimacs, writeDimacs } from "../../src/sat/index.ts";
+import { readDimacs, writeDimacs } from "../../src/solver/sat/index.ts";
 
 test.each([
   ["a clause on several lines, comments in between", "c x\np cnf 3 2\n1 -2\nc y\n 3 0 -1\n0\n", [1, -2, 3, 0, -1, 0]],

@@ -9,7 +9,7 @@ import {
   randomNumbers,
 } from "../../bench/sat/formulas.ts";
 import { consensus, tickets, unroll } from "../../bench/sat/protocols.ts";
-import type { Cnf, Options, SatAnswer } from "../../src/sat/index.ts";
+import type { Cnf, Options, SatAnswer } from "../../src/solver/sat/index.ts";
 import { CheckedSat, clausesOf } from "./checked.ts";
 
 /** `k`-colouring of a random graph that has a colouring, plus a clique of `clique` vertices. */

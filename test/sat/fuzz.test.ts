@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { bruteForce } from "./oracle.ts";
 import { CheckedSat } from "./checked.ts";
-import type { Options } from "../../src/sat/index.ts";
+import type { Options } from "../../src/solver/sat/index.ts";
 
 const nightly = process.env["TALUS_NIGHTLY"] === "1";
 const variables = 10;

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { pigeonhole, randomKSat, randomNumbers } from "../../bench/sat/formulas.ts";
 import { consensus, tickets, unroll } from "../../bench/sat/protocols.ts";
-import { Sat } from "../../src/sat/index.ts";
+import { Sat } from "../../src/solver/sat/index.ts";
 import { CheckedSat, clausesOf } from "./checked.ts";
 
 function loaded(cnf: { readonly variables: number; readonly literals: Int32Array }): CheckedSat {

@@ -1,4 +1,4 @@
-import { TRUE, not, type Term, type TermTable } from "../../src/term/term-table.ts";
+import { TRUE, not, type Term, type TermTable } from "../../src/solver/term/term-table.ts";
 
 /** A small deterministic source of numbers below `bound` (xorshift), so that a failure names its seed. */
 export function randomSource(seed: number): (bound: number) => number {

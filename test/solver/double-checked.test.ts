@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { doubleChecked } from "../../src/solver/double-checked.ts";
 import { isProgram, satSolver, type Answer, type CheckLimits, type Solver } from "../../src/solver/index.ts";
-import { FALSE, type Term, TermTable } from "../../src/term/term-table.ts";
-import { Evaluator } from "../../src/term/evaluate.ts";
+import { FALSE, type Term, TermTable } from "../../src/solver/term/term-table.ts";
+import { Evaluator } from "../../src/solver/term/evaluate.ts";
 import { pigeonhole } from "./circuits.ts";
 
 /** A program that gives one answer to everything. */

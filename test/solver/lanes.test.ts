@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { createSolver, Lanes } from "../../src/solver/index.ts";
-import { type Term, TermTable } from "../../src/term/term-table.ts";
+import { type Term, TermTable } from "../../src/solver/term/term-table.ts";
 import { pigeonhole } from "./circuits.ts";
 
 /** Questions of which every third can be satisfied, asked with so many solvers: what each answer is, and how many solvers

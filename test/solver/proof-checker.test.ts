@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { createSolver } from "../../src/solver/index.ts";
 import { ProofChecker } from "../../src/solver/proof-checker.ts";
-import { evaluate } from "../../src/term/evaluate.ts";
-import { not, type Term, TermTable } from "../../src/term/term-table.ts";
+import { evaluate } from "../../src/solver/term/evaluate.ts";
+import { not, type Term, TermTable } from "../../src/solver/term/term-table.ts";
 import { pigeonhole, randomSource, randomTerms } from "./circuits.ts";
 
 test("a clause that needs a case distinction is refused, but its steps are accepted", () => {

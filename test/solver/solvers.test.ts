@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { LemmaLog, SolverUnavailable, createSolver, solverNames, type SolverName } from "../../src/solver/index.ts";
-import { evaluate } from "../../src/term/evaluate.ts";
-import { FALSE, TRUE, TermTable, not, type Term } from "../../src/term/term-table.ts";
+import { evaluate } from "../../src/solver/term/evaluate.ts";
+import { FALSE, TRUE, TermTable, not, type Term } from "../../src/solver/term/term-table.ts";
 import { pigeonhole, randomSource, randomTerms } from "./circuits.ts";
 
 /** Is there an assignment of the inputs that makes all terms true? */

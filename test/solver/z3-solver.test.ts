@@ -2,7 +2,7 @@ import { execFileSync } from "node:child_process";
 import { build } from "esbuild";
 import { describe, expect, inject, test } from "vitest";
 import { z3Solver } from "../../src/solver/index.ts";
-import { TermTable } from "../../src/term/term-table.ts";
+import { TermTable } from "../../src/solver/term/term-table.ts";
 import { pigeonhole } from "./circuits.ts";
 import { fileURLToPath } from "node:url";
 
@@ -38,7 +38,7 @@ describe("embedded Z3", () => {
   test("a process waits for its running check, and then ends by itself", async () => {
     const script = `
       import { z3Solver } from "./src/solver/index.ts";
-      import { TermTable } from "./src/term/term-table.ts";
+      import { TermTable } from "./src/solver/term/term-table.ts";
       import { pigeonhole } from "./test/solver/circuits.ts";
       const table = new TermTable();
       const solver = await z3Solver(table);

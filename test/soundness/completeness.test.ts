@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
-import { exitCodeOf, toJson, toText } from "../../src/answer/index.ts";
-import { check, dfs, explore, prove, tests } from "../../src/run/index.ts";
+import { exitCodeOf } from "../../src/answer/index.ts";
+import { toJson, toText } from "../../src/api/report/index.ts";
+import { check, dfs, explore, prove, tests } from "../../src/api/index.ts";
 import { counterModel } from "./counter-model.ts";
 
 const config = "INVARIANT P CHECK_DEADLOCK FALSE";

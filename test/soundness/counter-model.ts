@@ -1,9 +1,16 @@
 import type { Checked } from "../../src/answer/index.ts";
-import { answerJob } from "../../src/jobs/answer-job.ts";
-import { fileOfAnswer, mergeRun, modelOfRun, readJob, type SplitOptions, splitRun } from "../../src/jobs/index.ts";
-import type { Model, ModelRequest } from "../../src/model/index.ts";
-import { memoryHost } from "../../src/model/memory-host.ts";
-import { readModel } from "../../src/model/read-model.ts";
+import { answerJob } from "../../src/apps/cluster/answer-job.ts";
+import {
+  fileOfAnswer,
+  mergeRun,
+  modelOfRun,
+  readJob,
+  type SplitOptions,
+  splitRun,
+} from "../../src/apps/cluster/index.ts";
+import type { Model, ModelRequest } from "../../src/frontend/model/index.ts";
+import { memoryHost } from "../../src/frontend/model/memory-host.ts";
+import { readModel } from "../../src/frontend/model/read-model.ts";
 
 /** A model with one variable `x` that starts at 0, and these definitions. */
 export function counterModel(definitions: string, config: string, request: Partial<ModelRequest> = {}): Model {

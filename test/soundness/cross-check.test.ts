@@ -1,23 +1,23 @@
 import { describe, expect, test } from "vitest";
-import { createMachine } from "../../src/engines/create-machine.ts";
+import { createMachine } from "../../src/eval/unrolling/create-machine.ts";
 import {
   assumptionsHold,
   lostPath,
   pathsIn,
   sampleBehaviours,
   testClaim,
-} from "../../src/engines/cross-check/index.ts";
-import { checkInductive } from "../../src/engines/induct/check-inductive.ts";
-import { namedActions } from "../../src/engines/named-actions.ts";
-import { silentReporter } from "../../src/engines/report.ts";
+} from "../../src/certificate/cross-check/index.ts";
+import { checkInductive } from "../../src/certificate/induction/check-inductive.ts";
+import { namedActions } from "../../src/eval/problem/named-actions.ts";
+import { silentReporter } from "../../src/eval/verdict/report.ts";
 import { check, induct, memoryHost, prove } from "../../src/index.ts";
-import { readModel } from "../../src/model/read-model.ts";
-import { pose } from "../../src/model/index.ts";
-import { crossChecked } from "../../src/run/cross-checked.ts";
-import { begin } from "../../src/run/options.ts";
+import { readModel } from "../../src/frontend/model/read-model.ts";
+import { pose } from "../../src/frontend/model/index.ts";
+import { crossChecked } from "../../src/portfolio/proof/cross-checked.ts";
+import { begin } from "../../src/portfolio/run/options.ts";
 import { createSolver } from "../../src/solver/index.ts";
-import { initialStep } from "../../src/symbolic/index.ts";
-import { modelValue } from "../../src/value/index.ts";
+import { initialStep } from "../../src/eval/symbolic/index.ts";
+import { modelValue } from "../../src/core/value/index.ts";
 
 function modelOf(body: string, config = "") {
   const behaviour = config.includes("SPECIFICATION") ? "" : "INIT Init NEXT Next";

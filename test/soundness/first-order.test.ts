@@ -1,10 +1,10 @@
 import { afterAll, expect, test } from "vitest";
-import { freeSets } from "../../src/engines/all-sizes/free-sets.ts";
-import { holdForAll } from "../../src/engines/all-sizes/hold-for-all.ts";
-import { createEvaluator } from "../../src/explicit/index.ts";
-import { checksOf } from "../../src/ir/checks-of.ts";
-import { type Model, pose } from "../../src/model/index.ts";
-import { explore } from "../../src/run/explore.ts";
+import { freeSets } from "../../src/eval/first-order/free-sets.ts";
+import { holdForAll } from "../../src/eval/first-order/hold-for-all.ts";
+import { createEvaluator } from "../../src/eval/explicit/index.ts";
+import { checksOf } from "../../src/core/ir/checks-of.ts";
+import { type Model, pose } from "../../src/frontend/model/index.ts";
+import { explore } from "../../src/portfolio/commands/explore.ts";
 import { quantifiedSolver } from "../../src/solver/index.ts";
 import { modelOfLines, nodes } from "./model-of-lines.ts";
 

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
-import { holdCounters, mayHideDeadlock } from "../../src/ir/hold-counters.ts";
-import { silentReporter } from "../../src/engines/report.ts";
-import { prove } from "../../src/engines/prove/prove.ts";
-import { pose } from "../../src/model/index.ts";
-import { crossChecked } from "../../src/run/cross-checked.ts";
-import { begin } from "../../src/run/options.ts";
-import { engineOptions, quietly } from "../../src/run/prove-one-way.ts";
-import { defaultSystemLimits } from "../../src/system/build-system.ts";
+import { holdCounters, mayHideDeadlock } from "../../src/core/ir/hold-counters.ts";
+import { silentReporter } from "../../src/eval/verdict/report.ts";
+import { prove } from "../../src/portfolio/proof/prove.ts";
+import { pose } from "../../src/frontend/model/index.ts";
+import { crossChecked } from "../../src/portfolio/proof/cross-checked.ts";
+import { begin } from "../../src/portfolio/run/options.ts";
+import { engineOptions, quietly } from "../../src/portfolio/proof/prove-one-way.ts";
+import { defaultSystemLimits } from "../../src/transforms/finite-domains/build-system.ts";
 import { modelOfLines } from "./model-of-lines.ts";
 
 /** A log that only reachability bounds, and a counter `n`; `last` is its part of the final action. */

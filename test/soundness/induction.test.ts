@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { induct } from "../../src/run/induct.ts";
+import { induct } from "../../src/api/induct.ts";
 import { modelOfLines } from "./model-of-lines.ts";
 
 async function check(init: string, next: string, candidate: string): Promise<string> {

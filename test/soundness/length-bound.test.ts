@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
-import { engineNames, exitCodeOf, toJson } from "../../src/answer/index.ts";
-import { check } from "../../src/run/check.ts";
-import { engines } from "../../src/run/engines.ts";
+import { engineNames, exitCodeOf } from "../../src/answer/index.ts";
+import { toJson } from "../../src/api/report/index.ts";
+import { check } from "../../src/api/check.ts";
+import { engines } from "../../src/portfolio/commands/engines.ts";
 import { talus } from "../cli/talus.ts";
 import { counterModel, splitAndMerge } from "./counter-model.ts";
 

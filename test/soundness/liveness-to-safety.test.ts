@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import { pose } from "../../src/model/index.ts";
-import { explore } from "../../src/run/explore.ts";
-import { prove } from "../../src/run/prove.ts";
-import { begin } from "../../src/run/options.ts";
-import { proveByProgress } from "../../src/run/prove-liveness.ts";
-import { watchedModels } from "../../src/run/watched-model.ts";
+import { pose } from "../../src/frontend/model/index.ts";
+import { explore } from "../../src/portfolio/commands/explore.ts";
+import { prove } from "../../src/portfolio/commands/prove.ts";
+import { begin } from "../../src/portfolio/run/options.ts";
+import { proveByProgress } from "../../src/portfolio/proof/prove-liveness.ts";
+import { watchedModels } from "../../src/portfolio/proof/watched-model.ts";
 import { modelOfLines } from "./model-of-lines.ts";
 
 const network = [

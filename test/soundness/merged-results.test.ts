@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { Disagreement } from "../../src/engines/cross-check/index.ts";
-import type { Verdict } from "../../src/engines/verdict.ts";
+import { Disagreement } from "../../src/certificate/cross-check/index.ts";
+import type { Verdict } from "../../src/eval/verdict/verdict.ts";
 import { toText } from "../../src/index.ts";
-import { fileOfAnswer, readJob } from "../../src/jobs/index.ts";
-import { jobStarter } from "../../src/jobs/start-jobs.ts";
+import { fileOfAnswer, readJob } from "../../src/apps/cluster/index.ts";
+import { jobStarter } from "../../src/apps/cluster/start-jobs.ts";
 import { afterEvent, isShortest, newAttempt } from "../../src/portfolio/attempt.ts";
 import { endOfRun } from "../../src/portfolio/end-of-run.ts";
 import { bareResult } from "../../src/portfolio/result.ts";

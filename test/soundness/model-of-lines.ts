@@ -1,6 +1,6 @@
-import type { Model } from "../../src/model/index.ts";
-import { memoryHost } from "../../src/model/memory-host.ts";
-import { readModel } from "../../src/model/read-model.ts";
+import type { Model } from "../../src/frontend/model/index.ts";
+import { memoryHost } from "../../src/frontend/model/memory-host.ts";
+import { readModel } from "../../src/frontend/model/read-model.ts";
 
 /** Reads the module Spec from the lines of its body. `files` holds any other modules, by file name. */
 export function modelOfLines(lines: readonly string[], config: string, files: Record<string, string> = {}): Model {

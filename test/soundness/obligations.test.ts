@@ -1,14 +1,15 @@
 import { expect, test } from "vitest";
-import { type Checked, exitCodeOf, toJson, toText } from "../../src/answer/index.ts";
-import { outcomeOfCutShort } from "../../src/cli/cut-short.ts";
-import { readOptions } from "../../src/cli/read-options.ts";
-import { scopeOf } from "../../src/cli/scope-of.ts";
-import type { Model, ModelRequest } from "../../src/model/index.ts";
-import { check, explore, induct, prove } from "../../src/run/index.ts";
-import { sweep } from "../../src/run/sweep.ts";
+import { type Checked, exitCodeOf } from "../../src/answer/index.ts";
+import { toJson, toText } from "../../src/api/report/index.ts";
+import { outcomeOfCutShort } from "../../src/apps/cli/cut-short.ts";
+import { readOptions } from "../../src/apps/cli/read-options.ts";
+import { scopeOf } from "../../src/apps/cli/scope-of.ts";
+import type { Model, ModelRequest } from "../../src/frontend/model/index.ts";
+import { check, explore, induct, prove } from "../../src/api/index.ts";
+import { sweep } from "../../src/api/sweep.ts";
 import { counterModel, splitAndMerge } from "./counter-model.ts";
-import { Disagreement } from "../../src/engines/cross-check/disagreement.ts";
-import { unanswered } from "../../src/jobs/index.ts";
+import { Disagreement } from "../../src/certificate/cross-check/disagreement.ts";
+import { unanswered } from "../../src/apps/cluster/index.ts";
 
 const definitions = `CONSTANT N
 Next == x' = (x + 1) % N

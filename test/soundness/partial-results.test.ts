@@ -1,8 +1,9 @@
 import { expect, test } from "vitest";
-import { type Checked, exitCodeOf, toText } from "../../src/answer/index.ts";
-import { check } from "../../src/run/check.ts";
-import { induct } from "../../src/run/induct.ts";
-import { type SweepOptions, sweep } from "../../src/run/sweep.ts";
+import { type Checked, exitCodeOf } from "../../src/answer/index.ts";
+import { toText } from "../../src/api/report/index.ts";
+import { check } from "../../src/api/check.ts";
+import { induct } from "../../src/api/induct.ts";
+import { type SweepOptions, sweep } from "../../src/api/sweep.ts";
 import { counterModel } from "./counter-model.ts";
 
 const model = counterModel(

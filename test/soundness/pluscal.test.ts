@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { exitCodeOf, explore, memoryHost, readModel } from "../../src/index.ts";
-import { findAlgorithm, type Options, translate, withTranslation } from "../../src/pluscal/index.ts";
+import { findAlgorithm, type Options, translate, withTranslation } from "../../src/frontend/pluscal/index.ts";
 
 const moduleOf = (algorithm: string, property: string): string =>
   `---- MODULE M ----\nEXTENDS Integers, Sequences, TLC\n(* ${algorithm} *)\nP == ${property}\n====\n`;

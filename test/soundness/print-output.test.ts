@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import { check } from "../../src/run/check.ts";
-import { dfs } from "../../src/run/dfs.ts";
-import { explore } from "../../src/run/explore.ts";
+import { check } from "../../src/api/check.ts";
+import { dfs } from "../../src/api/dfs.ts";
+import { explore } from "../../src/portfolio/commands/explore.ts";
 import { counterModel } from "./counter-model.ts";
-import { memoryHost } from "../../src/model/memory-host.ts";
-import { readModel } from "../../src/model/read-model.ts";
+import { memoryHost } from "../../src/frontend/model/memory-host.ts";
+import { readModel } from "../../src/frontend/model/read-model.ts";
 
 const behaviour = "INIT Init NEXT Next";
 const next = "Next == x' = (x + 1) % 3";

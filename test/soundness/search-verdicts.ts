@@ -1,8 +1,8 @@
 import { checkBounded } from "../../src/engines/bmc/index.ts";
-import { explore } from "../../src/engines/explore/explore.ts";
-import { silentReporter } from "../../src/engines/report.ts";
-import type { Verdict } from "../../src/engines/verdict.ts";
-import type { Problem } from "../../src/ir/ir.ts";
+import { explore } from "../../src/engines/bfs/explore.ts";
+import { silentReporter } from "../../src/eval/verdict/report.ts";
+import type { Verdict } from "../../src/eval/verdict/verdict.ts";
+import type { Problem } from "../../src/core/ir/ir.ts";
 
 const common = { seed: 0, timeoutSeconds: null, signal: new AbortController().signal };
 

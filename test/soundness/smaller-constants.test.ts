@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import type { ProveReport } from "../../src/engines/prove/prove-options.ts";
-import { pose } from "../../src/model/index.ts";
-import { begin } from "../../src/run/options.ts";
-import { proveSmaller } from "../../src/run/prove-smaller.ts";
+import type { ProveReport } from "../../src/portfolio/proof/prove-options.ts";
+import { pose } from "../../src/frontend/model/index.ts";
+import { begin } from "../../src/portfolio/run/options.ts";
+import { proveSmaller } from "../../src/portfolio/proof/prove-smaller.ts";
 import { modelOfLines, nodes } from "./model-of-lines.ts";
 
 /** Proves a model of six nodes through smaller ones, without the direct search that `prove` runs in parallel. */

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { exchangesOf } from "../../src/engines/bmc/exchanges-of.ts";
-import type { GuardedName } from "../../src/ir/equivariance.ts";
-import type { Problem } from "../../src/ir/ir.ts";
+import { exchangesOf } from "../../src/transforms/symmetry/exchanges-of.ts";
+import type { GuardedName } from "../../src/core/ir/equivariance.ts";
+import type { Problem } from "../../src/core/ir/ir.ts";
 import { problemOf } from "../fuzz/problem-of.ts";
 import { boundedVerdict, explicitVerdict } from "./search-verdicts.ts";
 

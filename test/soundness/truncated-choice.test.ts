@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { bounded } from "../../src/run/bounded.ts";
+import { bounded } from "../../src/portfolio/commands/bounded.ts";
 import { counterModel } from "./counter-model.ts";
 
 test("an interrupted search claims no depth beyond a truncated choice", async () => {

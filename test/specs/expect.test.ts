@@ -1,14 +1,14 @@
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { assemble } from "../../src/config/assemble.ts";
-import { parseConfig } from "../../src/config/parse-config.ts";
+import { assemble } from "../../src/frontend/config/assemble.ts";
+import { parseConfig } from "../../src/frontend/config/parse-config.ts";
 import { checkBounded } from "../../src/engines/bmc/index.ts";
-import { silentReporter } from "../../src/engines/report.ts";
-import type { Verdict } from "../../src/engines/verdict.ts";
-import type { Problem } from "../../src/ir/ir.ts";
-import { lower } from "../../src/lower/lower.ts";
-import { load } from "../../src/module/load.ts";
+import { silentReporter } from "../../src/eval/verdict/report.ts";
+import type { Verdict } from "../../src/eval/verdict/verdict.ts";
+import type { Problem } from "../../src/core/ir/ir.ts";
+import { lower } from "../../src/frontend/lower/lower.ts";
+import { load } from "../../src/frontend/module/load.ts";
 
 interface Expectation {
   readonly spec: string;

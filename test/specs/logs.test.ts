@@ -1,9 +1,9 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { diskHost } from "../../src/model/disk-host.ts";
-import type { ModelRequest } from "../../src/model/index.ts";
-import { readModel } from "../../src/model/read-model.ts";
-import { answerLines } from "../../src/run/answer-lines.ts";
+import { diskHost } from "../../src/frontend/model/disk-host.ts";
+import type { ModelRequest } from "../../src/frontend/model/index.ts";
+import { readModel } from "../../src/frontend/model/read-model.ts";
+import { answerLines } from "../../src/api/answer-lines.ts";
 
 const raft = { spec: "specs/etcd-raft/Invariants.tla", config: "specs/etcd-raft/Invariants_Static.cfg" };
 const paxos = { spec: "specs/multi-paxos/MultiPaxos.tla" };

@@ -2,9 +2,9 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { positionOf } from "../../src/diagnostic/index.ts";
-import { diskHost } from "../../src/model/disk-host.ts";
-import { findCases } from "../../src/suite/find-cases.ts";
+import { positionOf } from "../../src/core/diagnostic/index.ts";
+import { diskHost } from "../../src/frontend/model/disk-host.ts";
+import { findCases } from "../../src/apps/suite/find-cases.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "talus-cases-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
-import { memoryHost } from "../../src/model/memory-host.ts";
-import { readModel } from "../../src/model/read-model.ts";
-import { bounded } from "../../src/run/bounded.ts";
-import { explore } from "../../src/run/explore.ts";
-import { differences } from "../../src/suite/differences.ts";
-import type { Found } from "../../src/suite/found.ts";
-import { foundOf } from "../../src/suite/found-of.ts";
-import { expectationOf } from "../../src/suite/record.ts";
+import { memoryHost } from "../../src/frontend/model/memory-host.ts";
+import { readModel } from "../../src/frontend/model/read-model.ts";
+import { bounded } from "../../src/portfolio/commands/bounded.ts";
+import { explore } from "../../src/portfolio/commands/explore.ts";
+import { differences } from "../../src/apps/suite/differences.ts";
+import type { Found } from "../../src/apps/suite/found.ts";
+import { foundOf } from "../../src/apps/suite/found-of.ts";
+import { expectationOf } from "../../src/apps/suite/record.ts";
 
 const spec = `---- MODULE Lock ----
 EXTENDS Naturals

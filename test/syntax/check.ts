@@ -1,5 +1,5 @@
 import { expect } from "vitest";
-import { parse, parseExpression } from "../../src/syntax/index.ts";
+import { parse, parseExpression } from "../../src/frontend/syntax/index.ts";
 import { printExpression, printModule, printUnit } from "./print.ts";
 import { checkSpans } from "./spans.ts";
 

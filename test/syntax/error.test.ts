@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { parse, parseExpression } from "../../src/syntax/index.ts";
+import { parse, parseExpression } from "../../src/frontend/syntax/index.ts";
 
 /** The errors of a module with this body as `line:column code message`, lines counted from the first of the body. */
 function errorsOf(body: string): readonly string[] {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { parse } from "../../src/syntax/index.ts";
+import { parse } from "../../src/frontend/syntax/index.ts";
 import { checkExpression } from "./check.ts";
 
 const lines = (...all: readonly string[]): string => all.join("\n");

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { Grammar } from "../../src/syntax/grammar.ts";
-import { parse, parseExpression } from "../../src/syntax/index.ts";
+import { Grammar } from "../../src/frontend/syntax/grammar.ts";
+import { parse, parseExpression } from "../../src/frontend/syntax/index.ts";
 
 const many = (count: number, of: (i: number) => string, separator: string): string =>
   Array.from({ length: count }, (_, i) => of(i)).join(separator);

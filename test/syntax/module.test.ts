@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { configSections } from "../../src/syntax/config-sections.ts";
-import { parse } from "../../src/syntax/index.ts";
+import { configSections } from "../../src/frontend/syntax/config-sections.ts";
+import { parse } from "../../src/frontend/syntax/index.ts";
 import { checkFile, checkUnits } from "./check.ts";
 
 describe("units", () => {

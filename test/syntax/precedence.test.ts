@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { infixOperators, postfixOperators, prefixOperators } from "../../src/syntax/operators.ts";
-import { parseExpression } from "../../src/syntax/index.ts";
+import { infixOperators, postfixOperators, prefixOperators } from "../../src/frontend/syntax/operators.ts";
+import { parseExpression } from "../../src/frontend/syntax/index.ts";
 import { checkExpression } from "./check.ts";
 import { printExpression } from "./print.ts";
 

@@ -7,7 +7,7 @@ import type {
   Pattern,
   Selector,
   Unit,
-} from "../../src/syntax/index.ts";
+} from "../../src/frontend/syntax/index.ts";
 
 const all = (nodes: readonly ExprNode[]): string => nodes.map(printExpression).join(" ");
 

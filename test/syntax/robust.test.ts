@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { parse } from "../../src/syntax/index.ts";
+import { parse } from "../../src/frontend/syntax/index.ts";
 
 const text = String.raw`---- MODULE Sample ----
 EXTENDS Naturals, Sequences

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { canonicalOperator } from "../../src/syntax/index.ts";
+import { canonicalOperator } from "../../src/frontend/syntax/index.ts";
 import { checkExpression, checkUnits } from "./check.ts";
 
 describe("symbols of one character", () => {

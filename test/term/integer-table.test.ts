@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { Evaluator } from "../../src/term/evaluate.ts";
-import type { IntegerTerm } from "../../src/term/integer-table.ts";
-import { FALSE, TRUE, TermTable, not } from "../../src/term/term-table.ts";
+import { Evaluator } from "../../src/solver/term/evaluate.ts";
+import type { IntegerTerm } from "../../src/solver/term/integer-table.ts";
+import { FALSE, TRUE, TermTable, not } from "../../src/solver/term/term-table.ts";
 import { randomSource } from "../solver/circuits.ts";
 
 const unbounded = { low: null, high: null };

@@ -1,10 +1,10 @@
 // ∃ over younger variables, against trying all small values of them.
 import { expect, test } from "vitest";
-import { evaluate } from "../../src/term/evaluate.ts";
-import type { IntegerTerm } from "../../src/term/integer-table.ts";
-import { project } from "../../src/term/project.ts";
-import { not, type Term, TermTable } from "../../src/term/term-table.ts";
-import { ageOf } from "../../src/term/younger.ts";
+import { evaluate } from "../../src/solver/term/evaluate.ts";
+import type { IntegerTerm } from "../../src/solver/term/integer-table.ts";
+import { project } from "../../src/solver/term/project.ts";
+import { not, type Term, TermTable } from "../../src/solver/term/term-table.ts";
+import { ageOf } from "../../src/solver/term/younger.ts";
 
 /** A small generator of random numbers (Lehmer's). */
 function random(seed: number): (n: number) => number {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { cone } from "../../src/term/cone.ts";
-import { evaluate } from "../../src/term/evaluate.ts";
-import { FALSE, TRUE, TermTable, not, type Term } from "../../src/term/term-table.ts";
+import { cone } from "../../src/solver/term/cone.ts";
+import { evaluate } from "../../src/solver/term/evaluate.ts";
+import { FALSE, TRUE, TermTable, not, type Term } from "../../src/solver/term/term-table.ts";
 import { randomSource } from "../solver/circuits.ts";
 
 describe("TermTable folds", () => {

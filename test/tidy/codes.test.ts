@@ -8,13 +8,13 @@ const entries = sourceFiles(["src"], [".ts"]).flatMap((file) =>
 
 /** Where the codes of a range may be defined, see `diagnosticsOf`. */
 const homes: Readonly<Record<string, RegExp>> = {
-  1: /^src\/(syntax|pluscal)\//,
-  2: /^src\/(module|lower)\//,
-  3: /^src\/(config|lower|generate)\//,
-  4: /^src\/lower\//,
-  5: /^src\/(explicit|engines|symbolic)\//,
-  6: /^src\/(lower|run|engines|symbolic)\//,
-  7: /^src\/(model|run|suite|jobs|cli)\//,
+  1: /^src\/frontend\/(syntax|pluscal)\//,
+  2: /^src\/frontend\/(module|lower)\//,
+  3: /^src\/frontend\/(config|lower|generate)\//,
+  4: /^src\/frontend\/lower\//,
+  5: /^src\/eval\/(explicit|verdict|symbolic)\//,
+  6: /^src\/(frontend\/lower|api(?!\/report)|portfolio|eval\/(verdict|symbolic))\//,
+  7: /^src\/(frontend\/model|api(?!\/report)|portfolio|apps\/(suite|cluster|cli|lsp|mcp))\//,
 };
 
 test("no code stands for two findings", () => {

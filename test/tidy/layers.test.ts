@@ -8,46 +8,46 @@ import { sourceFiles } from "./sources.ts";
 const layers: readonly (string | readonly string[])[] = [
   "src/base",
   "src/runtime",
-  "src/diagnostic",
-  "src/value",
-  "src/outside",
-  "src/trace",
-  "src/log",
-  "src/ir",
-  "src/profile",
-  "src/syntax",
-  "src/pluscal",
-  "src/module",
-  "src/config/config.ts",
-  "src/lower",
-  "src/config",
-  "src/generate",
-  "src/model",
-  "src/explicit",
-  ["src/term", "encodings/integer-encoding.ts"], // the port of the encodings, which terms mention for ranges and models
+  "src/core/diagnostic",
+  "src/core/value",
+  "src/core/outside",
+  "src/core/trace",
+  "src/core/log",
+  "src/core/ir",
+  "src/core/profile",
+  "src/frontend/syntax",
+  "src/frontend/pluscal",
+  "src/frontend/module",
+  "src/frontend/config/config.ts",
+  "src/frontend/lower",
+  "src/frontend/config",
+  "src/frontend/generate",
+  "src/frontend/model",
+  "src/eval/explicit",
+  ["src/solver/term", "encodings/integer-encoding.ts"], // the port of the encodings, which terms mention for ranges and models
   "encodings",
-  "src/sat",
+  "src/solver/sat",
   "src/solver",
-  "src/symbolic",
-  "src/system",
-  "src/tlc",
+  "src/eval/symbolic",
+  "src/transforms/finite-domains",
+  "src/analysis/tlc",
   "src/engines",
-  "src/answer",
-  ["src/run", "src/portfolio"],
-  "src/suite",
-  "src/language",
-  "src/jobs",
+  "src/api/report",
+  ["src/api", "src/portfolio"],
+  "src/apps/suite",
+  "src/apps/language",
+  "src/apps/cluster",
   ["src/index.ts", "src/browser.ts"],
-  "src/page",
-  "src/cli",
+  "src/apps/web",
+  "src/apps/cli",
 ];
 
 /** Folders that must not know each other, whatever their layers: the two evaluators share no evaluation code, so that
  *  each can judge the other. */
 const strangers: readonly (readonly [string, string])[] = [
-  ["src/explicit", "src/symbolic"],
-  ["src/explicit", "src/system"],
-  ["src/sat", "encodings"],
+  ["src/eval/explicit", "src/eval/symbolic"],
+  ["src/eval/explicit", "src/transforms/finite-domains"],
+  ["src/solver/sat", "encodings"],
 ];
 
 const ranks = new Map(layers.flatMap((layer, rank) => [layer].flat().map((path) => [path, rank] as const)));
@@ -103,7 +103,13 @@ test("the thread of the terminal starts without the checker", () => {
     const needed = text.replace(/^import type [^;]+;/gm, "").replaceAll(/import\([^)]*\)/g, "");
     for (const { to } of importsOf(path, needed)) load(to);
   };
-  load("src/cli/run-command.ts");
+  load("src/apps/cli/run-command.ts");
   expect(loaded.size).toBeGreaterThan(5);
-  expect([...loaded].filter((path) => /^src\/(engines|run|model|symbolic|explicit|index)\b/.test(path))).toEqual([]);
+  expect(
+    [...loaded].filter((path) =>
+      /^src\/(eval|transforms|certificate|search|engines|analysis|api(?!\/report)|portfolio|frontend\/model|index)\b/.test(
+        path,
+      ),
+    ),
+  ).toEqual([]);
 });

@@ -12,7 +12,7 @@ const longFiles: Readonly<Record<string, string>> = {
 
 /** Functions over the limit as `file: name`, and why each is better whole. */
 const longFunctions: Readonly<Record<string, string>> = {
-  "src/sat/propagate.ts: propagateInPlace":
+  "src/solver/sat/propagate.ts: propagateInPlace":
     "the hot loop of unit propagation, kept in one piece for the optimising compiler",
   "test/fuzz/expression-arbitrary.ts: expressionArbitrary": "a grammar, one production a line",
   "test/fuzz/message-spec-arbitrary.ts: messageSpecArbitrary": "the text of a spec with its holes",

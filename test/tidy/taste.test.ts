@@ -16,11 +16,18 @@ function find(pattern: RegExp): readonly string[] {
 }
 
 test("no pass reads the clock, chance or the process", () => {
-  const allowed = /^src\/(cli|run|runtime|suite|solver|model\/disk-host)/;
+  const allowed =
+    /^src\/(apps\/(cli|lsp|mcp|suite)|api(?!\/report)|portfolio|runtime|solver(?!\/sat\/|\/term\/)|frontend\/model\/disk-host)/;
   const impure = /\bMath\.random\b|\bDate\.now\b|\bnew Date\b|\bprocess\.(?:env|argv|exit|std)/;
   const stopwatch = /\bperformance\.now\b/; // engines measure their limits
   expect(find(impure).filter((line) => !allowed.test(line))).toEqual([]);
-  expect(find(stopwatch).filter((line) => !allowed.test(line) && !line.startsWith("src/engines/"))).toEqual([]);
+  expect(
+    find(stopwatch).filter(
+      (line) =>
+        !allowed.test(line) &&
+        !/^src\/(eval|transforms|certificate|search|engines|analysis|portfolio\/proof)\//.test(line),
+    ),
+  ).toEqual([]);
 });
 
 test("no module waits while it is loaded", async () => {
@@ -35,7 +42,11 @@ test("no module waits while it is loaded", async () => {
 
 test("engines do not speak of the command line", () => {
   // but for the one that writes down how to check a certificate again
-  const engines = code.filter(({ path }) => path.startsWith("src/engines/") && !path.endsWith("/certificate-head.ts"));
+  const engines = code.filter(
+    ({ path }) =>
+      /^src\/(eval|transforms|certificate|search|engines|analysis|portfolio\/proof)\//.test(path) &&
+      !path.endsWith("/certificate-head.ts"),
+  );
   const found = engines.flatMap(({ path, raw }) =>
     raw.flatMap((line, i) =>
       /["`][^"`]*(?:--[a-z]{3,}|Ctrl-C)/.test(line) ? [`${path}:${i + 1}: ${line.trim()}`] : [],

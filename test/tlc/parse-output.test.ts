@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
-import { parseTlcOutput, splitMessages, type TlcRun, type TlcVerdict } from "../../src/tlc/index.ts";
+import { parseTlcOutput, splitMessages, type TlcRun, type TlcVerdict } from "../../src/analysis/tlc/index.ts";
 
 // Recorded from TLC -tool with one worker; versions, times and file names are cut out.
 const folder = fileURLToPath(new URL("recorded/", import.meta.url));

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { moduleWithoutTheorems } from "../../src/tlc/index.ts";
+import { moduleWithoutTheorems } from "../../src/analysis/tlc/index.ts";
 
 const blank = (text: string): string => text.replace(/[^\n]/g, " ");
 const head = "---- MODULE M ----\nEXTENDS Naturals\nVARIABLE x\n";

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import Ajv2020 from "ajv/dist/2020.js";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { fromItf, toItf } from "../../src/trace/index.ts";
+import { fromItf, toItf } from "../../src/core/trace/index.ts";
 import {
   equalValues,
   makeFunction,
@@ -11,8 +11,8 @@ import {
   makeTuple,
   modelValue,
   printValue,
-} from "../../src/value/index.ts";
-import type { Value } from "../../src/value/value.ts";
+} from "../../src/core/value/index.ts";
+import type { Value } from "../../src/core/value/value.ts";
 import { map, model, record, set, traceOf, tuple } from "./values.ts";
 
 const schema: object = JSON.parse(readFileSync(new URL("./itf.schema.json", import.meta.url), "utf8"));

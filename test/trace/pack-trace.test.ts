@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { packTrace, printTrace, type Trace, unpackTrace } from "../../src/trace/index.ts";
-import { equalValues } from "../../src/value/index.ts";
-import type { Value } from "../../src/value/value.ts";
+import { packTrace, printTrace, type Trace, unpackTrace } from "../../src/core/trace/index.ts";
+import { equalValues } from "../../src/core/value/index.ts";
+import type { Value } from "../../src/core/value/value.ts";
 import { action, map, model, record, set, traceOf, tuple } from "./values.ts";
 
 /** The trace after its way through a file. */

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { printChanges, type Trace } from "../../src/trace/index.ts";
-import type { Value } from "../../src/value/value.ts";
+import { printChanges, type Trace } from "../../src/core/trace/index.ts";
+import type { Value } from "../../src/core/value/value.ts";
 import { action, map, model, record, set, traceOf, tuple } from "./values.ts";
 
 const text = "---- MODULE X ----\nSend(m) ==\n  x' = m\n====\n";

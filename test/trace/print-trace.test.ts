@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { terminalText } from "../../src/diagnostic/index.ts";
-import { printTrace, type Trace } from "../../src/trace/index.ts";
-import type { Value } from "../../src/value/value.ts";
+import { terminalText } from "../../src/core/diagnostic/index.ts";
+import { printTrace, type Trace } from "../../src/core/trace/index.ts";
+import type { Value } from "../../src/core/value/value.ts";
 import { action, map, model, record, set, traceOf, tuple } from "./values.ts";
 
 const text = "---- MODULE X ----\nIncrement(k) ==\n  /\\ x' = x + k\n  /\\ UNCHANGED y\n====\n";

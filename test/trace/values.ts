@@ -1,6 +1,6 @@
-import type { ActionLabel, Trace } from "../../src/trace/index.ts";
-import { makeFunction, makeRecord, makeSet, makeTuple, modelValue } from "../../src/value/index.ts";
-import type { Value } from "../../src/value/value.ts";
+import type { ActionLabel, Trace } from "../../src/core/trace/index.ts";
+import { makeFunction, makeRecord, makeSet, makeTuple, modelValue } from "../../src/core/value/index.ts";
+import type { Value } from "../../src/core/value/value.ts";
 
 export const record = (fields: Readonly<Record<string, Value>>): Value => makeRecord(Object.entries(fields));
 export const set = (...elements: readonly Value[]): Value => makeSet(elements);

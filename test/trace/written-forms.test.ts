@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { toTlaModule, toTlcJson, toTlcTool, type Trace } from "../../src/trace/index.ts";
+import { toTlaModule, toTlcJson, toTlcTool, type Trace } from "../../src/core/trace/index.ts";
 import { action, map, model, record, set, tuple } from "./values.ts";
 
 const text = "---- MODULE X ----\nInc(k) == x' = k\n====\n";

@@ -14,7 +14,7 @@ import {
   printValue,
   applyFunction,
   type Value,
-} from "../../src/value/index.ts";
+} from "../../src/core/value/index.ts";
 
 const text: readonly (readonly [Value, string])[] = [
   [true, "TRUE"],

@@ -1,8 +1,8 @@
-import { positionOf } from "../../../src/diagnostic/index.ts";
-import type { Diagnostic } from "../../../src/diagnostic/diagnostic.ts";
-import { lower } from "../../../src/lower/lower.ts";
-import { load } from "../../../src/module/load.ts";
-import { diskHost } from "../../../src/model/disk-host.ts";
+import { positionOf } from "../../../src/core/diagnostic/index.ts";
+import type { Diagnostic } from "../../../src/core/diagnostic/diagnostic.ts";
+import { lower } from "../../../src/frontend/lower/lower.ts";
+import { load } from "../../../src/frontend/module/load.ts";
+import { diskHost } from "../../../src/frontend/model/disk-host.ts";
 
 /** What Talus says of a file. `crash`: an exception, which is a bug. */
 export interface TalusAnswer {

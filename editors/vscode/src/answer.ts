@@ -1,4 +1,4 @@
-import type { Ran, RunAnswer, RunRequest } from "../../../src/cli/lsp/run-claim.ts";
+import type { Ran, RunAnswer, RunRequest } from "../../../src/apps/lsp/run-claim.ts";
 
 /** A question of a code lens, and the answer of the server to it. */
 export type { RunAnswer as Answer, RunRequest as Question };

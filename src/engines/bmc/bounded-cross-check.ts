@@ -1,8 +1,8 @@
-import type { Problem } from "../../ir/ir.ts";
-import type { Machine, StateSym } from "../../symbolic/index.ts";
+import type { Problem } from "../../core/ir/ir.ts";
+import type { Machine, StateSym } from "../../eval/symbolic/index.ts";
 import type { Solver } from "../../solver/solver.ts";
 import { knowsIntegers } from "../../solver/names.ts";
-import type { Trace } from "../../trace/trace.ts";
+import type { Trace } from "../../core/trace/trace.ts";
 import {
   coveringPaths,
   type Disagreement,
@@ -11,8 +11,8 @@ import {
   type Sample,
   sampleBehaviours,
   testClaim,
-} from "../cross-check/index.ts";
-import type { CheckOptions, CheckReport } from "../report.ts";
+} from "../../certificate/cross-check/index.ts";
+import type { CheckOptions, CheckReport } from "../../eval/verdict/report.ts";
 
 /** The cross-check of one bounded search. A walk is tested against the unrolling when that has the walk's length: later
  *  steps exclude behaviours that end earlier. A disagreement is held back until the search claims success, because the

@@ -1,16 +1,16 @@
-import type { Problem } from "../../ir/ir.ts";
+import type { Problem } from "../../core/ir/ir.ts";
 import { createSolver, isSolverName } from "../../solver/index.ts";
-import { type Exchange, OrderMatters, Unsupported, isUnsupported } from "../../symbolic/index.ts";
-import { createMachine, mostComposites } from "../create-machine.ts";
-import { checkAssumptions } from "../check-assumptions.ts";
-import type { CheckOptions, CheckReport, Reporter } from "../report.ts";
-import { constraintsOf, restricted } from "../restriction.ts";
-import type { Verdict } from "../verdict.ts";
-import { exchangesOf } from "./exchanges-of.ts";
+import { type Exchange, OrderMatters, Unsupported, isUnsupported } from "../../eval/symbolic/index.ts";
+import { createMachine, mostComposites } from "../../eval/unrolling/create-machine.ts";
+import { checkAssumptions } from "../../eval/verdict/check-assumptions.ts";
+import type { CheckOptions, CheckReport, Reporter } from "../../eval/verdict/report.ts";
+import { constraintsOf, restricted } from "../../eval/verdict/restriction.ts";
+import type { Verdict } from "../../eval/verdict/verdict.ts";
+import { exchangesOf } from "../../transforms/symmetry/exchanges-of.ts";
 import { Search } from "./search.ts";
 import { invariant } from "../../base/invariant.ts";
 import { type EncodingName, isEncodingName } from "../../../encodings/index.ts";
-import { createLevelled } from "../../explicit/levelled.ts";
+import { createLevelled } from "../../eval/explicit/levelled.ts";
 
 /** Bounded model checking (Biere, Cimatti, Clarke, Zhu, TACAS'99): unrolls Next step by step and asks, at each depth,
  *  for something bad. So the first counterexample is a shortest one. Every counterexample is replayed by the explicit

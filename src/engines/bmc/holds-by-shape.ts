@@ -1,6 +1,6 @@
-import type { NamedExpr } from "../../ir/ir.ts";
-import { type Machine, type StateSym, evaluateBool, rootContext } from "../../symbolic/index.ts";
-import { TRUE } from "../../term/term-table.ts";
+import type { NamedExpr } from "../../core/ir/ir.ts";
+import { type Machine, type StateSym, evaluateBool, rootContext } from "../../eval/symbolic/index.ts";
+import { TRUE } from "../../solver/term/term-table.ts";
 
 /** Thrown where an evaluation would leave something out. */
 class Refused extends Error {}

@@ -1,5 +1,5 @@
-import type { Cut } from "../../symbolic/index.ts";
-import type { Verdict } from "../verdict.ts";
+import type { Cut } from "../../eval/symbolic/index.ts";
+import type { Verdict } from "../../eval/verdict/verdict.ts";
 
 /** The verdict of a search that found nothing where some choices left elements of their sets out: nothing is known of
  *  behaviours that choose those. */

@@ -1,9 +1,9 @@
-import { evaluationDiagnostic } from "../../explicit/catalogue.ts";
-import { checksOf } from "../../ir/checks-of.ts";
-import type { Check, Problem } from "../../ir/ir.ts";
-import { type Machine, type StateSym, type Target, predicate } from "../../symbolic/index.ts";
-import { FALSE, type Term, not } from "../../term/term-table.ts";
-import type { Verdict } from "../verdict.ts";
+import { evaluationDiagnostic } from "../../eval/explicit/catalogue.ts";
+import { checksOf } from "../../core/ir/checks-of.ts";
+import type { Check, Problem } from "../../core/ir/ir.ts";
+import { type Machine, type StateSym, type Target, predicate } from "../../eval/symbolic/index.ts";
+import { FALSE, type Term, not } from "../../solver/term/term-table.ts";
+import type { Verdict } from "../../eval/verdict/verdict.ts";
 
 /** What would show that a predicate of _POSSIBLE can be true: the counterexample to its negation. */
 export interface Witness {

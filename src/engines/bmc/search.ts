@@ -1,7 +1,7 @@
 import { type Deadline, deadlineIn, stopwatch } from "../../runtime/index.ts";
 import { InternalError } from "../../base/invariant.ts";
-import type { Diagnostic } from "../../diagnostic/diagnostic.ts";
-import type { Expr, Problem } from "../../ir/ir.ts";
+import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
+import type { Expr, Problem } from "../../core/ir/ir.ts";
 import { type Answer, type Solver, timeLimitOf } from "../../solver/solver.ts";
 import {
   type Machine,
@@ -18,20 +18,20 @@ import {
   restrictions,
   stateTargets,
   stepTargets,
-} from "../../symbolic/index.ts";
-import { FALSE, type Term, not } from "../../term/term-table.ts";
-import type { Trace, TraceState } from "../../trace/trace.ts";
+} from "../../eval/symbolic/index.ts";
+import { FALSE, type Term, not } from "../../solver/term/term-table.ts";
+import type { Trace, TraceState } from "../../core/trace/trace.ts";
 import type { Assignment } from "../../../encodings/integer-encoding.ts";
-import { confirm } from "../confirm.ts";
-import { BoundedLiveness } from "../liveness/bounded-liveness.ts";
-import { trueOfAll } from "../liveness/index.ts";
-import type { CheckOptions, Reporter } from "../report.ts";
-import type { Untaken } from "../untaken.ts";
-import type { Verdict } from "../verdict.ts";
-import { Assertions } from "./assertions.ts";
+import { confirm } from "../../eval/verdict/confirm.ts";
+import { BoundedLiveness } from "./bounded-liveness.ts";
+import { trueOfAll } from "../../eval/temporal/true-of-all.ts";
+import type { CheckOptions, Reporter } from "../../eval/verdict/report.ts";
+import type { Untaken } from "../../eval/verdict/untaken.ts";
+import type { Verdict } from "../../eval/verdict/verdict.ts";
+import { Assertions } from "../../eval/unrolling/assertions.ts";
 import { BoundedCrossCheck } from "./bounded-cross-check.ts";
 import { incompleteChoice } from "./incomplete-choice.ts";
-import { differs } from "./differs.ts";
+import { differs } from "../../eval/unrolling/differs.ts";
 import { PossibleSearch, type Witness } from "./possible.ts";
 import {
   counterexample,

@@ -1,5 +1,5 @@
 import type { Span } from "../../base/span.ts";
-import type { Wrong } from "../../ir/wrong.ts";
+import type { Wrong } from "../../core/ir/wrong.ts";
 
 /** What a question to the solver is about, for the profile. */
 export interface Subject {

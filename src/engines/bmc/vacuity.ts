@@ -1,16 +1,16 @@
 import { tuning, workwatch } from "../../runtime/index.ts";
-import type { Diagnostic } from "../../diagnostic/diagnostic.ts";
-import { checksOf } from "../../ir/checks-of.ts";
-import type { Problem } from "../../ir/ir.ts";
-import { mentionedVariables } from "../../ir/mentioned-variables.ts";
+import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
+import { checksOf } from "../../core/ir/checks-of.ts";
+import type { Problem } from "../../core/ir/ir.ts";
+import { mentionedVariables } from "../../core/ir/mentioned-variables.ts";
 import type { Answer } from "../../solver/solver.ts";
-import type { Machine, StateSym, Step, Target } from "../../symbolic/index.ts";
-import { FALSE, type Term, TRUE } from "../../term/term-table.ts";
-import { engineDiagnostic } from "../catalogue.ts";
+import type { Machine, StateSym, Step, Target } from "../../eval/symbolic/index.ts";
+import { FALSE, type Term, TRUE } from "../../solver/term/term-table.ts";
+import { engineDiagnostic } from "../../eval/verdict/catalogue.ts";
 import { holdsByShape } from "./holds-by-shape.ts";
-import { keyOf, type NamedAction, namedActions } from "../named-actions.ts";
-import { noStates } from "../no-states.ts";
-import { type Untaken, untakenFindings } from "../untaken.ts";
+import { keyOf, type NamedAction, namedActions } from "../../eval/problem/named-actions.ts";
+import { noStates } from "../../eval/verdict/no-states.ts";
+import { type Untaken, untakenFindings } from "../../eval/verdict/untaken.ts";
 
 /** Asks the solver of the search, under what it has asserted so far, for at most so many work seconds. */
 export type Ask = (assumptions: readonly Term[], workSeconds: number) => Promise<Answer>;

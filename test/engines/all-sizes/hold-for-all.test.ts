@@ -1,8 +1,8 @@
 import { afterAll, expect, test } from "vitest";
-import { freeSets } from "../../../src/engines/all-sizes/free-sets.ts";
-import { holdForAll } from "../../../src/engines/all-sizes/hold-for-all.ts";
-import { createEvaluator } from "../../../src/explicit/index.ts";
-import { checksOf } from "../../../src/ir/checks-of.ts";
+import { freeSets } from "../../../src/eval/first-order/free-sets.ts";
+import { holdForAll } from "../../../src/eval/first-order/hold-for-all.ts";
+import { createEvaluator } from "../../../src/eval/explicit/index.ts";
+import { checksOf } from "../../../src/core/ir/checks-of.ts";
 import { quantifiedSolver } from "../../../src/solver/index.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { conclusion, type Engines, pointsOf, realEngines } from "../../../src/engines/compare/index.ts";
-import { compareEngines } from "../../../src/engines/compare/compare.ts";
-import { ReplayRefused } from "../../../src/engines/confirm.ts";
-import { silentReporter } from "../../../src/engines/report.ts";
-import type { Verdict } from "../../../src/engines/verdict.ts";
+import { conclusion, type Engines, pointsOf, realEngines } from "../../../src/analysis/compare/index.ts";
+import { compareEngines } from "../../../src/analysis/compare/compare.ts";
+import { ReplayRefused } from "../../../src/eval/verdict/confirm.ts";
+import { silentReporter } from "../../../src/eval/verdict/report.ts";
+import type { Verdict } from "../../../src/eval/verdict/verdict.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 import { problemOfRow, rows } from "./rows.ts";
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { enumerate } from "../../../src/engines/compare/index.ts";
-import { faultText } from "../../../src/engines/compare/fault.ts";
-import { printValue } from "../../../src/value/index.ts";
+import { enumerate } from "../../../src/analysis/compare/index.ts";
+import { faultText } from "../../../src/analysis/compare/fault.ts";
+import { printValue } from "../../../src/core/value/index.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 import { problemOfRow, rows } from "./rows.ts";
 

@@ -1,14 +1,14 @@
 import { expect, test } from "vitest";
-import { toText } from "../../../src/answer/index.ts";
-import { conclusion, type Engines, realEngines } from "../../../src/engines/compare/index.ts";
-import { NoAnswer } from "../../../src/engines/compare/symbolic-states.ts";
-import type { Verdict } from "../../../src/engines/verdict.ts";
-import { withoutChecks } from "../../../src/ir/checks-of.ts";
-import type { Problem } from "../../../src/ir/ir.ts";
-import { type Model, pose } from "../../../src/model/index.ts";
-import { memoryHost } from "../../../src/model/memory-host.ts";
-import { readModel } from "../../../src/model/read-model.ts";
-import { compare } from "../../../src/run/index.ts";
+import { toText } from "../../../src/api/report/index.ts";
+import { conclusion, type Engines, realEngines } from "../../../src/analysis/compare/index.ts";
+import { NoAnswer } from "../../../src/eval/unrolling/symbolic-states.ts";
+import type { Verdict } from "../../../src/eval/verdict/verdict.ts";
+import { withoutChecks } from "../../../src/core/ir/checks-of.ts";
+import type { Problem } from "../../../src/core/ir/ir.ts";
+import { type Model, pose } from "../../../src/frontend/model/index.ts";
+import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
+import { readModel } from "../../../src/frontend/model/read-model.ts";
+import { compare } from "../../../src/api/index.ts";
 
 /** Two counters that meet in 4; `Odd` keeps a search from 5. */
 const spec = `---- MODULE Spec ----

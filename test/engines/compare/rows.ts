@@ -1,4 +1,4 @@
-import type { Problem } from "../../../src/ir/ir.ts";
+import type { Problem } from "../../../src/core/ir/ir.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 
 /** A small spec, and everything that is wrong with it at the least depth (or before TLC comes further). */

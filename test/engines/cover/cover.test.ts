@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { actionText } from "../../../src/trace/index.ts";
-import { memoryHost } from "../../../src/model/memory-host.ts";
-import { readModel } from "../../../src/model/read-model.ts";
-import { tests, type TestsOptions } from "../../../src/run/index.ts";
+import { actionText } from "../../../src/core/trace/index.ts";
+import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
+import { readModel } from "../../../src/frontend/model/read-model.ts";
+import { tests, type TestsOptions } from "../../../src/api/index.ts";
 
 const lock = `---- MODULE Lock ----
 EXTENDS Integers

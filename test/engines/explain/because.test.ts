@@ -1,11 +1,11 @@
-import { checksOf } from "../../../src/ir/checks-of.ts";
+import { checksOf } from "../../../src/core/ir/checks-of.ts";
 import { expect, test } from "vitest";
-import { because } from "../../../src/engines/explain/because.ts";
-import type { Reason } from "../../../src/engines/explain/index.ts";
-import { readsOf, readText } from "../../../src/engines/explain/reads.ts";
-import { makeScene } from "../../../src/engines/explain/scene.ts";
-import { createEvaluator } from "../../../src/explicit/index.ts";
-import { printValue } from "../../../src/value/index.ts";
+import { because } from "../../../src/analysis/explain/because.ts";
+import type { Reason } from "../../../src/analysis/explain/index.ts";
+import { readsOf, readText } from "../../../src/analysis/explain/reads.ts";
+import { makeScene } from "../../../src/analysis/explain/scene.ts";
+import { createEvaluator } from "../../../src/eval/explicit/index.ts";
+import { printValue } from "../../../src/core/value/index.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 
 const spec = (claim: string): string =>

@@ -1,12 +1,12 @@
-import type { Choices } from "../../../src/engines/explain/index.ts";
-import { factExpr } from "../../../src/engines/explain/facts.ts";
-import { createEvaluator, EvaluationError, type Evaluator } from "../../../src/explicit/index.ts";
-import { checksOf } from "../../../src/ir/checks-of.ts";
-import type { Problem } from "../../../src/ir/ir.ts";
-import type { Counterexample } from "../../../src/engines/verdict.ts";
-import { propertyOf } from "../../../src/engines/explain/why.ts";
-import type { ActionLabel, TraceState } from "../../../src/trace/index.ts";
-import { equalValues, type Value } from "../../../src/value/index.ts";
+import type { Choices } from "../../../src/analysis/explain/index.ts";
+import { factExpr } from "../../../src/analysis/explain/facts.ts";
+import { createEvaluator, EvaluationError, type Evaluator } from "../../../src/eval/explicit/index.ts";
+import { checksOf } from "../../../src/core/ir/checks-of.ts";
+import type { Problem } from "../../../src/core/ir/ir.ts";
+import type { Counterexample } from "../../../src/eval/verdict/verdict.ts";
+import { propertyOf } from "../../../src/analysis/explain/why.ts";
+import type { ActionLabel, TraceState } from "../../../src/core/trace/index.ts";
+import { equalValues, type Value } from "../../../src/core/value/index.ts";
 import { attempt } from "../attempt.ts";
 
 /** Concrete behaviours, listed one by one: what the claims of an explanation are held to. */

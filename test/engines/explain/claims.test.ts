@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { explainCounterexample } from "../../../src/engines/explain/index.ts";
-import { choicesOf } from "../../../src/engines/explain/choices.ts";
-import type { Problem } from "../../../src/ir/ir.ts";
+import { explainCounterexample } from "../../../src/analysis/explain/index.ts";
+import { choicesOf } from "../../../src/analysis/explain/choices.ts";
+import type { Problem } from "../../../src/core/ir/ir.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 import { specArbitrary } from "../../fuzz/spec-arbitrary.ts";
 import { specProblem } from "../spec-problem.ts";

@@ -1,9 +1,9 @@
 import { checkBounded } from "../../../src/engines/bmc/index.ts";
-import { type Choices, type Explained, explainCounterexample } from "../../../src/engines/explain/index.ts";
-import { choicesOf } from "../../../src/engines/explain/choices.ts";
-import { silentReporter } from "../../../src/engines/report.ts";
-import { type Counterexample, isCounterexample } from "../../../src/engines/verdict.ts";
-import type { Problem } from "../../../src/ir/ir.ts";
+import { type Choices, type Explained, explainCounterexample } from "../../../src/analysis/explain/index.ts";
+import { choicesOf } from "../../../src/analysis/explain/choices.ts";
+import { silentReporter } from "../../../src/eval/verdict/report.ts";
+import { type Counterexample, isCounterexample } from "../../../src/eval/verdict/verdict.ts";
+import type { Problem } from "../../../src/core/ir/ir.ts";
 
 /** The counterexample that bounded checking finds, or null. */
 export async function counterexampleOf(problem: Problem, length: number): Promise<Counterexample | null> {

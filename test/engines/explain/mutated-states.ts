@@ -1,12 +1,12 @@
-import type { Explained } from "../../../src/engines/explain/index.ts";
-import type { TracePlace } from "../../../src/engines/explain/index.ts";
-import { guardsOf } from "../../../src/engines/explain/guards.ts";
-import { takenPart } from "../../../src/engines/explain/taken-part.ts";
-import { makeScene } from "../../../src/engines/explain/scene.ts";
-import { createEvaluator, EvaluationError, type Evaluator } from "../../../src/explicit/index.ts";
-import type { Problem } from "../../../src/ir/ir.ts";
-import { propertyOf } from "../../../src/engines/explain/why.ts";
-import { type ActionLabel, actionText } from "../../../src/trace/index.ts";
+import type { Explained } from "../../../src/analysis/explain/index.ts";
+import type { TracePlace } from "../../../src/analysis/explain/index.ts";
+import { guardsOf } from "../../../src/analysis/explain/guards.ts";
+import { takenPart } from "../../../src/analysis/explain/taken-part.ts";
+import { makeScene } from "../../../src/analysis/explain/scene.ts";
+import { createEvaluator, EvaluationError, type Evaluator } from "../../../src/eval/explicit/index.ts";
+import type { Problem } from "../../../src/core/ir/ir.ts";
+import { propertyOf } from "../../../src/analysis/explain/why.ts";
+import { type ActionLabel, actionText } from "../../../src/core/trace/index.ts";
 import {
   applyFunction,
   domainList,
@@ -16,7 +16,7 @@ import {
   printValue,
   rangeList,
   type Value,
-} from "../../../src/value/index.ts";
+} from "../../../src/core/value/index.ts";
 
 type Kept = Pick<TracePlace, "variable" | "path">;
 

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { searchEndLines } from "../../../src/answer/text/search-end-text.ts";
-import { memoryHost } from "../../../src/model/memory-host.ts";
-import { readModel } from "../../../src/model/read-model.ts";
-import { explore } from "../../../src/run/index.ts";
+import { searchEndLines } from "../../../src/api/report/text/search-end-text.ts";
+import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
+import { readModel } from "../../../src/frontend/model/read-model.ts";
+import { explore } from "../../../src/api/index.ts";
 
 const spec = `---- MODULE Follow ----
 EXTENDS Naturals, Sequences, TLC

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { explainCounterexample, verdictOfTrace } from "../../../src/engines/explain/index.ts";
-import type { Trace } from "../../../src/trace/index.ts";
+import { explainCounterexample, verdictOfTrace } from "../../../src/analysis/explain/index.ts";
+import type { Trace } from "../../../src/core/trace/index.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 
 const text = `---- MODULE Spec ----

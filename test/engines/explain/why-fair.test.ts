@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { fairnessSentences } from "../../../src/answer/fairness.ts";
-import { explainCounterexample, verdictOfTrace } from "../../../src/engines/explain/index.ts";
+import { fairnessSentences } from "../../../src/api/report/fairness.ts";
+import { explainCounterexample, verdictOfTrace } from "../../../src/analysis/explain/index.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 
 const text = `---- MODULE Doors ----

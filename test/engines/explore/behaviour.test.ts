@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import { aliasOf } from "../../../src/run/apply-alias.ts";
+import { aliasOf } from "../../../src/portfolio/run/apply-alias.ts";
 import { checkBounded } from "../../../src/engines/bmc/index.ts";
-import { explore } from "../../../src/engines/explore/explore.ts";
-import { simulate } from "../../../src/engines/explore/simulate.ts";
-import { silentReporter } from "../../../src/engines/report.ts";
-import { printValue } from "../../../src/value/print.ts";
+import { explore } from "../../../src/engines/bfs/explore.ts";
+import { simulate } from "../../../src/engines/simulation/simulate.ts";
+import { silentReporter } from "../../../src/eval/verdict/report.ts";
+import { printValue } from "../../../src/core/value/print.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 
 const options = {

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { headline } from "../../../src/answer/headline.ts";
-import { readModel } from "../../../src/model/read-model.ts";
-import { memoryHost } from "../../../src/model/memory-host.ts";
-import { bounded } from "../../../src/run/bounded.ts";
-import { dfs } from "../../../src/run/dfs.ts";
+import { readModel } from "../../../src/frontend/model/read-model.ts";
+import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
+import { bounded } from "../../../src/portfolio/commands/bounded.ts";
+import { dfs } from "../../../src/api/dfs.ts";
 
 const spec = (...lines: readonly string[]): string =>
   ["---- MODULE Spec ----", "EXTENDS Integers, Sequences, TLC", "VARIABLE x", ...lines, "===="].join("\n");

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { explore } from "../../../src/engines/explore/explore.ts";
-import type { ExploreOptions } from "../../../src/engines/explore/explore-options.ts";
-import { silentReporter } from "../../../src/engines/report.ts";
+import { explore } from "../../../src/engines/bfs/explore.ts";
+import type { ExploreOptions } from "../../../src/engines/bfs/explore-options.ts";
+import { silentReporter } from "../../../src/eval/verdict/report.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 import { cases, moduleText } from "./cases.ts";
 import { told } from "./told.ts";

@@ -1,9 +1,10 @@
 import { expect, test } from "vitest";
-import { exitCodeOf, toText } from "../../../src/answer/index.ts";
-import { readModel } from "../../../src/model/read-model.ts";
-import { memoryHost } from "../../../src/model/memory-host.ts";
-import type { FileHost } from "../../../src/module/loaded.ts";
-import { explore } from "../../../src/run/index.ts";
+import { exitCodeOf } from "../../../src/answer/index.ts";
+import { toText } from "../../../src/api/report/index.ts";
+import { readModel } from "../../../src/frontend/model/read-model.ts";
+import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
+import type { FileHost } from "../../../src/frontend/module/loaded.ts";
+import { explore } from "../../../src/api/index.ts";
 
 const invariants = {
   "a variable of the environment": 'IOEnv.PLACE = "memory"',

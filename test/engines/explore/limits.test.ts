@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { explore } from "../../../src/engines/explore/explore.ts";
-import type { ExploreOptions, ExploreReport } from "../../../src/engines/explore/explore-options.ts";
-import { simulate } from "../../../src/engines/explore/simulate.ts";
-import { type Reporter, silentReporter, type StepProgress } from "../../../src/engines/report.ts";
+import { explore } from "../../../src/engines/bfs/explore.ts";
+import type { ExploreOptions, ExploreReport } from "../../../src/engines/bfs/explore-options.ts";
+import { simulate } from "../../../src/engines/simulation/simulate.ts";
+import { type Reporter, silentReporter, type StepProgress } from "../../../src/eval/verdict/report.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 import { told } from "./told.ts";
 import { plainOptions } from "./plain-options.ts";

@@ -1,13 +1,13 @@
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { diskHost } from "../../../src/model/disk-host.ts";
-import { pose } from "../../../src/model/index.ts";
-import { readModel } from "../../../src/model/read-model.ts";
-import { startExploreHelper } from "../../../src/run/start-explore-helper.ts";
-import { explore } from "../../../src/engines/explore/explore.ts";
-import type { ExploreReport } from "../../../src/engines/explore/explore-options.ts";
-import { silentReporter } from "../../../src/engines/report.ts";
+import { diskHost } from "../../../src/frontend/model/disk-host.ts";
+import { pose } from "../../../src/frontend/model/index.ts";
+import { readModel } from "../../../src/frontend/model/read-model.ts";
+import { startExploreHelper } from "../../../src/engines/bfs/start-explore-helper.ts";
+import { explore } from "../../../src/engines/bfs/explore.ts";
+import type { ExploreReport } from "../../../src/engines/bfs/explore-options.ts";
+import { silentReporter } from "../../../src/eval/verdict/report.ts";
 
 interface Expectation {
   readonly spec: string;

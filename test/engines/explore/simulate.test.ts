@@ -1,8 +1,8 @@
-import { checksOf } from "../../../src/ir/checks-of.ts";
+import { checksOf } from "../../../src/core/ir/checks-of.ts";
 import { expect, test } from "vitest";
-import { simulate, type SimulateReport } from "../../../src/engines/explore/simulate.ts";
-import { silentReporter } from "../../../src/engines/report.ts";
-import { createEvaluator, replay } from "../../../src/explicit/index.ts";
+import { simulate, type SimulateReport } from "../../../src/engines/simulation/simulate.ts";
+import { silentReporter } from "../../../src/eval/verdict/report.ts";
+import { createEvaluator, replay } from "../../../src/eval/explicit/index.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 import { specProblem } from "../spec-problem.ts";
 import { cases, moduleText } from "./cases.ts";

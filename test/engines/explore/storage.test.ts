@@ -1,11 +1,11 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { ByteWriter } from "../../../src/engines/explore/byte-writer.ts";
-import { FingerprintSet } from "../../../src/engines/explore/fingerprint-set.ts";
-import { Predecessors } from "../../../src/engines/explore/predecessors.ts";
-import { SharedSearch } from "../../../src/engines/explore/shared-search.ts";
-import { type Batch, BatchReader, BatchWriter } from "../../../src/engines/explore/state-batches.ts";
-import { StateCodec } from "../../../src/engines/explore/state-codec.ts";
+import { ByteWriter } from "../../../src/engines/bfs/byte-writer.ts";
+import { FingerprintSet } from "../../../src/engines/bfs/fingerprint-set.ts";
+import { Predecessors } from "../../../src/engines/bfs/predecessors.ts";
+import { SharedSearch } from "../../../src/search/shared-search.ts";
+import { type Batch, BatchReader, BatchWriter } from "../../../src/engines/bfs/state-batches.ts";
+import { StateCodec } from "../../../src/engines/bfs/state-codec.ts";
 import {
   makeFunction,
   makeInteger,
@@ -14,7 +14,7 @@ import {
   makeTuple,
   modelValue,
   type Value,
-} from "../../../src/value/index.ts";
+} from "../../../src/core/value/index.ts";
 
 const values: fc.Arbitrary<Value> = fc.letrec<{ value: Value }>((tie) => ({
   value: fc.oneof(

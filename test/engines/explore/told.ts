@@ -1,4 +1,4 @@
-import type { ExploreReport } from "../../../src/engines/explore/explore-options.ts";
+import type { ExploreReport } from "../../../src/engines/bfs/explore-options.ts";
 
 /** The outcome and the counts of a search in one line; see `cases.ts`. */
 export function told({ verdicts: [verdict], search }: ExploreReport): string {

@@ -1,10 +1,10 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { createEvaluator } from "../../../src/explicit/evaluator.ts";
-import { checksOf } from "../../../src/ir/checks-of.ts";
-import type { Check, Problem } from "../../../src/ir/ir.ts";
-import { printValue } from "../../../src/value/print.ts";
-import type { Value } from "../../../src/value/value.ts";
+import { createEvaluator } from "../../../src/eval/explicit/evaluator.ts";
+import { checksOf } from "../../../src/core/ir/checks-of.ts";
+import type { Check, Problem } from "../../../src/core/ir/ir.ts";
+import { printValue } from "../../../src/core/value/print.ts";
+import type { Value } from "../../../src/core/value/value.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 import { specArbitrary } from "../../fuzz/spec-arbitrary.ts";
 import { attempt } from "../attempt.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { decide } from "../../../src/engines/induct/decide.ts";
+import { decide } from "../../../src/certificate/induction/decide.ts";
 import { createSolver, Lanes } from "../../../src/solver/index.ts";
-import { not, type Term, TermTable } from "../../../src/term/term-table.ts";
+import { not, type Term, TermTable } from "../../../src/solver/term/term-table.ts";
 import { pigeonhole } from "../../solver/circuits.ts";
 
 test.each([1, 2])("what takes long is decided by its parts, in %i threads", async (threads) => {

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
-import { checkInductive } from "../../../src/engines/induct/check-inductive.ts";
-import { describe as text } from "../../../src/engines/induct/obligation.ts";
-import { silentReporter } from "../../../src/engines/report.ts";
-import type { Verdict } from "../../../src/engines/verdict.ts";
-import { checksOf } from "../../../src/ir/checks-of.ts";
-import type { NamedExpr } from "../../../src/ir/ir.ts";
-import { printValue } from "../../../src/value/print.ts";
+import { checkInductive } from "../../../src/certificate/induction/check-inductive.ts";
+import { describe as text } from "../../../src/certificate/induction/obligation.ts";
+import { silentReporter } from "../../../src/eval/verdict/report.ts";
+import type { Verdict } from "../../../src/eval/verdict/verdict.ts";
+import { checksOf } from "../../../src/core/ir/checks-of.ts";
+import type { NamedExpr } from "../../../src/core/ir/ir.ts";
+import { printValue } from "../../../src/core/value/print.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 
 interface Asked {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { Translator } from "../../../src/engines/liveness/translate.ts";
-import { createEvaluator } from "../../../src/explicit/index.ts";
+import { Translator } from "../../../src/eval/temporal/translate.ts";
+import { createEvaluator } from "../../../src/eval/explicit/index.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 
 const spec = (next: string, fairness: string): string =>

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { explore } from "../../../src/engines/explore/explore.ts";
-import { silentReporter } from "../../../src/engines/report.ts";
+import { explore } from "../../../src/engines/bfs/explore.ts";
+import { silentReporter } from "../../../src/eval/verdict/report.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 import { plainOptions } from "../explore/plain-options.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { trueOfAll } from "../../../src/engines/liveness/index.ts";
+import { trueOfAll } from "../../../src/eval/temporal/true-of-all.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 
 const text = (formula: string): string =>

@@ -1,12 +1,12 @@
 import { expect, test, vi } from "vitest";
 import { profiledCheck, profiledExploration } from "./profiled-check.ts";
-import { cpuProfile, heaviest, heaviestOperators, summarize } from "../../../src/engines/profile/index.ts";
-import { Profiler } from "../../../src/profile/index.ts";
-import { nothingOutside } from "../../../src/outside/index.ts";
-import type { Expr } from "../../../src/ir/ir.ts";
-import { readModel } from "../../../src/model/read-model.ts";
-import { memoryHost } from "../../../src/model/memory-host.ts";
-import { check, explore } from "../../../src/run/index.ts";
+import { cpuProfile, heaviest, heaviestOperators, summarize } from "../../../src/analysis/profile/index.ts";
+import { Profiler } from "../../../src/core/profile/index.ts";
+import { nothingOutside } from "../../../src/core/outside/index.ts";
+import type { Expr } from "../../../src/core/ir/ir.ts";
+import { readModel } from "../../../src/frontend/model/read-model.ts";
+import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
+import { check, explore } from "../../../src/api/index.ts";
 import { noSpan } from "../../../src/base/span.ts";
 
 const expression = (): Expr => ({ kind: "set", elements: [], span: noSpan });

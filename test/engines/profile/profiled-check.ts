@@ -1,9 +1,9 @@
 import { checkBounded } from "../../../src/engines/bmc/index.ts";
-import { explore } from "../../../src/engines/explore/explore.ts";
-import { type Profile, summarize } from "../../../src/engines/profile/index.ts";
-import { silentReporter } from "../../../src/engines/report.ts";
-import type { Expr } from "../../../src/ir/ir.ts";
-import { Profiler } from "../../../src/profile/index.ts";
+import { explore } from "../../../src/engines/bfs/explore.ts";
+import { type Profile, summarize } from "../../../src/analysis/profile/index.ts";
+import { silentReporter } from "../../../src/eval/verdict/report.ts";
+import type { Expr } from "../../../src/core/ir/ir.ts";
+import { Profiler } from "../../../src/core/profile/index.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 import { plainOptions } from "../explore/plain-options.ts";
 

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
-import type { InductReport } from "../../../src/engines/induct/check-inductive.ts";
-import type { Certificate } from "../../../src/engines/prove/certificate-module.ts";
+import type { InductReport } from "../../../src/certificate/induction/check-inductive.ts";
+import type { Certificate } from "../../../src/certificate/invariant/certificate-module.ts";
 import { type Proving, provingOf } from "./prove-text.ts";
 
 const file = (path: string): string =>

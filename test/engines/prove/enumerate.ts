@@ -1,8 +1,8 @@
-import { createEvaluator } from "../../../src/explicit/evaluator.ts";
-import { checksOf } from "../../../src/ir/checks-of.ts";
-import type { NamedExpr, Problem } from "../../../src/ir/ir.ts";
-import { printValue } from "../../../src/value/print.ts";
-import type { Value } from "../../../src/value/value.ts";
+import { createEvaluator } from "../../../src/eval/explicit/evaluator.ts";
+import { checksOf } from "../../../src/core/ir/checks-of.ts";
+import type { NamedExpr, Problem } from "../../../src/core/ir/ir.ts";
+import { printValue } from "../../../src/core/value/print.ts";
+import type { Value } from "../../../src/core/value/value.ts";
 import { attempt } from "../attempt.ts";
 
 /** What a breadth-first enumeration says: nothing bad is reachable, the steps of a shortest behaviour to something bad,

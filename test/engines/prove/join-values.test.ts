@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { type Cube, bitLiteral, bitOf, isPositive, sortCube } from "../../../src/engines/prove/cube.ts";
-import { joinValues } from "../../../src/engines/prove/join-values.ts";
-import { createMachine } from "../../../src/symbolic/index.ts";
-import { buildSystem } from "../../../src/system/build-system.ts";
+import { type Cube, bitLiteral, bitOf, isPositive, sortCube } from "../../../src/transforms/finite-domains/cube.ts";
+import { joinValues } from "../../../src/certificate/invariant/join-values.ts";
+import { createMachine } from "../../../src/eval/symbolic/index.ts";
+import { buildSystem } from "../../../src/transforms/finite-domains/build-system.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 
 const spec = `---- MODULE Spec ----

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { memoryHost } from "../../../src/model/memory-host.ts";
-import { readModel } from "../../../src/model/read-model.ts";
-import { explore } from "../../../src/run/explore.ts";
-import { prove } from "../../../src/run/prove.ts";
+import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
+import { readModel } from "../../../src/frontend/model/read-model.ts";
+import { explore } from "../../../src/portfolio/commands/explore.ts";
+import { prove } from "../../../src/portfolio/commands/prove.ts";
 
 /** Two lamps, each of which somebody may switch, and a counter that goes around. */
 const spec = `---- MODULE Lamps ----

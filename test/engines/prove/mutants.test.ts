@@ -1,11 +1,11 @@
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
-import { EvaluationError } from "../../../src/explicit/evaluation-error.ts";
-import { createEvaluator } from "../../../src/explicit/evaluator.ts";
-import { checksOf } from "../../../src/ir/checks-of.ts";
-import type { NamedExpr } from "../../../src/ir/ir.ts";
-import type { Value } from "../../../src/value/value.ts";
+import { EvaluationError } from "../../../src/eval/explicit/evaluation-error.ts";
+import { createEvaluator } from "../../../src/eval/explicit/evaluator.ts";
+import { checksOf } from "../../../src/core/ir/checks-of.ts";
+import type { NamedExpr } from "../../../src/core/ir/ir.ts";
+import type { Value } from "../../../src/core/value/value.ts";
 import { provingOf } from "./prove-text.ts";
 
 const file = (path: string): string =>

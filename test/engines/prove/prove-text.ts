@@ -1,17 +1,17 @@
-import { assemble } from "../../../src/config/assemble.ts";
-import { parseConfig } from "../../../src/config/parse-config.ts";
-import { certificateConfig } from "../../../src/answer/certificate-config.ts";
-import { recheckCertificate } from "../../../src/run/recheck-certificate.ts";
-import type { InductReport } from "../../../src/engines/induct/check-inductive.ts";
-import type { Certificate } from "../../../src/engines/prove/certificate-module.ts";
-import type { ProveReport, Turn } from "../../../src/engines/prove/prove-options.ts";
-import { prove } from "../../../src/engines/prove/prove.ts";
-import { silentReporter } from "../../../src/engines/report.ts";
-import type { Problem } from "../../../src/ir/ir.ts";
-import { lower } from "../../../src/lower/lower.ts";
-import type { Lowered } from "../../../src/lower/lowered.ts";
-import { load } from "../../../src/module/load.ts";
-import type { FileHost } from "../../../src/module/loaded.ts";
+import { assemble } from "../../../src/frontend/config/assemble.ts";
+import { parseConfig } from "../../../src/frontend/config/parse-config.ts";
+import { certificateConfig } from "../../../src/certificate/validate/certificate-config.ts";
+import { recheckCertificate } from "../../../src/certificate/validate/recheck-certificate.ts";
+import type { InductReport } from "../../../src/certificate/induction/check-inductive.ts";
+import type { Certificate } from "../../../src/certificate/invariant/certificate-module.ts";
+import type { ProveReport, Turn } from "../../../src/portfolio/proof/prove-options.ts";
+import { prove } from "../../../src/portfolio/proof/prove.ts";
+import { silentReporter } from "../../../src/eval/verdict/report.ts";
+import type { Problem } from "../../../src/core/ir/ir.ts";
+import { lower } from "../../../src/frontend/lower/lower.ts";
+import type { Lowered } from "../../../src/frontend/lower/lowered.ts";
+import { load } from "../../../src/frontend/module/load.ts";
+import type { FileHost } from "../../../src/frontend/module/loaded.ts";
 
 /** A spec as text, read as the command reads it, and what `talus prove` does with it. */
 export interface Proving {

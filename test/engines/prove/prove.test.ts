@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Verdict } from "../../../src/engines/verdict.ts";
+import type { Verdict } from "../../../src/eval/verdict/verdict.ts";
 import { provingOf } from "./prove-text.ts";
 
 /** The verdict of `prove` in a few words, and the lines of the invariant beyond the shape of the variables. */

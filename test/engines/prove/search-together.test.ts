@@ -1,17 +1,17 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import type { Circuit } from "../../../src/engines/prove/circuit.ts";
-import { ClauseLog } from "../../../src/engines/prove/clause-log.ts";
-import { bitLiteral } from "../../../src/engines/prove/cube.ts";
-import { Ic3 } from "../../../src/engines/prove/ic3.ts";
-import { Minimizer } from "../../../src/engines/prove/minimize.ts";
-import { searchTogether } from "../../../src/engines/prove/search-together.ts";
-import { noSymmetry, type Symmetry, symmetryOf } from "../../../src/engines/prove/symmetry.ts";
-import type { Problem } from "../../../src/ir/ir.ts";
+import type { Circuit } from "../../../src/engines/ic3/circuit.ts";
+import { ClauseLog } from "../../../src/engines/ic3/clause-log.ts";
+import { bitLiteral } from "../../../src/transforms/finite-domains/cube.ts";
+import { Ic3 } from "../../../src/engines/ic3/ic3.ts";
+import { Minimizer } from "../../../src/certificate/invariant/minimize.ts";
+import { searchTogether } from "../../../src/engines/ic3/search-together.ts";
+import { noSymmetry, type Symmetry, symmetryOf } from "../../../src/transforms/symmetry/symmetry-of.ts";
+import type { Problem } from "../../../src/core/ir/ir.ts";
 import { spendSeconds, workwatch } from "../../../src/runtime/index.ts";
-import { createMachine } from "../../../src/symbolic/index.ts";
-import { buildSystem } from "../../../src/system/build-system.ts";
-import type { TransitionSystem } from "../../../src/system/transition-system.ts";
+import { createMachine } from "../../../src/eval/symbolic/index.ts";
+import { buildSystem } from "../../../src/transforms/finite-domains/build-system.ts";
+import type { TransitionSystem } from "../../../src/transforms/finite-domains/transition-system.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 import { specArbitrary } from "../../fuzz/spec-arbitrary.ts";
 

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { type Cube, bitLiteral, isPositive, bitOf, sortCube } from "../../../src/engines/prove/cube.ts";
-import { Simplifier } from "../../../src/engines/prove/simplify.ts";
-import { createMachine } from "../../../src/symbolic/index.ts";
-import { buildSystem } from "../../../src/system/build-system.ts";
+import { type Cube, bitLiteral, isPositive, bitOf, sortCube } from "../../../src/transforms/finite-domains/cube.ts";
+import { Simplifier } from "../../../src/certificate/invariant/simplify.ts";
+import { createMachine } from "../../../src/eval/symbolic/index.ts";
+import { buildSystem } from "../../../src/transforms/finite-domains/build-system.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 
 const spec = '---- MODULE Spec ----\nVARIABLES x\nInit == x \\in {"a", "b", "c", "d"}\nNext == x\' = x\n====\n';

@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
-import { certificate } from "../../../src/engines/prove/certificate.ts";
-import { Ic3 } from "../../../src/engines/prove/ic3.ts";
-import { Minimizer } from "../../../src/engines/prove/minimize.ts";
-import { symmetryOf } from "../../../src/engines/prove/symmetry.ts";
-import { createMachine } from "../../../src/symbolic/index.ts";
-import { buildSystem } from "../../../src/system/build-system.ts";
+import { certificate } from "../../../src/certificate/invariant/certificate.ts";
+import { Ic3 } from "../../../src/engines/ic3/ic3.ts";
+import { Minimizer } from "../../../src/certificate/invariant/minimize.ts";
+import { symmetryOf } from "../../../src/transforms/symmetry/symmetry-of.ts";
+import { createMachine } from "../../../src/eval/symbolic/index.ts";
+import { buildSystem } from "../../../src/transforms/finite-domains/build-system.ts";
 import { provingOf } from "./prove-text.ts";
 
 /** Readers ask for books; a slip brings both together. Clauses mention values of all three sets. */

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { replayTrace } from "../../../src/engines/replay/index.ts";
-import type { Trace } from "../../../src/trace/index.ts";
-import { makeSet, makeTuple, modelValue, type Value } from "../../../src/value/index.ts";
+import { replayTrace } from "../../../src/eval/replay/index.ts";
+import type { Trace } from "../../../src/core/trace/index.ts";
+import { makeSet, makeTuple, modelValue, type Value } from "../../../src/core/value/index.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 
 const text = `---- MODULE Spec ----

@@ -1,6 +1,6 @@
 import fc from "fast-check";
-import type { Trace } from "../../../src/trace/trace.ts";
-import { makeFunction, makeRecord, makeSet, makeTuple, modelValue, type Value } from "../../../src/value/index.ts";
+import type { Trace } from "../../../src/core/trace/trace.ts";
+import { makeFunction, makeRecord, makeSet, makeTuple, modelValue, type Value } from "../../../src/core/value/index.ts";
 
 /** The trace with one value changed, at any depth, in one variable of one state. */
 export function mutatedArbitrary(trace: Trace): fc.Arbitrary<Trace> {

@@ -1,11 +1,11 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { enumerate } from "../../../src/engines/compare/index.ts";
-import { replayTrace } from "../../../src/engines/replay/index.ts";
-import { createEvaluator, EvaluationError } from "../../../src/explicit/index.ts";
-import type { Problem } from "../../../src/ir/ir.ts";
-import { fromItf, printTrace, toItf, type Trace } from "../../../src/trace/index.ts";
-import { equalValues, type Value } from "../../../src/value/index.ts";
+import { enumerate } from "../../../src/analysis/compare/index.ts";
+import { replayTrace } from "../../../src/eval/replay/index.ts";
+import { createEvaluator, EvaluationError } from "../../../src/eval/explicit/index.ts";
+import type { Problem } from "../../../src/core/ir/ir.ts";
+import { fromItf, printTrace, toItf, type Trace } from "../../../src/core/trace/index.ts";
+import { equalValues, type Value } from "../../../src/core/value/index.ts";
 import { specProblem } from "../spec-problem.ts";
 import { mutatedArbitrary } from "./mutate.ts";
 

@@ -1,10 +1,10 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { compareEngines } from "../../../src/engines/compare/compare.ts";
-import { conclusion, pointsOf } from "../../../src/engines/compare/index.ts";
-import { EvaluationError } from "../../../src/explicit/index.ts";
-import { silentReporter } from "../../../src/engines/report.ts";
-import type { Problem } from "../../../src/ir/ir.ts";
+import { compareEngines } from "../../../src/analysis/compare/compare.ts";
+import { conclusion, pointsOf } from "../../../src/analysis/compare/index.ts";
+import { EvaluationError } from "../../../src/eval/explicit/index.ts";
+import { silentReporter } from "../../../src/eval/verdict/report.ts";
+import type { Problem } from "../../../src/core/ir/ir.ts";
 import { enumerate } from "../../engines/prove/enumerate.ts";
 import { provingOf } from "../../engines/prove/prove-text.ts";
 import { problemOf } from "../problem-of.ts";

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { jsonOf } from "../../../src/log/index.ts";
-import { diskHost } from "../../../src/model/disk-host.ts";
-import { readModel } from "../../../src/model/read-model.ts";
-import { tests } from "../../../src/run/index.ts";
-import { actionText, type Trace } from "../../../src/trace/index.ts";
+import { jsonOf } from "../../../src/core/log/index.ts";
+import { diskHost } from "../../../src/frontend/model/disk-host.ts";
+import { readModel } from "../../../src/frontend/model/read-model.ts";
+import { tests } from "../../../src/api/index.ts";
+import { actionText, type Trace } from "../../../src/core/trace/index.ts";
 import { type Bugs, Cluster } from "./implementation.ts";
 
 const acceptors = ["a1", "a2", "a3"];

@@ -1,9 +1,10 @@
 import { expect, test } from "vitest";
-import { headline, refusalSentence } from "../../../src/answer/index.ts";
-import { diskHost } from "../../../src/model/disk-host.ts";
-import { memoryHost } from "../../../src/model/memory-host.ts";
-import { readModel } from "../../../src/model/read-model.ts";
-import { trace } from "../../../src/run/index.ts";
+import { headline } from "../../../src/answer/index.ts";
+import { refusalSentence } from "../../../src/api/report/index.ts";
+import { diskHost } from "../../../src/frontend/model/disk-host.ts";
+import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
+import { readModel } from "../../../src/frontend/model/read-model.ts";
+import { trace } from "../../../src/api/index.ts";
 import { type Bugs, Cluster } from "./implementation.ts";
 
 /** A run with three acceptors and three proposers, as the spec sees it: "" where it allows the log. */

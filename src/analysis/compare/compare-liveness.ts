@@ -1,0 +1,154 @@
+import { deadlineIn } from "../../runtime/index.ts";
+import { withoutChecks } from "../../core/ir/checks-of.ts";
+import type { Problem } from "../../core/ir/ir.ts";
+import type { Trace } from "../../core/trace/trace.ts";
+import { ReplayRefused } from "../../eval/verdict/confirm.ts";
+import { confirmLasso, walkOf } from "../../eval/lasso/index.ts";
+import { type CheckOptions, silentReporter } from "../../eval/verdict/report.ts";
+import type { AcceptanceOptions } from "./accepts.ts";
+import type { Engines } from "./engines.ts";
+import { type Opinion, type Opinions, opinionIn, opinionsOf } from "./opinion.ts";
+import type { PartyName, Point } from "./point.ts";
+
+/** What the checkers say of properties about whole behaviours. */
+export interface LivenessComparison {
+  readonly opinions: readonly Opinions[];
+  /** What the others say of each counterexample. */
+  readonly points: readonly Point[];
+  /** The same for the counterexamples of one more checker. */
+  readonly judge: (opinions: Opinions) => Promise<readonly Point[]>;
+  /** Whether there are few enough states for a search without a bound. */
+  readonly finite: boolean;
+}
+
+/** The engines and their limits. */
+export interface LivenessSettings {
+  readonly options: CheckOptions;
+  /** Seconds for the next part of the work; null without a time limit. */
+  readonly share: (fraction: number) => number | null;
+  readonly acceptance: () => AcceptanceOptions;
+  readonly engines: Engines;
+}
+
+/** What is said where there is no property about whole behaviours. */
+export const noLiveness: LivenessComparison = { opinions: [], points: [], judge: async () => [], finite: false };
+
+/** States of a search without a bound, at most. */
+const mostStates = 50_000;
+
+/** Asks `check` for behaviours that repeat themselves within the bound, and the explicit search for all, where the
+ *  states have an end, else for those within the bound. */
+export async function compareLiveness(problem: Problem, settings: LivenessSettings): Promise<LivenessComparison> {
+  const names = livenessNames(problem);
+  if (names.length === 0) return noLiveness;
+  const { options, share, engines } = settings;
+  const deadline = deadlineIn(share(0.2));
+  const expired = (): boolean => options.signal.aborted || deadline.expired();
+  const finite = engines.enumerate(about(problem, []), { depth: Infinity, states: mostStates, expired }).complete;
+  const opinions = [
+    await opinionsOf("check", names, async (some) => {
+      const limited = { ...options, maxErrors: 1, timeoutSeconds: share(0.4) };
+      return opinionOr(async () => (await engines.check(about(problem, some), limited, silentReporter)).verdicts, some);
+    }),
+    await opinionsOf("explore", names, async (some) => {
+      const { seed, signal, length } = options;
+      const depth = finite ? null : length;
+      const limits = { timeoutSeconds: share(0.4), memoryBytes: null, signal };
+      const asked = { ...limits, depth, workers: 1, seed, now: () => 0 };
+      return opinionOr(() => engines.liveness(about(problem, some), asked, () => {}), some);
+    }),
+  ];
+  const judge = (of: Opinions): Promise<readonly Point[]> => counterexamplePoints(problem, of, settings);
+  const points = [...(await judge(opinions[0])), ...(await judge(opinions[1]))];
+  return { opinions, points, judge, finite };
+}
+
+function livenessNames(problem: Problem): readonly string[] {
+  return [...new Set(problem.liveness.map((property) => property.name))];
+}
+
+/** The problem that is only about the properties of these names. */
+function about(problem: Problem, names: readonly string[]): Problem {
+  return {
+    ...withoutChecks(withoutChecks(problem, "required"), "possible"),
+    liveness: problem.liveness.filter(({ name }) => names.includes(name)),
+    checkDeadlock: false,
+    postcondition: null,
+    view: null,
+    symmetry: null,
+  };
+}
+
+/** A counterexample that the engine itself has refused is one, too: it is judged once more below. */
+async function opinionOr(
+  ask: () => Promise<Parameters<typeof opinionIn>[0]>,
+  names: readonly string[],
+): Promise<Opinion> {
+  try {
+    return opinionIn(await ask(), names);
+  } catch (error) {
+    if (error instanceof ReplayRefused) return { kind: "violated", trace: error.trace };
+    throw error;
+  }
+}
+
+/** A point for each counterexample: whether it is one by definition, and whether `check` accepts that of another. */
+async function counterexamplePoints(
+  problem: Problem,
+  { party, on }: Opinions,
+  settings: LivenessSettings,
+): Promise<readonly Point[]> {
+  const points: Point[] = [];
+  for (const [name, opinion] of on)
+    if (opinion.kind === "violated" && opinion.trace !== null)
+      points.push(await counterexamplePoint(problem, name, party, opinion.trace, settings));
+  return points;
+}
+
+async function counterexamplePoint(
+  problem: Problem,
+  name: string,
+  party: PartyName,
+  trace: Trace,
+  { acceptance, engines, options }: LivenessSettings,
+): Promise<Point> {
+  const judged = byDefinition(problem, name, trace, options.seed);
+  const { walk } = walkOf(trace);
+  const asked = party !== "check" && walk.states.length - 1 <= options.length;
+  const answer = asked ? await engines.accepts(problem, walk, acceptance()) : null;
+  const kinds = [judged.kind, ...(answer === null ? [] : [answer.kind])];
+  const words = { accepted: "accepted", refused: "refused", unknown: "cannot tell" };
+  const notes = [
+    ...(judged.kind === "accepted" ? [] : [judged.reason]),
+    ...(answer?.kind === "refused" ? [`check does not come to state ${answer.state + 1}`] : []),
+    ...(answer?.kind === "unknown" ? [`check: ${answer.reason}`] : []),
+  ];
+  return {
+    what: `${name}: the behaviour of ${party}`,
+    said: {
+      enumeration: words[judged.kind],
+      ...(answer === null ? {} : { check: words[answer.kind] }),
+      [party]: "found",
+    },
+    agree: kinds.includes("refused") ? false : kinds.includes("unknown") ? null : true,
+    note: notes.length === 0 ? null : notes.join("; "),
+  };
+}
+
+type Judged = { readonly kind: "accepted" } | { readonly kind: "refused" | "unknown"; readonly reason: string };
+
+/** Whether the spec allows the behaviour, and it violates the property, by the definition of its formulas. */
+function byDefinition(problem: Problem, name: string, trace: Trace, seed: number): Judged {
+  const parts = problem.liveness
+    .filter((property) => property.name === name)
+    .map((property): Judged => {
+      try {
+        const verdict = confirmLasso(problem, property, trace, seed);
+        return verdict.kind === "unknown" ? { kind: "unknown", reason: verdict.detail } : { kind: "accepted" };
+      } catch (error) {
+        if (error instanceof ReplayRefused) return { kind: "refused", reason: error.message.split("\n")[0] };
+        throw error;
+      }
+    });
+  return parts.find((p) => p.kind === "accepted") ?? parts.find((p) => p.kind === "unknown") ?? parts[0];
+}

@@ -1,0 +1,288 @@
+import { deadlineIn } from "../../runtime/index.ts";
+import { timeLimitOf } from "../../solver/solver.ts";
+import { isEncodingName } from "../../../encodings/index.ts";
+import { createLevelled, replay } from "../../eval/explicit/index.ts";
+import { withoutChecks } from "../../core/ir/checks-of.ts";
+import type { Problem } from "../../core/ir/ir.ts";
+import { type CheckLimits, isSolverName } from "../../solver/index.ts";
+import type { Trace } from "../../core/trace/trace.ts";
+import { checkAssumptions } from "../../eval/verdict/check-assumptions.ts";
+import { ReplayRefused } from "../../eval/verdict/confirm.ts";
+import type { ExploreOptions, ExploreReport } from "../../engines/bfs/explore-options.ts";
+import { type CheckOptions, type CheckReport, type Reporter, silentReporter } from "../../eval/verdict/report.ts";
+import type { AcceptanceOptions } from "./accepts.ts";
+import { compareLayers, type LayerComparison } from "./compare-layers.ts";
+import { compareLiveness, type LivenessComparison, noLiveness } from "./compare-liveness.ts";
+import { type Engines, realEngines } from "./engines.ts";
+import type { Enumeration } from "./enumerate.ts";
+import { furtherPoints } from "./further-faults.ts";
+import { type Fault, faultOf, faultText } from "./fault.ts";
+import { checkParty, enumerationParty, exploreParty, nearest, type Party } from "./party.ts";
+import type { LostState } from "./lost-state.ts";
+import { type PartyName, type Point, refusedPoint } from "./point.ts";
+import { type Opinions, opinionPoints } from "./opinion.ts";
+import { partyPoints } from "./party-points.ts";
+import { type Asked, lostByExplore, stateAlone, wayTo } from "./way-to.ts";
+
+export interface CompareOptions extends CheckOptions {
+  /** States that the enumeration makes at most. */
+  readonly states: number;
+  /** Seconds since 1970, for JavaTime. */
+  readonly now: () => number;
+}
+
+/** A counterexample of one of the parties. */
+export interface Artefact {
+  readonly name: PartyName;
+  readonly finding: string;
+  /** What it claims; null where that was not told before it was refused. */
+  readonly wrong: Fault | null;
+  readonly trace: Trace;
+}
+
+export interface Comparison {
+  readonly parties: readonly Party[];
+  /** Points beyond those that `pointsOf` makes of the parties and their opinions. */
+  readonly points: readonly Point[];
+  /** Null where there is nothing to enumerate: an assumption is false, or there is no Next. */
+  readonly enumeration: Enumeration | null;
+  readonly artefacts: readonly Artefact[];
+  readonly liveness: LivenessComparison;
+  /** The first state that only one checker has; null where none is known. */
+  readonly lost: LostState | null;
+  /** A way to a state that one checker misses, by the one that has found it. Cost: that of a search. */
+  readonly wayTo: (lost: LostState) => Promise<Trace>;
+  readonly stats: CheckReport["stats"];
+}
+
+/** What another checker adds to a comparison. */
+export interface Witness {
+  readonly party: Party | null;
+  readonly points: readonly Point[];
+  /** On properties about whole behaviours; null where it was not asked. */
+  readonly opinions: Opinions | null;
+}
+
+/** Everything that the checkers were compared in. */
+export function pointsOf(
+  { parties, points, liveness }: Comparison,
+  more: Witness = { party: null, points: [], opinions: null },
+): readonly Point[] {
+  return [
+    ...partyPoints(more.party === null ? parties : [...parties, more.party]),
+    ...points,
+    ...opinionPoints(more.opinions === null ? liveness.opinions : [...liveness.opinions, more.opinions]),
+    ...liveness.points,
+    ...more.points,
+  ];
+}
+
+/** Runs bounded model checking, `explore` and a small enumeration of states to the same depth and compares what they
+ *  say: the verdict, what is wrong, the length of a shortest counterexample, whether each side accepts the other's
+ *  trace, the states at small depths, and each property about whole behaviours. A state at the bound is looked at and
+ *  not expanded, by all. */
+export async function compareEngines(
+  given: Problem,
+  options: CompareOptions,
+  reporter: Reporter,
+  engines: Engines = realEngines,
+): Promise<Comparison> {
+  const problem: Problem = { ...withoutChecks(given, "possible"), liveness: [], postcondition: null };
+  if (checkAssumptions(problem) !== null || problem.init === null || problem.next === null)
+    return withoutBehaviour(problem, options, reporter, engines);
+  const share = sharesOf(options.timeoutSeconds);
+  const acceptance = (): AcceptanceOptions => symbolicSettings(options, share(0.4));
+  const checked = await checkOrRefusal(problem, { ...options, timeoutSeconds: share(0.4) }, reporter, engines);
+  const explored = await engines.explore(problem, exploreOptions(options, share(0.3)), reporter);
+  const enumeration = enumerateWith(problem, options, share(0.4), engines);
+  const asked: Asked = {
+    enumeration,
+    check: (question, length) =>
+      engines.check(question, { ...options, length, maxErrors: 1, timeoutSeconds: share(0.3) }, silentReporter),
+    explore: (question, onState) =>
+      engines.explore(question, { ...exploreOptions(options, share(0.3)), onState }, silentReporter),
+  };
+  const identified = problem.view !== null || problem.symmetry !== null;
+  const exploring = exploreParty(explored, enumeration, identified);
+  const lost = await lostByExplore(problem, exploring, asked);
+  const others = [enumerationParty(enumeration), lost === null ? exploring : { ...exploring, lost }];
+  const isRefused = checked instanceof ReplayRefused;
+  const layers = isRefused ? nothingAt : await compareLayers(problem, options.length, acceptance(), engines);
+  const parties = isRefused ? others : [checkParty(checked, enumeration, options.length), ...others];
+  const isAlike = !isRefused && partyPoints(parties).every((p) => p.agree !== false);
+  const further = await furtherPoints(problem, isAlike ? enumeration.findings : [], async (rest) => {
+    const known = enumerateWith(rest, options, share(0.3), engines);
+    const ofCheck = checkParty(await asked.check(rest, options.length), known, options.length);
+    const ofExplore = exploreParty(await asked.explore(rest), known, identified);
+    return { parties: [ofCheck, enumerationParty(known), ofExplore], findings: known.findings };
+  });
+  const liveness = await compareLiveness(given, { options, share, acceptance, engines });
+  return {
+    parties,
+    points: [
+      isRefused ? [refusedPoint("the trace of check", checked)] : checkTracePoint(problem, checked),
+      await explicitTracePoint(problem, enumeration, acceptance(), engines),
+      layers.points,
+      further,
+    ].flat(),
+    enumeration,
+    artefacts: [...artefactsOf(checked), ...explicitArtefacts(enumeration, explored)],
+    liveness,
+    lost: layers.lost ?? lost,
+    wayTo: (state) => wayTo(problem, state, asked),
+    stats: { ...(isRefused ? nothingSpent : checked.stats), distinct: enumeration.states.length },
+  };
+}
+
+const nothingAt: LayerComparison = { points: [], lost: null };
+const nothingSpent = { solverSeconds: 0, terms: 0 };
+
+/** Seconds for the next part of the work: so much of what is left of the time limit, null without one. */
+function sharesOf(total: number | null): (fraction: number) => number | null {
+  const { left } = deadlineIn(total);
+  return (fraction) => (total === null ? null : Math.max(0.001, (left() ?? 0) * fraction));
+}
+
+/** Assumptions, and nothing else, are judged by the same evaluator for all engines here: only TLC can say something
+ *  new. */
+async function withoutBehaviour(
+  problem: Problem,
+  options: CompareOptions,
+  reporter: Reporter,
+  engines: Engines,
+): Promise<Comparison> {
+  const {
+    verdicts: [verdict],
+    stats,
+  } = await engines.check(problem, { ...options, maxErrors: 1 }, reporter);
+  const open =
+    verdict.kind === "unknown"
+      ? verdict.detail
+      : verdict.kind === "error"
+        ? (verdict.diagnostics[0]?.message ?? "")
+        : null;
+  const party: Party = {
+    name: "check",
+    open,
+    verdict: verdict.kind,
+    wrong: null,
+    states: null,
+    distinct: null,
+    expected: [],
+  };
+  return {
+    parties: [party],
+    points: [],
+    enumeration: null,
+    artefacts: [],
+    liveness: noLiveness,
+    lost: null,
+    wayTo: stateAlone,
+    stats,
+  };
+}
+
+async function checkOrRefusal(
+  problem: Problem,
+  options: CompareOptions,
+  reporter: Reporter,
+  engines: Engines,
+): Promise<CheckReport | ReplayRefused> {
+  try {
+    return await engines.check(problem, { ...options, maxErrors: 1 }, reporter);
+  } catch (error) {
+    if (error instanceof ReplayRefused) return error;
+    throw error;
+  }
+}
+
+function exploreOptions(options: CompareOptions, timeoutSeconds: number | null): ExploreOptions {
+  const { length, seed, signal, now } = options;
+  return { depth: length, workers: 1, seed, timeoutSeconds, memoryBytes: null, signal, now };
+}
+
+function enumerateWith(
+  problem: Problem,
+  options: CompareOptions,
+  seconds: number | null,
+  engines: Engines,
+): Enumeration {
+  const deadline = deadlineIn(seconds);
+  const expired = (): boolean => options.signal.aborted || deadline.expired();
+  return engines.enumerate(problem, { depth: options.length, states: options.states, expired });
+}
+
+function symbolicSettings(options: CheckOptions, seconds: number | null): AcceptanceOptions {
+  const deadline = deadlineIn(seconds);
+  const { signal } = options;
+  const limits = (): CheckLimits => ({ signal, ...timeLimitOf(deadline) });
+  return {
+    solver: isSolverName(options.solver) ? options.solver : "auto",
+    encoding: isEncodingName(options.encoding) ? options.encoding : "mixed",
+    limits,
+  };
+}
+
+function checkTracePoint(problem: Problem, report: CheckReport): readonly Point[] {
+  const [verdict] = report.verdicts;
+  if (!("trace" in verdict) || verdict.trace.states.length === 0) return [];
+  const { evaluator, atLevel } = createLevelled(problem.program);
+  const answer = replay(problem, evaluator, verdict.trace, null, atLevel);
+  const said = { check: "found", enumeration: answer.ok ? "accepted" : answer.undecided ? "cannot tell" : "refused" };
+  return [
+    {
+      what: "the trace of check",
+      said,
+      agree: answer.ok ? true : answer.undecided ? null : false,
+      note: answer.ok ? null : answer.reason,
+    },
+  ];
+}
+
+async function explicitTracePoint(
+  problem: Problem,
+  enumeration: Enumeration,
+  settings: AcceptanceOptions,
+  engines: Engines,
+): Promise<readonly Point[]> {
+  const [finding] = nearest(enumeration.findings);
+  if (finding === undefined || finding.trace.states.length === 0) return [];
+  const answer = await engines.accepts(problem, finding.trace, settings);
+  const text = { accepted: "accepted", refused: "refused", unknown: "cannot tell" }[answer.kind];
+  const note =
+    answer.kind === "refused"
+      ? `check does not come to state ${answer.state + 1}`
+      : answer.kind === "unknown"
+        ? answer.reason
+        : null;
+  return [
+    {
+      what: "the explicit trace",
+      said: { check: text, enumeration: "found" },
+      agree: answer.kind === "unknown" ? null : answer.kind === "accepted",
+      note,
+    },
+  ];
+}
+
+function artefactsOf(checked: CheckReport | ReplayRefused): readonly Artefact[] {
+  if (!(checked instanceof ReplayRefused)) return artefactOf("check", checked);
+  return [{ name: "check", finding: "refused by the explicit evaluator", wrong: null, trace: checked.trace }];
+}
+
+function explicitArtefacts(enumeration: Enumeration, explored: ExploreReport): readonly Artefact[] {
+  const [finding] = nearest(enumeration.findings);
+  const own: readonly Artefact[] =
+    finding === undefined || finding.trace.states.length === 0
+      ? []
+      : [{ name: "enumeration", finding: faultText(finding.wrong), wrong: finding.wrong, trace: finding.trace }];
+  return [...own, ...artefactOf("explore", explored)];
+}
+
+function artefactOf(name: Artefact["name"], report: CheckReport): readonly Artefact[] {
+  const [verdict] = report.verdicts;
+  const wrong = faultOf(verdict);
+  return wrong !== null && "trace" in verdict && verdict.trace.states.length > 0
+    ? [{ name, finding: faultText(wrong), wrong, trace: verdict.trace }]
+    : [];
+}

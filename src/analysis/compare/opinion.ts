@@ -1,0 +1,120 @@
+import type { Trace } from "../../core/trace/trace.ts";
+import { walkOf } from "../../eval/lasso/index.ts";
+import type { Verdict } from "../../eval/verdict/verdict.ts";
+import { faultOf, faultText } from "./fault.ts";
+import type { PartyName, Point } from "./point.ts";
+
+/** What a checker says of a property about whole behaviours. */
+export type Opinion =
+  /** `trace`: the behaviour, where it is known. */
+  | { readonly kind: "violated"; readonly trace: Trace | null }
+  /** Of all behaviours (`steps` is null), or of those that repeat themselves within so many steps. */
+  | { readonly kind: "holds"; readonly steps: number | null }
+  /** `spent`: a limit has ended the search, as it would that for less. */
+  | { readonly kind: "open"; readonly reason: string; readonly spent?: boolean };
+
+/** What one checker says of each property, by name. */
+export interface Opinions {
+  readonly party: PartyName;
+  readonly on: ReadonlyMap<string, Opinion>;
+}
+
+/** Asks a checker about properties: about all at once, and about each alone where not all of them hold. */
+export async function opinionsOf(
+  party: PartyName,
+  names: readonly string[],
+  ask: (names: readonly string[]) => Promise<Opinion>,
+): Promise<Opinions> {
+  const together = await ask(names);
+  const on = new Map(names.map((name) => [name, together]));
+  const isFinal = together.kind === "holds" || (together.kind === "open" && together.spent === true);
+  if (!isFinal && names.length > 1) for (const name of names) on.set(name, await ask([name]));
+  return { party, on };
+}
+
+/** The opinion on the properties that verdicts are about. */
+export function opinionIn(verdicts: readonly Verdict[], names: readonly string[]): Opinion {
+  const [verdict] = verdicts;
+  if (verdict.kind === "violated" && verdict.of === "liveness") return { kind: "violated", trace: verdict.trace };
+  if (verdict.kind === "holds" && names.every((name) => verdict.temporal?.includes(name)))
+    return { kind: "holds", steps: verdict.complete ? null : verdict.depth };
+  const unknown = verdicts.find((v) => v.kind === "unknown");
+  if (unknown !== undefined) {
+    const { reason, detail } = unknown;
+    return { kind: "open", reason: detail === "" ? reason : detail, spent: reason !== "incomplete" };
+  }
+  const wrong = faultOf(verdict);
+  return { kind: "open", reason: wrong === null ? "it has no answer" : faultText(wrong) };
+}
+
+/** The behaviours that violate properties, as files name them: `check_Liveness1` for the first property. */
+export function behavioursIn(
+  all: readonly Opinions[],
+): readonly { readonly name: string; readonly finding: string; readonly trace: Trace }[] {
+  return all.flatMap(({ party, on }) =>
+    [...on].flatMap(([property, opinion], i) =>
+      opinion.kind === "violated" && opinion.trace !== null
+        ? [{ name: `${party}_Liveness${i + 1}`, finding: `liveness of ${property}`, trace: opinion.trace }]
+        : [],
+    ),
+  );
+}
+
+/** A point for each property: whether the checkers contradict each other, and whether two say the same. */
+export function opinionPoints(all: readonly Opinions[]): readonly Point[] {
+  const names = [...new Set(all.flatMap(({ on }) => [...on.keys()]))];
+  return names.map((name) => {
+    const said = all.flatMap(({ party, on }) => {
+      const opinion = on.get(name);
+      return opinion === undefined ? [] : [{ party, opinion }];
+    });
+    return {
+      what: `liveness of ${name}`,
+      said: Object.fromEntries(said.map(({ party, opinion }) => [party, opinionText(opinion)])),
+      ...judged(name, said),
+    };
+  });
+}
+
+interface Said {
+  readonly party: PartyName;
+  readonly opinion: Opinion;
+}
+
+function judged(name: string, said: readonly Said[]): Pick<Point, "agree" | "note"> {
+  for (const a of said)
+    for (const b of said)
+      if (contradict(a.opinion, b.opinion))
+        return { agree: false, note: `${a.party} says that ${name} is violated, and ${b.party} that it is not` };
+  const open = said.flatMap(({ party, opinion }) => (opinion.kind === "open" ? [`${party}: ${opinion.reason}`] : []));
+  if (open.length > 0) return { agree: null, note: open.join("; ") };
+  const violated = said.filter(({ opinion }) => opinion.kind === "violated");
+  if (said.length > 1 && violated.length !== 1) return { agree: true, note: null };
+  if (violated.length === 0) return { agree: null, note: `only ${said[0].party} has an answer` };
+  const [{ party, opinion }] = violated;
+  const steps = stepsOf(opinion);
+  const long = steps > 0 ? `, which takes ${steps} ${steps === 1 ? "step" : "steps"}` : "";
+  return { agree: null, note: `only ${party} has a counterexample${long}` };
+}
+
+/** Whether one has found a violation where the other says that there is none. */
+function contradict(a: Opinion, b: Opinion): boolean {
+  if (a.kind !== "violated" || b.kind !== "holds") return false;
+  return b.steps === null || (a.trace !== null && stepsOf(a) <= b.steps);
+}
+
+/** Steps until the behaviour of a violation repeats itself; 0 where there is none. */
+function stepsOf(opinion: Opinion): number {
+  return opinion.kind === "violated" && opinion.trace !== null ? walkOf(opinion.trace).walk.states.length - 1 : 0;
+}
+
+function opinionText(opinion: Opinion): string {
+  switch (opinion.kind) {
+    case "open":
+      return "cannot tell";
+    case "holds":
+      return opinion.steps === null ? "holds" : `no violation up to ${opinion.steps}`;
+    case "violated":
+      return "violated";
+  }
+}

@@ -1,0 +1,62 @@
+import type { Problem } from "../../core/ir/ir.ts";
+import type { Trace } from "../../core/trace/trace.ts";
+import type { Value } from "../../core/value/index.ts";
+import { ReplayRefused } from "../../eval/verdict/confirm.ts";
+import type { ExploreReport } from "../../engines/bfs/explore-options.ts";
+import type { CheckReport } from "../../eval/verdict/report.ts";
+import type { Enumeration } from "./enumerate.ts";
+import { avoiding, firstOnlyIn, type Listed, type LostState } from "./lost-state.ts";
+import type { Party } from "./party.ts";
+import { sameState } from "../../core/value/state-map.ts";
+
+/** The checkers with everything but the question fixed. */
+export interface Asked {
+  readonly check: (problem: Problem, length: number) => Promise<CheckReport>;
+  readonly explore: (
+    problem: Problem,
+    onState?: (values: readonly Value[], steps: number) => void,
+  ) => Promise<ExploreReport>;
+  readonly enumeration: Enumeration;
+}
+
+/** The first state that only one of `explore` and the enumeration has, where they count differently. Cost: that of the
+ *  search once more. */
+export async function lostByExplore(problem: Problem, party: Party, asked: Asked): Promise<LostState | null> {
+  const { distinct, open } = party;
+  if (distinct === null || open !== null || distinct.found === distinct.expected) return null;
+  const found: Listed[] = [];
+  await asked.explore(problem, (values, depth) => found.push({ values: values.slice(), depth }));
+  const { states } = asked.enumeration;
+  const variables = problem.program.variables.map((v) => v.name);
+  const surplus = firstOnlyIn(found, states);
+  const missing = firstOnlyIn(states, found);
+  if (surplus !== null && (missing === null || surplus.depth <= missing.depth))
+    return { foundBy: "explore", missedBy: "enumeration", variables, ...surplus };
+  return missing === null ? null : { foundBy: "enumeration", missedBy: "explore", variables, ...missing };
+}
+
+/** The state as a trace, where there is no way to show. */
+export const stateAlone = async ({ variables, values }: LostState): Promise<Trace> => ({
+  variables,
+  states: [{ values, action: null }],
+});
+
+/** A way to the state by the checker that has found it; the state alone where that shows none. */
+export async function wayTo(problem: Problem, lost: LostState, asked: Asked): Promise<Trace> {
+  const { foundBy, values, depth } = lost;
+  const { enumeration } = asked;
+  if (foundBy === "enumeration") {
+    const reached = enumeration.states.find((state) => sameState(state.values, values));
+    return reached === undefined ? stateAlone(lost) : enumeration.wayTo(reached);
+  }
+  if (foundBy === "TLC") return stateAlone(lost);
+  const question = avoiding(problem, values);
+  try {
+    const report = await (foundBy === "check" ? asked.check(question, depth ?? 0) : asked.explore(question));
+    const [verdict] = report.verdicts;
+    return verdict.kind === "violated" ? verdict.trace : stateAlone(lost);
+  } catch (error) {
+    if (error instanceof ReplayRefused) return error.trace;
+    throw error;
+  }
+}

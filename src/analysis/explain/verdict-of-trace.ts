@@ -1,0 +1,91 @@
+import { createLevelled, type Evaluator, EvaluationError } from "../../eval/explicit/index.ts";
+import type { Problem } from "../../core/ir/ir.ts";
+import { type ActionLabel, type Trace, unrolled } from "../../core/trace/index.ts";
+import { equalValues, type Value } from "../../core/value/index.ts";
+import { errorVerdict } from "../../eval/verdict/error-verdict.ts";
+import { limitVerdict } from "../../eval/verdict/limit-verdict.ts";
+import { replayTrace, type TraceReplay, type Violation } from "../../eval/replay/index.ts";
+import type { Counterexample, Verdict } from "../../eval/verdict/verdict.ts";
+
+/** What a trace of the spec shows: the first error in it, with the trace up to there and its steps named; null for
+ *  none. A trace that is not one of the spec's is returned as the replay says. */
+export type TraceVerdict =
+  | { readonly kind: "error"; readonly verdict: Counterexample }
+  | { readonly kind: "fine" }
+  /** A limit of Talus kept a property or Next from having a value, and nothing else is wrong. */
+  | { readonly kind: "unknown"; readonly verdict: Verdict }
+  | { readonly kind: "refused"; readonly replay: Exclude<TraceReplay, { kind: "accepted" }> };
+
+/** Judges a trace with the explicit evaluator, as TLC would judge its states in their order. */
+export function verdictOfTrace(problem: Problem, trace: Trace): TraceVerdict {
+  const replay = replayTrace(problem, trace);
+  if (replay.kind !== "accepted") return { kind: "refused", replay };
+  const { evaluator, atLevel } = createLevelled(problem.program);
+  const named: Trace = {
+    ...trace,
+    states: trace.states.map((s, i) => {
+      atLevel(i);
+      return i === 0 || s.action !== null
+        ? s
+        : { ...s, action: actionOf(problem, evaluator, trace.states[i - 1].values, s.values) };
+    }),
+  };
+  const wrong = replay.violations.filter((v) => v.diagnostic?.limit !== true);
+  const [live] = wrong.filter((v) => v.of === "liveness");
+  const first = wrong
+    .filter((v) => v.of !== "liveness")
+    .reduce<Violation | null>((a, b) => (a === null || b.state < a.state ? b : a), null);
+  if (first !== null) {
+    const upTo: Trace = { variables: named.variables, states: unrolled(named).states.slice(0, first.state + 1) };
+    const { of, property, check, diagnostic } = first;
+    if (diagnostic === null)
+      return { kind: "error", verdict: { kind: "violated", of, property, conjunct: null, trace: upTo } };
+    const verdict = errorVerdict(check, diagnostic, upTo);
+    return verdict.kind === "unknown" ? { kind: "unknown", verdict } : { kind: "error", verdict };
+  }
+  if (live !== undefined)
+    return {
+      kind: "error",
+      verdict: { kind: "violated", of: "liveness", property: live.property, conjunct: null, trace: named },
+    };
+  atLevel(trace.states.length);
+  const end = atEnd(problem, evaluator, named);
+  if (end !== null && end.kind !== "unknown") return { kind: "error", verdict: end };
+  const limit = replay.violations.find((v) => v.diagnostic?.limit === true) ?? null;
+  const unknown = limit?.diagnostic
+    ? limitVerdict(limit.diagnostic, limit.state - 1, `${limit.property} was not checked: `)
+    : end;
+  return unknown === null ? { kind: "fine" } : { kind: "unknown", verdict: unknown };
+}
+
+/** Whether the last state has no successor, or none that can be evaluated. */
+function atEnd(problem: Problem, evaluator: Evaluator, trace: Trace): Counterexample | ReturnType<typeof limitVerdict> {
+  const { next } = problem;
+  if (next === null) return null;
+  try {
+    const successors = evaluator.successors(next, trace.states[trace.states.length - 1].values);
+    return successors.length === 0 && problem.checkDeadlock ? { kind: "deadlock", trace } : null;
+  } catch (error) {
+    if (!(error instanceof EvaluationError)) throw error;
+    return errorVerdict(null, error.diagnostic, trace);
+  }
+}
+
+/** The action of a step; null where listing the successors fails before it comes to this one. */
+function actionOf(
+  problem: Problem,
+  evaluator: Evaluator,
+  from: readonly Value[],
+  to: readonly Value[],
+): ActionLabel | null {
+  if (problem.next === null) return null;
+  try {
+    return (
+      evaluator.successors(problem.next, from).find((s) => s.values.every((v, i) => equalValues(v, to[i])))?.action ??
+      null
+    );
+  } catch (error) {
+    if (error instanceof EvaluationError) return null;
+    throw error;
+  }
+}

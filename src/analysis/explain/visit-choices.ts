@@ -1,0 +1,38 @@
+import type { Part } from "../../frontend/config/part.ts";
+import { isOfLibrary } from "./because.ts";
+import { type Label, visitActions } from "./disabled.ts";
+import { evaluate, type Scene } from "./scene.ts";
+import { speaksOfNext } from "./speaks-of-next.ts";
+
+/** Visits actions as `visitActions` does, and tells those apart that have a condition in common: of `P /\ (A \/ B)` the
+ *  actions are `P /\ A` and `P /\ B`, unless `P` is false. */
+export function visitChoices(scene: Scene, part: Part, label: Label, visit: (part: Part, label: Label) => void): void {
+  visitActions(scene, part, label, (action, named) => {
+    const { expr, frames } = action;
+    const items = expr.kind === "and" ? expr.items : [];
+    const at = items.findIndex((item) => isChoice(scene, { expr: item, frames }));
+    const isOpen = items.slice(0, at).every((e) => isPossible(scene, { expr: e, frames }));
+    if (at < 0 || !isOpen) return visit(action, named);
+    visitChoices(scene, { expr: items[at], frames }, named, ({ expr: chosen, frames: scope }, inner) => {
+      const conjuncts = items.toSpliced(at, 1, ...(chosen.kind === "and" ? chosen.items : [chosen]));
+      const together: Part = {
+        expr: { kind: "and", items: conjuncts, span: expr.span },
+        frames: [...new Set([...frames, ...scope])],
+      };
+      visit(together, inner);
+    });
+  });
+}
+
+/** Whether nothing is known that makes the part false. */
+function isPossible(scene: Scene, part: Part): boolean {
+  return speaksOfNext(scene.program, part) || evaluate(scene, part) === true;
+}
+
+/** Whether a part says that one of several actions is taken. */
+function isChoice(scene: Scene, part: Part): boolean {
+  const { expr } = part;
+  if (expr.kind === "or" || expr.kind === "exists") return speaksOfNext(scene.program, part);
+  if (expr.kind !== "apply" || expr.arguments.length > 0 || isOfLibrary(scene, expr)) return false;
+  return scene.program.definitions[expr.definition].body.kind === "or" && speaksOfNext(scene.program, part);
+}

@@ -1,0 +1,96 @@
+import { createLevelled, type Levelled, type Successor } from "../../eval/explicit/index.ts";
+import type { Expr, Problem } from "../../core/ir/ir.ts";
+import { keyOf, namedActions } from "../../eval/problem/named-actions.ts";
+import { sameState } from "../../core/value/state-map.ts";
+import { type Branch, branchesOf } from "./branches.ts";
+import type { CoverGoal, Goal } from "./goal.ts";
+import { type Found, stepsTo, type Way } from "./state-graph.ts";
+
+/** Knows what there is to cover, and a shortest way to all that was covered so far. */
+export class Judge {
+  readonly goals: Goal[];
+  readonly found = new Map<Goal, readonly Way[]>();
+  readonly #kind: CoverGoal;
+  readonly #byKey = new Map<string, Goal>();
+  readonly #branches: readonly (Branch & { readonly levelled: Levelled })[];
+  readonly #next: Expr;
+  /** Names that steps can have. */
+  readonly #names: ReadonlySet<string>;
+  /** Of each branch, the steps that are left without it, from the state that was looked at last. */
+  readonly #left = new Map<Levelled, { readonly from: Found; readonly steps: readonly Successor[] }>();
+
+  constructor({ program }: Problem, next: Expr, kind: CoverGoal) {
+    this.#kind = kind;
+    this.#next = next;
+    const branches = kind === "branches" ? branchesOf(program, next) : [];
+    this.#branches = branches.map((branch) => ({ ...branch, levelled: createLevelled(branch.without) }));
+    this.goals = branches.map(({ goal }) => goal);
+    const actions = namedActions(program, next);
+    this.#names = new Set(actions.map(({ name }) => name));
+    for (const second of kind === "branches" ? [] : actions)
+      for (const first of kind === "pairs" ? actions : [null]) this.#goalOf(first, second);
+  }
+
+  get isDone(): boolean {
+    return this.found.size === this.goals.length;
+  }
+
+  /** Looks at a step that the search has found, with the steps around it. */
+  look(way: Way): void {
+    if (this.#kind !== "pairs") return this.#note([way]);
+    for (const before of way.from.before.values()) this.#note([before, way]);
+    for (const after of way.to.after.values()) this.#note([way, after]);
+  }
+
+  /** All goals that steps in a row cover. */
+  coveredBy(steps: readonly Way[]): readonly Goal[] {
+    return [...new Set(steps.flatMap((way, i) => this.#goalsAt(way, steps[i - 1] ?? null, () => true)))];
+  }
+
+  #note(steps: readonly Way[]): void {
+    const length = steps[0].from.depth + steps.length;
+    const isBetter = (goal: Goal): boolean => length < (this.found.get(goal)?.length ?? Infinity);
+    const [last, before = null] = [...steps].reverse();
+    for (const goal of this.#goalsAt(last, before, isBetter)) this.found.set(goal, stepsTo(steps));
+  }
+
+  /** The goals that a step covers after the one before it, of those that are wanted. */
+  #goalsAt(way: Way, before: Way | null, isWanted: (goal: Goal) => boolean): readonly Goal[] {
+    if (this.#kind === "branches")
+      return this.#branches.flatMap(({ goal, levelled }) =>
+        isWanted(goal) && this.#mayTake(way, goal) && this.#needs(way, levelled) ? [goal] : [],
+      );
+    if (this.#kind === "pairs" && before === null) return [];
+    const goal = this.#goalOf(this.#kind === "pairs" ? (before?.action ?? null) : null, way.action);
+    return isWanted(goal) ? [goal] : [];
+  }
+
+  /** A branch of an action belongs to its steps alone; one of an operator inside may belong to any. */
+  #mayTake({ action }: Way, { name }: Goal): boolean {
+    return action.name === name || !this.#names.has(name);
+  }
+
+  /** Whether there is no such step without the branch. */
+  #needs({ from, to, action }: Way, levelled: Levelled): boolean {
+    let left = this.#left.get(levelled);
+    if (left?.from !== from) {
+      levelled.atLevel(from.depth + 1);
+      left = { from, steps: levelled.evaluator.successors(this.#next, from.values) };
+      this.#left.set(levelled, left);
+    }
+    return !left.steps.some((one) => one.action.name === action.name && sameState(one.values, to.values));
+  }
+
+  /** The goal for an action, or for a pair. An action whose name only a step tells is a new one. */
+  #goalOf(first: Way["action"] | null | Named, second: Named): Goal {
+    const key = `${first === null ? "" : keyOf(first)} ${keyOf(second)}`;
+    const known = this.#byKey.get(key);
+    if (known !== undefined) return known;
+    const goal = { name: second.name, after: first?.name ?? null, span: second.span };
+    this.#byKey.set(key, goal);
+    this.goals.push(goal);
+    return goal;
+  }
+}
+
+type Named = Pick<Way["action"], "name" | "span">;

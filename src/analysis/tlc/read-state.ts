@@ -1,0 +1,99 @@
+import type { ExprNode } from "../../frontend/syntax/index.ts";
+import { parseExpression } from "../../frontend/syntax/index.ts";
+import {
+  makeFunction,
+  makeInteger,
+  makeRecord,
+  makeSet,
+  makeTuple,
+  modelValue,
+  type Value,
+} from "../../core/value/index.ts";
+
+/** The values of `variables` in a state as TLC prints it, a conjunct `x = 1` for each; null where one is missing, or
+ *  written in a form that no state of a finite model has. */
+export function readState(text: string, variables: readonly string[]): readonly Value[] | null {
+  const { expression } = parseExpression(text, "<TLC>");
+  const conjuncts = expression?.kind === "junction" ? expression.items : expression === null ? [] : [expression];
+  const values = new Map<string, Value>();
+  for (const conjunct of conjuncts) {
+    if (conjunct.kind !== "operator-application" || conjunct.operator.text !== "=") return null;
+    const [left, right] = conjunct.arguments;
+    const [name, value] = [nameIn(left), valueOf(right)];
+    if (name === null || value === null) return null;
+    values.set(name, value);
+  }
+  return all(variables.map((name) => values.get(name) ?? null));
+}
+
+/** The states in a file that `-dump` writes; null where one cannot be read. */
+export function readDump(text: string, variables: readonly string[]): readonly (readonly Value[])[] | null {
+  const states = text.split(/^State \d+:\n/m).slice(1);
+  return all(states.map((state) => readState(state, variables)));
+}
+
+function nameIn(e: ExprNode): string | null {
+  return e.kind === "name" && e.path.length === 1 ? e.path[0].name.text : null;
+}
+
+function all<T>(items: readonly (T | null)[]): readonly T[] | null {
+  const present = items.filter((item) => item !== null);
+  return present.length === items.length ? present : null;
+}
+
+/** The value that a text says without any definition: a name is a model value. */
+function valueOf(e: ExprNode): Value | null {
+  switch (e.kind) {
+    case "number":
+      return makeInteger(BigInt(e.text));
+    case "string":
+    case "boolean":
+      return e.value;
+    case "name": {
+      const name = nameIn(e);
+      return name === null ? null : modelValue(name);
+    }
+    case "set": {
+      const elements = all(e.elements.map(valueOf));
+      return elements === null ? null : makeSet(elements);
+    }
+    case "tuple": {
+      const elements = all(e.elements.map(valueOf));
+      return elements === null ? null : makeTuple(elements);
+    }
+    case "record": {
+      const values = all(e.fields.map((field) => valueOf(field.value)));
+      return values === null ? null : makeRecord(e.fields.map(({ name }, i) => [name.text, values[i]]));
+    }
+    case "operator-application":
+      return applied(e);
+    default:
+      return null;
+  }
+}
+
+/** `-3`, `1..3`, and functions: `(a :> 1 @@ b :> 2)`. */
+function applied(e: Extract<ExprNode, { kind: "operator-application" }>): Value | null {
+  const { operator, arguments: operands } = e;
+  if (operator.text === "@@" || operator.text === ":>") {
+    const pairs = pairsOf(e);
+    return pairs === null ? null : makeFunction(pairs);
+  }
+  const numbers = all(operands.map(valueOf)) ?? [];
+  const [first, last] = numbers;
+  if (operator.text === "-." && typeof first === "number") return makeInteger(-first);
+  if (operator.text !== ".." || typeof first !== "number" || typeof last !== "number") return null;
+  return makeSet(Array.from({ length: Math.max(0, last - first + 1) }, (_, i) => first + i));
+}
+
+function pairsOf(e: ExprNode): readonly (readonly [Value, Value])[] | null {
+  if (e.kind !== "operator-application") return null;
+  const [left, right] = e.arguments;
+  if (e.operator.text === "@@") {
+    const pairs = [pairsOf(left), pairsOf(right)];
+    return all(pairs)?.flat() ?? null;
+  }
+  if (e.operator.text !== ":>") return null;
+  const pair = all([valueOf(left), valueOf(right)]);
+  return pair === null ? null : [[pair[0], pair[1]]];
+}

@@ -1,0 +1,70 @@
+import { isList, isObject, type Json, type LogLine } from "../../core/log/index.ts";
+import type { Program } from "../../core/ir/ir.ts";
+import type { ActionLabel } from "../../core/trace/index.ts";
+import { printValue } from "../../core/value/index.ts";
+import { hashOf, StateMap } from "../../core/value/state-map.ts";
+import { isNamed } from "./fits.ts";
+import type { Candidate } from "./follower.ts";
+
+/** Of the states that a behaviour may be in before a line, or after it, the nearest to what the line speaks of, each once.
+ *  A step that a log leaves out matters for the next line mostly because it is about the same process, round or key: so
+ *  the distance is the number of arguments, of all such steps since the line before, that are not those of the line: by
+ *  name, or where its action has no such parameter, by what the line mentions. */
+export function nearestStates(
+  program: Program,
+  line: LogLine,
+  states: readonly Candidate[],
+  width: number,
+): readonly Candidate[] {
+  const named = argumentsOf(program, line);
+  const said = wordsOf([line.arguments, line.process, ...Object.values(line.values)]);
+  const isStrange = ({ name, value }: ActionLabel["arguments"][number]): boolean => {
+    const text = printValue(value);
+    return named.has(name) ? named.get(name) !== text : !said.has(text);
+  };
+  const strange = ({ action }: Candidate): number => action?.arguments.filter(isStrange).length ?? 0;
+  const distanceOf = (candidate: Candidate): number => {
+    let distance = 0;
+    for (let at: Candidate | null = candidate; at !== null && at.line === null; at = at.before) distance += strange(at);
+    return distance;
+  };
+  const sorted = states
+    .map((state) => ({ state, distance: distanceOf(state), order: hashOf(state.values) }))
+    .sort((a, b) => a.distance - b.distance || a.order - b.order);
+  const kept = new StateMap<Candidate>();
+  for (const { state } of sorted) {
+    if (kept.size === width) break;
+    if (kept.get(state.values) === undefined) kept.set(state.values, state);
+  }
+  return [...kept.entries()].map(([, state]) => state);
+}
+
+/** The arguments that a line gives its action, as text by the names of the parameters. */
+export function argumentsOf({ definitions }: Program, line: LogLine): ReadonlyMap<string, string> {
+  const said = line.arguments;
+  if (isObject(said)) return new Map(Object.entries(said).map(([name, one]) => [name, String(one)]));
+  const action = definitions.find((d) => line.action !== null && isNamed(line, d));
+  return new Map(
+    isList(said)
+      ? said.flatMap((one, i) => {
+          const parameter = action?.parameters.at(i);
+          return parameter === undefined ? [] : [[parameter.name, String(one)] as const];
+        })
+      : [],
+  );
+}
+
+/** Everything that a part of a line mentions, as text. */
+function wordsOf(said: readonly Json[]): ReadonlySet<string> {
+  const words = new Set<string>();
+  const add = (json: Json): void => {
+    if (isList(json)) return json.forEach(add);
+    if (!isObject(json)) return void words.add(String(json));
+    for (const [key, inner] of Object.entries(json)) {
+      words.add(key);
+      add(inner);
+    }
+  };
+  said.forEach(add);
+  return words;
+}

@@ -1,0 +1,47 @@
+import type { DefId, Definition, Expr, Program } from "../../core/ir/ir.ts";
+
+/** A program and a next-state relation without the disjuncts that do not lead to a wanted action, so that its steps are
+ *  those of this action, and cheaper to list. Steps keep their labels. */
+export function onlyActions(
+  program: Program,
+  next: Expr,
+  isWanted: (definition: Definition) => boolean,
+): { readonly program: Program; readonly next: Expr } {
+  const definitions: Definition[] = [...program.definitions];
+  const copies = new Map<DefId, DefId | null>(); // null: leads to none; also while it is looked at
+  /** The part with the wanted disjuncts alone; null where it has none. */
+  const prune = (e: Expr): Expr | null => {
+    switch (e.kind) {
+      case "or": {
+        const items = e.items.flatMap((item) => prune(item) ?? []);
+        return items.length === 0 ? null : { ...e, items };
+      }
+      case "and": {
+        const [only, ...others] = e.items;
+        const inside = others.length === 0 ? prune(only) : null;
+        return inside === null ? null : { ...e, items: [inside] };
+      }
+      case "exists": {
+        const body = prune(e.body);
+        return body === null ? null : { ...e, body };
+      }
+      case "apply": {
+        const definition = definitions[e.definition];
+        if (isWanted(definition)) return e;
+        if (!copies.has(e.definition)) {
+          copies.set(e.definition, null);
+          const body = prune(definition.body);
+          const id = definitions.length as DefId; // ids are indices
+          if (body !== null) copies.set(e.definition, id);
+          if (body !== null) definitions.push({ ...definition, id, body });
+        }
+        const copy = copies.get(e.definition) ?? null;
+        return copy === null ? null : { ...e, definition: copy };
+      }
+      default:
+        return null;
+    }
+  };
+  const pruned = prune(next);
+  return pruned === null ? { program, next } : { program: { ...program, definitions }, next: pruned };
+}

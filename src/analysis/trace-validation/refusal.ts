@@ -1,0 +1,148 @@
+import { nearest } from "../../base/nearest.ts";
+import type { Sources } from "../../core/diagnostic/index.ts";
+import type { Problem } from "../../core/ir/ir.ts";
+import { actionsOf, type LogLine } from "../../core/log/index.ts";
+import { type ActionLabel, actionText, placeText } from "../../core/trace/index.ts";
+import { equalValues, printValue, type Value, valueAt } from "../../core/value/index.ts";
+import { type DisabledAction, disabledActions, type Label, makeScene } from "../explain/index.ts";
+import { fitsLabel, isNamed, misfitsOfState, type StateMisfit } from "./fits.ts";
+import type { Candidate } from "./follower.ts";
+import { argumentsOf } from "./nearest-states.ts";
+
+/** Why no behaviour that fits the lines before a line fits this one, too. Of several ways to fail, the nearest. */
+export interface Refusal {
+  readonly line: LogLine;
+  readonly reason: /** The spec has no such action; `near`: names that may be meant. */
+    | { readonly kind: "unknown action"; readonly name: string; readonly near: readonly string[] }
+    /** The step is possible and leads to other values. `action` null: it is about the initial state. */
+    | { readonly kind: "values"; readonly action: ActionLabel | null; readonly misfits: readonly StateMisfit[] }
+    /** The action is possible with other arguments only: `Send(n1, n2)`. */
+    | { readonly kind: "arguments"; readonly possible: readonly string[] }
+    | { readonly kind: "disabled"; readonly action: DisabledAction }
+    /** There is no step at all. */
+    | { readonly kind: "no step" };
+  /** Steps that would lead to the values of the line, up to three. */
+  readonly instead: readonly string[];
+  /** When the places that the reason looks at became what they are. */
+  readonly since: readonly Since[];
+}
+
+/** `text`: `term[s2] = 2`; `candidate`: the step that made it so. */
+export interface Since {
+  readonly text: string;
+  readonly candidate: Candidate;
+}
+
+/** States from which the step is looked for, at most. */
+const looked = 200;
+
+/** Where a line was tried. `level`: lines before it. */
+export interface FollowContext {
+  readonly problem: Problem;
+  readonly sources: Sources;
+  readonly level: number;
+}
+
+/** `states`: those in which the line was tried, the ones right after the line before first. */
+export function refusalOf(
+  context: FollowContext,
+  line: LogLine,
+  states: readonly Candidate[],
+  successors: (from: Candidate) => readonly Candidate[],
+): Refusal {
+  const { problem, level } = context;
+  const unknown = unknownAction(problem, line);
+  if (unknown !== null) return { line, reason: unknown, instead: [], since: [] };
+  if (level === 0 && line.action === "Init") return ofInitialState(problem, line, states);
+  const steps = states.slice(0, looked).flatMap(successors);
+  const instead = insteadOf(problem, line, steps);
+  const named = steps.filter((c) => c.action !== null && isNamed(line, c.action));
+  const exact = named.filter((c) => c.action !== null && fitsLabel(c.values, line, c.action));
+  if (exact.length > 0) {
+    const judged = exact.map((to) => ({ to, misfits: misfitsOfState(problem, to.values, line) }));
+    const { to, misfits } = judged.reduce((a, b) => (b.misfits.length < a.misfits.length ? b : a));
+    const since = misfits
+      .flatMap((p) => (p.value === null ? [] : sinceWhen(problem, to, p.variable, p.path)))
+      .filter(({ candidate }) => candidate !== to);
+    return { line, reason: { kind: "values", action: to.action, misfits }, instead, since };
+  }
+  if (named.length > 0) {
+    const possible = [...new Set(named.flatMap((c) => (c.action === null ? [] : [actionText(c.action)])))];
+    return { line, reason: { kind: "arguments", possible }, instead, since: [] };
+  }
+  const disabled = nearestDisabled(context, line, states);
+  if (disabled === null) return { line, reason: { kind: "no step" }, instead, since: [] };
+  const { action, from } = disabled;
+  const since = action.reads.flatMap((r) => (r.primed ? [] : sinceWhen(problem, from, r.variable, r.path)));
+  return { line, reason: { kind: "disabled", action }, instead, since };
+}
+
+function unknownAction({ program }: Problem, line: LogLine): Refusal["reason"] | null {
+  const names = program.definitions.filter((d) => d.level === 2).map((d) => d.name);
+  const isKnown = (name: string): boolean =>
+    name === "Init" || names.some((n) => isNamed({ action: name }, { name: n }));
+  const said = actionsOf(line);
+  if (said.length === 0 || said.some(isKnown)) return null;
+  return { kind: "unknown action", name: said[0], near: nearest(said[0], names).slice(0, 2) };
+}
+
+function ofInitialState(problem: Problem, line: LogLine, states: readonly Candidate[]): Refusal {
+  const all = states.map((c) => misfitsOfState(problem, c.values, line));
+  const nearestOnes = all.length === 0 ? [] : all.reduce((a, b) => (b.length < a.length ? b : a));
+  return { line, reason: { kind: "values", action: null, misfits: nearestOnes }, instead: [], since: [] };
+}
+
+/** Steps of other actions, or with other arguments, that lead to the values of the line, where it has some. */
+function insteadOf(problem: Problem, line: LogLine, steps: readonly Candidate[]): readonly string[] {
+  if (line.action === null || Object.keys(line.values).length === 0) return [];
+  const fitting = steps.filter((c) => misfitsOfState(problem, c.values, line).length === 0);
+  return [...new Set(fitting.flatMap((c) => (c.action === null ? [] : [actionText(c.action)])))].slice(0, 3);
+}
+
+interface NearestDisabled {
+  readonly action: DisabledAction;
+  readonly from: Candidate;
+}
+
+/** What keeps the action of the line from having a step, in the state where it comes nearest to one: with the arguments and the
+ *  process of the line, if there is such a choice. */
+function nearestDisabled(
+  { problem: { program, next }, sources, level }: FollowContext,
+  line: LogLine,
+  states: readonly Candidate[],
+): NearestDisabled | null {
+  if (next === null || line.action === null) return null;
+  const process = typeof line.process === "string" || typeof line.process === "number" ? String(line.process) : null;
+  const isText = (text: string, said: string): boolean => text === said || text === `"${said}"`;
+  const isTaken = (args: readonly string[]): boolean => process === null || args.some((text) => isText(text, process));
+  const given = argumentsOf(program, line);
+  const parameters = program.definitions.find((d) => isNamed(line, d))?.parameters ?? [];
+  const isMeant = (args: readonly string[]): boolean =>
+    args.every((text, i) => isText(text, given.get(parameters.at(i)?.name ?? "") ?? text));
+  const those = (wanted: (args: readonly string[]) => boolean): readonly NearestDisabled[] =>
+    states.slice(0, 10).flatMap((from) => {
+      const scene = makeScene(program, sources, from.values, null, level + 1);
+      const isWanted = (label: Label): boolean => isNamed(line, label) && wanted(label.arguments);
+      return disabledActions(scene, { expr: next, frames: [] }, isWanted).map((action) => ({ action, from }));
+    });
+  for (const wanted of [(args: readonly string[]) => isTaken(args) && isMeant(args), isTaken, () => true]) {
+    const found = those(wanted);
+    if (found.length > 0) return found.reduce((a, b) => (b.action.passed > a.action.passed ? b : a));
+  }
+  return null;
+}
+
+/** The step that gave a place the value that it has in the state `to`; nothing where it always had it, or where that is
+ *  too long ago. */
+function sinceWhen({ program }: Problem, to: Candidate, variable: number, path: readonly Value[]): readonly Since[] {
+  const value = valueAt(to.values[variable], path);
+  if (value === undefined) return [];
+  let at = to;
+  while (at.before !== null && isSame(valueAt(at.before.values[variable], path), value)) at = at.before;
+  if (at.before === null) return [];
+  return [{ text: `${placeText(program.variables[variable].name, path)} = ${printValue(value)}`, candidate: at }];
+}
+
+function isSame(a: Value | undefined, b: Value): boolean {
+  return a !== undefined && equalValues(a, b);
+}

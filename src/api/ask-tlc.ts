@@ -1,0 +1,79 @@
+import {
+  type Enumeration,
+  firstOnlyIn,
+  type LostState,
+  type Opinion,
+  type Opinions,
+  opinionsOf,
+  type Party,
+} from "../analysis/compare/index.ts";
+import type { Problem } from "../core/ir/ir.ts";
+import {
+  type BoundedContext,
+  livenessModel,
+  readDump,
+  readState,
+  type TlcAnswer,
+  type TlcLasso,
+  type TlcModel,
+} from "../analysis/tlc/index.ts";
+import type { Trace } from "../core/trace/index.ts";
+
+export type RunTlc = (asked: TlcModel) => Promise<TlcAnswer>;
+
+/** What TLC gets of a model, whatever it is asked. */
+export type TlcContext = Omit<BoundedContext, "invariants" | "checkDeadlock" | "properties">;
+
+/** What TLC says of properties about whole behaviours, in a run of its own without a bound. `nameOf`: how a property is
+ *  called in TLC's configuration. */
+export function opinionsOfTlc(
+  problem: Problem,
+  names: readonly string[],
+  { nameOf, ...context }: TlcContext & { readonly nameOf: (name: string) => string },
+  run: RunTlc,
+): Promise<Opinions> {
+  const variables = problem.program.variables.map((v) => v.name);
+  return opinionsOf("TLC", names, async (some): Promise<Opinion> => {
+    const answer = await run(livenessModel({ ...context, properties: some.map(nameOf) }));
+    if (answer.kind === "missing") return { kind: "open", reason: answer.reason };
+    if (answer.kind === "stopped") return { kind: "open", reason: "it did not end in time", spent: true };
+    const { verdict, text, lasso } = answer.run;
+    if (verdict.kind === "holds") return { kind: "holds", steps: null };
+    if (verdict.kind !== "violated") return { kind: "open", reason: text.split("\n").slice(0, 3).join(" ") };
+    if (verdict.of !== "liveness") return { kind: "open", reason: "it reports the safety part of the property" };
+    return { kind: "violated", trace: lasso === null ? null : traceOf(lasso, variables) };
+  });
+}
+
+function traceOf({ states, loop }: TlcLasso, variables: readonly string[]): Trace | null {
+  const read = states.map((text) => readState(text, variables));
+  const known = read.filter((values) => values !== null);
+  if (known.length < read.length) return null;
+  return { variables, states: known.map((values) => ({ values, action: null })), loop };
+}
+
+/** The first state that only one of TLC and the enumeration has, where they count differently. Cost: that of TLC's run
+ *  once more. */
+export async function lostByTlc(
+  { distinct, open }: Party,
+  problem: Problem,
+  enumeration: Enumeration | null,
+  bounded: TlcModel,
+  run: RunTlc,
+): Promise<LostState | null> {
+  if (enumeration === null || open !== null || distinct === null || distinct.found === distinct.expected) return null;
+  const file = "states.dump";
+  const answer = await run({ ...bounded, arguments: [...bounded.arguments, "-dump", file], result: file });
+  const variables = problem.program.variables.map((v) => v.name);
+  const dumped = answer.kind === "ran" && answer.result !== null ? readDump(answer.result, variables) : null;
+  if (dumped === null) return null;
+  // TLC dumps states outside the constraints, too
+  const surplus = dumped.find((values) => !enumeration.knows(values));
+  if (surplus !== undefined)
+    return { foundBy: "TLC", missedBy: "enumeration", variables, values: surplus, depth: null };
+  const missing = firstOnlyIn(
+    enumeration.states,
+    dumped.map((values) => ({ values, depth: 0 })),
+  );
+  return missing === null ? null : { foundBy: "enumeration", missedBy: "TLC", variables, ...missing };
+}

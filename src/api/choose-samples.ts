@@ -1,0 +1,61 @@
+import { createEvaluator, EvaluationError } from "../eval/explicit/index.ts";
+import type { DefId, Expr, Program } from "../core/ir/ir.ts";
+import { reachableDefinitions } from "../frontend/lower/missing-constants.ts";
+import type { Value } from "../core/value/value.ts";
+
+type Values = ReadonlyMap<DefId, Value>;
+
+/** Combinations that are tried for one ASSUME. */
+const mostTries = 200;
+
+/** One of the samples of each constant: the first, unless an ASSUME needs another one. An ASSUME that no try makes true
+ *  is left as it is, and so is one about constants without samples. */
+export function chooseSamples(program: Program, samples: ReadonlyMap<DefId, readonly Value[]>): Values {
+  const known = [...samples].filter(([, values]) => values.length > 0);
+  let chosen: Values = new Map(known.map(([id, values]) => [id, values[0]]));
+  const kept: Expr[] = [];
+  for (const { expr } of program.assumptions) {
+    const reached = reachableDefinitions(program.definitions, [expr]);
+    if ([...samples].some(([id, values]) => values.length === 0 && reached.has(id))) continue;
+    const own = known.filter(([id]) => reached.has(id));
+    for (const values of combinations(own)) {
+      const tried = new Map([...chosen, ...values]);
+      if (!areTrue(program, tried, [...kept, expr])) continue;
+      chosen = tried;
+      kept.push(expr);
+      break;
+    }
+  }
+  return chosen;
+}
+
+/** Beginning with the first samples of all, the second of all, and so on: constants are often of one kind. */
+function* combinations(samples: readonly (readonly [DefId, readonly Value[]])[]): Iterable<Values> {
+  const most = Math.max(0, ...samples.map(([, values]) => values.length));
+  for (let i = 0; i < most; i++)
+    yield new Map(samples.map(([id, values]) => [id, values[Math.min(i, values.length - 1)]]));
+  const count = samples.reduce((product, [, values]) => product * values.length, 1);
+  for (let number = 1; number < Math.min(count, mostTries); number++) {
+    let rest = number;
+    const values = new Map<DefId, Value>();
+    for (const [id, list] of samples) {
+      values.set(id, list[rest % list.length]);
+      rest = Math.floor(rest / list.length);
+    }
+    yield values;
+  }
+}
+
+function areTrue(program: Program, values: Values, formulas: readonly Expr[]): boolean {
+  const definitions = program.definitions.map((d) => {
+    const value = values.get(d.id);
+    return value === undefined ? d : { ...d, body: { kind: "literal" as const, value, span: d.span } };
+  });
+  const evaluator = createEvaluator({ ...program, definitions });
+  try {
+    return formulas.every((formula) => evaluator.constant(formula) === true);
+  } catch (error) {
+    if (!(error instanceof EvaluationError)) throw error;
+    return false;
+  }
+}

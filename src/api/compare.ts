@@ -1,0 +1,124 @@
+import type { Checked, Compared } from "../answer/index.ts";
+import {
+  behavioursIn,
+  type Comparison,
+  compareEngines,
+  conclusion,
+  type Engines,
+  lostStateText,
+  pointsOf,
+  realEngines,
+} from "../analysis/compare/index.ts";
+import { constraintsOf } from "../eval/verdict/restriction.ts";
+import { nothingToCheck } from "../frontend/config/nothing-to-check.ts";
+import type { Problem } from "../core/ir/ir.ts";
+import { type Model, pose } from "../frontend/model/index.ts";
+import { unusableSolver } from "../portfolio/run/catalogue.ts";
+import { compareWithTlc, type TlcPart, withoutTlc } from "./compare-with-tlc.ts";
+import { refusalsOf } from "../portfolio/run/judge.ts";
+import { begin, type Run, type RunOptions } from "../portfolio/run/options.ts";
+import { refused } from "../portfolio/run/refused.ts";
+
+export interface CompareOptions extends RunOptions {
+  /** Steps up to which the checkers are compared. Default 10. */
+  readonly length?: number;
+  /** One of `solverNames`. Default "auto". */
+  readonly solver?: string;
+  /** How integers become formulas. Default "auto". */
+  readonly encoding?: string;
+  /** Seed of everything random. Default 1. */
+  readonly seed?: number;
+  /** tla2tools.jar, or a Java class path with TLC. Absent: TLC is not run. */
+  readonly tlc?: string;
+}
+
+/** States that the enumeration keeps at most; more than that is what `explore` is for. */
+const enumeratedStates = 300_000;
+
+/** Runs the symbolic and the explicit checker on the same model, and TLC where a jar is given, and says point by point
+ *  whether they agree. Tests put in other `engines`. */
+export async function compare(
+  model: Model,
+  options: CompareOptions = {},
+  engines: Engines = realEngines,
+): Promise<Compared | Checked> {
+  const run = begin(options);
+  const { problem, diagnostics } = pose(model);
+  if (problem === null) return refused("compare", model, diagnostics, run);
+  const { length = 10, solver = "auto", encoding = "auto", seed = 1, tlc = "", timeoutSeconds } = options;
+  let comparison: Comparison;
+  try {
+    comparison = await compareEngines(
+      problem,
+      {
+        length,
+        maxErrors: 1,
+        view: null,
+        seed,
+        solver,
+        encoding,
+        signal: run.signal,
+        timeoutSeconds: timeoutSeconds === undefined ? null : timeoutSeconds * (tlc === "" ? 1 : 0.6),
+        states: enumeratedStates,
+        now: run.now,
+      },
+      run.reporter,
+      engines,
+    );
+  } catch (error) {
+    return refused("compare", model, [...diagnostics, unusableSolver(solver, error)], run);
+  }
+  const part = await tlcPart(model, problem, { length, tlc }, comparison, run);
+  const { names: refusals } = refusalsOf({ ...problem, liveness: [] });
+  const points = [
+    ...pointsOf(comparison, part),
+    ...refusals.map((name) => ({ what: name, said: {}, agree: null, note: "compare does not check it" })),
+  ];
+  const verdict = conclusion(points);
+  const state = comparison.lost ?? part.party?.lost ?? null;
+  const lost = state === null ? null : { state, way: await comparison.wayTo(state) };
+  const opinions = [...comparison.liveness.opinions, ...(part.opinions === null ? [] : [part.opinions])];
+  const { config, lowered } = model;
+  const vacuous = verdict === "agree" && lowered !== null ? nothingToCheck(lowered, config, problem) : [];
+  return {
+    kind: "compared",
+    command: "compare",
+    model,
+    verdict,
+    length,
+    solver,
+    points,
+    artefacts: [
+      ...comparison.artefacts,
+      ...behavioursIn(opinions),
+      ...(lost === null ? [] : [{ name: "difference", finding: lostStateText(lost.state), trace: lost.way }]),
+    ],
+    lost,
+    within: constraintsOf(problem),
+    notes: part.notes,
+    warnings: [...diagnostics, ...vacuous],
+    stats: run.measured(comparison.stats),
+  };
+}
+
+/** TLC, where a jar is given; a jar that is not there is a line, like Java that is not there. */
+async function tlcPart(
+  model: Model,
+  problem: Problem,
+  { length, tlc }: { readonly length: number; readonly tlc: string },
+  comparison: Comparison,
+  run: Run,
+): Promise<TlcPart> {
+  if (tlc === "") return withoutTlc("TLC was not run: pass --tlc tla2tools.jar, or set TLA2TOOLS_JAR.");
+  run.reporter.note("Running TLC.");
+  const milliseconds = (): number | null => {
+    const left = run.left();
+    return left === null ? null : Math.max(1, left * 500);
+  };
+  return compareWithTlc(model, problem, length, comparison, {
+    jar: tlc,
+    java: "java",
+    milliseconds,
+    signal: run.signal,
+  });
+}

@@ -1,0 +1,106 @@
+import { budgetOf, tuning } from "../runtime/index.ts";
+import { fileName } from "../base/path.ts";
+import { noSpan, type Span } from "../base/span.ts";
+import type { Written } from "../answer/index.ts";
+import { customaryNames } from "../frontend/config/customary-names.ts";
+import { type Diagnostic, hasErrors } from "../core/diagnostic/index.ts";
+import { sampleConstants } from "../frontend/generate/index.ts";
+import type { Lowered } from "../frontend/lower/lowered.ts";
+import { memoryHost } from "../frontend/model/memory-host.ts";
+import type { Model } from "../frontend/model/index.ts";
+import { readModel } from "../frontend/model/read-model.ts";
+import { parse } from "../frontend/syntax/parse.ts";
+import { printValue } from "../core/value/index.ts";
+import { runDiagnostic } from "../portfolio/run/catalogue.ts";
+import { bounded } from "../portfolio/commands/bounded.ts";
+import { chooseSamples } from "./choose-samples.ts";
+import { type Constant, draftConfig, type Draft } from "./draft-config.ts";
+import { begin, type Run, type RunOptions } from "../portfolio/run/options.ts";
+
+export interface ConfigureOptions extends RunOptions {
+  /** Write a configuration also where the spec has one. Default false. */
+  readonly force?: boolean;
+}
+
+/** A first configuration for a spec: samples of its CONSTANTS, which the ASSUMEs allow where such are found, its
+ *  behaviour and its invariants. The answer has its text; `filesOf` makes it a file. */
+export async function configure(given: Model, options: ConfigureOptions = {}): Promise<Written> {
+  const run = begin(options);
+  const answer = (model: Model, text: string | null, warnings: readonly Diagnostic[]): Written => ({
+    kind: "written",
+    verdict: "configured",
+    command: "init",
+    model,
+    path: pathFor(model),
+    text,
+    warnings,
+    stats: run.measured({}),
+  });
+  const { config: existing } = given.files;
+  if (existing !== null && options.force !== true)
+    return answer(given, null, [runDiagnostic("E713", { path: existing }, noSpan)]);
+  const model = withConfig(given, "");
+  const { lowered, config, files } = model;
+  const [root] = parse(model.sources.get(files.spec) ?? "", files.spec).modules;
+  if (lowered === null || config === null || root === undefined || hasErrors(model.diagnostics))
+    return answer(model, null, model.diagnostics);
+  const constants = [...samplesOf(lowered), ...withoutSet(lowered)];
+  const names = customaryNames(lowered, root, config);
+  const { draft, unfit } = await evaluable({ spec: fileName(files.spec), constants, names, withheld: [] }, model, run);
+  const missing = constants.filter((c) => c.value === null).map((c) => c.name);
+  return answer(model, draftConfig(draft), [
+    ...model.diagnostics,
+    ...(missing.length === 0 ? [] : [runDiagnostic("W714", { names: missing }, noSpan)]),
+    ...(unfit === null ? [] : [runDiagnostic("W720", {}, unfit)]),
+  ]);
+}
+
+const pathFor = ({ files }: Model): string => files.spec.replace(/(?:\.tla)?$/, ".cfg");
+
+/** The spec of the model with another configuration. */
+function withConfig({ request, host }: Model, text: string): Model {
+  const { spec, libraries = [] } = request;
+  const config = `${spec}.draft.cfg`;
+  return readModel({ spec, libraries, config }, memoryHost({ [config]: text }, host));
+}
+
+function samplesOf({ program, unassignedConstants, names }: Lowered): readonly Constant[] {
+  const values = chooseSamples(program, sampleConstants(program, unassignedConstants, new Set(names)));
+  return unassignedConstants.map(({ definition, name }) => {
+    const value = values.get(definition);
+    return { name, value: value === undefined ? null : printValue(value) };
+  });
+}
+
+/** Definitions such as `None == CHOOSE v : v \notin Value`, which only a model value makes computable. */
+function withoutSet({ names, find }: Lowered): readonly Constant[] {
+  return names
+    .filter((name) => {
+      const definition = find(name);
+      return definition?.parameters.length === 0 && definition.body.kind === "choose" && definition.body.set === null;
+    })
+    .map((name) => ({ name, value: name.replace(/^.*!/, "") }));
+}
+
+interface Tried {
+  readonly draft: Draft;
+  /** The ASSUME that is false of the samples. */
+  readonly unfit: Span | null;
+}
+
+/** The draft without invariants that cannot be evaluated in initial states: TLC cannot either. */
+async function evaluable(draft: Draft, model: Model, run: Run): Promise<Tried> {
+  const { verdict } = await bounded(withConfig(model, draftConfig(draft)), {
+    length: 0,
+    findVacuous: false,
+    signal: budgetOf(run.signal, tuning.budgets.configure).signal,
+    timeoutSeconds: run.left() ?? undefined,
+  });
+  if (verdict.kind === "assumption") return { draft, unfit: verdict.diagnostic.span };
+  if (verdict.kind !== "evaluation-error" || verdict.in !== "invariant") return { draft, unfit: null };
+  const { property } = verdict;
+  const invariants = draft.names.invariants.filter((name) => name !== property);
+  if (property === null || invariants.length === draft.names.invariants.length) return { draft, unfit: null };
+  const names = { ...draft.names, invariants };
+  return evaluable({ ...draft, names, withheld: [...draft.withheld, property] }, model, run);
+}

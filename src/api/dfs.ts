@@ -1,0 +1,24 @@
+import type { Checked } from "../answer/index.ts";
+import { searchDepthFirst } from "../engines/dfs/search-depth-first.ts";
+import { type Model, pose } from "../frontend/model/index.ts";
+import { checked } from "../portfolio/run/checked.ts";
+import { judge, refusalsOf } from "../portfolio/run/judge.ts";
+import { begin, type RunOptions } from "../portfolio/run/options.ts";
+import { refused } from "../portfolio/run/refused.ts";
+
+export interface DfsOptions extends RunOptions {
+  /** Greatest number of steps. Default 100. */
+  readonly length?: number;
+}
+
+/** Looks for an error depth first: deep ones are found soon, and traces are seldom shortest. */
+export async function dfs(model: Model, options: DfsOptions = {}): Promise<Checked> {
+  const run = begin(options);
+  const { problem, diagnostics } = pose(model);
+  if (problem === null) return refused("dfs", model, diagnostics, run);
+  const { length = 100 } = options;
+  const report = await run.engine(problem.program, (common) =>
+    searchDepthFirst(problem, { ...common, length }, run.reporter),
+  );
+  return checked("dfs", model, problem, judge(report, refusalsOf(problem)), diagnostics, run);
+}

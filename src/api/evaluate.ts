@@ -1,0 +1,47 @@
+import type { Evaluated } from "../answer/index.ts";
+import { type Diagnostic, hasErrors } from "../core/diagnostic/index.ts";
+import { createEvaluator, EvaluationError } from "../eval/explicit/index.ts";
+import { missingConstants } from "../frontend/lower/missing-constants.ts";
+import type { Model } from "../frontend/model/index.ts";
+import { givenFor, including } from "../frontend/model/read-model.ts";
+import type { Value } from "../core/value/value.ts";
+import { runDiagnostic } from "../portfolio/run/catalogue.ts";
+import { begin, type RunOptions } from "../portfolio/run/options.ts";
+
+/** The value of a constant expression in the scope of the root module, with the constants of the configuration. For a
+ *  model without a spec (`spec: ""`) the standard modules are in scope. Its errors are the warnings of the answer. */
+export async function evaluate(given: Model, expression: string, options: RunOptions = {}): Promise<Evaluated> {
+  const run = begin(options);
+  const text = `${expression} `; // with a blank behind it a name is an expression, too
+  const model = including(given, [givenFor("expression", [text])]);
+  const { value, diagnostics } = valueOf(model, text, run.reporter.note);
+  return {
+    kind: "evaluated",
+    command: "eval",
+    model,
+    expression,
+    value,
+    warnings: diagnostics,
+    stats: run.measured({}),
+  };
+}
+
+interface Result {
+  readonly value: Value | null;
+  readonly diagnostics: readonly Diagnostic[];
+}
+
+function valueOf({ lowered, diagnostics }: Model, text: string, print: (text: string) => void): Result {
+  const definition = lowered?.find(text) ?? null;
+  if (lowered === null || definition === null || hasErrors(diagnostics)) return { value: null, diagnostics };
+  const { program } = lowered;
+  const { body, level, span } = definition;
+  const wrong = level > 0 ? [runDiagnostic("E712", {}, span)] : missingConstants(lowered, [body]);
+  if (wrong.length > 0) return { value: null, diagnostics: [...diagnostics, ...wrong] };
+  try {
+    return { value: createEvaluator(program, { print }).constant(body), diagnostics };
+  } catch (error) {
+    if (!(error instanceof EvaluationError)) throw error;
+    return { value: null, diagnostics: [...diagnostics, error.diagnostic] };
+  }
+}

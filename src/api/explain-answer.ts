@@ -1,0 +1,26 @@
+import type { Checked, Details } from "../answer/index.ts";
+import { isCounterexample } from "../eval/verdict/verdict.ts";
+import { type BoundedOptions, withExplanation } from "../portfolio/commands/bounded.ts";
+import { begin } from "../portfolio/run/options.ts";
+import { explainCounterexample } from "../analysis/explain/index.ts";
+import type { Check } from "../core/ir/ir.ts";
+
+/** Returns the answer of any command with an explanation of its counterexample, if it has one. Nothing is searched
+ *  again. The answer goes to `onDraft` first, so that it survives whatever the explanation costs. */
+export async function explainAnswer(answer: Checked, options: BoundedOptions): Promise<Checked> {
+  const { problem, verdict } = answer;
+  if (problem === null || !isCounterexample(verdict)) return answer;
+  const run = begin(options);
+  options.onDraft?.(answer, (run.left() ?? Infinity) * 1000);
+  const { induction } = answer.details;
+  if (induction === undefined) return withExplanation(answer, problem, options, run);
+  const failed = induction.obligations.find((one) => one.answer === "fails");
+  if (failed === undefined || verdict.kind !== "violated") return answer;
+  const check: Check = { ...failed.conjunct, name: verdict.property, role: "required", about: "state" };
+  const explanation: Details["explanation"] = {
+    explained: explainCounterexample({ ...problem, checks: [check] }, verdict, answer.model.sources),
+    choices: { kind: "unknown", reason: "a counterexample to induction need not start in an initial state" },
+    from: { length: induction.length },
+  };
+  return { ...answer, details: { ...answer.details, explanation } };
+}

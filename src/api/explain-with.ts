@@ -1,0 +1,57 @@
+import type { Checked, Details, Replayed } from "../answer/index.ts";
+import { verdictOfTrace } from "../analysis/explain/index.ts";
+import { isCounterexample } from "../eval/verdict/verdict.ts";
+import type { CheckReport } from "../eval/verdict/report.ts";
+import { type Model, pose } from "../frontend/model/index.ts";
+import { checked } from "../portfolio/run/checked.ts";
+import { explainVerdict } from "../portfolio/commands/explain-verdict.ts";
+import { begin } from "../portfolio/run/options.ts";
+import { refused } from "../portfolio/run/refused.ts";
+import { readFittingTrace, replayed } from "./replay.ts";
+import type { CheckOptions } from "./check.ts";
+
+export interface ExplainOptions extends Omit<CheckOptions, "explain" | "profile"> {
+  /** Path of a trace in the Informal Trace Format to explain. Absent: a counterexample is looked for, as by `check`. */
+  readonly trace?: string;
+}
+
+/** Explains a saved trace, or the counterexample that `search` finds. */
+export async function explainWith(
+  search: (model: Model, options: CheckOptions) => Promise<Checked>,
+  model: Model,
+  options: ExplainOptions,
+): Promise<Checked | Replayed> {
+  if (options.trace !== undefined) return explainSaved(model, options.trace, options);
+  const onDraft: CheckOptions["onDraft"] = (answer, left) => options.onDraft?.(ofExplain(answer), left);
+  return ofExplain(await search(model, { ...options, explain: true, onDraft }));
+}
+
+/** An explanation refers to the variables, so the trace is shown without an ALIAS. */
+const ofExplain = (answer: Checked): Checked => ({ ...answer, command: "explain", shown: (trace) => trace });
+
+async function explainSaved(model: Model, path: string, options: ExplainOptions): Promise<Checked | Replayed> {
+  const run = begin(options);
+  const posed = pose(model, { generators: true });
+  const { problem } = posed;
+  if (problem === null) return refused("explain", model, posed.diagnostics, run);
+  const { trace, found } = readFittingTrace(path, model.host, problem);
+  const diagnostics = [...posed.diagnostics, ...found];
+  if (trace === null) return refused("explain", model, diagnostics, run);
+  const judged = verdictOfTrace(problem, trace);
+  if (judged.kind === "refused") return replayed("explain", model, judged.replay, trace, diagnostics, run);
+  if (judged.kind === "fine")
+    return replayed("explain", model, { kind: "accepted", violations: [] }, trace, diagnostics, run);
+  const { verdict } = judged;
+  const report: CheckReport = {
+    verdicts: [verdict],
+    warnings: [],
+    stats: { solverSeconds: 0, terms: 0 },
+    depth: trace.states.length - 1,
+    engine: "explicit",
+    solver: "no solver",
+  };
+  const answer = (details: Details): Checked =>
+    ofExplain(checked("explain", model, problem, report, diagnostics, run, details));
+  if (!isCounterexample(verdict)) return answer({});
+  return explainVerdict(problem, verdict, model, options, run, (explanation) => answer({ explanation }));
+}

@@ -1,0 +1,59 @@
+import { stopwatch } from "../runtime/index.ts";
+import type { Checked, Details, ExportFormat } from "../answer/index.ts";
+import { noSpan } from "../base/span.ts";
+import { checkAssumptions } from "../eval/verdict/check-assumptions.ts";
+import { circuitOf } from "../analysis/export/index.ts";
+import type { Verdict } from "../eval/verdict/verdict.ts";
+import { type Model, pose } from "../frontend/model/index.ts";
+import { createMachine } from "../eval/unrolling/create-machine.ts";
+import { buildSystem } from "../transforms/finite-domains/build-system.ts";
+import { runDiagnostic } from "../portfolio/run/catalogue.ts";
+import { checked } from "../portfolio/run/checked.ts";
+import { begin, type RunOptions } from "../portfolio/run/options.ts";
+import { refused } from "../portfolio/run/refused.ts";
+
+export interface ExportOptions extends RunOptions {
+  /** AIGER as text and binary, or SMT-LIB. Default "aiger". */
+  readonly format?: ExportFormat;
+}
+
+/** The finite transition system that `prove` works on, for other checkers: as a circuit in `details.exported`, as text
+ *  in the files of the answer. */
+export async function exportModel(model: Model, options: ExportOptions = {}): Promise<Checked> {
+  const run = begin(options);
+  const { problem, diagnostics } = pose(model);
+  if (problem === null) return refused("export", model, diagnostics, run);
+  if (problem.init === null || problem.next === null)
+    return refused("export", model, [...diagnostics, runDiagnostic("E706", {}, noSpan)], run);
+  const answer = (verdict: Verdict, solver: string, terms: number, details: Details = {}): Checked => {
+    const report = { verdicts: [verdict], warnings: [], depth: -1, engine: "export", solver };
+    return checked(
+      "export",
+      model,
+      problem,
+      { ...report, stats: { solverSeconds: 0, terms } },
+      diagnostics,
+      run,
+      details,
+    );
+  };
+  const wrong = checkAssumptions(problem);
+  if (wrong !== null) return answer(wrong, "none", 0);
+  const machine = createMachine(problem.program, "bits");
+  const elapsed = stopwatch();
+  const built = await buildSystem(machine, problem, (round) => {
+    const { size: terms } = machine.m.terms;
+    const seconds = elapsed();
+    run.reporter.step({ depth: 0, unit: "frame", seconds, terms, phase: `shapes of the variables, round ${round}` });
+    return run.signal.aborted || run.expired();
+  });
+  const { size } = machine.m.terms;
+  const unknown = (reason: "interrupted" | "timeout" | "incomplete", detail: string): Checked =>
+    answer({ kind: "unknown", depth: -1, reason, detail }, "talus-sat", size);
+  if (built.kind === "stopped") return unknown(run.signal.aborted ? "interrupted" : "timeout", "");
+  if (built.kind === "unbounded") return unknown("incomplete", built.reason);
+  const circuit = circuitOf(problem.program, built.system);
+  return answer({ kind: "holds", depth: -1, complete: false }, "talus-sat", size, {
+    exported: { circuit, format: options.format ?? "aiger" },
+  });
+}

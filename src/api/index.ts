@@ -1,0 +1,20 @@
+// run: the commands as functions. Input: a `Model` and options, each with a default. Output: an `Answer`; a wrong model
+// or a spent limit gives an answer, too. Only a bug of Talus throws. Start reading at `check.ts`.
+export { check, type CheckOptions } from "./check.ts";
+export { compare, type CompareOptions } from "./compare.ts";
+export { configure, type ConfigureOptions } from "./configure.ts";
+export { dfs, type DfsOptions } from "./dfs.ts";
+export { evaluate } from "./evaluate.ts";
+export { explain, type ExplainOptions } from "./explain.ts";
+export { explore, type ExploreOptions } from "../portfolio/commands/explore.ts";
+export { exportModel, type ExportOptions } from "./export.ts";
+export { type Accepted, follow, type Following, type Step } from "./follow.ts";
+export { induct, type InductOptions } from "./induct.ts";
+export type { ProfileOptions, RunOptions } from "../portfolio/run/options.ts";
+export { parse } from "./parse.ts";
+export { prove, type ProveOptions } from "../portfolio/commands/prove.ts";
+export { replay, type ReplayOptions } from "./replay.ts";
+export { translate, type TranslateOptions } from "./translate.ts";
+export { simulate, type SimulateOptions } from "../portfolio/commands/simulate.ts";
+export { tests, type TestsOptions } from "./tests.ts";
+export { trace, type TraceOptions } from "./trace.ts";

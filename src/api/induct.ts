@@ -1,0 +1,285 @@
+import { budgetOf, tuning } from "../runtime/index.ts";
+import type { Checked, Induction } from "../answer/index.ts";
+import { noSpan, type Span } from "../base/span.ts";
+import { assemble } from "../frontend/config/assemble.ts";
+import { type Diagnostic, hasErrors } from "../core/diagnostic/index.ts";
+import { asOperand } from "../eval/problem/as-operand.ts";
+import { checkAssumptions } from "../eval/verdict/check-assumptions.ts";
+import { sampleOf } from "../certificate/cross-check/index.ts";
+import type { CheckReport } from "../eval/verdict/report.ts";
+import { checkInductive, type InductReport } from "../certificate/induction/check-inductive.ts";
+import { untypedVariables } from "../certificate/induction/candidate-states.ts";
+import { leftToOthers, type Obligation, type Share } from "../certificate/induction/obligation.ts";
+import { typeConjuncts } from "../certificate/invariant/type-conjuncts.ts";
+import { noStates } from "../eval/verdict/no-states.ts";
+import { constraintsOf } from "../eval/verdict/restriction.ts";
+import { untakenFindings } from "../eval/verdict/untaken.ts";
+import type { AnySize, Verdict } from "../eval/verdict/verdict.ts";
+import { checksOf } from "../core/ir/checks-of.ts";
+import type { NamedExpr, Problem } from "../core/ir/ir.ts";
+import { type Model, overridesOf, pose, resolve } from "../frontend/model/index.ts";
+import { runDiagnostic, unusableSolver } from "../portfolio/run/catalogue.ts";
+import { checked } from "../portfolio/run/checked.ts";
+import { crossChecked } from "../portfolio/proof/cross-checked.ts";
+import { givenFor, including } from "../frontend/model/read-model.ts";
+import { begin, type ProfileOptions, type Run, type RunOptions } from "../portfolio/run/options.ts";
+import { provedSizes } from "../portfolio/proof/proved-sizes.ts";
+import { refused } from "../portfolio/run/refused.ts";
+import { theoremOf } from "../portfolio/proof/theorem-of.ts";
+import { solversFor } from "../portfolio/run/workers.ts";
+
+export interface InductOptions extends RunOptions, ProfileOptions {
+  /** Names of the spec, or expressions, that together are the candidate for an inductive invariant. */
+  readonly candidate: readonly string[];
+  /** What the candidate has to imply. Default: the invariants of the model. */
+  readonly safety?: readonly string[];
+  /** States in a row that the candidate is assumed in (k-induction). Default 1. */
+  readonly length?: number;
+  /** Counterexamples to look for, for each obligation. Default 1. */
+  readonly maxErrors?: number;
+  /** Counterexamples are different when this expression is, by name or as text. Default: the whole state. */
+  readonly view?: string;
+  /** One of `solverNames`. Default "auto". */
+  readonly solver?: string;
+  /** How integers become formulas. Default "auto". */
+  readonly encoding?: string;
+  /** Threads that decide obligations. The answer does not depend on it. Default: one at first, then one for each
+   *  processor where there are more than two. */
+  readonly workers?: number;
+  /** Obligations to decide; absent: all. */
+  readonly share?: Share;
+  /** What others have decided: then nothing is asked, and the answer says what follows from theirs. */
+  readonly decided?: Decided;
+  /** Takes an answer with the first obligation that fails, while the others are still open. */
+  readonly onDraft?: (answer: Checked, milliseconds: number) => void;
+}
+
+/** Obligations that were decided, and what is known besides. */
+export type Decided = Pick<Induction, "obligations" | "empty"> & Pick<CheckReport, "stats" | "solver">;
+
+/** What is checked: the problem, the candidate and what it has to imply. */
+interface Task {
+  readonly problem: Problem;
+  readonly constantInit: NamedExpr | null;
+  readonly candidate: NamedExpr;
+  readonly safety: readonly NamedExpr[];
+  readonly view: NamedExpr | null;
+}
+
+/** Checks an inductive invariant, conjunct by conjunct and action by action: Init => Inv, Inv /\ Next => Inv', Inv =>
+ *  Safety. `details.induction` has the obligations; a counterexample to induction has two states. */
+export async function induct(given: Model, options: InductOptions): Promise<Checked> {
+  const run = begin(options);
+  const { model, task, diagnostics } = posed(given, options);
+  if (task === null) return refused("induct", model, diagnostics, run);
+  const { problem, constantInit, candidate, safety } = task;
+  const wrong = checkAssumptions(problem);
+  const base = { warnings: [], depth: wrong === null ? 0 : -1, engine: "induction" };
+  if (wrong !== null) {
+    const report = { ...base, verdicts: [wrong], stats: { solverSeconds: 0, terms: 0 }, solver: "none" };
+    return checked("induct", model, problem, report, diagnostics, run);
+  }
+  const decided = options.decided ?? (await decide(task, options, run, firstFailure(model, task, options, run)));
+  if ("code" in decided) return refused("induct", model, [...diagnostics, decided], run);
+  const { obligations, empty, stats, solver } = decided;
+  const isWhole = options.share === undefined;
+  const isOpen = isWhole && obligations.some((o) => o.answer === "unknown");
+  const missing = isOpen ? await missingTypes(model, task, run) : [];
+  const { length = 1 } = options;
+  const induction: Induction = { candidate, parts: options.candidate, safety, length, obligations, empty, missing };
+  const verdict = verdictOf(induction, problem);
+  const isProved = verdict.kind === "proved";
+  const isGeneral = isProved && constantInit === null && length === 1;
+  const anySize = isGeneral ? await anySizeOf(task, run) : undefined;
+  const verdicts = [anySize === undefined ? verdict : { ...verdict, anySize }];
+  const theorem = anySize === undefined ? null : theoremOf(model, problem, candidate.name, safety, anySize);
+  const report = { ...base, warnings: isProved ? empty : [], verdicts, stats, solver };
+  // the candidate need not hold after a step outside an ACTION_CONSTRAINT
+  const claimed = checksOf(problem, "restriction", "step").length > 0 ? safety : [candidate, ...safety];
+  return checked(
+    "induct",
+    model,
+    problem,
+    crossChecked(problem, report, run, requiring(problem, claimed)),
+    diagnostics,
+    run,
+    {
+      induction,
+      ...(theorem === null ? {} : { theorem }),
+    },
+  );
+}
+
+/** What is wrong with the question, or worth knowing, before anything is decided. */
+export function findingsOfInduction(model: Model, options: InductOptions): readonly Diagnostic[] {
+  return posed(model, options).diagnostics;
+}
+
+function posed(given: Model, options: InductOptions): { readonly model: Model } & ReturnType<typeof taskOf> {
+  const { candidate, safety, view } = options;
+  const model = including(given, [
+    givenFor("--inv", candidate),
+    givenFor("--safety", safety),
+    givenFor("--view", view === undefined ? [] : [view]),
+  ]);
+  return { model, ...taskOf(model, options) };
+}
+
+type OnFailed = (obligation: Induction["obligations"][number]) => void;
+
+/** Returns a listener that hands the first failure to `onDraft`, so that it survives a later limit. */
+function firstFailure(model: Model, { problem, candidate, safety }: Task, options: InductOptions, run: Run): OnFailed {
+  let { onDraft } = options;
+  return (failed) => {
+    const { candidate: parts, length = 1, solver = "auto" } = options;
+    const induction: Induction = { candidate, parts, safety, length, obligations: [failed], empty: [], missing: [] };
+    const verdicts = [verdictOf(induction, problem)];
+    const report = {
+      verdicts,
+      warnings: [],
+      depth: 0,
+      engine: "induction",
+      solver,
+      stats: { solverSeconds: 0, terms: 0 },
+    };
+    onDraft?.(checked("induct", model, problem, report, [], run, { induction }), (run.left() ?? Infinity) * 1000);
+    onDraft = undefined;
+  };
+}
+
+/** Decides the obligations here. A finding where the solver cannot be used. */
+async function decide(
+  { problem, constantInit, candidate, safety, view }: Task,
+  options: InductOptions,
+  run: Run,
+  onFailed: OnFailed,
+): Promise<Decided | Diagnostic> {
+  const { length = 1, maxErrors = 1, solver = "auto", encoding = "auto", share } = options;
+  try {
+    const report = await run.engine(problem.program, (common) =>
+      checkInductive(
+        problem,
+        {
+          ...common,
+          ...(constantInit === null ? {} : { constantInit }),
+          ...(share === undefined ? {} : { share }),
+          candidate,
+          safety,
+          sample: run.crossCheck && share === undefined ? sampleOf(problem) : undefined,
+          complete: false,
+          perAction: true,
+          onFailed,
+          length,
+          maxErrors,
+          view,
+          solver,
+          encoding,
+          workers: solversFor(options.workers),
+          secondsAlone: options.workers === undefined ? tuning.secondsAlone : 0,
+        },
+        run.reporter,
+      ),
+    );
+    return { ...report, empty: emptyFindings(report, problem) };
+  } catch (error) {
+    return unusableSolver(solver, error);
+  }
+}
+
+/** For which other constants the candidate is an inductive invariant, too. */
+async function anySizeOf({ problem, candidate, safety }: Task, run: Run): Promise<AnySize> {
+  return (await provedSizes(requiring(problem, safety), candidate, run)).anySize;
+}
+
+/** The problem that checks these invariants and nothing else. */
+function requiring(problem: Problem, invariants: readonly NamedExpr[]): Problem {
+  const required = invariants.map((p) => ({ ...p, role: "required" as const, about: "state" as const }));
+  return { ...problem, checkDeadlock: false, checks: [...checksOf(problem, "restriction"), ...required] };
+}
+
+function emptyFindings({ hasInitialState, impossible }: InductReport, problem: Problem): readonly Diagnostic[] {
+  return hasInitialState
+    ? untakenFindings(impossible.map(({ name, defined }) => ({ name, span: defined, steps: null })))
+    : [noStates(problem, "initial")];
+}
+
+/** What the candidate leaves out about the values of variables. */
+async function missingTypes({ lowered }: Model, { problem, candidate }: Task, run: Run): Promise<readonly string[]> {
+  const untyped = untypedVariables(problem.program, candidate).map((v) => v.id);
+  if (untyped.length === 0 || lowered === null) return [];
+  const { signal } = budgetOf(run.signal, tuning.budgets.types);
+  return typeConjuncts(problem, untyped, lowered.names, () => signal.aborted || run.expired());
+}
+
+function verdictOf({ candidate, safety, obligations }: Induction, problem: Problem): Verdict {
+  const failed = obligations.find((o) => o.answer === "fails")?.counterexamples[0];
+  if (failed !== undefined) return failed;
+  const open = obligations.filter((o) => o.answer === "unknown");
+  if (open.length > 0) return unknown(open.find((o) => o.reason !== leftToOthers) ?? open[0]);
+  const properties = [candidate, ...safety].map((p) => p.name);
+  return { kind: "proved", invariant: candidate.name, properties, within: constraintsOf(problem) };
+}
+
+function unknown(o: Obligation): Verdict {
+  const reason =
+    o.reason === "timeout" || o.reason === "interrupted" || o.reason === "memory" ? o.reason : "incomplete";
+  const detail = o.reason ?? "an obligation was not decided";
+  return { kind: "unknown", depth: -1, reason, detail };
+}
+
+/** Resolves the names of the candidate and of what has to follow. */
+function taskOf(
+  model: Model,
+  options: InductOptions,
+): { readonly task: Task | null; readonly diagnostics: readonly Diagnostic[] } {
+  const { problem, constantInit, diagnostics: found } = pose(model);
+  const { lowered } = model;
+  if (lowered === null || problem === null) return { task: null, diagnostics: found };
+  if (problem.init === null || problem.next === null)
+    return { task: null, diagnostics: [...found, runDiagnostic("E706", {}, noSpan)] };
+  const named = (invariants: readonly string[]): ReturnType<typeof assemble> =>
+    assemble(lowered, model.config, { ...overridesOf(model.request), invariants });
+  const candidates = named(options.candidate);
+  const safety = options.safety === undefined ? null : named(options.safety);
+  const view = resolve(lowered, "view", options.view ?? null);
+  const all = [
+    ...found,
+    ...view.diagnostics,
+    ...candidates.diagnostics,
+    ...(safety?.diagnostics ?? []),
+    ...notOfStates("--inv", options.candidate, candidates.problem),
+    ...notOfStates("--safety", options.safety ?? [], safety?.problem ?? null),
+  ];
+  const diagnostics = [...new Map(all.map((d) => [JSON.stringify(d), d])).values()];
+  const wanted = candidates.problem === null ? [] : namedIn(candidates.problem, options.candidate);
+  if (wanted.length === 0 || hasErrors(diagnostics)) return { task: null, diagnostics };
+  const [first, ...others] = wanted;
+  const candidate: NamedExpr =
+    others.length === 0
+      ? first
+      : {
+          name: wanted.map((p) => asOperand(p.name)).join(" /\\ "),
+          expr: { kind: "and", items: wanted.map((p) => p.expr), span: first.span },
+          span: first.span,
+        };
+  const goals =
+    safety?.problem == null
+      ? checksOf(problem, "required", "state").filter((p) => !options.candidate.includes(p.name))
+      : namedIn(safety.problem, options.safety ?? []);
+  const task = { problem, constantInit, candidate, safety: goals, view: view.expr ?? problem.view };
+  return { task, diagnostics };
+}
+
+/** E730 for each name that `namedIn` would leave out. */
+function notOfStates(option: string, names: readonly string[], problem: Problem | null): readonly Diagnostic[] {
+  if (problem === null) return [];
+  const spanOf = (name: string): Span => problem.checks.find((check) => check.name === name)?.span ?? noSpan;
+  return names
+    .filter((name) => namedIn(problem, [name]).length === 0)
+    .map((name) => runDiagnostic("E730", { name, option }, spanOf(name)));
+}
+
+/** Those that were named, without what the configuration's properties add. */
+function namedIn(problem: Problem, names: readonly string[]): readonly NamedExpr[] {
+  return checksOf(problem, "required", "state").filter((p) => names.includes(p.name));
+}

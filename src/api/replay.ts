@@ -1,0 +1,70 @@
+import type { Checked, CommandName, Replayed } from "../answer/index.ts";
+import { noSpan } from "../base/span.ts";
+import type { Diagnostic } from "../core/diagnostic/index.ts";
+import { fitTrace, replayTrace, type TraceReplay } from "../eval/replay/index.ts";
+import type { Problem } from "../core/ir/ir.ts";
+import { type Model, pose } from "../frontend/model/index.ts";
+import type { FileHost } from "../frontend/module/loaded.ts";
+import { fromItf, type Trace } from "../core/trace/index.ts";
+import { runDiagnostic } from "../portfolio/run/catalogue.ts";
+import { begin, type Run, type RunOptions } from "../portfolio/run/options.ts";
+import { refused } from "../portfolio/run/refused.ts";
+
+export interface ReplayOptions extends RunOptions {
+  /** Path of a trace in the Informal Trace Format. */
+  readonly trace: string;
+}
+
+/** Whether a trace is a behaviour of the spec; if not, the first step that the spec does not allow, with the conjunct that keeps it from
+ *  being one. */
+export async function replay(model: Model, options: ReplayOptions): Promise<Replayed | Checked> {
+  const run = begin(options);
+  const { problem, diagnostics } = pose(model, { generators: true });
+  if (problem === null) return refused("replay", model, diagnostics, run);
+  const { trace, found } = readFittingTrace(options.trace, model.host, problem);
+  if (trace === null) return refused("replay", model, [...diagnostics, ...found], run);
+  return replayed("replay", model, replayTrace(problem, trace), trace, [...diagnostics, ...found], run);
+}
+
+export function replayed(
+  command: CommandName,
+  model: Model,
+  replay: TraceReplay,
+  trace: Trace,
+  warnings: readonly Diagnostic[],
+  run: Run,
+): Replayed {
+  return { kind: "replayed", command, model, replay, trace, warnings, stats: run.measured({}) };
+}
+
+/** The trace of a file in terms of the problem's variables, with what is to be said about it; null where it does not
+ *  fit. E707 to E709, W710. */
+export function readFittingTrace(
+  path: string,
+  host: FileHost,
+  problem: Problem,
+): { readonly trace: Trace | null; readonly found: readonly Diagnostic[] } {
+  const read = readTrace(path, host, problem);
+  if ("code" in read) return { trace: null, found: [read] };
+  const fitted = fitTrace(problem.program, read);
+  const extra =
+    fitted.extra.length === 0 ? [] : [runDiagnostic("W710", { path, names: fitted.extra.join(", ") }, noSpan)];
+  const missing =
+    fitted.missing.length === 0 ? [] : [runDiagnostic("E709", { path, names: fitted.missing.join(", ") }, noSpan)];
+  return { trace: fitted.trace, found: [...extra, ...missing] };
+}
+
+function readTrace(path: string, host: FileHost, problem: Problem): Trace | Diagnostic {
+  const text = host.read(path);
+  if (text === null)
+    return runDiagnostic("E707", { path, reason: host.why?.(path) ?? "there is no such file" }, noSpan);
+  let json: unknown;
+  try {
+    json = JSON.parse(text);
+  } catch (error) {
+    const reason = error instanceof Error ? error.message : "";
+    return runDiagnostic("E708", { path, problem: `is not JSON: ${reason}` }, noSpan);
+  }
+  const read = fromItf(json, problem.program.modelValues, host.environment);
+  return read.kind === "malformed" ? runDiagnostic("E708", { path, problem: read.problem }, noSpan) : read.trace;
+}

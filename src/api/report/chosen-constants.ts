@@ -1,0 +1,29 @@
+import { printValue } from "../../core/value/index.ts";
+import type { Trace } from "../../core/trace/index.ts";
+
+/** A trace without the constants that `--cinit` has chosen for it, which it has as variables, and what says their values
+ *  in a module and its configuration. */
+export interface ChosenConstants {
+  readonly trace: Trace;
+  /** `Chosen_N == 3`. */
+  readonly definitions: readonly string[];
+  /** `N <- Chosen_N`. */
+  readonly replacements: readonly string[];
+}
+
+/** `constants`: the names of those that the configuration leaves open. */
+export function chosenConstants(trace: Trace, constants: ReadonlySet<string>): ChosenConstants {
+  const chosen = trace.variables.filter((name) => constants.has(name));
+  if (chosen.length === 0) return { trace, definitions: [], replacements: [] };
+  const { values } = trace.states[0];
+  const isKept = (_: unknown, i: number): boolean => !constants.has(trace.variables[i]);
+  return {
+    trace: {
+      ...trace,
+      variables: trace.variables.filter(isKept),
+      states: trace.states.map((state) => ({ ...state, values: state.values.filter(isKept) })),
+    },
+    definitions: chosen.map((name) => `Chosen_${name} == ${printValue(values[trace.variables.indexOf(name)])}`),
+    replacements: chosen.map((name) => `${name} <- Chosen_${name}`),
+  };
+}

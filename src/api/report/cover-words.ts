@@ -1,0 +1,29 @@
+import { fileAndLine } from "../../core/diagnostic/index.ts";
+import type { CoverReport, Goal } from "../../analysis/test-generation/index.ts";
+import type { Model } from "../../frontend/model/index.ts";
+import { steps } from "../../answer/headline.ts";
+
+/** `Send`, `Send, Receive`; for a branch its action, its text and its line. */
+export function goalText({ name, after, span }: Goal, { sources }: Pick<Model, "sources">, isBranch = false): string {
+  if (!isBranch) return after === null ? name : `${after}, ${name}`;
+  const text = (sources.get(span.file)?.slice(span.start, span.end) ?? "").replace(/\s+/g, " ");
+  return `${name}: ${text.length <= 60 ? text : `${text.slice(0, 57)}...`}  ${fileAndLine(span, sources)}`.trimEnd();
+}
+
+/** What ended the search before all was covered. */
+export function cutText({ cut, depth, states }: CoverReport): string {
+  const count = states.toLocaleString("en");
+  switch (cut) {
+    case null:
+      return "every reachable state was looked at";
+    case "length":
+      return `behaviours of up to ${steps(depth)} were looked at`;
+    case "states":
+    case "memory":
+      return `the first ${count} states were looked at`;
+    case "timeout":
+      return `the time limit was reached after ${count} states`;
+    case "interrupted":
+      return `interrupted after ${count} states`;
+  }
+}

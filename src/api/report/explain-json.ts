@@ -1,0 +1,173 @@
+import { describePlace, type Sources } from "../../core/diagnostic/index.ts";
+import type {
+  ChoicesResult,
+  DisabledAction,
+  Explained,
+  NamedValue,
+  TracePlace,
+  Reason,
+  Why,
+} from "../../analysis/explain/index.ts";
+import { actionText, changesAt, type Trace } from "../../core/trace/index.ts";
+import { fairnessSentences } from "./fairness.ts";
+import { printValue } from "../../core/value/index.ts";
+
+/** What fails, as JSON; values are TLA+ text, places `Spec.tla:279:5`. */
+export type WhyJson =
+  | { readonly kind: "property"; readonly property: string; readonly reason: ReasonJson }
+  | { readonly kind: "deadlock"; readonly actions: readonly DisabledJson[] }
+  | { readonly kind: "fair"; readonly reasons: readonly string[]; readonly actions: readonly DisabledJson[] }
+  | {
+      readonly kind: "error";
+      readonly message: string;
+      readonly expression: string | null;
+      readonly place: string;
+      readonly path: readonly string[];
+      readonly values: readonly ValueJson[];
+      readonly condition: ReasonJson | null;
+    };
+
+export type ReasonJson = LeafJson | BecauseJson;
+
+/** A part that is not taken apart further; `truth` is null where it has no value. */
+export interface LeafJson {
+  readonly text: string;
+  readonly truth: boolean | null;
+  readonly place: string;
+  readonly values: readonly ValueJson[];
+  readonly error: string | null;
+  readonly note: string;
+}
+
+/** All parts together, for these values of bound variables and `others` more choices of them. */
+export interface BecauseJson {
+  readonly named: { readonly text: string; readonly truth: boolean } | null;
+  readonly bound: readonly { readonly name: string; readonly value: string }[];
+  readonly others: number;
+  readonly parts: readonly ReasonJson[];
+}
+
+export interface DisabledJson {
+  readonly action: string;
+  readonly choices: DisabledAction["choices"];
+  readonly reason: ReasonJson;
+}
+
+export interface ValueJson {
+  readonly text: string;
+  readonly value: string;
+}
+
+/** The `explanation` of the `--json` object; values are TLA+ text. */
+export function explanationJson(
+  { verdict: { trace }, why, flow }: Explained,
+  choices: ChoicesResult,
+  sources: Sources,
+): unknown {
+  return {
+    changes: trace.states.slice(1).map((s, i) => ({
+      state: i + 1,
+      action: s.action === null ? null : actionText(s.action),
+      changed: changesAt(trace, i + 1, Infinity).flatMap((c) => c.lines),
+    })),
+    why: whyJson(why, sources),
+    follows: flow.flatMap((s, state) =>
+      s.fresh.length === 0
+        ? []
+        : [
+            {
+              state,
+              action: titleOrNull(trace, state),
+              places: s.fresh.map(placeJson),
+              when: s.when.map((p) => p.text),
+            },
+          ],
+    ),
+    places: flow.map((s) => s.places.map((p) => p.text)),
+    choices:
+      choices.kind === "unknown"
+        ? null
+        : choices.choices.flatMap((c, state) => {
+            const parts = [...(c.action ? [state] : []), ...c.facts];
+            return parts.length === 0
+              ? []
+              : [
+                  {
+                    state,
+                    action: c.action ? (trace.states[state].action?.name ?? null) : null,
+                    arguments: c.arguments.map((i) => argumentJson(trace, state, i)),
+                    facts: c.facts.map((f) => f.text),
+                  },
+                ];
+          }),
+    choicesUnknown: choices.kind === "unknown" ? choices.reason : null,
+  };
+}
+
+function titleOrNull(trace: Trace, state: number): string | null {
+  const { action } = trace.states[state];
+  return action === null ? null : actionText(action);
+}
+
+function argumentJson(trace: Trace, state: number, index: number): unknown {
+  const argument = trace.states[state].action?.arguments[index];
+  return argument === undefined ? null : { name: argument.name, value: printValue(argument.value) };
+}
+
+function placeJson(p: TracePlace): unknown {
+  return { text: p.text, chosen: p.chosen };
+}
+
+/** What went wrong at the end of a counterexample. */
+export function whyJson(why: Why, sources: Sources): WhyJson {
+  switch (why.kind) {
+    case "property":
+      return { kind: why.kind, property: why.property, reason: reasonJson(why.reason, sources) };
+    case "deadlock":
+      return {
+        kind: why.kind,
+        actions: why.actions.map((a) => disabledJson(a, sources)),
+      };
+    case "fair":
+      return {
+        kind: why.kind,
+        reasons: fairnessSentences(why.fair),
+        actions:
+          why.fair.kind === "idle" ? why.fair.actions.flatMap((a) => a.parts.map((p) => disabledJson(p, sources))) : [],
+      };
+    case "error":
+      return {
+        kind: why.kind,
+        message: why.diagnostic.message,
+        expression: why.erring?.text ?? null,
+        place: describePlace(why.erring?.span ?? why.diagnostic.span, sources),
+        path: why.erring?.path ?? [],
+        values: (why.erring?.values ?? []).map(valueJson),
+        condition: why.erring?.condition == null ? null : reasonJson(why.erring.condition, sources),
+      };
+  }
+}
+
+function disabledJson({ action, choices, reason }: DisabledAction, sources: Sources): DisabledJson {
+  return { action, choices, reason: reasonJson(reason, sources) };
+}
+
+function reasonJson(reason: Reason, sources: Sources): ReasonJson {
+  if (reason.kind === "leaf") {
+    const { text, truth, values, diagnostic, note, span } = reason;
+    return {
+      text,
+      truth,
+      place: describePlace(span, sources),
+      values: values.map(valueJson),
+      error: diagnostic?.message ?? null,
+      note,
+    };
+  }
+  const bound = reason.bound.map((b) => ({ name: b.name, value: printValue(b.value) }));
+  return { named: reason.named, bound, others: reason.others, parts: reason.parts.map((p) => reasonJson(p, sources)) };
+}
+
+function valueJson({ text, value }: NamedValue): ValueJson {
+  return { text, value: printValue(value) };
+}

@@ -1,0 +1,38 @@
+import { absurd } from "../../base/invariant.ts";
+import type { IdleAction, WhyFair } from "../../analysis/explain/index.ts";
+
+/** Fairness conditions that are told of one by one. */
+const most = 5;
+
+/** Why the fairness of a spec allows a behaviour that violates a liveness property, as sentences; none where that is
+ *  not known. */
+export function fairnessSentences(fair: WhyFair): readonly string[] {
+  switch (fair.kind) {
+    case "idle": {
+      const { length } = fair.actions;
+      const more = length > most ? [`${length - most} more fairness conditions allow it in the same way.`] : [];
+      return [...fair.actions.slice(0, most).map(idleSentence), ...more];
+    }
+    case "taken":
+      return ["The fairness conditions allow this behaviour: it takes each of their actions again and again."];
+    case "no step":
+      return [`No step changes state ${fair.state + 1}, so fairness conditions cannot exclude this behaviour.`];
+    case "no fairness":
+      return [
+        fair.stops
+          ? `The model has no fairness condition, so it may stop at any time: add ${fair.remedy} to its SPECIFICATION.`
+          : `The model has no fairness condition, so it may repeat these steps forever: add ${fair.remedy} to its SPECIFICATION for each action A that must happen.`,
+      ];
+    case "unknown":
+      return [];
+    default:
+      return absurd(fair);
+  }
+}
+
+/** `WF_vars(Receive) allows this behaviour: Receive is disabled in state 3.` */
+export function idleSentence({ condition, action, because, state, stronger }: IdleAction): string {
+  const reason = because === "disabled" ? "is disabled" : "changes nothing";
+  const remedy = stronger === null ? "" : ` ${stronger} would exclude it.`;
+  return `${condition} allows this behaviour: ${action} ${reason} in state ${state + 1}.${remedy}`;
+}

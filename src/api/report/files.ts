@@ -1,0 +1,153 @@
+import { asciiAiger, binaryAiger, hornClauses } from "../../analysis/export/index.ts";
+import { fileName } from "../../base/path.ts";
+import { cpuProfile, type Profile } from "../../analysis/profile/index.ts";
+import type { Expr } from "../../core/ir/ir.ts";
+import { logOfTrace } from "../../core/log/index.ts";
+import { type Model, textInScope, writtenExpressions } from "../../frontend/model/index.ts";
+import { printTrace, toItf } from "../../core/trace/index.ts";
+import type { Answer, Checked, Compared, Covered, Details, Induction, Written } from "../../answer/answer.ts";
+import { makesFormulas } from "./profile-json.ts";
+import { pageFiles } from "./page-files.ts";
+import { recordOf } from "./record.ts";
+import { type TraceFileContext, traceFiles } from "./trace-files.ts";
+import { version } from "./version.ts";
+
+/** A file of an answer; its name has no folder. */
+export interface OutFile {
+  readonly name: string;
+  readonly text: string;
+  /** "latin1": `text` holds bytes, one a character. Default: UTF-8. */
+  readonly encoding?: "latin1";
+}
+
+/** Everything of an answer that is worth a file: counterexamples in all formats and as pages, certificates, explanations,
+ *  exported systems, profiles, and what several checkers said. `started` and `finished`: of the run, for TLC's format. */
+export function filesOf(answer: Answer, started: Date, finished: Date): readonly OutFile[] {
+  if (answer.kind === "compared") return comparisonFiles(answer);
+  if (answer.kind === "written") return isNew(answer) ? [{ name: fileName(answer.path), text: answer.text ?? "" }] : [];
+  if (answer.kind === "covered") return testFiles(answer);
+  if (answer.kind !== "checked") return pageFiles(answer);
+  const { details, model } = answer;
+  const { certificate, theorem, liveness = [], induction, explanation, exported, profile } = details;
+  const times = { started, finished };
+  return [
+    ...[...(certificate === undefined ? [] : [certificate]), ...liveness].flatMap(({ module, text, config }) => [
+      { name: `${module}.tla`, text },
+      { name: `${module}.cfg`, text: config },
+    ]),
+    ...(theorem === undefined ? [] : [{ name: `${theorem.module}.tla`, text: theorem.text }]),
+    ...(induction === undefined ? counterexamples(answer, times) : inductionFiles(answer, induction, times)),
+    ...(explanation === undefined || "refused" in explanation || induction !== undefined
+      ? []
+      : [{ name: `${model.name}_Record1.md`, text: recordOf(answer, explanation, started) }]),
+    ...(exported === undefined ? [] : exportFiles(model.name, exported)),
+    ...(profile === undefined ? [] : profileFiles(profile, model)),
+    ...pageFiles(answer),
+  ];
+}
+
+/** Whether the file does not hold the text already. */
+export function isNew({ text, path, model }: Written): boolean {
+  return text !== null && text !== model.sources.get(path);
+}
+
+/** Flame graphs for a browser's profiler: by time, and by terms where formulas are made. */
+export function profileFiles(profile: Profile, { name, sources, algorithms }: Model): readonly OutFile[] {
+  const time = { name: `${name}_Time.cpuprofile`, text: cpuProfile(profile.root, "seconds", sources, algorithms) };
+  if (!makesFormulas(profile)) return [time];
+  return [{ name: `${name}_Terms.cpuprofile`, text: cpuProfile(profile.root, "terms", sources, algorithms) }, time];
+}
+
+/** The exported system; the first file is the one to show. */
+export function exportFiles(spec: string, { circuit, format }: NonNullable<Details["exported"]>): readonly OutFile[] {
+  const comment = `${spec}, written by talus ${version}`;
+  if (format === "smtlib") return [{ name: `${spec}.smt2`, text: hornClauses(circuit, comment) }];
+  return [
+    { name: `${spec}.aag`, text: asciiAiger(circuit, comment) },
+    { name: `${spec}.aig`, text: binaryAiger(circuit, comment), encoding: "latin1" },
+  ];
+}
+
+type Times = Pick<TraceFileContext, "started" | "finished">;
+
+function counterexamples(answer: Checked, times: Times): readonly OutFile[] {
+  const { command, verdict, others, shown, details } = answer;
+  // what is explained is the first one
+  const verdicts = command === "explain" && details.explanation !== undefined ? [verdict] : [verdict, ...others];
+  return traceFiles(verdicts, shown, contextOf(answer, answer.problem?.init ?? null, times));
+}
+
+function contextOf({ model, problem }: Checked, init: Expr | null, times: Times): TraceFileContext {
+  const { definitions, nameOf, config } = writtenExpressions(model);
+  const invariants = model.request.invariants ?? config?.invariants.map((name) => name.text) ?? [];
+  return {
+    ...times,
+    spec: model.name,
+    source: model.request.spec,
+    sources: model.sources,
+    algorithms: model.algorithms,
+    files: filesOfModules(model),
+    init: textInScope(model, init),
+    next: textInScope(model, problem?.next ?? null),
+    declared: new Set(model.lowered?.names ?? []),
+    open: new Set(model.lowered?.unassignedConstants.map((c) => c.name)),
+    definitions,
+    nameOf,
+    config,
+    invariants: invariants.map(nameOf),
+  };
+}
+
+/** Where the modules are on the disk; built-in ones have no file. */
+function filesOfModules({ modules, host }: Model): readonly string[] {
+  const files = [...new Set(modules.map((m) => m.file))].filter((file) => !file.startsWith("<"));
+  return files.map((file) => host.fullPath?.(file) ?? file);
+}
+
+/** Counterexamples to induction begin in a state of the candidate, which then stands for Init. */
+function inductionFiles(answer: Checked, { parts, obligations }: Induction, times: Times): readonly OutFile[] {
+  const { name } = answer.model;
+  const context = contextOf(answer, answer.problem?.init ?? null, times);
+  const invariants = parts.map(context.nameOf);
+  const found = obligations.flatMap((o) =>
+    o.counterexamples.map((verdict) => ({
+      verdict,
+      init: o.kind === "initiation" ? context.init : invariants.join(" /\\ "),
+    })),
+  );
+  return found.flatMap(({ verdict, init }, i) =>
+    traceFiles([verdict], answer.shown, { ...context, invariants, init }).map((file) => ({
+      ...file,
+      name: file.name.replace("_Trace1", `_CTI${i + 1}`),
+      text: file.text.replaceAll(`${name}_Trace1`, `${name}_CTI${i + 1}`),
+    })),
+  );
+}
+
+/** Each behaviour as ITF, and as a log that `talus trace` reads. */
+function testFiles({ model, report }: Covered): readonly OutFile[] {
+  return report.behaviours.flatMap(({ trace }, i) => {
+    const name = `${model.name}_Test${i + 1}`;
+    const itf = toItf(trace, { source: model.request.spec }, model);
+    return [
+      { name: `${name}.itf.json`, text: `${JSON.stringify(itf, null, 2)}\n` },
+      { name: `${name}.ndjson`, text: logOfTrace(trace) },
+    ];
+  });
+}
+
+/** The traces of all sides, as text and as ITF, and the table. */
+function comparisonFiles({ model, artefacts, points }: Compared): readonly OutFile[] {
+  const { name: spec, sources, request } = model;
+  const traces = artefacts.flatMap(({ name, finding, trace }) => [
+    {
+      name: `${spec}_${name}.txt`,
+      text: `${finding}\n\n${printTrace(trace, { color: false, sources, marks: false })}`,
+    },
+    {
+      name: `${spec}_${name}.itf.json`,
+      text: `${JSON.stringify(toItf(trace, { source: request.spec, description: finding }, model), null, 2)}\n`,
+    },
+  ]);
+  return [...traces, { name: `${spec}_compare.json`, text: `${JSON.stringify(points, null, 2)}\n` }];
+}

@@ -1,0 +1,54 @@
+import type { Checked, GraphPlaces, StateGraph } from "../../answer/answer.ts";
+import type { OutFile } from "./files.ts";
+import { headline } from "../../answer/headline.ts";
+import { fillPage } from "./fill-page.ts";
+import { type PackedTrace, packTrace } from "../../core/trace/index.ts";
+import { printValue } from "../../core/value/index.ts";
+import { version } from "./version.ts";
+
+/** Everything that the page of a graph shows, as JSON. */
+export interface GraphPage extends Omit<StateGraph, "states" | "places"> {
+  readonly version: string;
+  readonly spec: string;
+  readonly finding: string;
+  readonly states: PackedTrace;
+  readonly places: GraphPlaces;
+}
+
+/** The graph of a search for Graphviz, and as a page for a browser where it is small enough to be looked at. */
+export function graphFiles({ model, verdict, details: { graph } }: Checked): readonly OutFile[] {
+  if (graph === undefined) return [];
+  const { states, places, ...others } = graph;
+  const finding = headline(verdict);
+  const page: GraphPage | undefined = places && {
+    version,
+    spec: model.name,
+    finding,
+    ...others,
+    places,
+    states: packTrace(states),
+  };
+  const text = page === undefined ? null : fillPage(page);
+  return [
+    { name: `${model.name}_Graph.dot`, text: toDot(model.name, graph) },
+    ...(text === null ? [] : [{ name: `${model.name}_Graph.html`, text }]),
+  ];
+}
+
+/** The graph in the language of Graphviz: initial states are bold, the way to the error is red. */
+export function toDot(name: string, { states: { variables, states }, initial, edges, path }: StateGraph): string {
+  const quoted = (text: string): string => `"${text.replace(/["\\]/g, "\\$&").replaceAll("\n", "\\l")}"`;
+  const steps = new Set(path.slice(1).map((to, i) => `${path[i]} ${to}`));
+  const nodes = states.map(({ values }, i) => {
+    const lines = variables.map((variable, v) => `${variable} = ${printValue(values[v])}\n`).join("");
+    const style = `${i < initial ? ", style=bold" : ""}${path.includes(i) ? ", color=red" : ""}`;
+    return `  ${i + 1} [label=${quoted(lines)}${style}];`;
+  });
+  const lines = edges.map(({ from, to, label }) => {
+    const color = steps.has(`${from} ${to}`) ? ", color=red" : "";
+    return `  ${from + 1} -> ${to + 1} [label=${quoted(label)}${color}];`;
+  });
+  return [`digraph ${quoted(name)} {`, "  node [shape=box, fontname=monospace];", ...nodes, ...lines, "}", ""].join(
+    "\n",
+  );
+}

@@ -1,0 +1,42 @@
+import { verdictOfTrace } from "../../analysis/explain/index.ts";
+import { isCounterexample } from "../../eval/verdict/verdict.ts";
+import { pose } from "../../frontend/model/index.ts";
+import type { Answer, Checked } from "../../answer/answer.ts";
+import type { OutFile } from "./files.ts";
+import { fillPage } from "./fill-page.ts";
+import { graphFiles } from "./graph-files.ts";
+import { toText } from "./text/to-text.ts";
+import { pageOfCounterexample, pageOfTrace, type TracePage } from "./trace-page.ts";
+
+/** The traces of an answer as pages for a browser, each a file that needs nothing else, `Spec_Trace1.html`; and the graph,
+ *  where one was made. */
+export function pageFiles(answer: Answer): readonly OutFile[] {
+  const kind = answer.kind === "checked" && answer.details.induction !== undefined ? "CTI" : "Trace";
+  const traces = pagesOf(answer).flatMap((page, i) => {
+    const text = fillPage(page);
+    return text === null ? [] : [{ name: `${answer.model.name}_${kind}${i + 1}.html`, text }];
+  });
+  return [...traces, ...(answer.kind === "checked" ? graphFiles(answer) : [])];
+}
+
+function pagesOf(answer: Answer): readonly TracePage[] {
+  if (answer.kind === "checked") return counterexamplesOf(answer);
+  if (answer.kind !== "replayed" && answer.kind !== "followed") return [];
+  const { model, trace } = answer;
+  if (trace.states.length === 0) return [];
+  const { problem } = answer.kind === "replayed" ? pose(model) : { problem: null };
+  const judged = problem && verdictOfTrace(problem, trace);
+  if (judged?.kind === "error" && problem !== null) return [pageOfCounterexample(model, problem, judged.verdict)];
+  const [finding] = toText(answer, { color: false, width: Infinity, brief: true }).split("\n");
+  return [pageOfTrace(model, trace, finding)];
+}
+
+function counterexamplesOf({ model, problem, verdict, others, shown, details }: Checked): readonly TracePage[] {
+  if (problem === null) return [];
+  const verdicts = details.induction?.obligations.flatMap((o) => o.counterexamples) ?? [verdict, ...others];
+  const { explanation } = details;
+  const known = explanation !== undefined && "explained" in explanation ? explanation.explained : undefined;
+  return verdicts
+    .filter(isCounterexample)
+    .map((v) => pageOfCounterexample(model, problem, v, shown, known?.verdict === v ? known : undefined));
+}

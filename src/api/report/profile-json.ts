@@ -1,0 +1,30 @@
+import { describeExpr, heaviest, type Profile } from "../../analysis/profile/index.ts";
+import type { Model } from "../../frontend/model/index.ts";
+
+/** Rows of the report. */
+const mostRows = 100;
+
+/** The expressions that cost most: by formula size where formulas are made, else by time. */
+export function profileJson(
+  profile: Profile,
+  { sources, algorithms }: Pick<Model, "sources" | "algorithms">,
+): readonly unknown[] {
+  return heaviest(profile, makesFormulas(profile) ? "terms" : "seconds", mostRows).map((row) => {
+    const { file, line, column, text } = describeExpr(row.expr, sources, algorithms);
+    return {
+      operator: row.operator,
+      expression: text,
+      file,
+      line,
+      column,
+      calls: row.calls,
+      terms: row.own.terms,
+      allTerms: row.all.terms,
+      seconds: row.own.seconds,
+      allSeconds: row.all.seconds,
+    };
+  });
+}
+
+/** Whether the evaluator was the symbolic one. */
+export const makesFormulas = (profile: Profile): boolean => profile.evaluation.terms > 0;

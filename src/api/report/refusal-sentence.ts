@@ -1,0 +1,44 @@
+import type { Refusal } from "../../analysis/trace-validation/index.ts";
+import { actionText, placeText, shorten } from "../../core/trace/index.ts";
+import { actionsOf, isList, isObject, type LogLine, textOf } from "../../core/log/index.ts";
+
+/** Values in a sentence take up to so many columns. */
+const width = 60;
+
+/** Why a line of a log does not fit, as one sentence that follows "line 23 cannot happen: ". */
+export function refusalSentence({ line, reason }: Refusal): string {
+  const said = stepText(line);
+  switch (reason.kind) {
+    case "unknown action": {
+      const meant = reason.near.length === 0 ? "" : ` (did you mean ${reason.near.join(" or ")}?)`;
+      return `the spec has no action '${reason.name}'${meant}`;
+    }
+    case "values": {
+      const [first] = reason.misfits;
+      if (first === undefined) return `${said} leads to other values`;
+      const place = placeText(first.name, first.path);
+      const is = first.value === null ? `there is no ${place}` : `${place} is ${shorten(first.value, width)}`;
+      const others = reason.misfits.length === 1 ? "" : `, and ${reason.misfits.length - 1} more differ`;
+      const when = reason.action === null ? "in the initial state" : `after ${actionText(reason.action)}`;
+      return `${when} ${is}; the log says ${first.said}${others}`;
+    }
+    case "arguments":
+      return `${said} is not possible here, only ${reason.possible.slice(0, 3).join(", ")}${reason.possible.length > 3 ? ` and ${reason.possible.length - 3} more` : ""}`;
+    case "disabled":
+      return `${said} is not possible here`;
+    case "no step":
+      return line.action === null ? "no step leads to these values" : `${said} is not possible here`;
+  }
+}
+
+/** The step as the line names it: `Send(n1, n2)`, `Send of n1`. */
+function stepText(line: LogLine): string {
+  const name = actionsOf(line).join(" or ");
+  if (name === "") return "this step";
+  if (isList(line.arguments)) return `${name}(${line.arguments.map(textOf).join(", ")})`;
+  if (isObject(line.arguments)) {
+    const given = Object.entries(line.arguments).map(([parameter, value]) => `${parameter} = ${textOf(value)}`);
+    return `${name}(${given.join(", ")})`;
+  }
+  return line.process === null ? name : `${name} of ${textOf(line.process)}`;
+}

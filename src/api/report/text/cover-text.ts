@@ -1,0 +1,48 @@
+import { paintFor } from "../../../core/diagnostic/index.ts";
+import type { CoverGoal } from "../../../analysis/test-generation/index.ts";
+import { actionText } from "../../../core/trace/index.ts";
+import type { Covered } from "../../../answer/answer.ts";
+import { cutText, goalText } from "../cover-words.ts";
+import { steps } from "../../../answer/headline.ts";
+import { disabledLines, layoutOf } from "./explain-text.ts";
+import type { Style } from "./style.ts";
+
+const nouns: Readonly<Record<CoverGoal, readonly [string, string]>> = {
+  actions: ["action", "actions"],
+  pairs: ["pair of actions", "pairs of actions"],
+  branches: ["branch", "branches"],
+};
+
+/** Pairs that are never possible are often many. */
+const shownMissing = 20;
+
+/** The behaviours by their actions, and what none of them covers. */
+export function coverText({ goal, report, model, sampled }: Covered, style: Style): readonly string[] {
+  const { behaviours, missing, cut } = report;
+  const paint = paintFor(style.color);
+  const count = new Set(behaviours.flatMap(({ covers }) => covers)).size;
+  const noun = (n: number): string => `${n} ${nouns[goal][n === 1 ? 0 : 1]}`;
+  const tests = `${behaviours.length} ${behaviours.length === 1 ? "behaviour covers" : "behaviours cover"}`;
+  const head = `${tests} ${count === 0 ? "nothing" : noun(count)} of ${count + missing.length}.`;
+  const found = behaviours.flatMap(({ trace }, i) => [
+    "",
+    paint.strong(`Test ${i + 1}, ${steps(trace.states.length - 1)}`),
+    ...trace.states.flatMap(({ action }) => (action === null ? [] : [`  ${actionText(action)}`])),
+  ]);
+  const layout = layoutOf(style.color, style.width, model.sources);
+  const told = new Set<string>();
+  const left = missing
+    .slice(0, shownMissing)
+    .flatMap((one) => [
+      `  ${goalText(one, model, goal === "branches")}`,
+      ...(one.why === null || goal === "pairs" ? [] : disabledLines(one.why, layout, told).map((line) => `  ${line}`)),
+    ]);
+  const more = missing.length > shownMissing ? [`  and ${missing.length - shownMissing} more`] : [];
+  const why = cut === null && sampled !== undefined ? `the spec depends on ${sampled}` : cutText(report);
+  const word = cut === null && sampled === undefined ? "Not possible" : "Not found";
+  return [
+    missing.length === 0 ? paint.good(head) : paint.warning(head),
+    ...found,
+    ...(missing.length === 0 ? [] : ["", paint.strong(`${word} (${why}):`), ...left, ...more]),
+  ];
+}

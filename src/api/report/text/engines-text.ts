@@ -1,0 +1,63 @@
+import { paintFor } from "../../../core/diagnostic/index.ts";
+import type { EngineSummary } from "../../../answer/answer.ts";
+import type { EngineName } from "../../../answer/engine-names.ts";
+import { steps } from "../../../answer/headline.ts";
+import type { Style } from "./style.ts";
+import { formatCount } from "../../../base/format-count.ts";
+
+const names: Readonly<Record<EngineName, string>> = {
+  bounded: "bounded search",
+  explore: "explicit search",
+  walks: "random walks",
+  proof: "proof",
+};
+
+/** What each engine of a run has found out, a line each; below a counterexample only whether there may be a shorter
+ *  one. */
+export function enginesText(
+  engines: readonly EngineSummary[],
+  isShortest: boolean | undefined,
+  { color, brief = false }: Style & { readonly brief?: boolean },
+  hasLonger = false,
+): string {
+  const { faint } = paintFor(color);
+  if (isShortest === true) return "";
+  if (isShortest === false) {
+    const depth = Math.max(-1, ...engines.filter(isExhaustive).map((e) => e.depth));
+    const known = depth < 0 ? "" : `; none has up to ${steps(depth)}`;
+    return `${faint(`A shorter counterexample may exist${known}.`)}\n`;
+  }
+  if (brief) return "";
+  const width = Math.max(...engines.map(({ engine }) => names[engine].length));
+  return engines.map((e) => `${faint(`  ${names[e.engine].padEnd(width)}  ${finding(e, hasLonger)}`)}\n`).join("");
+}
+
+/** Whether the depth of an engine speaks for all behaviours. */
+function isExhaustive({ verdict }: EngineSummary): boolean {
+  if (verdict?.kind !== "holds" && verdict?.kind !== "unknown") return true;
+  return verdict.sampled === undefined && verdict.within?.some(({ kind }) => kind === "VIEW") !== true;
+}
+
+function finding({ engine, verdict, depth, states, walks, failure }: EngineSummary, hasLonger: boolean): string {
+  const upTo = depth < 0 ? "no step finished" : `no error up to ${steps(depth)}`;
+  const unfinished = { memory: "out of memory", nesting: "the spec is nested too deeply", bug: "internal error" };
+  const end = failure === null ? "" : `; ${unfinished[failure]}`;
+  const isComplete = verdict?.kind === "holds" && verdict.complete;
+  switch (engine) {
+    case "bounded":
+      return isComplete ? `all behaviours end or repeat within ${steps(depth)}` : `${upTo}${end}`;
+    case "explore":
+      if (verdict !== null && "sampled" in verdict)
+        return `${formatCount(states?.distinct ?? 0)} states, not exhaustive${end}`;
+      if (isComplete && states !== null) return `all ${formatCount(states.distinct)} reachable states`;
+      return states === null ? `${upTo}${end}` : `${formatCount(states.distinct)} states, ${upTo}${end}`;
+    case "walks":
+      return states === null
+        ? `no walk finished${end}`
+        : `${walks === null ? "" : `${formatCount(walks)} ${walks === 1 ? "walk" : "walks"}, `}${formatCount(states.generated)} states${hasLonger ? "" : ", no error"}${end}`;
+    case "proof":
+      return verdict?.kind === "proved"
+        ? "an inductive invariant"
+        : `${verdict === null ? "not finished" : "none found"}${end}`;
+  }
+}

@@ -1,0 +1,58 @@
+import { paintFor } from "../../../core/diagnostic/index.ts";
+import type { Refusal, StateMisfit } from "../../../analysis/trace-validation/index.ts";
+import { actionText, placeText, shorten } from "../../../core/trace/index.ts";
+import type { Followed } from "../../../answer/answer.ts";
+import { refusalSentence } from "../refusal-sentence.ts";
+import { disabledLines, layoutOf } from "./explain-text.ts";
+import type { Style } from "./style.ts";
+
+/** Whether the spec allows a log; for the first line that it does not allow why, and the lines that matter for it. */
+export function followText({ model, lines, result, trace }: Followed, style: Style): readonly string[] {
+  const paint = paintFor(style.color);
+  const count = `${lines} ${lines === 1 ? "line" : "lines"}`;
+  switch (result.kind) {
+    case "accepted": {
+      const silent = trace.states.length - 1 - lines;
+      const more = silent > 0 ? `, with ${silent} ${silent === 1 ? "step" : "steps"} that the log leaves out` : "";
+      return [paint.good(`${model.name} allows this log: ${count}${more}.`)];
+    }
+    case "unknown":
+      return [paint.warning(`Unknown: ${result.reason}. The first ${count} fit.`)];
+    case "refused": {
+      const { refusal } = result;
+      const { file, line } = refusal.line;
+      return [
+        paint.error(`Line ${line} cannot happen: ${refusalSentence(refusal)}.`),
+        paint.faint(`  ${file}:${line}`),
+        ...reasonLines(refusal, style, model.sources),
+      ];
+    }
+  }
+}
+
+function reasonLines(
+  { reason, instead, since }: Refusal,
+  style: Style,
+  sources: Followed["model"]["sources"],
+): string[] {
+  const layout = layoutOf(style.color, style.width, sources);
+  const disabled = reason.kind === "disabled" ? ["", ...disabledLines(reason.action, layout, new Set())] : [];
+  const more =
+    reason.kind === "values" && reason.misfits.length > 1
+      ? ["", ...reason.misfits.slice(0, 8).map((m) => misfitLine(m, style.width))]
+      : [];
+  const when = since.slice(0, 6).map(({ text, candidate: { line, action } }) => {
+    const step = action === null ? "" : `: ${actionText(action)}`;
+    return `  ${text} since ${line === null ? "a step that is not logged" : `line ${line.line}`}${step}`;
+  });
+  return [
+    ...disabled,
+    ...more,
+    ...(when.length === 0 ? [] : ["", ...new Set(when)]),
+    ...(instead.length === 0 ? [] : ["", `  ${instead.join(" or ")} would lead to the values of this line.`]),
+  ];
+}
+
+function misfitLine({ name, path, value, said }: StateMisfit, width: number): string {
+  return `  ${placeText(name, path)} is ${value === null ? "not there" : shorten(value, Math.max(20, width - 40))}; the log says ${said}`;
+}

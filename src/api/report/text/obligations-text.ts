@@ -1,0 +1,41 @@
+import { absurd } from "../../../base/invariant.ts";
+import type { Obligation, ObligationResult } from "../../../answer/obligation.ts";
+
+/** One line with all obligations, grouped by result: `Checks: TypeOK, no deadlock: proved; Safe: violated.` Empty where
+ *  there are none. */
+export function obligationsText(obligations: readonly Obligation[]): string {
+  const groups = new Map<string, readonly Obligation[]>();
+  for (const one of obligations) {
+    const result = resultText(one.result);
+    groups.set(result, [...(groups.get(result) ?? []), one]);
+  }
+  const parts = [...groups].map(([result, group]) => `${namesOf(group, obligations).join(", ")}: ${result}`);
+  return parts.length === 0 ? "" : `Checks: ${parts.join("; ").replaceAll(/\s+/g, " ")}.\n`;
+}
+
+/** Several assumptions are counted, since most have no name. A name that also has another result gets its kind. */
+function namesOf(group: readonly Obligation[], all: readonly Obligation[]): readonly string[] {
+  const assumptions = group.filter(({ kind }) => kind === "assumption").length;
+  const names = group.map(({ kind, name }) => {
+    if (kind === "assumption" && assumptions > 1) return `${assumptions} assumptions`;
+    if (kind === "inductive") return `inductiveness of ${name}`;
+    return all.some((other) => other.name === name && !group.includes(other)) ? `${name} (${kind})` : name;
+  });
+  return [...new Set(names)];
+}
+
+function resultText(result: ObligationResult): string {
+  const within = "within" in result && result.within.length > 0 ? ` within ${result.within.join(" and ")}` : "";
+  switch (result.status) {
+    case "violated":
+      return "violated";
+    case "proved":
+      return `proved${within}`;
+    case "holds":
+      return `holds to depth ${result.depth}${within}`;
+    case "unchecked":
+      return `not checked (${result.reason})`;
+    default:
+      return absurd(result);
+  }
+}

@@ -1,0 +1,22 @@
+import type { Sources } from "../../../core/diagnostic/index.ts";
+import type { SearchEnd } from "../../../analysis/explain/index.ts";
+import { shorten } from "../../../core/trace/index.ts";
+import { disabledLines, layoutOf } from "./explain-text.ts";
+import type { Style } from "./style.ts";
+
+/** What a log says where the spec cannot follow it, and what keeps the nearest actions from having a step; or how to ask
+ *  whether any of several behaviours follows it. */
+export function searchEndLines({ queue, next, actions }: SearchEnd, style: Style, sources: Sources): readonly string[] {
+  const layout = layoutOf(style.color, style.width, sources);
+  const said = next === null ? [] : [`  ${next.text} = ${shorten(next.value, 3 * style.width)}`];
+  if (queue > 0)
+    return [
+      ...said,
+      `  More than one state fits the log. To ask whether any behaviour follows it to its end, write TLCGet("queue") # 0.`,
+    ];
+  const told = new Set<string>();
+  return [
+    ...(next === null ? [] : [`  No step follows ${next.text}:`, `    ${shorten(next.value, 3 * style.width)}`]),
+    ...(actions.length === 0 ? [] : ["", ...actions.flatMap((a) => disabledLines(a, layout, told))]),
+  ];
+}

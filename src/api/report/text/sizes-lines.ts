@@ -1,0 +1,23 @@
+import type { Verdict } from "../../../eval/verdict/verdict.ts";
+
+/** `This also holds for any number of elements in Node and Value, as long as no set is empty.`, where that is known. */
+export function sizesLines({
+  anySize,
+  restsOn,
+  temporal = [],
+}: Extract<Verdict, { kind: "proved" }>): readonly string[] {
+  const trust = restsOn === undefined ? [] : [firstOrderLine];
+  if (anySize === undefined || anySize.sets.length === 0) return trust;
+  const subject = temporal.length === 0 ? "This also holds" : "The invariants also hold";
+  const quorums = anySize.quorums.map((name) => `any ${name} whose sets intersect as these do`);
+  return [
+    `${subject} for ${[`any number of elements in ${list(anySize.sets)}`, ...quorums].join(", and ")}, as long as no set is empty.`,
+    ...trust,
+  ];
+}
+
+const firstOrderLine =
+  "The certificate was validated for smaller sets only; at the configured size the proof rests on the first-order encoding and Z3.";
+
+const list = (names: readonly string[]): string =>
+  names.length < 2 ? names.join("") : `${names.slice(0, -1).join(", ")} and ${names[names.length - 1]}`;

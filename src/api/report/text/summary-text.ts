@@ -1,0 +1,32 @@
+import { paintFor } from "../../../core/diagnostic/index.ts";
+import type { Parsed } from "../../../answer/answer.ts";
+import type { Style } from "./style.ts";
+
+const levelNames = ["constant", "state", "action", "temporal"] as const;
+
+/** What the spec declares and defines, by level; `brief`: only how much. */
+export function summaryText({ model: { name }, summary }: Parsed, style: Style, brief: boolean): string {
+  const paint = paintFor(style.color);
+  const { modules, variables, definitions } = summary;
+  const counts = [
+    count(modules.length, "module"),
+    count(variables.length, "variable"),
+    count(definitions.length, "definition"),
+  ].join(", ");
+  const head = `${paint.good(`${name} is well-formed`)}: ${counts}.\n`;
+  if (brief) return head;
+  const declared = variables.length === 0 ? "" : `\n${paint.strong("Variables")}  ${variables.join(", ")}\n`;
+  const levels = levelNames.map((level) => {
+    const those = definitions.filter((d) => d.level === level);
+    const lines = those.map((d) => {
+      const parameters = d.parameters.length === 0 ? "" : `(${d.parameters.join(", ")})`;
+      return `  ${d.name}${parameters}  ${paint.faint(`${d.file}:${d.line}`)}\n`;
+    });
+    return lines.length === 0 ? "" : `\n${paint.strong(`Definitions of ${level} level`)}\n${lines.join("")}`;
+  });
+  return `${head}${declared}${levels.join("")}`;
+}
+
+function count(n: number, noun: string): string {
+  return `${n} ${noun}${n === 1 ? "" : "s"}`;
+}

@@ -1,0 +1,21 @@
+import { paintFor } from "../../../core/diagnostic/index.ts";
+import { isCounterexample } from "../../../eval/verdict/verdict.ts";
+import type { Details } from "../../../answer/answer.ts";
+import { headline } from "../../../answer/headline.ts";
+import type { Style } from "./style.ts";
+
+/** What holds for each combination of constants, a line each. `candidate`: of an induction, whose verdicts are about it and not
+ *  about the spec. */
+export function sweepText(sweep: NonNullable<Details["sweep"]>, { color }: Style, candidate: string | null): string {
+  const paint = paintFor(color);
+  const names = sweep.map(({ constants }) => constants.join(", "));
+  const width = Math.max(...names.map((name) => name.length));
+  const lines = sweep.map(({ verdict }, i) => {
+    const isDecided = candidate !== null && (verdict.kind === "proved" || isCounterexample(verdict));
+    const not = verdict.kind === "proved" ? "" : "not ";
+    const text = isDecided ? `${candidate} is ${not}an inductive invariant.` : headline(verdict);
+    const trust = "restsOn" in verdict ? " The proof rests on the first-order encoding and Z3." : "";
+    return `${names[i].padEnd(width)}  ${isCounterexample(verdict) ? paint.error(text) : text}${trust}\n`;
+  });
+  return lines.join("");
+}

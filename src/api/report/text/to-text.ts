@@ -1,0 +1,167 @@
+import { absurd } from "../../../base/invariant.ts";
+import { countErrors, paintFor } from "../../../core/diagnostic/index.ts";
+import { isCounterexample } from "../../../eval/verdict/verdict.ts";
+import type { Verdict } from "../../../eval/verdict/verdict.ts";
+import type { Answer, Checked, Written } from "../../../answer/answer.ts";
+import { exportFiles, isNew } from "../files.ts";
+import { headline, steps } from "../../../answer/headline.ts";
+import { layoutValue } from "../../../core/trace/index.ts";
+import { recordOf } from "../record.ts";
+import { comparisonText } from "./comparison-text.ts";
+import { coverText } from "./cover-text.ts";
+import { enginesText } from "./engines-text.ts";
+import { explanationText, pathText } from "./explain-text.ts";
+import { followText } from "./follow-text.ts";
+import { inductionText } from "./induction-text.ts";
+import { profileText } from "./profile-text.ts";
+import { replayText } from "./replay-text.ts";
+import { stateReport } from "./state-report.ts";
+import type { Style } from "./style.ts";
+import { sweepText } from "./sweep-text.ts";
+import { summaryText } from "./summary-text.ts";
+import { traceText } from "./trace-text.ts";
+import { verdictsText } from "./verdict-text.ts";
+import { obligationsText } from "./obligations-text.ts";
+import { formatCount } from "../../../base/format-count.ts";
+
+/** What of an answer is shown. */
+export interface TextOptions extends Style {
+  /** Only what matters. */
+  readonly brief?: boolean;
+  /** How often each action was taken. */
+  readonly coverage?: boolean;
+  /** An explanation as a record in Markdown; `date`: of the record. */
+  readonly markdown?: { readonly date: Date };
+  /** Files are written, so that long certificates and exported systems need not be shown. */
+  readonly files?: boolean;
+}
+
+/** The answer for people; ends with a line break. Findings about the model are not in it. */
+export function toText(answer: Answer, options: TextOptions): string {
+  const errors = countErrors(answer.warnings);
+  if (
+    answer.kind === "parsed"
+      ? errors > 0
+      : answer.kind === "checked" && answer.problem === null && answer.verdict.kind === "error"
+  )
+    return refusalText(answer, errors, options);
+  switch (answer.kind) {
+    case "checked":
+      return checkedText(answer, options);
+    case "replayed":
+      return `${replayText(answer, options)}\n`;
+    case "followed":
+      return `${followText(answer, options).join("\n")}\n`;
+    case "covered":
+      return `${coverText(answer, options).join("\n")}\n`;
+    case "compared":
+      return comparisonText(answer, options);
+    case "evaluated":
+      return answer.value === null ? "" : `${layoutValue(answer.value, Math.min(options.width, 100)).join("\n")}\n`;
+    case "written":
+      return answer.verdict === "configured" ? (answer.text ?? "") : translationText(answer);
+    case "parsed":
+      return summaryText(answer, options, options.brief === true);
+    default:
+      return absurd(answer);
+  }
+}
+
+function translationText(answer: Written): string {
+  return isNew(answer)
+    ? `The translation is in ${answer.path}.\n`
+    : `The translation in ${answer.path} is up to date.\n`;
+}
+
+function refusalText({ command, model: { name } }: Answer, errors: number, { color }: Style): string {
+  const count = paintFor(color).error(`${errors} ${errors === 1 ? "error" : "errors"}`);
+  return command === "parse" ? `${count} in ${name}.\n` : `${count} in ${name}; nothing was checked.\n`;
+}
+
+function checkedText(answer: Checked, options: TextOptions): string {
+  const { details, model } = answer;
+  const profile = details.profile === undefined ? "" : `\n${profileText(details.profile, model, options)}`;
+  const isListed = options.brief !== true && options.markdown === undefined;
+  const checks = isListed ? obligationsText(answer.obligations ?? []) : "";
+  return `${mainText(answer, options)}${checks}${profile}`;
+}
+
+function mainText(answer: Checked, options: TextOptions): string {
+  const { command, details, model, problem, verdict } = answer;
+  const { sweep, ...others } = details;
+  if (sweep !== undefined) {
+    const text = sweepText(sweep, options, details.induction?.candidate.name ?? null);
+    return isCounterexample(verdict) ? `${text}\n${mainText({ ...answer, details: others }, options)}` : text;
+  }
+  const { induction, exported, explanation, search, walks } = details;
+  if (induction !== undefined && explanation === undefined) return inductionText(answer, induction, options);
+  if (exported !== undefined) return exportText(answer, exported, options);
+  if (explanation !== undefined && !("refused" in explanation) && command === "explain") {
+    if (options.markdown !== undefined) return recordOf(answer, explanation, options.markdown.date);
+    const head = paintFor(options.color).error(headline(verdict));
+    const { explained } = explanation;
+    const path =
+      options.full === true
+        ? traceText(explained.verdict.trace, options, model).trimEnd()
+        : pathText(explained, options, model.sources);
+    return `${[head, path, explanationText(explanation, options, model.sources)].join("\n\n")}\n`;
+  }
+  const text = induction === undefined ? verdictsText(answer, options) : inductionText(answer, induction, options);
+  if (explanation !== undefined && isCounterexample(verdict))
+    return "refused" in explanation
+      ? `${text}\nNot explained: ${explanation.refused}.\n`
+      : `${text}\n${explanationText(explanation, options, model.sources)}\n`;
+  if (problem?.init === null) return text;
+  if (details.engines !== undefined)
+    return `${text}${enginesText(details.engines, details.isShortest, options, details.beyond !== undefined)}`;
+  if (search !== undefined) {
+    const lines = stateReport(search, {
+      coverage: options.coverage === true,
+      whole: search.whole,
+      sources: model.sources,
+    });
+    return `${text}\n${lines.join("\n")}\n`;
+  }
+  if (walks !== undefined) return `${text}\n${walksText(walks)}\n`;
+  const proof = [verdict, ...answer.others].find((v) => v.kind === "proved");
+  return proof === undefined ? text : `${text}${proofText(proof, details.liveness ?? [], options)}`;
+}
+
+function walksText({ walks, longest, generated, seed }: NonNullable<Checked["details"]["walks"]>): string {
+  return `${formatCount(walks)} random ${walks === 1 ? "walk" : "walks"} of up to ${steps(longest)}, ${formatCount(generated)} ${generated === 1 ? "state" : "states"} generated, seed ${seed}.`;
+}
+
+/** Certificates of up to so many lines are shown. */
+const shownLines = 60;
+
+/** What was proved, and why it is so. */
+function proofText(
+  proof: Extract<Verdict, { kind: "proved" }>,
+  liveness: NonNullable<Checked["details"]["liveness"]>,
+  options: TextOptions,
+): string {
+  const shown = (text: string, what: string): readonly string[] => {
+    const lines = text.trimEnd().split("\n");
+    if (lines.length <= shownLines) return ["", ...lines];
+    return options.files === true ? [] : [`${what} has ${lines.length} lines: --out DIR writes it.`];
+  };
+  return [
+    `Proved: ${[...proof.properties, ...(proof.temporal ?? [])].join(", ")}.`,
+    liveness.length === 0
+      ? "The certificate was validated: its text was parsed again and is inductive."
+      : "All certificates were validated: their texts were parsed again and are inductive.",
+    ...shown(proof.invariant, "The inductive invariant"),
+    ...liveness.flatMap(({ text, proves }) => shown(text, `The proof of ${proves}`)),
+    "",
+  ].join("\n");
+}
+
+function exportText(
+  { model }: Checked,
+  exported: NonNullable<Checked["details"]["exported"]>,
+  options: TextOptions,
+): string {
+  if (options.files !== true) return exportFiles(model.name, exported)[0].text;
+  const { latches, inputs, gates, bad } = exported.circuit;
+  return `${latches.length} latches, ${inputs.length} inputs, ${gates.length} gates, ${bad.length} bad states.\n`;
+}

@@ -1,0 +1,103 @@
+import type { Span } from "../../../base/span.ts";
+import {
+  type Paint,
+  paintFor,
+  renderDiagnostic,
+  renderDiagnostics,
+  renderPlace,
+} from "../../../core/diagnostic/index.ts";
+import type { Verdict } from "../../../eval/verdict/verdict.ts";
+import type { Checked } from "../../../answer/answer.ts";
+import { fairnessSentences } from "../fairness.ts";
+import { headline, steps } from "../../../answer/headline.ts";
+import { traceOf } from "../to-json.ts";
+import { trustedProgram, trustLines } from "../trusted-program.ts";
+import { sizesLines } from "./sizes-lines.ts";
+import type { Style } from "./style.ts";
+import { searchEndLines } from "./search-end-text.ts";
+import { lastStepText, traceText } from "./trace-text.ts";
+
+/** The verdicts of an answer, each with its reason and its counterexample. What holds up to a bound says nothing new
+ *  beside a verdict that says how far the search came. */
+export function verdictsText(answer: Checked, style: Style): string {
+  const verdicts = [answer.verdict, ...answer.others];
+  const told = verdicts.some((v) => v.kind === "unknown" || v.kind === "proved")
+    ? verdicts.filter((v) => v.kind !== "holds")
+    : verdicts;
+  return told.map((verdict, i) => verdictText(verdict, i, answer, style)).join("\n");
+}
+
+function verdictText(verdict: Verdict, index: number, answer: Checked, style: Style): string {
+  const paint = paintFor(style.color);
+  const trace = traceOf(verdict);
+  const { end } = answer.details;
+  const title = index > 0 && trace !== null ? `Counterexample ${index + 1}: ` : "";
+  const lines = [
+    `${title}${toneOf(verdict, paint)(sentence(verdict, answer))}`,
+    ...(index === 0 ? beyondLines(answer, paint) : []),
+    ...reasonLines(verdict, answer.model.sources, style),
+    ...(index === 0 && answer.details.fair !== undefined
+      ? fairnessSentences(answer.details.fair).map((line) => `  ${line}`)
+      : []),
+    ...(index === 0 && end !== undefined ? searchEndLines(end, style, answer.model.sources) : []),
+    ...(index === 0 ? trustLines(trustedProgram(verdict, answer.solver)) : []),
+  ];
+  if (trace === null) return `${lines.join("\n")}\n`;
+  const { length } = trace.states;
+  const states = `${length} ${length === 1 ? "state" : "states"}, ${steps(length - 1)}; replayed by the explicit evaluator.`;
+  const isLong = index === 0 && end !== undefined && length > 1 && style.full !== true;
+  const shown = (isLong ? lastStepText : traceText)(answer.shown(trace), style, answer.model);
+  const more = isLong ? " --full shows all of them." : "";
+  return `${lines.join("\n")}\n\n${shown}\n${paint.faint(states + more)}\n`;
+}
+
+/** An error beyond the bound stands right below the verdict, so that nobody reads only the success. */
+function beyondLines({ details: { beyond } }: Checked, paint: Paint): readonly string[] {
+  return beyond === undefined ? [] : [paint.warning(`Warning, beyond the bound: ${headline(beyond)}`)];
+}
+
+function sentence(verdict: Verdict, { problem }: Checked): string {
+  if (verdict.kind !== "holds" || problem?.init !== null) return headline(verdict, { brief: true });
+  return problem.program.assumptions.length === 0
+    ? "Nothing was checked."
+    : "The assumptions hold; there is no INIT and NEXT, so no behaviour was checked.";
+}
+
+/** What stands between the headline and the trace: the conjunct that fails, or the diagnostic with its place. */
+function reasonLines(verdict: Verdict, sources: Checked["model"]["sources"], style: Style): readonly string[] {
+  switch (verdict.kind) {
+    case "proved":
+      return sizesLines(verdict);
+    case "violated":
+      return verdict.conjunct === null
+        ? []
+        : [`  The part that fails: ${verdict.conjunct.replaceAll(/\s*\n\s*/g, " ")}`];
+    case "assumption":
+    case "assert":
+    case "evaluation-error":
+      return [renderDiagnostic(verdict.diagnostic, sources, style)];
+    case "error":
+      return [renderDiagnostics(verdict.diagnostics, sources, style)];
+    case "unknown":
+      return verdict.span === undefined || isBuiltIn(verdict.span) ? [] : [renderPlace(verdict.span, sources, style)];
+    default:
+      return [];
+  }
+}
+
+/** The text of a built-in module says nothing to a person. */
+function isBuiltIn(span: Span): boolean {
+  return span.file.startsWith("<");
+}
+
+function toneOf(verdict: Verdict, paint: Paint): (text: string) => string {
+  switch (verdict.kind) {
+    case "holds":
+    case "proved":
+      return paint.good;
+    case "unknown":
+      return paint.warning;
+    default:
+      return paint.error;
+  }
+}

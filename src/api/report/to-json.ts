@@ -1,0 +1,339 @@
+import { absurd } from "../../base/invariant.ts";
+import { describePlace, diagnosticToJson, type Sources } from "../../core/diagnostic/index.ts";
+import { describe } from "../../certificate/induction/obligation.ts";
+import type { FailingConjunct } from "../../eval/replay/index.ts";
+import { restrictionText } from "../../eval/verdict/restriction.ts";
+import type { Verdict } from "../../eval/verdict/verdict.ts";
+import { type Trace, toItf, valueToItf } from "../../core/trace/index.ts";
+import { printValue } from "../../core/value/index.ts";
+import type {
+  Answer,
+  Checked,
+  Compared,
+  Covered,
+  EngineSummary,
+  Evaluated,
+  Followed,
+  Induction,
+  Parsed,
+  Replayed,
+} from "../../answer/answer.ts";
+import { cutText, goalText } from "./cover-words.ts";
+import { explanationJson } from "./explain-json.ts";
+import { fairnessSentences } from "./fairness.ts";
+import { headline } from "../../answer/headline.ts";
+import { profileJson } from "./profile-json.ts";
+import { refusalSentence } from "./refusal-sentence.ts";
+import { type Report, reportOf } from "./report.ts";
+import { trustedProgram } from "./trusted-program.ts";
+
+/** The answer as one object that JSON can hold. A failed Assert is `violated`, its message the reason. */
+export function toJson(answer: Answer): Report {
+  const common = reportOf(answer.command, answer.model.name);
+  const { sources } = answer.model;
+  const { stats } = answer;
+  const warnings = answer.warnings.map((d) => diagnosticToJson(d, sources));
+  switch (answer.kind) {
+    case "checked":
+      return { ...common, ...checkedFields(answer), warnings, stats, ...detailFields(answer) };
+    case "replayed":
+      return { ...common, ...replayedFields(answer), warnings, stats, ...violationFields(answer, sources) };
+    case "followed":
+      return { ...common, ...followedFields(answer), warnings, stats };
+    case "covered":
+      return { ...common, ...coveredFields(answer), warnings, stats };
+    case "compared":
+      return { ...common, ...comparedFields(answer), warnings, stats, points: answer.points };
+    case "evaluated":
+      return { ...common, ...evaluatedFields(answer), warnings, stats };
+    case "written": {
+      const { path, text, verdict } = answer;
+      const result = text === null ? { reason: firstError(answer.warnings) } : { verdict };
+      return { ...common, ...result, warnings, stats, path, text };
+    }
+    case "parsed":
+      return { ...common, ...parsedFields(answer), warnings, stats, ...answer.summary };
+    default:
+      return absurd(answer);
+  }
+}
+
+function checkedFields(answer: Checked): Partial<Report> {
+  const { verdict, others, depth, engine, solver, details, shown, model } = answer;
+  const found = traceOf(verdict);
+  const trace = found === null ? null : shown(found);
+  const trusted = trustedProgram(verdict, solver);
+  const proof = [verdict, ...others].find((v) => v.kind === "proved");
+  return {
+    verdict: verdict.kind === "assert" ? "violated" : verdict.kind,
+    depth: trace === null ? Math.max(0, depth) : Math.max(0, trace.states.length - 1),
+    property: propertyOf(verdict),
+    engine,
+    solver,
+    ...(trusted === null ? {} : { trusted }),
+    trace: trace === null ? null : toItf(trace, { source: model.request.spec, description: headline(verdict) }, model),
+    replayed: trace === null ? null : true,
+    reason: details.exported === undefined ? reasonOf(verdict) : null,
+    invariant: proof?.invariant ?? null,
+    ...(proof?.anySize === undefined || proof.anySize.sets.length === 0 ? {} : { anySize: proof.anySize }),
+    ...(proof?.restsOn === undefined ? {} : { restsOn: proof.restsOn }),
+    complete: isComplete(verdict),
+    ...("sampled" in verdict ? { sampled: verdict.sampled } : {}),
+    ...checksField(answer.obligations),
+    ...beyondField(answer),
+    within: ("within" in verdict ? (verdict.within ?? []) : []).map((r) => restrictionText([r])),
+    ...(details.induction === undefined ? {} : notInductive(details.induction)),
+  };
+}
+
+/** The field is not called `obligations`: that is the list of `induct`'s solver queries. */
+function checksField(obligations: Checked["obligations"]): Partial<Report> {
+  return obligations === undefined ? {} : { checks: obligations.map(({ result, ...one }) => ({ ...one, ...result })) };
+}
+
+function beyondField({ details: { beyond }, shown, model }: Checked): Partial<Report> {
+  if (beyond === undefined) return {};
+  return {
+    beyond: {
+      verdict: beyond.kind === "assert" ? "violated" : beyond.kind,
+      depth: beyond.trace.states.length - 1,
+      property: propertyOf(beyond),
+      reason: reasonOf(beyond),
+      trace: toItf(shown(beyond.trace), { source: model.request.spec, description: headline(beyond) }, model),
+    },
+  };
+}
+
+/** Whether the verdict speaks for all reachable states. */
+function isComplete(verdict: Verdict): boolean {
+  return verdict.kind === "proved" || (verdict.kind === "holds" && verdict.complete);
+}
+
+/** The counterexample of a verdict that has one with at least one state. */
+export function traceOf(verdict: Verdict): Trace | null {
+  switch (verdict.kind) {
+    case "violated":
+    case "deadlock":
+    case "assert":
+    case "evaluation-error":
+      return verdict.trace.states.length === 0 ? null : verdict.trace;
+    case "holds":
+    case "proved":
+    case "assumption":
+    case "unknown":
+    case "error":
+      return null;
+    default:
+      return absurd(verdict);
+  }
+}
+
+function propertyOf(verdict: Verdict): string | null {
+  switch (verdict.kind) {
+    case "violated":
+    case "evaluation-error":
+      return verdict.property;
+    case "assumption":
+      return verdict.name;
+    default:
+      return null;
+  }
+}
+
+function reasonOf(verdict: Verdict): string | null {
+  switch (verdict.kind) {
+    case "holds":
+    case "proved":
+    case "deadlock":
+      return null;
+    case "violated":
+      return verdict.conjunct;
+    case "unknown":
+      return verdict.detail === "" ? verdict.reason : `${verdict.reason}: ${verdict.detail}`;
+    case "assumption":
+    case "assert":
+    case "evaluation-error":
+      return verdict.diagnostic.message;
+    case "error":
+      return verdict.diagnostics.find((d) => d.severity === "error")?.message ?? null;
+  }
+}
+
+/** A candidate that is not inductive may be an invariant all the same; the report names the obligation. */
+function notInductive({ candidate, obligations }: Induction): Partial<Report> {
+  const failed = obligations.find((o) => o.answer === "fails");
+  return failed === undefined
+    ? {}
+    : {
+        verdict: "violated",
+        property: failed.conjunct.name,
+        reason: `not inductive: ${describe(failed, candidate.name)}`,
+      };
+}
+
+function detailFields({ details, model }: Checked): Partial<Report> {
+  const { sources } = model;
+  const { induction, explanation, profile, engines, isShortest, fair, sweep } = details;
+  return {
+    ...(sweep === undefined ? {} : { sweep: sweep.map(sweptJson) }),
+    ...(engines === undefined ? {} : { engines: engines.map(engineJson) }),
+    ...(isShortest === undefined ? {} : { shortest: isShortest }),
+    ...(fair === undefined ? {} : { fairness: fairnessSentences(fair) }),
+    ...(induction === undefined ? {} : { obligations: obligationsJson(induction), missing: induction.missing }),
+    ...(explanation === undefined || "refused" in explanation
+      ? {}
+      : { explanation: explanationJson(explanation.explained, explanation.choices, sources) }),
+    ...(profile === undefined ? {} : { profile: profileJson(profile, model) }),
+  };
+}
+
+function sweptJson({
+  constants,
+  verdict,
+  depth,
+  obligations,
+}: NonNullable<Checked["details"]["sweep"]>[number]): unknown {
+  const trace = traceOf(verdict);
+  return {
+    constants,
+    verdict: verdict.kind === "assert" ? "violated" : verdict.kind,
+    complete: isComplete(verdict),
+    depth: Math.max(0, trace === null ? depth : trace.states.length - 1),
+    property: propertyOf(verdict),
+    reason: reasonOf(verdict),
+    ...checksField(obligations),
+  };
+}
+
+function engineJson({ engine, verdict, depth, seconds, states, walks, failure }: EngineSummary): unknown {
+  return {
+    engine,
+    verdict: verdict === null ? null : verdict.kind === "assert" ? "violated" : verdict.kind,
+    complete: verdict !== null && isComplete(verdict),
+    depth: Math.max(0, depth),
+    seconds: Math.round(seconds * 1000) / 1000,
+    ...states,
+    ...(walks === null ? {} : { walks }),
+    reason: failure ?? (verdict === null ? null : reasonOf(verdict)),
+  };
+}
+
+function obligationsJson({ candidate, obligations }: Induction): readonly unknown[] {
+  return obligations.map((o) => ({
+    obligation: describe(o, candidate.name),
+    kind: o.kind,
+    conjunct: o.conjunct.name,
+    action: o.action,
+    answer: o.answer,
+    seconds: Math.round(o.seconds * 1000) / 1000,
+    counterexamples: o.counterexamples.length,
+    reason: o.reason,
+  }));
+}
+
+/** What the trace violates. A property that was not evaluated because of a limit does not count. */
+const violationsOf = ({ replay }: Replayed): Replayed["replay"]["violations"] =>
+  replay.violations.filter((v) => v.diagnostic?.limit !== true);
+
+function replayedFields(answer: Replayed): Partial<Report> {
+  const { replay, trace } = answer;
+  const accepted = replay.kind === "accepted";
+  return {
+    verdict: replay.kind === "undecided" ? "unknown" : replay.kind,
+    depth: accepted ? trace.states.length - 1 : Math.max(0, replay.state - 1),
+    property: violationsOf(answer)[0]?.property ?? null,
+    engine: "explicit",
+    replayed: accepted ? true : null,
+    reason: accepted ? null : replay.reason,
+  };
+}
+
+function violationFields(answer: Replayed, sources: Sources): Partial<Report> {
+  const { replay } = answer;
+  const failing = (list: readonly FailingConjunct[]): readonly unknown[] => list.map((f) => failingJson(f, sources));
+  return {
+    failing: replay.kind === "rejected" ? failing(replay.explanation?.failing ?? []) : [],
+    violations: violationsOf(answer).map((v) => ({
+      property: v.property,
+      of: v.of,
+      state: v.state,
+      failing: failing(v.explanation.failing),
+    })),
+  };
+}
+
+function failingJson({ span, diagnostic, detail, within }: FailingConjunct, sources: Sources): unknown {
+  return {
+    place: describePlace(span, sources),
+    text: sources.get(span.file)?.slice(span.start, span.end) ?? null,
+    detail: diagnostic?.message ?? detail,
+    within,
+  };
+}
+
+function followedFields({ result, lines, trace, model }: Followed): Partial<Report> {
+  const refusal = result.kind === "refused" ? result.refusal : null;
+  return {
+    verdict: result.kind === "refused" ? "rejected" : result.kind,
+    depth: Math.max(0, trace.states.length - 1),
+    engine: "explicit",
+    trace: trace.states.length === 0 ? null : toItf(trace, { source: model.request.spec }, model),
+    replayed: trace.states.length === 0 ? null : true,
+    reason: refusal === null ? (result.kind === "unknown" ? result.reason : null) : refusalSentence(refusal),
+    lines,
+    ...(refusal === null
+      ? {}
+      : {
+          refused: { file: refusal.line.file, line: refusal.line.line },
+          instead: refusal.instead,
+          since: refusal.since.map(({ text, candidate }) => ({ text, line: candidate.line?.line ?? null })),
+        }),
+  };
+}
+
+function coveredFields({ report, model, sampled }: Covered): Partial<Report> {
+  const { behaviours, missing, cut, depth } = report;
+  return {
+    verdict: cut === null ? "covered" : "unknown",
+    depth,
+    engine: "explicit",
+    complete: cut === null && sampled === undefined,
+    ...(sampled === undefined ? {} : { sampled }),
+    reason: cut === null ? null : cutText(report),
+    tests: behaviours.map(({ trace, covers }) => ({
+      covers: covers.map((goal) => goalText(goal, model)),
+      trace: toItf(trace, { source: model.request.spec }, model),
+    })),
+    uncovered: missing.map((goal) => ({ goal: goalText(goal, model), place: describePlace(goal.span, model.sources) })),
+  };
+}
+
+function comparedFields({ verdict, length, solver, points, within }: Compared): Partial<Report> {
+  const differing = points.filter((p) => p.agree !== true);
+  const reason = differing.map((p) => `${p.what}${p.note === null ? "" : `: ${p.note}`}`).join("; ");
+  return {
+    verdict,
+    depth: length,
+    engine: "bmc",
+    solver,
+    reason: reason === "" ? null : reason,
+    within: within.map((r) => restrictionText([r])),
+  };
+}
+
+/** `value` in the form of the Informal Trace Format, `text` as TLA+. */
+function evaluatedFields({ model, value, warnings }: Evaluated): Partial<Report> {
+  const isLimit = warnings.some((d) => d.limit === true);
+  if (value === null)
+    return { verdict: isLimit ? "unknown" : "error", reason: firstError(warnings), value: null, text: null };
+  const plain = new Set(model.lowered?.program.modelValues);
+  return { verdict: "evaluated", value: valueToItf(value, plain), text: printValue(value) };
+}
+
+const firstError = (warnings: Answer["warnings"]): string | null =>
+  warnings.find((d) => d.severity === "error")?.message ?? null;
+
+function parsedFields({ warnings }: Parsed): Partial<Report> {
+  const reason = firstError(warnings);
+  return reason === null ? { verdict: "parsed" } : { reason };
+}

@@ -1,0 +1,90 @@
+import { tuning } from "../../runtime/index.ts";
+import { type Explained, explainSoon } from "../../analysis/explain/index.ts";
+import { type Counterexample, isCounterexample } from "../../eval/verdict/verdict.ts";
+import type { Problem } from "../../core/ir/ir.ts";
+import type { Model, ModelRequest } from "../../frontend/model/index.ts";
+import { type PackedTrace, packTrace, type Trace } from "../../core/trace/index.ts";
+import { printValue } from "../../core/value/index.ts";
+import { whyJson, type WhyJson } from "./explain-json.ts";
+import { headline } from "../../answer/headline.ts";
+import { version } from "./version.ts";
+
+/** Everything that the page of a trace shows, as JSON. */
+export interface TracePage {
+  readonly version: string;
+  /** Name of the root module. */
+  readonly spec: string;
+  /** A sentence: what the trace shows. */
+  readonly finding: string;
+  readonly trace: PackedTrace;
+  /** Whether the trace ends in an error. */
+  readonly fails: boolean;
+  /** What fails at the end; null where nothing does, and where it takes long to find out. */
+  readonly why: WhyJson | null;
+  /** For each state, the places that the failure follows from. */
+  readonly places: readonly (readonly PagePlace[])[];
+  /** Columns that ALIAS adds, with the text of their value in each state. */
+  readonly aliases: readonly { readonly name: string; readonly values: readonly string[] }[];
+  /** Where the model can be read from again; a page then answers questions about it. */
+  readonly request: ModelRequest;
+  readonly files: Readonly<Record<string, string>>;
+}
+
+/** `variable[keys[0]][keys[1]]...`; keys are TLA+ text. */
+export interface PagePlace {
+  readonly variable: number;
+  readonly keys: readonly string[];
+  /** The place was not so in the state before. */
+  readonly fresh: boolean;
+}
+
+/** The page of a counterexample, with its explanation; `explained` is that where it is known already. */
+export function pageOfCounterexample(
+  model: Model,
+  problem: Problem,
+  verdict: Counterexample,
+  shown: (trace: Trace) => Trace = (trace) => trace,
+  explained?: Explained,
+): TracePage {
+  const page = { ...pageOfTrace(model, verdict.trace, headline(verdict), shown), fails: true };
+  // an invariant of traces is about a variable that the trace does not have
+  if (!isCounterexample(verdict) || verdict.trace.variables.length < problem.program.variables.length) return page;
+  const { why, flow } = explained ?? explainSoon(problem, verdict, model.sources, tuning.budgets.pageExplanation);
+  const places = (flow ?? []).map(({ places: all, fresh }) =>
+    all.map((place) => ({
+      variable: place.variable,
+      keys: place.path.map(printValue),
+      fresh: fresh.some((f) => f.text === place.text),
+    })),
+  );
+  return { ...page, why: why && whyJson(why, model.sources), places };
+}
+
+/** The page of any trace of the model. */
+export function pageOfTrace(
+  model: Model,
+  trace: Trace,
+  finding: string,
+  shown: (trace: Trace) => Trace = (t) => t,
+): TracePage {
+  return {
+    version,
+    spec: model.name,
+    finding,
+    trace: packTrace(trace),
+    fails: false,
+    why: null,
+    places: [],
+    aliases: aliasesOf(trace, shown(trace)),
+    request: model.request,
+    files: Object.fromEntries([...model.texts].flatMap(([path, text]) => (text === null ? [] : [[path, text]]))),
+  };
+}
+
+/** What ALIAS shows besides the variables. */
+function aliasesOf(trace: Trace, shown: Trace): TracePage["aliases"] {
+  if (shown === trace) return [];
+  return shown.variables.flatMap((name, v) =>
+    trace.variables.includes(name) ? [] : [{ name, values: shown.states.map((state) => printValue(state.values[v])) }],
+  );
+}

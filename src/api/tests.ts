@@ -1,0 +1,51 @@
+import type { Checked, Covered } from "../answer/index.ts";
+import { noSpan } from "../base/span.ts";
+import { cover, type CoverGoal } from "../analysis/test-generation/index.ts";
+import { EvaluationError } from "../eval/explicit/index.ts";
+import { type Model, pose } from "../frontend/model/index.ts";
+import { runDiagnostic } from "../portfolio/run/catalogue.ts";
+import { begin, type RunOptions } from "../portfolio/run/options.ts";
+import { refused } from "../portfolio/run/refused.ts";
+import { hiddenInput } from "../search/hidden-input.ts";
+
+export interface TestsOptions extends RunOptions {
+  /** The parts of the spec that the behaviours must cover. Default "actions". */
+  readonly goal?: CoverGoal;
+  /** Greatest number of steps of a behaviour. Default: any. */
+  readonly depth?: number;
+  /** States to look at, at most. Default 200,000. */
+  readonly states?: number;
+}
+
+/** Few behaviours that cover each action, each pair of actions or each branch, to test an implementation with; and what cannot
+ *  be covered. */
+export async function tests(model: Model, options: TestsOptions = {}): Promise<Covered | Checked> {
+  const run = begin(options);
+  const { problem, diagnostics } = pose(model);
+  if (problem === null) return refused("tests", model, diagnostics, run);
+  const { init, next } = problem;
+  if (init === null || next === null)
+    return refused("tests", model, [...diagnostics, runDiagnostic("E706", {}, noSpan)], run);
+  const { goal = "actions", depth: length = null, states: most = 200_000 } = options;
+  const { sources } = model;
+  try {
+    const report = await run.engine(problem.program, (common) =>
+      cover({ ...problem, init, next }, { ...common, goal, length, most, sources }, run.reporter),
+    );
+    const stats = run.measured({ distinct: report.states });
+    const sampled = report.missing.length === 0 ? null : hiddenInput(problem);
+    return {
+      kind: "covered",
+      command: "tests",
+      model,
+      goal,
+      report,
+      ...(sampled === null ? {} : { sampled }),
+      warnings: diagnostics,
+      stats,
+    };
+  } catch (error) {
+    if (error instanceof EvaluationError) return refused("tests", model, [...diagnostics, error.diagnostic], run);
+    throw error;
+  }
+}

@@ -1,0 +1,38 @@
+import { noSpan } from "../base/span.ts";
+import type { Written } from "../answer/index.ts";
+import { type Diagnostic, hasErrors } from "../core/diagnostic/index.ts";
+import type { Model } from "../frontend/model/index.ts";
+import { findAlgorithm, translate as translateAlgorithm, withTranslation } from "../frontend/pluscal/index.ts";
+import { runDiagnostic } from "../portfolio/run/catalogue.ts";
+import { begin, type RunOptions } from "../portfolio/run/options.ts";
+
+export interface TranslateOptions extends RunOptions {
+  /** Write over a translation that was changed by hand. Default false. */
+  readonly force?: boolean;
+}
+
+/** The file of the root module with the translation of its PlusCal algorithm. `filesOf` makes it a file. */
+export async function translate(model: Model, options: TranslateOptions = {}): Promise<Written> {
+  const run = begin(options);
+  const path = model.files.spec;
+  const answer = (text: string | null, warnings: readonly Diagnostic[]): Written => ({
+    kind: "written",
+    verdict: "translated",
+    command: "translate",
+    model,
+    path,
+    text,
+    warnings,
+    stats: run.measured({}),
+  });
+  const text = model.sources.get(path);
+  if (text === undefined) return answer(null, model.diagnostics);
+  const found = findAlgorithm(text);
+  if (found === null) return answer(null, [runDiagnostic("E718", { path }, noSpan)]);
+  const byHand = model.diagnostics.find(({ code, span }) => code === "W208" && span.file === path);
+  if (byHand !== undefined && options.force !== true)
+    return answer(null, [runDiagnostic("E719", { path }, byHand.span)]);
+  const { translation, diagnostics } = translateAlgorithm(text, path, found);
+  if (translation === null || hasErrors(diagnostics)) return answer(null, diagnostics);
+  return answer(withTranslation(text, found, translation), diagnostics);
+}

@@ -1,0 +1,128 @@
+import { directoryOf, inDirectory } from "../base/path.ts";
+import { verdictOfTrace } from "../analysis/explain/index.ts";
+import { checkBounded } from "../engines/bmc/check-bounded.ts";
+import { type Counterexample, isCounterexample, type Verdict } from "../eval/verdict/verdict.ts";
+import { createEvaluator, EvaluationError } from "../eval/explicit/index.ts";
+import type { Problem } from "../core/ir/ir.ts";
+import { isState } from "../core/ir/is-state.ts";
+import { type Model, type ModelRequest, pose } from "../frontend/model/index.ts";
+import { memoryHost } from "../frontend/model/memory-host.ts";
+import { givenFor, readModel } from "../frontend/model/read-model.ts";
+import type { FileHost } from "../frontend/module/loaded.ts";
+import { type Trace, type TraceState, undeclaredModelValues } from "../core/trace/index.ts";
+import type { Value } from "../core/value/value.ts";
+
+/** Questions about what else could have happened in a trace of a model. */
+export interface WhatIf {
+  readonly problem: Problem;
+  /** The initial states, or the states that Next allows after `before`, each with its action. Throws `EvaluationError`. */
+  next(before: TraceState | null): readonly TraceState[];
+  /** A behaviour that begins with all of `path` and goes on to the violation that `goal` shows, with as few steps as
+   *  possible and up to `length` more; a loop begins behind the path. Else the verdict that says how far there is none.
+   *  `path` is a behaviour. */
+  complete(path: Trace, goal: Trace, length: number, seconds: number): Promise<Verdict>;
+  /** The value of an expression in each state, or why it has none; primed variables are those of the next state. */
+  values(expression: string, trace: Trace): readonly (Value | { readonly error: string })[];
+}
+
+/** Null where the model has errors or no behaviour. */
+export function whatIf(model: Model): WhatIf | null {
+  const { problem } = pose(model, { generators: true });
+  if (problem?.init == null || problem.next === null) return null;
+  const { init, next } = problem;
+  const evaluator = createEvaluator(problem.program);
+  return {
+    problem,
+    next: (before) => (before === null ? evaluator.initialStates(init) : evaluator.successors(next, before.values)),
+    complete: async (path, goal, length, seconds) => {
+      const shown = verdictOfTrace(problem, goal);
+      if (shown.kind !== "error") return unknown("this trace shows no violation");
+      const asked = problemFrom(problem, path, shown.verdict);
+      const { verdicts } = await checkBounded(asked, searchOptions(length, seconds), {
+        step: () => {},
+        note: () => {},
+      });
+      const [verdict] = verdicts;
+      return isCounterexample(verdict) ? behind(path, verdict) : verdict;
+    },
+    values: (expression, trace) => valuesOf(model, expression, trace),
+  };
+}
+
+const searchOptions = (length: number, seconds: number): Parameters<typeof checkBounded>[1] => ({
+  length,
+  maxErrors: 1,
+  view: null,
+  seed: 1,
+  findVacuous: false,
+  solver: "auto",
+  encoding: "auto",
+  timeoutSeconds: seconds,
+  signal: new AbortController().signal,
+});
+
+function unknown(detail: string): Verdict {
+  return { kind: "unknown", depth: -1, reason: "incomplete", detail };
+}
+
+/** The same violation as the goal, in behaviours that begin where the path ends. */
+function problemFrom(problem: Problem, { states }: Trace, goal: Counterexample): Problem {
+  const property = goal.kind === "violated" || goal.kind === "evaluation-error" ? goal.property : null;
+  const isLive = goal.kind === "violated" && goal.of === "liveness";
+  return {
+    ...problem,
+    init: isState(problem.program, states[states.length - 1].values),
+    checks: problem.checks.filter((check) => check.role === "restriction" || check.name === property),
+    liveness: isLive ? problem.liveness.filter(({ name }) => name === property) : [],
+    postcondition: null,
+    checkDeadlock: goal.kind === "deadlock",
+  };
+}
+
+/** The path, then the steps of the verdict's trace, which begins in the last state of the path. */
+function behind({ states }: Trace, verdict: Counterexample): Counterexample {
+  const { trace } = verdict;
+  const before = states.length - 1;
+  return {
+    ...verdict,
+    trace: {
+      ...trace,
+      states: [...states, ...trace.states.slice(1)],
+      ...(trace.loop === undefined ? {} : { loop: trace.loop + before }),
+    },
+  };
+}
+
+function valuesOf(given: Model, expression: string, trace: Trace): ReturnType<WhatIf["values"]> {
+  const { states } = trace;
+  const text = `${expression} `; // with a blank behind it a name is an expression, too
+  const { lowered, diagnostics } = readModel(...withModelValues(given, trace), [givenFor("expression", [text])]);
+  const definition = lowered?.find(text) ?? null;
+  const wrong = diagnostics.find((d) => d.severity === "error");
+  if (lowered === null || definition === null || wrong !== undefined)
+    return states.map(() => ({ error: wrong?.message ?? "it is not an expression" }));
+  const evaluator = createEvaluator(lowered.program);
+  const last = states.length - 1;
+  return states.map(({ values }, i) => {
+    try {
+      if (definition.level < 2) return evaluator.state(definition.body, values);
+      return i === last
+        ? { error: "there is no next state" }
+        : evaluator.step(definition.body, values, states[i + 1].values);
+    } catch (error) {
+      if (error instanceof EvaluationError) return { error: error.diagnostic.message };
+      throw error;
+    }
+  });
+}
+
+/** The model with the names of its model values in scope, so that `log[s1]` means what a trace shows as that. */
+function withModelValues({ request, name, files, lowered, host }: Model, trace: Trace): [ModelRequest, FileHost] {
+  const names = undeclaredModelValues(trace, new Set(lowered?.names ?? []));
+  const spec = inDirectory(directoryOf(request.spec), `${name}_Expression.tla`);
+  const declared = names.length === 0 ? "" : `CONSTANTS ${names.join(", ")}\n`;
+  const text = `---- MODULE ${name}_Expression ----\nEXTENDS ${name}\n${declared}====`;
+  const constants = [...(request.constants ?? []), ...names.map((value) => `${value} = ${value}`)];
+  const config = files.config === null ? {} : { config: files.config };
+  return [{ ...request, ...config, spec, constants }, memoryHost({ [spec]: text }, host)];
+}

@@ -1,0 +1,38 @@
+import { createInterface } from "node:readline";
+import { exitCodeOfErrors, exitCodes } from "../../answer/exit-code.ts";
+import { hasErrors, renderDiagnostics } from "../../core/diagnostic/index.ts";
+import { diskHost } from "../../frontend/model/disk-host.ts";
+import { pose } from "../../frontend/model/index.ts";
+import { readModel } from "../../frontend/model/read-model.ts";
+import { answerLines } from "../../api/answer-lines.ts";
+import type { Settings } from "./settings.ts";
+import { requestOf } from "./request-of.ts";
+import type { Signals } from "./signals.ts";
+import type { Terminal } from "./terminal.ts";
+import { deadlineIn } from "../../runtime/clock.ts";
+
+/** `talus trace SPEC.tla --stdin`: a line of JSON for each line of the log, before the next one is read. Comes back with the
+ *  exit code when the input ends, or at the time limit: that of a log that does not fit if one line was refused. */
+export async function answerInput(options: Settings, terminal: Terminal, signals: Signals): Promise<number> {
+  const model = readModel(requestOf("trace", options), diskHost());
+  const { diagnostics } = pose(model);
+  if (hasErrors(diagnostics)) {
+    terminal.tell(`${renderDiagnostics(diagnostics, model.sources, { color: terminal.errorColor })}\n`);
+    return exitCodeOfErrors(diagnostics);
+  }
+  const answer = answerLines(model, { unlogged: options.unlogged, sources: model.sources });
+  const lines = createInterface({ input: process.stdin });
+  const expired = new AbortController();
+  deadlineIn(options.timeoutSeconds).onExpiry(() => expired.abort());
+  const end = AbortSignal.any([signals.soon, expired.signal]);
+  end.addEventListener("abort", () => lines.close(), { once: true });
+  let fits = true;
+  for await (const line of lines) {
+    const reply = answer(line);
+    if (reply === null) continue;
+    fits &&= reply.accepted;
+    terminal.print(`${JSON.stringify(reply)}\n`);
+  }
+  if (!fits) return exitCodes.disagree.code;
+  return (end.aborted ? exitCodes.unknown : exitCodes.ok).code;
+}

@@ -1,0 +1,218 @@
+import yargs from "yargs";
+import { nearest } from "../../base/nearest.ts";
+import { foreignCommands, foreignOptions } from "./foreign-options.ts";
+import type { CommandName } from "../../answer/index.ts";
+import { noOperands, type Operands } from "./operands.ts";
+import { type GivenOptions, type OptionEntry, type OptionName, options, optionsOf } from "./options.ts";
+import { UsageError } from "./usage-error.ts";
+
+/** What the command line asks for. */
+export type Request =
+  | { readonly kind: "version" }
+  /** `usage`: nothing else was asked for, which is a wrong usage. */
+  | { readonly kind: "help"; readonly command: CommandName | null; readonly usage: boolean }
+  /** `talus help E520`: what a finding means. */
+  | { readonly kind: "code"; readonly code: string }
+  | { readonly kind: "completion"; readonly shell: string }
+  | {
+      readonly kind: "run";
+      readonly command: CommandName;
+      readonly spec: string;
+      readonly operands: Operands;
+      readonly given: GivenOptions;
+    };
+
+/** Reads the command line with the table of options. Throws `UsageError`, which says what is wrong and what was likely
+ *  meant. */
+export function readArguments(argv: readonly string[], commandNames: readonly CommandName[]): Request {
+  const parsed = parse(plainWords(argv));
+  const given = givenOptions(parsed);
+  const words = parsed._.map(String);
+  const command = words[0] === "help" ? words[1] : words[0];
+  const known = commandNames.find((name) => name === command) ?? null;
+  if (given.version !== undefined) return { kind: "version" };
+  if ((words[0] === "help" || words[0] === "explain") && /^[EWN]\d{3}$/i.test(words[1]))
+    return { kind: "code", code: words[1] };
+  if (words[0] === "completion") return { kind: "completion", shell: words[1] ?? "" };
+  if (given.help !== undefined || words[0] === "help") return { kind: "help", command: known, usage: false };
+  if (command === undefined) return { kind: "help", command: null, usage: true };
+  if (known === null) throw unknownCommand(command, commandNames);
+  checkOptions(known, given);
+  const [, ...files] = words;
+  if (known === "eval") return evaluation(files, given);
+  if (known === "test") {
+    const paths = files.length === 0 ? ["."] : files;
+    return { kind: "run", command: known, spec: "", operands: { ...noOperands, paths }, given };
+  }
+  if (known === "mcp" || known === "lsp") {
+    if (files.length > 0) throw new UsageError(`talus ${known} takes no file: its client names them`);
+    return { kind: "run", command: known, spec: "", operands: noOperands, given };
+  }
+  if (known in ofJobs) return jobs(known, files, given);
+  const config = files.find((file) => file.endsWith(".cfg"));
+  if (config !== undefined) throw configAmongFiles(known, config, files);
+  if (known === "trace") return logs(files, given);
+  const trace =
+    known === "replay" ? takeTrace(files) : known === "explain" && files.length === 2 ? takeTrace(files) : null;
+  const [spec, ...rest] = files.filter((file) => file !== trace);
+  if (spec === undefined) throw new UsageError(`talus ${known} needs a spec`, `talus ${known} SPEC.tla`);
+  if (rest.length > 0)
+    throw new UsageError(`talus ${known} takes one spec, but is given '${spec}' and '${rest.join("', '")}'`);
+  return { kind: "run", command: known, spec, operands: { ...noOperands, trace }, given };
+}
+
+/** `talus eval EXPRESSION [SPEC.tla]`, in either order. */
+function evaluation(words: readonly string[], given: GivenOptions): Request {
+  const usage = 'talus eval "1..3", or talus eval EXPRESSION SPEC.tla';
+  if (words.length === 0) throw new UsageError("talus eval needs an expression", usage);
+  if (words.length > 2)
+    throw new UsageError("talus eval takes one expression and one spec: quote the expression", usage);
+  const [first, second = ""] = words;
+  const swapped = first.endsWith(".tla") && !second.endsWith(".tla");
+  const [expression, spec] = swapped ? [second, first] : [first, second];
+  if (expression === "") throw new UsageError("talus eval needs an expression", usage);
+  return { kind: "run", command: "eval", spec, operands: { ...noOperands, expression }, given };
+}
+
+/** The commands whose last word says where jobs are. */
+const ofJobs: Readonly<Partial<Record<CommandName, string>>> = {
+  split: "SPEC.tla DIR",
+  "run-job": "DIR/job-1.json",
+  merge: "DIR",
+  worker: "redis://HOST",
+};
+
+function jobs(command: CommandName, files: readonly string[], given: GivenOptions): Request {
+  const isOfSpec = command === "split" && given.continue === undefined;
+  const [spec, paths] = isOfSpec ? [files[0], files.slice(1)] : ["", files];
+  if (paths.length !== 1)
+    throw new UsageError(`talus ${command} needs ${ofJobs[command]}`, `talus ${command} ${ofJobs[command]}`);
+  return { kind: "run", command, spec, operands: { ...noOperands, paths }, given };
+}
+
+/** `talus trace SPEC.tla LOG...`, in any order. */
+function logs(files: readonly string[], given: GivenOptions): Request {
+  const spec = files.find((file) => file.endsWith(".tla")) ?? files[0];
+  const others = files.filter((file) => file !== spec);
+  if (spec === undefined || (others.length === 0) !== (given.stdin !== undefined))
+    throw new UsageError(
+      "talus trace needs a spec, and a log in a file or from standard input",
+      "talus trace SPEC.tla LOG.ndjson, or talus trace SPEC.tla --stdin",
+    );
+  return { kind: "run", command: "trace", spec, operands: { ...noOperands, logs: others }, given };
+}
+
+/** `talus check Lock.tla Lock.cfg` */
+function configAmongFiles(command: CommandName, config: string, files: readonly string[]): UsageError {
+  const others = files.filter((file) => file !== config);
+  const spec = others.length === 0 ? config.replace(/cfg$/, "tla") : others.join(" ");
+  return new UsageError(
+    `'${config}' is a configuration, not a spec`,
+    `did you mean talus ${command} ${spec} --config ${config}?`,
+  );
+}
+
+/** Of the two files of `replay` the trace: the first one, unless that is the spec. */
+function takeTrace(files: readonly string[]): string {
+  const [first, second] = files;
+  if (second === undefined)
+    throw new UsageError("talus replay needs a trace and a spec", "talus replay TRACE.itf.json SPEC.tla");
+  return first.endsWith(".tla") && !second.endsWith(".tla") ? second : first;
+}
+
+type Parsed = { readonly _: readonly (string | number)[] } & { readonly [name: string]: unknown };
+
+/** The words, where `--switch=1` sets a switch and `--switch=0` is left out. Options with one dash, as those of TLC, are
+ *  refused before their letters are read one by one. */
+function plainWords(argv: readonly string[]): readonly string[] {
+  return argv.flatMap((word) => {
+    const [, dashes = "", name = "", value] = /^(--?)([A-Za-z][A-Za-z-]*)(?:=(.*))?$/.exec(word) ?? [];
+    if (dashes === "-" && name.length > 1 && (isOption(name) || foreignOptions[name] !== undefined))
+      throw unknownOption(name, "-");
+    if (dashes !== "--" || value === undefined || !isOption(name) || options[name].value !== null) return [word];
+    if (value === "1" || value === "true") return [`--${name}`];
+    if (value === "0" || value === "false") return [];
+    throw new UsageError(`--${name} takes no value, but is given '${value}'`);
+  });
+}
+
+function parse(argv: readonly string[]): Parsed {
+  const parser = yargs([...argv])
+    .help(false)
+    .version(false)
+    .exitProcess(false)
+    .parserConfiguration({
+      "boolean-negation": false,
+      "camel-case-expansion": false,
+      "dot-notation": false,
+      "parse-numbers": false,
+      "parse-positional-numbers": false,
+      "strip-aliased": true,
+      "duplicate-arguments-array": true,
+    });
+  for (const [name, entry] of Object.entries<OptionEntry>(options)) {
+    parser.option(name, {
+      type: entry.value === null ? "boolean" : "string",
+      ...(entry.alias === undefined ? {} : { alias: entry.alias }),
+    });
+  }
+  return parser.parseSync() as Parsed; // its type depends on options that a loop declared
+}
+
+function givenOptions(parsed: Parsed): GivenOptions {
+  const given: Partial<Record<OptionName, string | true | readonly string[]>> = {};
+  for (const [key, value] of Object.entries(parsed)) {
+    if (key === "_" || key === "$0" || value === undefined || value === false) continue;
+    if (!isOption(key)) throw unknownOption(key);
+    const entry: OptionEntry = options[key];
+    if (entry.value === null) given[key] = true;
+    else given[key] = readValue(key, entry, value);
+  }
+  return given;
+}
+
+function readValue(name: OptionName, entry: OptionEntry, value: unknown): string | readonly string[] {
+  const values = [value].flat().map(String);
+  if (values.includes("")) throw new UsageError(`--${name} needs a value: --${name} ${entry.value}`);
+  if (entry.repeatable === true) return values;
+  if (values.length > 1) throw new UsageError(`--${name} is given twice`);
+  return values[0];
+}
+
+function isOption(name: string): name is OptionName {
+  return Object.hasOwn(options, name);
+}
+
+function checkOptions(command: CommandName, given: GivenOptions): void {
+  const taken = new Set(optionsOf(command).map(([name]) => name));
+  for (const name of Object.keys(given)) {
+    if (isOption(name) && !taken.has(name))
+      throw new UsageError(
+        `talus ${command} has no option --${name}`,
+        `these commands have it: ${commandsWith(name).join(", ")}`,
+      );
+  }
+}
+
+function commandsWith(name: OptionName): readonly CommandName[] {
+  const { commands = [] }: OptionEntry = options[name];
+  return commands;
+}
+
+function unknownOption(name: string, dashes = name.length === 1 ? "-" : "--"): UsageError {
+  const meant = isOption(name) ? name : isOption(`no-${name}`) ? `no-${name}` : nearest(name, Object.keys(options))[0];
+  const hint =
+    foreignOptions[name] ?? (meant === undefined ? "talus --help lists the options" : `did you mean --${meant}?`);
+  return new UsageError(`unknown option ${dashes}${name}`, hint);
+}
+
+function unknownCommand(word: string, names: readonly CommandName[]): UsageError {
+  if (word.endsWith(".tla"))
+    return new UsageError(`'${word}' stands where a command is expected`, `did you mean talus check ${word}?`);
+  const [meant] = nearest(word, names);
+  return new UsageError(
+    `unknown command '${word}'`,
+    foreignCommands[word] ??
+      (meant === undefined ? `the commands are ${names.join(", ")}` : `did you mean talus ${meant}?`),
+  );
+}

@@ -1,0 +1,15 @@
+import { type Catalogue, diagnosticsOf } from "../../core/diagnostic/diagnostic.ts";
+
+/** Findings about what the command line writes. */
+export const cliCatalogue = {
+  E704: {
+    text: (p: { path: string; reason: string }) => `cannot write to '${p.path}': ${p.reason}`,
+    hint: "give --out a directory that can be written",
+  },
+  W705: {
+    severity: "warning",
+    text: (p: { cause: string }) => `${p.cause}; the answer is what had been found until then`,
+  },
+} as const satisfies Catalogue;
+
+export const cliDiagnostic = diagnosticsOf(cliCatalogue);

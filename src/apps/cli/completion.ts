@@ -1,0 +1,65 @@
+import type { CommandName } from "../../answer/index.ts";
+import { commands } from "./commands.ts";
+import { type OptionEntry, options, optionsOf } from "./options.ts";
+import { UsageError } from "./usage-error.ts";
+
+/** The script that completes commands, options and their values in this shell. Throws `UsageError` for a shell that is not
+ *  known. */
+export function completionScript(shell: string): string {
+  switch (shell) {
+    case "bash":
+      return bash;
+    case "zsh":
+      return `autoload -Uz compinit bashcompinit && compinit && bashcompinit\n${bash}`;
+    case "fish":
+      return fish;
+    default:
+      throw new UsageError("talus completion knows bash, zsh and fish", "talus completion bash >> ~/.bashrc");
+  }
+}
+
+const names = Object.keys(commands) as readonly CommandName[]; // the keys of a literal table
+const entries = Object.entries<OptionEntry>(options);
+const withChoices = entries.filter(([, entry]) => entry.choices !== undefined);
+
+/** Where nothing fits, `-o default` completes names of files. */
+const bash = `_talus() {
+  local word=\${COMP_WORDS[COMP_CWORD]} words=
+  if [ "$COMP_CWORD" = 1 ]; then words="${names.join(" ")} help"
+  else case "\${COMP_WORDS[COMP_CWORD-1]}" in
+${withChoices.map(([name, { choices }]) => `    --${name}) words="${choices?.join(" ")}" ;;`).join("\n")}
+    *) case "$word" in -*) case "\${COMP_WORDS[1]}" in
+${names
+  .map(
+    (name) =>
+      `      ${name}) words="${optionsOf(name)
+        .map(([option]) => `--${option}`)
+        .join(" ")}" ;;`,
+  )
+  .join("\n")}
+      esac ;; esac ;;
+  esac; fi
+  COMPREPLY=($(compgen -W "$words" -- "$word"))
+}
+complete -o default -F _talus talus
+`;
+
+const quoted = (text: string): string => `'${text.replace(/[\\']/g, "\\$&")}'`;
+
+const fish = [
+  ...names.map((name) => `complete -c talus -n __fish_use_subcommand -a ${name} -d ${quoted(commands[name].summary)}`),
+  ...entries.map(([name, { commands: takers, value, choices, text, alias }]) =>
+    [
+      "complete -c talus",
+      takers === undefined ? "" : `-n '__fish_seen_subcommand_from ${takers.join(" ")}'`,
+      `-l ${name}`,
+      alias === undefined ? "" : `-s ${alias}`,
+      value === null ? "" : "-r",
+      choices === undefined ? "" : `-f -a '${choices.join(" ")}'`,
+      `-d ${quoted(text)}`,
+    ]
+      .filter((part) => part !== "")
+      .join(" "),
+  ),
+  "",
+].join("\n");

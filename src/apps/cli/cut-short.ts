@@ -1,0 +1,116 @@
+import type { CommandName } from "../../answer/index.ts";
+import type { StateProgress } from "../../eval/verdict/report.ts";
+import type { Verdict } from "../../eval/verdict/verdict.ts";
+import type { Outcome } from "./outcome.ts";
+import type { ProfileForms } from "./profile-forms.ts";
+import type { RunOrder } from "./run-messages.ts";
+import { unanswered } from "./unanswered.ts";
+import { restricted } from "../../eval/verdict/restriction.ts";
+import { decideObligations } from "../../portfolio/obligations/decide-obligations.ts";
+import type { Scope } from "./scope-of.ts";
+import { diagnosticToJson, renderDiagnostics } from "../../core/diagnostic/index.ts";
+import { cliDiagnostic } from "./catalogue.ts";
+import { epochMilliseconds } from "../../runtime/clock.ts";
+import { noSpan } from "../../base/span.ts";
+import { exitCodes } from "../../answer/exit-code.ts";
+
+export type LimitReason = Extract<Verdict, { kind: "unknown" }>["reason"];
+
+export interface KnownSoFar {
+  readonly depth: number; // last step reported as finished
+  readonly terms: number;
+  readonly states: StateProgress | null;
+  readonly solver: string | null; // as its steps named it
+  readonly scope?: Scope | null;
+  /** The best answer so far. */
+  readonly draft?: Outcome;
+  /** With `--profile`: what it has measured. */
+  readonly profile: ProfileForms | null;
+}
+
+/** What is known when a run is cut short, as its command would say it, with what `--profile` has measured. */
+export function outcomeOfCutShort(reason: LimitReason, known: KnownSoFar, order: RunOrder): Outcome {
+  if (known.draft !== undefined) return outcomeOfDraft(reason, withoutEarlySuccess(reason, known.draft), order);
+  const detail = {
+    timeout: "",
+    interrupted: "",
+    memory: "the checker's memory",
+    incomplete: causes.incomplete,
+  }[reason];
+  const { command, options } = order;
+  const { obligations, within = [], sampled = null } = known.scope ?? {};
+  // the steps of an induction, or of one model in a sweep, are not a depth of the whole run
+  const depth = command === "induct" || options.sweep.length > 0 ? -1 : known.depth;
+  const verdict = restricted(
+    { kind: "unknown", depth, reason, detail, ...(sampled === null ? {} : { sampled }) },
+    within,
+  );
+  const outcome = unanswered(order, verdict, {
+    depth,
+    obligations: obligations && decideObligations(obligations, { command, verdict, others: [], details: {} }),
+    engine: engines[order.command] ?? order.command,
+    solver: known.solver ?? order.options.solver,
+    stats: { solverSeconds: 0, terms: known.terms, ...known.states },
+  });
+  const { profile, states } = known;
+  const seconds = outcome.json.stats.wallSeconds;
+  const summary =
+    states === null
+      ? `${seconds} s`
+      : `${seconds} s, ${states.generated.toLocaleString("en")} states generated, ${states.distinct.toLocaleString("en")} distinct`;
+  if (profile === null) return { ...outcome, summary };
+  return {
+    ...outcome,
+    summary,
+    text: `${outcome.text}\n${profile.text}`,
+    json: { ...outcome.json, profile: profile.json },
+    files: [...outcome.files, ...profile.files],
+  };
+}
+
+const causes: Readonly<Record<LimitReason, string>> = {
+  timeout: "the time limit was reached",
+  interrupted: "the run was interrupted",
+  memory: "memory ran out",
+  incomplete: "something in the spec is nested too deeply",
+};
+
+/** A bounded success stands if the user ended the run. After an overflow it is `unknown`: the engines that were killed
+ *  might still have found an error. */
+function withoutEarlySuccess(reason: LimitReason, draft: Outcome): Outcome {
+  const { json, text } = draft;
+  if (reason === "timeout" || reason === "interrupted" || json.verdict !== "holds" || json.complete) return draft;
+  return {
+    ...draft,
+    exitCode: exitCodes.unknown.code,
+    text: `Unknown: ${causes[reason]}. Known until then:\n${text}`,
+    json: { ...json, verdict: "unknown" },
+    next: "",
+  };
+}
+
+/** A partial result as the outcome, with a warning that says what ended the run. */
+function outcomeOfDraft(reason: LimitReason, draft: Outcome, { color, width, startedAt }: RunOrder): Outcome {
+  const warning = cliDiagnostic("W705", { cause: causes[reason] }, noSpan);
+  const wallSeconds = (epochMilliseconds() - startedAt) / 1000;
+  const { json } = draft;
+  return {
+    ...draft,
+    messages: `${draft.messages}${renderDiagnostics([warning], new Map(), { color, width })}\n\n`,
+    json: {
+      ...json,
+      reason: json.verdict === "unknown" ? reason : json.reason,
+      warnings: [...json.warnings, diagnosticToJson(warning, new Map())],
+      stats: { ...json.stats, wallSeconds },
+    },
+    summary: `${wallSeconds} s`,
+  };
+}
+
+/** The engine of each command where it is called otherwise, as its own reports name it. */
+const engines: Readonly<Partial<Record<CommandName, string>>> = {
+  check: "bmc",
+  prove: "ic3",
+  explore: "explicit",
+  simulate: "random-walks",
+};

@@ -1,0 +1,57 @@
+import { existsSync } from "node:fs";
+import { basename, dirname, join } from "node:path";
+import { exitCodes } from "../../../answer/exit-code.ts";
+import { version } from "../../../api/report/version.ts";
+import { renderDiagnostic } from "../../../core/diagnostic/index.ts";
+import { fileOfAnswer, readJob, stopFileOf } from "../../cluster/job-files.ts";
+import { runJob } from "../../cluster/run-job.ts";
+import { strengthOf } from "../../../portfolio/rank.ts";
+import type { Settings } from "../settings.ts";
+import type { Signals } from "../signals.ts";
+import type { Terminal } from "../terminal.ts";
+import { UsageError } from "../usage-error.ts";
+import { sentenceOf } from "./sentence-of.ts";
+import { writeInto } from "../write-files.ts";
+import { folderReader } from "./folder-reader.ts";
+import { repeatEvery } from "../../../runtime/timers.node.ts";
+
+/** How often a job looks whether another one has found an error. */
+const lookMilliseconds = 500;
+
+/** `talus run-job`: answers a job, writes the answer beside it, and comes back with the exit code. */
+export async function runJobFile({ paths, json }: Settings, terminal: Terminal, signals: Signals): Promise<number> {
+  const [path] = paths;
+  const folder = dirname(path);
+  const name = basename(path);
+  const read = readJob(name, folderReader(folder));
+  if ("code" in read) {
+    terminal.tell(`${renderDiagnostic(read, new Map(), { color: terminal.errorColor })}\n`);
+    return exitCodes.usage.code;
+  }
+  const { job, bundle } = read;
+  if (job.talus !== version) throw new UsageError(`'${path}' is for Talus ${job.talus}, and this is ${version}`);
+  const stopFile = stopFileOf(job);
+  const ended = new AbortController();
+  const isStopped = (): boolean => existsSync(join(folder, stopFile));
+  const look = (): void => {
+    if (signals.soon.aborted || isStopped()) ended.abort();
+  };
+  look();
+  signals.soon.addEventListener("abort", look, { once: true });
+  const stopLooking = repeatEvery(lookMilliseconds, look);
+  const answer = await runJob(job, bundle, ended.signal);
+  stopLooking();
+  const tell = (text: string): void =>
+    terminal.print(json ? `${JSON.stringify({ job: name, answer: text })}\n` : `${name}: ${text}\n`);
+  if (ended.signal.aborted) {
+    tell(signals.soon.aborted ? "Interrupted." : "Not needed: another job has found an error.");
+    return signals.soon.aborted ? exitCodes.unknown.code : exitCodes.ok.code;
+  }
+  // whoever looks for an inductive invariant wants to see all obligations that fail
+  const isError = strengthOf(answer.verdict) === "violated" && job.engine !== "induction";
+  const files = [fileOfAnswer(name, job, answer), ...(isError ? [{ name: stopFile, text: `${name}\n` }] : [])];
+  const unwritten = writeInto(folder, files);
+  if (unwritten !== null) terminal.tell(`${renderDiagnostic(unwritten, new Map(), { color: terminal.errorColor })}\n`);
+  tell(sentenceOf(answer));
+  return unwritten === null ? exitCodes.ok.code : exitCodes.usage.code;
+}

@@ -1,0 +1,73 @@
+import { exitCodeOfErrors, exitCodes } from "../../../answer/exit-code.ts";
+import { type Diagnostic, hasErrors, renderDiagnostics, type Sources } from "../../../core/diagnostic/index.ts";
+import type { OutFile } from "../../../api/report/index.ts";
+import { continueRun } from "../../cluster/continue-run.ts";
+import type { Induction } from "../../cluster/job.ts";
+import { splitRun } from "../../cluster/split-run.ts";
+import { diskHost } from "../../../frontend/model/disk-host.ts";
+import { pose } from "../../../frontend/model/index.ts";
+import { readModel } from "../../../frontend/model/read-model.ts";
+import { findingsOfInduction } from "../../../api/induct.ts";
+import { checkAbilities } from "../../../portfolio/conclude.ts";
+import { folderReader } from "./folder-reader.ts";
+import { requestOf } from "../request-of.ts";
+import type { Settings } from "../settings.ts";
+import type { Terminal } from "../terminal.ts";
+import { writeInto } from "../write-files.ts";
+
+/** `talus split`: writes the jobs of a check, and comes back with the exit code. */
+export async function split(settings: Settings, terminal: Terminal): Promise<number> {
+  if (settings.continue) return splitFurther(settings, terminal);
+  const model = readModel(requestOf("split", settings), diskHost());
+  const induction = inductionOf(settings);
+  const diagnostics =
+    induction === null ? pose(model, checkAbilities).diagnostics : findingsOfInduction(model, induction);
+  tell(terminal, diagnostics, model.sources);
+  if (hasErrors(diagnostics)) return exitCodeOfErrors(diagnostics);
+  const { engines, length, encoding, seed, parts, sweep, timeoutSeconds, memoryMegabytes } = settings;
+  const files = splitRun(model, {
+    length,
+    beyondLength: settings.beyondLength,
+    encoding,
+    seed,
+    parts,
+    combinations: sweep,
+    ...(induction === null ? {} : { induction }),
+    ...(engines === null ? {} : { engines }),
+    ...(timeoutSeconds === null ? {} : { timeoutSeconds }),
+    ...(memoryMegabytes === null ? {} : { memoryMegabytes }),
+  });
+  return write(files, settings, terminal);
+}
+
+/** The induction that `--induct` asks for; null without it. */
+function inductionOf({ induct, assumed: length, safety }: Settings): Induction | null {
+  return induct === null ? null : { candidate: induct, length, ...(safety === null ? {} : { safety }) };
+}
+
+/** `talus split --continue`: smaller jobs for those that have reached their limit. */
+function splitFurther(settings: Settings, terminal: Terminal): number {
+  const files = continueRun(folderReader(settings.paths[0]));
+  if (!("code" in files)) return write(files, settings, terminal);
+  tell(terminal, [files]);
+  return exitCodes.usage.code;
+}
+
+function write(files: readonly OutFile[], { paths: [folder], json }: Settings, terminal: Terminal): number {
+  const unwritten = writeInto(folder, files);
+  if (unwritten !== null) {
+    tell(terminal, [unwritten]);
+    return exitCodes.usage.code;
+  }
+  const jobs = files.map(({ name }) => name).filter((name) => name.startsWith("job-"));
+  const names = jobs.length < 2 ? jobs.join("") : `${jobs[0]} to ${jobs[jobs.length - 1]}`;
+  if (json) terminal.print(`${JSON.stringify({ folder, jobs: jobs.length, names: jobs })}\n`);
+  else if (jobs.length === 0) terminal.print("No job has reached its time limit.\n");
+  else terminal.print(`Written to ${folder}: ${jobs.length} ${jobs.length === 1 ? "job" : "jobs"}, ${names}\n`);
+  return exitCodes.ok.code;
+}
+
+function tell(terminal: Terminal, found: readonly Diagnostic[], sources: Sources = new Map()): void {
+  if (found.length > 0)
+    terminal.tell(`${renderDiagnostics(found, sources, { color: terminal.errorColor, width: terminal.width })}\n`);
+}

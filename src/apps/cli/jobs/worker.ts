@@ -1,0 +1,41 @@
+import { availableParallelism } from "node:os";
+import { exitCodes } from "../../../answer/exit-code.ts";
+import { version } from "../../../api/report/version.ts";
+import { NoQueue, shownUrl } from "../../cluster/queue/connect.ts";
+import { work } from "../../cluster/queue/work.ts";
+import { runJob } from "../../cluster/run-job.ts";
+import type { Settings } from "../settings.ts";
+import type { Signals } from "../signals.ts";
+import type { Terminal } from "../terminal.ts";
+import { sentenceOf } from "./sentence-of.ts";
+import { UsageError } from "../usage-error.ts";
+import { megabytesOfProcess, processesWithin } from "../../../runtime/memory.node.ts";
+
+/** `talus worker`: answers jobs of a queue until Ctrl-C, and comes back with the exit code. */
+export async function worker(settings: Settings, terminal: Terminal, signals: Signals): Promise<number> {
+  const [url] = settings.paths;
+  const budget = settings.memoryMegabytes ?? undefined;
+  const places = settings.workers ?? Math.min(availableParallelism(), processesWithin(budget));
+  const memoryMegabytes = megabytesOfProcess(budget, places);
+  const tell = (text: string): void => {
+    if (!settings.quiet) terminal.tell(`${text}\n`);
+  };
+  const working = work(url, {
+    places,
+    signal: signals.soon,
+    answer: (job, bundle, signal) => {
+      const megabytes = Math.min(job.options.memoryMegabytes ?? Infinity, memoryMegabytes);
+      return runJob({ ...job, options: { ...job.options, memoryMegabytes: megabytes } }, bundle, signal);
+    },
+    onReady: () => tell(`Talus ${version} waits for jobs of ${shownUrl(url)}, ${places} at a time; Ctrl-C ends.`),
+    onAnswered: ({ engine, request }, answer) => tell(`${request.spec}, ${engine}: ${sentenceOf(answer)}`),
+  });
+  const now = new Promise<void>((resolve) => signals.now.addEventListener("abort", () => resolve(), { once: true }));
+  try {
+    await Promise.race([working, now]);
+  } catch (error) {
+    if (error instanceof NoQueue) throw new UsageError(`no jobs from ${shownUrl(url)}: ${error.message}`);
+    throw error;
+  }
+  return exitCodes.ok.code;
+}

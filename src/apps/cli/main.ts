@@ -1,0 +1,122 @@
+import { exitCodes } from "../../answer/exit-code.ts";
+import { errorReport } from "../../api/report/report.ts";
+import { version } from "../../api/report/version.ts";
+import { listenForSignals, type Signals } from "./signals.ts";
+import { systemRefusal } from "./system-refusal.ts";
+import { processTerminal, type Terminal } from "./terminal.ts";
+import { UsageError } from "./usage-error.ts";
+
+/** The `talus` command: runs `argv` and ends the process with the exit code of DESIGN. The one place where exceptions
+ *  are caught: everything that is not a wrong command line is a bug of Talus. What is heavy is loaded by the command
+ *  that needs it. */
+export async function main(argv: readonly string[]): Promise<void> {
+  const terminal = processTerminal();
+  const signals = listenForSignals();
+  let code: number;
+  try {
+    code = await run(argv, terminal, signals);
+  } catch (error) {
+    code = error instanceof UsageError ? tellUsage(error, argv, terminal) : await tellBug(error, argv, terminal);
+  }
+  await flushed();
+  const failure = terminal.failure();
+  if (failure !== null) terminal.tell(`talus: cannot write the result: ${failure}\n`);
+  process.exit(failure === null ? code : exitCodes.usage.code);
+}
+
+async function run(argv: readonly string[], terminal: Terminal, signals: Signals): Promise<number> {
+  if (argv.length === 1 && (argv[0] === "--version" || argv[0] === "-V")) return tellVersion(terminal);
+  const [{ readArguments }, { commands }, { readOptions }] = await Promise.all([
+    import("./arguments.ts"),
+    import("./commands.ts"),
+    import("./read-options.ts"),
+  ]);
+  // the keys of a literal table
+  const request = readArguments(argv, Object.keys(commands) as (keyof typeof commands)[]);
+  switch (request.kind) {
+    case "version":
+      return tellVersion(terminal);
+    case "help": {
+      const { helpText } = await import("./help.ts");
+      if (request.usage && argv.includes("--json"))
+        throw new UsageError("no command is given", "talus <command> SPEC.tla [options]");
+      (request.usage ? terminal.tell : terminal.print)(
+        helpText(request.command, request.usage ? terminal.errorColor : terminal.color, terminal.width),
+      );
+      return request.usage ? exitCodes.usage.code : exitCodes.ok.code;
+    }
+    case "code": {
+      const [{ codePage }, { codeText }] = await Promise.all([
+        import("./codes/code-page.ts"),
+        import("./codes/code-text.ts"),
+      ]);
+      const page = codePage(request.code);
+      if (page === null) throw new UsageError(`there is no code ${request.code}`, "docs/guide/codes.md lists them");
+      terminal.print(codeText(page, terminal.color, terminal.width));
+      return exitCodes.ok.code;
+    }
+    case "completion": {
+      const { completionScript } = await import("./completion.ts");
+      terminal.print(completionScript(request.shell));
+      return exitCodes.ok.code;
+    }
+    case "run": {
+      const options = readOptions(request.spec, request.given, request.operands);
+      if (request.command === "induct" && options.invariants === null)
+        throw new UsageError("talus induct needs an invariant", "talus induct SPEC.tla --inv NAME");
+      const row = commands[request.command];
+      if ("run" in row) return row.run(options, terminal, signals);
+      if (options.stdin) return (await import("./answer-input.ts")).answerInput(options, terminal, signals);
+      const { runCommand } = await import("./run-command.ts");
+      return runCommand(request.command, options, terminal, signals);
+    }
+  }
+}
+
+function commandIn(argv: readonly string[]): string {
+  return argv.find((word) => !word.startsWith("-")) ?? "";
+}
+
+function tellVersion(terminal: Terminal): number {
+  terminal.print(`talus ${version}\n`);
+  return exitCodes.ok.code;
+}
+
+function tellUsage(error: UsageError, argv: readonly string[], terminal: Terminal): number {
+  if (argv.includes("--json")) {
+    terminal.print(
+      `${JSON.stringify(errorReport(commandIn(argv), error.hint === null ? error.message : `${error.message} (${error.hint})`))}\n`,
+    );
+  } else {
+    terminal.tell(`talus: ${error.message}\n${error.hint === null ? "" : `  hint: ${error.hint}\n`}`);
+  }
+  return exitCodes.usage.code;
+}
+
+async function tellBug(error: unknown, argv: readonly string[], terminal: Terminal): Promise<number> {
+  const refused = systemRefusal(error);
+  if (refused !== null) {
+    terminal.tell(`talus: ${refused}\n`);
+    if (argv.includes("--json"))
+      terminal.print(`${JSON.stringify({ ...errorReport(commandIn(argv), refused), verdict: "unknown" })}\n`);
+    return exitCodes.unknown.code;
+  }
+  const { reportBug } = await import("./bug-report.ts");
+  const text = reportBug(error, argv);
+  terminal.tell(text.message);
+  if (argv.includes("--json")) terminal.print(`${JSON.stringify(errorReport(commandIn(argv), text.reason))}\n`);
+  return exitCodes.bug.code;
+}
+
+/** Resolves when what was printed has left the process; a reader that went away counts as that. */
+async function flushed(): Promise<void> {
+  await Promise.all(
+    [process.stdout, process.stderr].map(
+      (stream) =>
+        new Promise<void>((resolve) => {
+          if (stream.destroyed || stream.writableLength === 0) setImmediate(resolve);
+          else stream.write("", () => resolve());
+        }),
+    ),
+  );
+}

@@ -1,0 +1,81 @@
+import { type Answer, exitCodeOf } from "../../answer/index.ts";
+import { filesOf, type OutFile, pageFiles, type Report, toJson, toText } from "../../api/report/index.ts";
+import { directoryOf } from "../../base/path.ts";
+import { renderDiagnostics } from "../../core/diagnostic/index.ts";
+import { nextCommand } from "./next-command.ts";
+import type { RunOrder } from "./run-messages.ts";
+import { formatCount } from "../../base/format-count.ts";
+
+/** What a run leaves to be shown and written, as plain data that crosses from the checking thread to the one that owns
+ *  the terminal. */
+export interface Outcome {
+  readonly exitCode: number;
+  /** Diagnostics, for stderr; empty or ending with a line break. */
+  readonly messages: string;
+  /** The answer, for stdout; ends with a line break. */
+  readonly text: string;
+  readonly json: Report;
+  readonly files: readonly OutFile[];
+  /** Where the files go; null: they are not wanted. */
+  readonly directory: string | null;
+  /** A last line for people: time, formula size. Empty when there is nothing to say. */
+  readonly summary: string;
+  /** The command to go on with, for people; empty where there is none. */
+  readonly next: string;
+}
+
+/** An answer in the forms that the command line shows and writes. Times count from the start of the process. */
+export function outcomeOf(answer: Answer, order: RunOrder, now: number): Outcome {
+  const { options, color, width, startedAt } = order;
+  const wallSeconds = (now - startedAt) / 1000;
+  const timed = { ...answer, stats: { ...answer.stats, wallSeconds } };
+  const differs = answer.kind === "compared" && answer.verdict === "disagree";
+  const beside = answer.kind === "written" ? directoryOf(answer.path) || "." : null;
+  const isPageOnly = options.out === null && (options.html || options.graph);
+  const directory = options.out ?? (differs ? `${answer.model.name}_compare` : isPageOnly ? "." : beside);
+  const told = answer.warnings.filter((d) => d.severity !== "note" || !options.quiet);
+  const { sources } = answer.model;
+  return {
+    exitCode: exitCodeOf(answer),
+    messages: told.length === 0 ? "" : `${renderDiagnostics(told, sources, { color, width })}\n\n`,
+    text: toText(answer, {
+      color,
+      width,
+      full: options.full,
+      brief: options.quiet,
+      coverage: options.coverage,
+      files: options.out !== null,
+      ...(options.markdown ? { markdown: { date: new Date(startedAt) } } : {}),
+    }),
+    json: toJson(timed),
+    files:
+      directory === null ? [] : isPageOnly ? pageFiles(answer) : filesOf(answer, new Date(startedAt), new Date(now)),
+    directory,
+    summary: summaryOf(timed),
+    next: nextCommand(answer, options.out),
+  };
+}
+
+/** Time, sizes and the speed of a search. */
+function summaryOf(answer: Answer): string {
+  const { wallSeconds, solverSeconds = 0, terms = 0, distinct = 0, peakMegabytes } = answer.stats;
+  const rate = (n: number): string => formatCount(Math.round(n / Math.max(wallSeconds, 0.001)));
+  const [time, memory] = [`${wallSeconds} s`, `${peakMegabytes} MB`];
+  if (
+    answer.kind === "parsed" ||
+    answer.kind === "evaluated" ||
+    answer.kind === "written" ||
+    answer.warnings.some((d) => d.severity === "error")
+  )
+    return "";
+  if (answer.kind === "replayed" || answer.kind === "followed" || answer.kind === "covered")
+    return `${time}, ${memory}`;
+  if (answer.kind === "compared") return `${time} (${solverSeconds} s in the solver), ${memory}`;
+  const { search, walks, engines } = answer.details;
+  if (engines !== undefined) return `${time}, ${memory}`;
+  if ((search !== undefined || walks !== undefined) && answer.problem?.init === null) return "";
+  if (search !== undefined) return `${time}, ${rate(distinct)} distinct states a second, ${memory}`;
+  if (walks !== undefined) return `${time}, ${rate(walks.generated)} states generated a second`;
+  if (terms === 0 && distinct > 0) return `${time}, ${formatCount(distinct)} distinct states, ${memory}`;
+  return `${time} (${solverSeconds} s in ${answer.solver}), ${formatCount(terms)} ${terms === 1 ? "term" : "terms"}, ${memory}`;
+}

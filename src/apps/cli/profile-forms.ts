@@ -1,0 +1,19 @@
+import { type OutFile, profileFiles, profileJson, profileText } from "../../api/report/index.ts";
+import type { Profile } from "../../analysis/profile/index.ts";
+import type { Model } from "../../frontend/model/index.ts";
+import type { RunOrder } from "./run-messages.ts";
+
+/** What `--profile` has measured so far, in all the forms in which it is shown. */
+export interface ProfileForms {
+  readonly text: string;
+  readonly json: readonly unknown[];
+  readonly files: readonly OutFile[];
+}
+
+export function profileForms(profile: Profile, model: Model, order: RunOrder): ProfileForms {
+  return {
+    text: profileText(profile, model, order),
+    json: profileJson(profile, model),
+    files: order.options.out === null ? [] : profileFiles(profile, model),
+  };
+}

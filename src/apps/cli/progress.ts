@@ -1,0 +1,154 @@
+import { paintFor } from "../../core/diagnostic/index.ts";
+import type { Reporter, StateProgress, StepProgress } from "../../eval/verdict/report.ts";
+import { epochMilliseconds } from "../../runtime/clock.ts";
+import { repeatEvery } from "../../runtime/timers.node.ts";
+import { formatCount } from "../../base/format-count.ts";
+
+/** A reporter that writes to a person; `end` leaves the terminal clean and must be called before anything else is
+ *  printed. Steps that are reported afterwards are not shown. */
+export interface Progress extends Reporter {
+  end(): void;
+}
+
+export interface ProgressOptions {
+  readonly length: number;
+  readonly color: boolean;
+  readonly write: (text: string) => void;
+  /** Writes over the last line. */
+  readonly overwrite: (text: string) => void;
+  readonly now: () => number; // milliseconds
+  readonly startedAt: number;
+  /** Columns of the terminal now. */
+  readonly width: () => number;
+}
+
+/** Shows nothing: `--json` and `--quiet`. */
+export const noProgress: Progress = { step: () => {}, note: () => {}, end: () => {} };
+
+/** One status line that is written over, for a terminal; its seconds go on while a step takes long. */
+export function liveProgress(options: ProgressOptions): Progress {
+  const paint = paintFor(options.color);
+  const running: Running = new Map();
+  let shownAt = -Infinity;
+  const show = (): void => {
+    if (running.size === 0) return;
+    shownAt = options.now();
+    const line = statusLine([...running.values()], options);
+    options.overwrite(paint.note(line.slice(0, options.width() - 1)));
+  };
+  const stopTimer = repeatEvery(500, show);
+  let ended = false;
+  return {
+    step(progress) {
+      if (ended) return;
+      update(running, progress);
+      if (options.now() - shownAt >= 100) show();
+    },
+    note: (text) => options.overwrite(`${paint.faint(text)}\n`),
+    end() {
+      stopTimer();
+      if (!ended && shownAt > -Infinity) options.overwrite("");
+      ended = true;
+    },
+  };
+}
+
+/** So many finished steps have a line each; later ones at most every second, for a search may have 100,000 of them. */
+const linesOfSteps = 30;
+
+/** A line for each finished step, and one every half minute inside a long step, for pipes and logs. */
+export function lineProgress(options: ProgressOptions): Progress {
+  const running: Running = new Map();
+  const stopTimer = repeatEvery(30_000, () => {
+    const all = [...running.values()];
+    if (all.length === 0) return;
+    const line = statusLine(
+      all.map((one) => ({ ...one, done: false })),
+      options,
+    );
+    options.write(`still ${all.every(({ done }) => done) ? "busy after" : "at"} ${line}\n`);
+  });
+  let ended = false;
+  let lines = 0;
+  let finished = -1; // several engines finish the same step
+  let writtenAt = -Infinity;
+  return {
+    step(progress) {
+      if (ended) return;
+      update(running, progress);
+      if (running.size === 0) finished = -1; // the next model of a sweep
+      if (progress.ended === true || (progress.engine !== undefined && progress.depth <= finished)) return;
+      if (progress.done !== true || (lines >= linesOfSteps && options.now() - writtenAt < 1000)) return;
+      lines++;
+      finished = progress.depth;
+      writtenAt = options.now();
+      options.write(`${describe(progress, options.length)}\n`);
+    },
+    note: (text) => options.write(`${text}\n`),
+    end() {
+      stopTimer();
+      ended = true;
+    },
+  };
+}
+
+/** The latest progress of each running engine, in the order of their first reports. */
+type Running = Map<string | undefined, StepProgress>;
+
+function update(running: Running, progress: StepProgress): void {
+  if (progress.ended === true) running.delete(progress.engine);
+  else running.set(progress.engine, progress);
+}
+
+/** One engine in full; several briefly, so that four fit into 80 columns. */
+function statusLine(running: readonly StepProgress[], { now, startedAt, length }: ProgressOptions): string {
+  const seconds = (now() - startedAt) / 1000;
+  const named = ({ engine }: StepProgress, text: string): string => (engine === undefined ? text : `${engine} ${text}`);
+  if (running.length === 1) return named(running[0], describe({ ...running[0], seconds }, length));
+  const compact = new Intl.NumberFormat("en", { notation: "compact" }).format;
+  const brief = ({ states, phase, unit = "step", depth }: StepProgress): string =>
+    states === undefined
+      ? `${unit} ${depth}`
+      : `${compact(phase === undefined ? states.distinct : states.generated)} states`;
+  return [...running.map((one) => named(one, brief(one))), `${seconds.toFixed(0)} s`].join(" · ");
+}
+
+function describe(progress: StepProgress, length: number): string {
+  if (progress.states !== undefined) return describeStates(progress, progress.states);
+  if (progress.unit === "line") return `line ${progress.depth} · ${progress.seconds.toFixed(1)} s`;
+  const parts = [progress.unit === "frame" ? `frame ${progress.depth}` : `step ${progress.depth} of ${length}`];
+  if (progress.done === true) parts.push("no error");
+  else if (progress.phase !== undefined) parts.push(progress.phase);
+  parts.push(
+    `${progress.seconds.toFixed(1)} s`,
+    `${formatCount(progress.terms)} ${progress.terms === 1 ? "term" : "terms"}`,
+  );
+  if (progress.solver !== undefined) parts.push(progress.solver);
+  return parts.join(" · ");
+}
+
+/** Progress of a search through states, which has no bound to come near to. */
+function describeStates(
+  { depth, seconds, phase }: StepProgress,
+  { generated, distinct, queue }: StateProgress,
+): string {
+  // of random walks
+  if (phase !== undefined) return `${phase} · ${formatCount(generated)} states generated · ${seconds.toFixed(1)} s`;
+  const rate = seconds > 0 ? ` (${formatCount(Math.round(distinct / seconds))}/s)` : "";
+  return [
+    `step ${depth}`,
+    `${formatCount(generated)} states generated`,
+    `${formatCount(distinct)} distinct${rate}`,
+    `${formatCount(queue)} left`,
+    `${seconds.toFixed(1)} s`,
+  ].join(" · ");
+}
+
+/** Progress as sentences, for a client that shows them in its own way. */
+export function toldProgress(length: number, tell: (sentence: string) => void): Progress {
+  const write = (text: string): void => {
+    if (text.trim() !== "") tell(text.trim());
+  };
+  const now = epochMilliseconds;
+  return liveProgress({ length, color: false, write, overwrite: write, now, startedAt: now(), width: () => 200 });
+}

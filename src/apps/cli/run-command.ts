@@ -1,0 +1,119 @@
+import { join, resolve } from "node:path";
+import {
+  type Diagnostic,
+  diagnosticToJson,
+  paintFor,
+  renderDiagnostic,
+  wrapWords,
+} from "../../core/diagnostic/index.ts";
+import { exitCodes } from "../../answer/exit-code.ts";
+import type { CommandName } from "../../answer/index.ts";
+import type { Settings } from "./settings.ts";
+import type { Outcome } from "./outcome.ts";
+import { liveProgress, lineProgress, noProgress, type Progress } from "./progress.ts";
+import { runSupervised } from "./run-supervised.ts";
+import type { RunOrder } from "./run-messages.ts";
+import type { Signals } from "./signals.ts";
+import type { Terminal } from "./terminal.ts";
+import { prepareDirectory, writeInto } from "./write-files.ts";
+import { epochMilliseconds, processStart } from "../../runtime/clock.ts";
+
+/** Runs a command: its work in a child process, and here progress, Ctrl-C, files and output. Comes back with the exit code. */
+export async function runCommand(
+  command: CommandName,
+  options: Settings,
+  terminal: Terminal,
+  signals: Signals,
+): Promise<number> {
+  const order: RunOrder = {
+    command,
+    options,
+    color: (terminal.color || terminal.errorColor) && !options.json,
+    width: terminal.width,
+    startedAt: processStart(),
+  };
+  const blocked = options.out === null ? null : prepareDirectory(options.out);
+  if (blocked !== null) {
+    const { unanswered } = await import("./unanswered.ts");
+    return present(unanswered(order, { kind: "error", diagnostics: [blocked] }), options, terminal);
+  }
+  const progress = progressFor(options, terminal, order.startedAt);
+  const stopping = (): void => {
+    progress.note("Stopping; press Ctrl-C again to stop at once.");
+    progress.end();
+  };
+  signals.soon.addEventListener("abort", stopping, { once: true });
+  const quiet = (): void => {
+    progress.end();
+    signals.soon.removeEventListener("abort", stopping);
+  };
+  try {
+    const outcome = await runSupervised(order, progress, signals);
+    quiet();
+    const code = present(outcome, options, terminal);
+    process.exitCode = code;
+    const page = outcome.files.find(({ name }) => name.endsWith(".html"))?.name;
+    if (options.open && page !== undefined) await openPage(join(options.out ?? ".", page), terminal);
+    return code;
+  } catch (error) {
+    quiet();
+    throw error;
+  }
+}
+
+/** Opens a file in the browser. A machine without one gets a message: the page is there all the same. */
+async function openPage(path: string, terminal: Terminal): Promise<void> {
+  const { default: open } = await import("open");
+  const cannot = (): void => terminal.tell(`No browser could be opened: open ${path} yourself.\n`);
+  const started = await open(resolve(path)).catch(() => null);
+  if (started === null) return cannot();
+  started.once("error", cannot);
+}
+
+function progressFor(options: Settings, terminal: Terminal, startedAt: number): Progress {
+  if (options.json || options.quiet) return noProgress;
+  const settings = {
+    length: options.length,
+    color: terminal.errorColor,
+    write: terminal.tell,
+    overwrite: terminal.overwrite,
+    now: epochMilliseconds,
+    startedAt,
+    width: terminal.errorColumns,
+  };
+  return terminal.live ? liveProgress(settings) : lineProgress(settings);
+}
+
+/** Whether the text is for a file or another program, in which a line break may mean something. */
+function isDocument({ json }: Outcome): boolean {
+  return ["init", "export", "eval"].includes(json.command);
+}
+
+/** Prints an outcome and writes its files, without a pause in which a signal could end the process. What is known is on
+ *  the terminal before the files are written. Files that could not be written make the exit code 64, whatever the
+ *  verdict: what was asked for is not there. */
+function present(outcome: Outcome, options: Settings, terminal: Terminal): number {
+  const { directory } = outcome;
+  const write = (): Diagnostic | null =>
+    directory === null || outcome.files.length === 0 ? null : writeInto(directory, outcome.files);
+  const codeAfter = (unwritten: Diagnostic | null): number =>
+    unwritten === null ? outcome.exitCode : exitCodes.usage.code;
+  if (options.json) {
+    const unwritten = write();
+    const warnings =
+      unwritten === null ? outcome.json.warnings : [...outcome.json.warnings, diagnosticToJson(unwritten, new Map())];
+    terminal.print(`${JSON.stringify({ ...outcome.json, warnings })}\n`);
+    return codeAfter(unwritten);
+  }
+  terminal.tell(wrapWords(outcome.messages, terminal.errorColumns()));
+  terminal.print(isDocument(outcome) ? outcome.text : wrapWords(outcome.text, terminal.columns()));
+  const unwritten = write();
+  if (unwritten !== null) terminal.tell(`${renderDiagnostic(unwritten, new Map(), { color: terminal.errorColor })}\n`);
+  else if (directory !== null && outcome.files.length > 0)
+    terminal.print(`Written to ${directory}: ${outcome.files.map((file) => file.name).join(", ")}\n`);
+  if (!options.quiet) {
+    if (outcome.summary !== "") terminal.tell(`${paintFor(terminal.errorColor).faint(outcome.summary)}\n`);
+    if (outcome.next !== "") terminal.tell(`${outcome.next}\n`);
+  }
+  return codeAfter(unwritten);
+}

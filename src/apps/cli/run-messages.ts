@@ -1,0 +1,27 @@
+import type { CommandName } from "../../answer/index.ts";
+import type { StepProgress } from "../../eval/verdict/report.ts";
+import type { Settings } from "./settings.ts";
+import type { Outcome } from "./outcome.ts";
+import type { ProfileForms } from "./profile-forms.ts";
+import type { Scope } from "./scope-of.ts";
+
+/** What the checking thread is started with. */
+export interface RunOrder {
+  readonly command: CommandName;
+  readonly options: Settings;
+  readonly color: boolean;
+  readonly width: number;
+  readonly startedAt: number; // milliseconds since 1970
+  /** Texts by path in place of those of the disk: what an editor has not saved. */
+  readonly texts?: Readonly<Record<string, string>>;
+}
+
+/** What the supervised worker reports before its outcome. */
+export type RunMessage =
+  | { readonly kind: "step"; readonly progress: StepProgress }
+  | { readonly kind: "note"; readonly text: string }
+  /** What to show where the run is cut short from now on. */
+  | { readonly kind: "draft"; readonly outcome: Outcome }
+  | { readonly kind: "scope"; readonly scope: Scope | null }
+  /** What `--profile` has measured so far. */
+  | { readonly kind: "profile"; readonly forms: ProfileForms };

@@ -1,0 +1,39 @@
+import type { Reporter } from "../../eval/verdict/report.ts";
+import { supervise } from "../../runtime/supervise.node.ts";
+import type { KnownSoFar } from "./cut-short.ts";
+import type { Outcome } from "./outcome.ts";
+import type { RunMessage, RunOrder } from "./run-messages.ts";
+import type { Signals } from "./signals.ts";
+
+/** Runs a command in a supervised child process. If a limit or Ctrl-C kills it, the outcome is its last partial result,
+ *  else `unknown` up to the last step that it finished. Throws `InternalError` for a bug of Talus. */
+export async function runSupervised(order: RunOrder, reporter: Reporter, signals: Signals): Promise<Outcome> {
+  let known: KnownSoFar = { depth: -1, terms: 0, states: null, solver: null, profile: null };
+  const ending = await supervise<RunMessage, Outcome>("run-worker", order, {
+    ...signals,
+    megabytes: order.options.memoryMegabytes,
+    timeoutSeconds: order.options.timeoutSeconds,
+    onEvent: (message) => {
+      if (message.kind === "note") return reporter.note(message.text);
+      if (message.kind === "step") reporter.step(message.progress);
+      known = learn(known, message);
+    },
+  });
+  if (ending.kind === "done") return ending.result;
+  // loaded only now: it needs much of the checker, which this process does not use otherwise
+  return (await import("./cut-short.ts")).outcomeOfCutShort(ending.reason, known, order);
+}
+
+function learn(known: KnownSoFar, message: Exclude<RunMessage, { kind: "note" }>): KnownSoFar {
+  if (message.kind === "profile") return { ...known, profile: message.forms };
+  if (message.kind === "scope") return { ...known, scope: message.scope };
+  if (message.kind === "draft") return { ...known, draft: message.outcome };
+  const { depth, terms, done, states, solver } = message.progress;
+  return {
+    ...known,
+    depth: done === true ? Math.max(known.depth, depth) : known.depth,
+    terms: Math.max(known.terms, terms),
+    states: states ?? known.states,
+    solver: solver ?? known.solver,
+  };
+}

@@ -1,0 +1,155 @@
+import { appendFileSync, readFileSync } from "node:fs";
+import { basename, dirname } from "node:path";
+import {
+  type Diagnostic,
+  hasErrors,
+  paintFor,
+  renderDiagnostic,
+  renderDiagnostics,
+} from "../../core/diagnostic/index.ts";
+import { exitCodes } from "../../answer/index.ts";
+import {
+  allWarnings,
+  exitCodeOfSuite,
+  githubAnnotations,
+  isRecordable,
+  junitXml,
+  markdownSummary,
+  recordedFiles,
+  type Suite,
+  suiteJson,
+  suiteText,
+  testModels,
+  type Tested,
+} from "../suite/index.ts";
+import type { Settings } from "./settings.ts";
+import type { Signals } from "./signals.ts";
+import type { Terminal } from "./terminal.ts";
+import { changeBelow, stateOf } from "./watch-files.ts";
+import { resultsFolder, writeInto } from "./write-files.ts";
+
+/** The results of earlier runs, in `resultsFolder`. */
+const resultsFile = "results.json";
+
+/** `talus test`: checks the models, prints and writes what was found, and comes back with the exit code. With `--watch`
+ *  it does so again after each change, until it is interrupted. */
+export async function runTests(settings: Settings, terminal: Terminal, signals: Signals): Promise<number> {
+  for (;;) {
+    const before = settings.watch ? stateOf(settings.paths) : "";
+    const code = await runOnce(settings, terminal, signals);
+    process.exitCode = code;
+    if (!settings.watch || signals.soon.aborted) return code;
+    terminal.tell(`${paintFor(terminal.errorColor).faint("Waiting for a change; Ctrl-C ends.")}\n`);
+    if (!(await changeBelow(settings.paths, before, signals.soon))) return code;
+  }
+}
+
+async function runOnce(settings: Settings, terminal: Terminal, signals: Signals): Promise<number> {
+  const { paths, libraries, workers, timeoutSeconds, memoryMegabytes, json, quiet, fresh } = settings;
+  const progress = json || quiet ? null : progressOn(terminal);
+  const results = fresh ? null : textOf(`${resultsFolder}/${resultsFile}`);
+  let unwritten: readonly Diagnostic[] = [];
+  const suite = await testModels({
+    paths,
+    libraries,
+    ...(workers === null ? {} : { workers }),
+    ...(timeoutSeconds === null ? {} : { timeoutSeconds }),
+    ...(memoryMegabytes === null ? {} : { memoryMegabytes }),
+    ...(results === null ? {} : { results }),
+    signal: signals.soon,
+    onResults: (text) => {
+      unwritten = writeTo(resultsFolder, resultsFile, text);
+    },
+    onTested: (model, count) => progress?.tell(model, count),
+  });
+  progress?.end();
+  if (hasErrors(suite.diagnostics)) return refuse(suite, settings, terminal);
+  const recorded = settings.update ? record(suite) : null;
+  const shown = recorded?.suite ?? suite;
+  const errors = [...(recorded?.errors ?? []), ...writeReports(shown, settings, terminal), ...unwritten];
+  if (json) terminal.print(`${JSON.stringify(suiteJson(shown))}\n`);
+  else terminal.print(suiteText(shown, { color: terminal.color, brief: quiet }) + (recorded?.text ?? ""));
+  for (const diagnostic of [...(json ? [] : allWarnings(shown)), ...errors])
+    terminal.tell(`${renderDiagnostic(diagnostic, suite.sources, { color: terminal.errorColor })}\n`);
+  return errors.length > 0 ? exitCodes.usage.code : exitCodeOfSuite(shown);
+}
+
+/** The expectations are wrong, so nothing was checked. */
+function refuse(suite: Suite, { json }: Settings, terminal: Terminal): number {
+  if (json) terminal.print(`${JSON.stringify(suiteJson(suite))}\n`);
+  else
+    terminal.tell(
+      `${renderDiagnostics([...suite.diagnostics, ...allWarnings(suite)], suite.sources, { color: terminal.errorColor, width: terminal.width })}\n`,
+    );
+  return exitCodeOfSuite(suite);
+}
+
+/** What CI reads. Comes back with what could not be written. */
+function writeReports(suite: Suite, { junit, json }: Settings, terminal: Terminal): readonly Diagnostic[] {
+  const { GITHUB_ACTIONS, GITHUB_STEP_SUMMARY } = process.env;
+  if (GITHUB_ACTIONS === "true" && !json) terminal.print(githubAnnotations(suite));
+  if (GITHUB_STEP_SUMMARY !== undefined && GITHUB_STEP_SUMMARY !== "")
+    append(GITHUB_STEP_SUMMARY, markdownSummary(suite));
+  if (junit === null) return [];
+  return writeTo(dirname(junit), basename(junit), junitXml(suite));
+}
+
+/** Adds to a file that the CI has made for it. The results do not depend on it. */
+function append(path: string, text: string): void {
+  try {
+    appendFileSync(path, text);
+  } catch {
+    // a summary is only for people
+  }
+}
+
+/** Writes what was found as what is expected. Comes back with the suite as it is then: only models without a verdict are
+ *  not as expected. */
+function record(suite: Suite): {
+  readonly suite: Suite;
+  readonly text: string;
+  readonly errors: readonly Diagnostic[];
+} {
+  const files = recordedFiles(suite);
+  const lines = files.map(
+    ({ path, changed }) => `Written to ${path}: ${changed.length} ${changed.length === 1 ? "model" : "models"}\n`,
+  );
+  const models = suite.models.map((model) =>
+    isRecordable(model) ? { ...model, status: "passed" as const, differences: [], warnings: [] } : model,
+  );
+  return {
+    suite: { ...suite, models },
+    text: lines.length === 0 ? "Nothing to write: all is as expected.\n" : lines.join(""),
+    errors: files.flatMap(({ path, text }) => writeTo(dirname(path), basename(path), text)),
+  };
+}
+
+/** Writes a file whole or not at all; comes back with what went wrong. */
+function writeTo(directory: string, name: string, text: string): readonly Diagnostic[] {
+  const error = writeInto(directory, [{ name, text }]);
+  return error === null ? [] : [error];
+}
+
+function textOf(path: string): string | null {
+  try {
+    return readFileSync(path, "utf8");
+  } catch {
+    return null;
+  }
+}
+
+/** Says how far the run is: on one line for a person, else with a line for each model that was checked. */
+function progressOn(terminal: Terminal): { tell(model: Tested, count: number): void; end(): void } {
+  let done = 0;
+  return {
+    tell({ config, status, isKnown }, count) {
+      done++;
+      const line = `${done} of ${count}: ${config} ${status}`;
+      if (terminal.live) terminal.overwrite(line.slice(0, terminal.width - 1));
+      else if (!isKnown) terminal.tell(`${line}\n`);
+    },
+    end: () => {
+      if (terminal.live) terminal.overwrite("");
+    },
+  };
+}

@@ -1,0 +1,67 @@
+import { terminalText } from "../../core/diagnostic/terminal-text.ts";
+
+/** The streams of the process and what they can show. */
+export interface Terminal {
+  /** Results: stdout. Colours and control characters: see NOTE(marks). */
+  print(text: string): void;
+  /** Diagnostics and progress: stderr. */
+  tell(text: string): void;
+  /** Writes over the last line of stderr, which has no line break yet. */
+  overwrite(text: string): void;
+  readonly color: boolean; // of stdout
+  readonly errorColor: boolean; // of stderr
+  /** Does a person watch stderr? Then the progress is live. */
+  readonly live: boolean;
+  /** Columns that results are laid out for. */
+  readonly width: number;
+  /** Columns of stdout now, which change when a person resizes the window; Infinity where it is not a terminal. */
+  columns(): number;
+  /** The same of stderr. */
+  errorColumns(): number;
+  /** Why results could not be printed (a full disk behind `>`), null while all went well or the reader just went
+   *  away. */
+  failure(): string | null;
+}
+
+/** The terminal of this process. NO_COLOR switches colours off, FORCE_COLOR on, else they follow whether the stream is
+ *  a terminal. A reader that goes away (`talus ... | head`) is not an error: what is printed afterwards is dropped, and the
+ *  exit code stays that of the verdict. */
+export function processTerminal(): Terminal {
+  let failure: string | null = null;
+  const quietly = (stream: NodeJS.WriteStream): ((text: string) => void) => {
+    let open = true;
+    stream.on("error", (error: NodeJS.ErrnoException) => {
+      open = false;
+      if (error.code !== "EPIPE" && stream === process.stdout)
+        failure = error.code === "ENOSPC" ? "the disk is full" : error.message;
+    });
+    return (text) => {
+      if (open && text !== "") stream.write(text);
+    };
+  };
+  const [out, errors] = [quietly(process.stdout), quietly(process.stderr)];
+  const [color, errorColor] = [wantsColor(process.stdout), wantsColor(process.stderr)];
+  return {
+    print: (text) => out(terminalText(text, color)),
+    tell: (text) => errors(terminalText(text, errorColor)),
+    overwrite: (text) => errors(`\r\u001b[K${terminalText(text, errorColor)}`),
+    color,
+    errorColor,
+    live: process.stderr.isTTY === true && process.env.TERM !== "dumb",
+    failure: () => failure,
+    width: Math.max(40, Math.min(process.stdout.columns ?? 100, 140)),
+    columns: () => columnsOf(process.stdout),
+    errorColumns: () => columnsOf(process.stderr),
+  };
+}
+
+function columnsOf({ columns }: NodeJS.WriteStream): number {
+  return columns > 0 ? columns : Infinity; // undefined where it is not a terminal
+}
+
+function wantsColor(stream: NodeJS.WriteStream): boolean {
+  const { NO_COLOR, FORCE_COLOR, TERM } = process.env;
+  if (NO_COLOR !== undefined && NO_COLOR !== "") return false;
+  if (FORCE_COLOR !== undefined) return FORCE_COLOR !== "0" && FORCE_COLOR !== "false";
+  return stream.isTTY === true && TERM !== "dumb";
+}

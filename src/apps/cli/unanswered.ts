@@ -1,0 +1,35 @@
+import type { Checked } from "../../answer/index.ts";
+import type { Diagnostic } from "../../core/diagnostic/index.ts";
+import type { Verdict } from "../../eval/verdict/verdict.ts";
+import { unreadModel } from "../../frontend/model/index.ts";
+import { requestOf } from "./request-of.ts";
+import { type Outcome, outcomeOf } from "./outcome.ts";
+import type { RunOrder } from "./run-messages.ts";
+import { epochMilliseconds } from "../../runtime/clock.ts";
+
+/** The outcome of a run that ended before its command had an answer. */
+export function unanswered(
+  order: RunOrder,
+  verdict: Verdict,
+  known: Partial<Pick<Checked, "depth" | "engine" | "solver" | "stats" | "obligations">> = {},
+): Outcome {
+  const diagnostics: readonly Diagnostic[] = verdict.kind === "error" ? verdict.diagnostics : [];
+  const model = unreadModel(requestOf(order.command, order.options), diagnostics);
+  const answer: Checked = {
+    kind: "checked",
+    command: order.command,
+    model,
+    problem: null,
+    verdict,
+    others: [],
+    depth: 0,
+    engine: null,
+    solver: null,
+    warnings: diagnostics,
+    stats: { solverSeconds: 0, terms: 0 },
+    shown: (trace) => trace,
+    details: {},
+    ...known,
+  };
+  return outcomeOf(answer, order, epochMilliseconds());
+}

@@ -1,0 +1,138 @@
+import type { Details } from "../../answer/answer.ts";
+import type { Restriction } from "../../eval/verdict/restriction.ts";
+import type { Verdict } from "../../eval/verdict/verdict.ts";
+import { isOfFirstSteps } from "../../frontend/model/first-steps.ts";
+import type { Result } from "../../portfolio/result.ts";
+import { compareResults, reach, strengthOf, traceLength } from "../../portfolio/rank.ts";
+import type { Job } from "./job.ts";
+import { joinObligations } from "./join-obligations.ts";
+import { allUnchecked, mergeObligations } from "../../answer/obligation.ts";
+import { ofModel } from "../../portfolio/findings-of.ts";
+
+/** A job with its answer. */
+export interface Answered {
+  readonly job: Job;
+  readonly answer: Result;
+}
+
+/** The answer of jobs that are a whole together: the shortest of their violations; else there is no error where none of
+ *  them has left out anything, or none up to the bound that all have reached. Precondition: the parts are all that
+ *  `splitterOf` made of one job, each with an answer, if only `unknown`. */
+export function joinAnswers(parts: readonly Answered[]): Result {
+  const [{ job, answer: only }, ...others] = parts;
+  if (job.engine === "induction") return joinObligations(parts.map(({ answer }) => answer));
+  if (others.length === 0 && job.request.first === undefined) return only;
+  const answers = parts.map((part) => ofPart(part.job, part.answer));
+  const violated = answers
+    .filter(({ verdict }) => strengthOf(verdict) === "violated")
+    .sort(compareResults)
+    .at(0);
+  const lists = answers.flatMap((answer) => (answer.obligations === undefined ? [] : [answer.obligations]));
+  const obligations = lists.length === answers.length ? mergeObligations(lists, "weakest") : undefined;
+  if (violated !== undefined) return { ...violated, obligations };
+  const verdict = common(answers.map((answer) => answer.verdict));
+  const depth = "depth" in verdict ? Math.max(0, verdict.depth) : 0;
+  const warnings = answers.flatMap((answer) => answer.warnings.filter(({ code }) => ofModel.has(code)));
+  const beyond = answers.flatMap(({ details }) => details.beyond ?? []).at(0);
+  return {
+    ...only,
+    verdict,
+    depth,
+    others: [],
+    obligations,
+    warnings,
+    details: { ...walksIn(answers), ...(beyond === undefined ? {} : { beyond }) },
+  };
+}
+
+/** Whether more time would help. */
+export const hasReachedItsLimit = ({ verdict }: Result): boolean =>
+  verdict.kind === "unknown" && verdict.reason === "timeout";
+
+/** What a job that was cut short and its parts know together. */
+export function strongerOf(whole: Result, parts: Result): Result {
+  if (whole.details.induction !== undefined) return joinObligations([parts], whole);
+  return compareResults(whole, parts) < 0 ? whole : parts;
+}
+
+/** All walks together. */
+function walksIn(answers: readonly Result[]): Details {
+  const all = answers.flatMap(({ details: { walks } }) => (walks === undefined ? [] : [walks]));
+  if (all.length === 0) return {};
+  const sum = (count: (one: (typeof all)[number]) => number): number => all.reduce((n, one) => n + count(one), 0);
+  return {
+    walks: {
+      walks: sum((one) => one.walks),
+      generated: sum((one) => one.generated),
+      longest: Math.max(...all.map((one) => one.longest)),
+      seed: all[0].seed,
+    },
+  };
+}
+
+/** The answer to a part, as far as it is one about the whole: another part may have a shorter counterexample. An action may
+ *  have no value on a step of another one ("none" = 3), which the spec does not forbid. The trace of such an error ends with
+ *  one of the steps that the part is restricted to, and then it is not known where it comes from. */
+export function ofPart({ request }: Job, answer: Result): Result {
+  const { verdict, details } = answer;
+  if (strengthOf(verdict) !== "violated") return answer;
+  const isOfValue = verdict.kind === "evaluation-error" || verdict.kind === "assert";
+  const steps = traceLength(verdict);
+  if (!isOfValue || steps < 1 || steps > (request.first?.length ?? 0))
+    return { ...answer, details: { ...details, isShortest: false } };
+  const detail = "an action has no value on one of the first steps";
+  const obligations = answer.obligations && allUnchecked(answer.obligations, detail);
+  return { ...answer, obligations, verdict: { kind: "unknown", depth: -1, reason: "incomplete", detail } };
+}
+
+/** What all verdicts say; none is a violation. */
+function common(verdicts: readonly Verdict[]): Verdict {
+  const within = restrictionsIn(verdicts);
+  const restriction = within.length === 0 ? {} : { within };
+  const depth = Math.min(...verdicts.map(reach));
+  const excepting = verdicts.find((verdict) => verdict.kind === "unknown" && verdict.otherwise !== undefined);
+  const unknown = excepting ?? verdicts.find((verdict) => strengthOf(verdict) === "unknown");
+  if (unknown !== undefined) {
+    const open = unknown.kind === "unknown" ? unknown : { reason: "incomplete" as const, detail: refusalIn(unknown) };
+    const otherwise = excepting === undefined || depth < 0 ? {} : { otherwise: "no error up to depth" as const };
+    return { kind: "unknown", depth, reason: open.reason, detail: open.detail, ...otherwise, ...restriction };
+  }
+  const temporal = [...new Set(verdicts.flatMap((verdict) => ("temporal" in verdict ? (verdict.temporal ?? []) : [])))];
+  const proofs = verdicts.flatMap((verdict) => (verdict.kind === "proved" ? [verdict] : []));
+  const restsOn = proofs.find((proof) => proof.restsOn !== undefined)?.restsOn;
+  // only "proved" can say what it rests on
+  if (proofs.length === verdicts.length || (restsOn !== undefined && depth === Infinity))
+    return {
+      kind: "proved",
+      invariant: proofs.map(({ invariant }) => invariant).join("\n"),
+      properties: proofs.flatMap(({ properties }) => properties),
+      ...(restsOn === undefined ? {} : { restsOn }),
+      ...(temporal.length === 0 ? {} : { temporal }),
+      ...restriction,
+    };
+  const searched = verdicts.flatMap((verdict) => (verdict.kind === "holds" ? [verdict] : []));
+  const sampled = searched.find((verdict) => verdict.sampled !== undefined)?.sampled;
+  const except = searched.find((verdict) => verdict.except !== undefined)?.except;
+  const complete = depth === Infinity;
+  return {
+    kind: "holds",
+    complete,
+    depth: complete ? Math.max(...searched.map((verdict) => verdict.depth)) : depth,
+    ...(temporal.length === 0 ? {} : { temporal }),
+    ...(except === undefined ? {} : { except }),
+    ...(sampled === undefined ? {} : { sampled }),
+    ...restriction,
+  };
+}
+
+function refusalIn(verdict: Verdict): string {
+  const first = verdict.kind === "error" ? verdict.diagnostics.find((d) => d.severity === "error") : undefined;
+  return first?.message ?? "the engine does not support this model";
+}
+
+/** What the parts did not look beyond, but for the first steps that make them parts. */
+function restrictionsIn(verdicts: readonly Verdict[]): readonly Restriction[] {
+  const all = verdicts.flatMap((verdict) => ("within" in verdict ? (verdict.within ?? []) : []));
+  const own = all.filter((restriction) => !isOfFirstSteps(restriction));
+  return [...new Map(own.map((restriction) => [`${restriction.kind} ${restriction.name}`, restriction])).values()];
+}

@@ -1,0 +1,33 @@
+import type { Verdict } from "../../eval/verdict/verdict.ts";
+import { type Result, bareResult } from "../../portfolio/result.ts";
+import type { Bundle } from "./bundle.ts";
+import type { Job } from "./job.ts";
+import { supervise } from "../../runtime/supervise.node.ts";
+import type { CutReason } from "../../runtime/supervised-messages.ts";
+
+/** Seconds that an engine may take to notice its limit, and a model to be read. */
+const graceSeconds = 10;
+
+const details: Readonly<Record<CutReason, string>> = {
+  timeout: "",
+  interrupted: "",
+  memory: "the checker's memory",
+  incomplete: "something in the spec is nested too deeply",
+};
+
+/** Answers a job in a supervised process. A spent limit, memory included, is an `unknown`, and so is a bug of Talus. */
+export async function runJob(job: Job, bundle: Bundle, signal: AbortSignal): Promise<Result> {
+  const { timeoutSeconds, memoryMegabytes: megabytes = null } = job.options;
+  const limits = { megabytes, timeoutSeconds: timeoutSeconds + graceSeconds, soon: signal, now: signal };
+  try {
+    const ending = await supervise<never, Result>("job-worker", { job, bundle }, { ...limits, onEvent: () => {} });
+    return ending.kind === "done" ? ending.result : unanswered(ending.reason, details[ending.reason]);
+  } catch (error) {
+    return unanswered("incomplete", `a bug in Talus: ${error instanceof Error ? error.message : String(error)}`);
+  }
+}
+
+/** The answer where there is none. */
+export function unanswered(reason: Extract<Verdict, { kind: "unknown" }>["reason"], detail: string): Result {
+  return bareResult({ kind: "unknown", depth: -1, reason, detail });
+}

@@ -1,0 +1,120 @@
+import { builtin } from "../../core/ir/builtins.ts";
+import type { Diagnostic } from "../../core/diagnostic/index.ts";
+import type { Expr, Problem } from "../../core/ir/ir.ts";
+import { reaches } from "../../core/ir/reaches.ts";
+import { splitNext } from "../../core/ir/split-next.ts";
+import { type Model, pose } from "../../frontend/model/index.ts";
+import { checkAbilities } from "../../portfolio/conclude.ts";
+import type { Job } from "./job.ts";
+
+/** First actions that jobs are split by, one after the other. */
+const mostSteps = 3;
+
+/** Splits jobs of a model: first by invariant, where the engine does more work for more of them, then by the next of the
+ *  first actions. The jobs that come back answer the job together; none where it cannot be split. */
+export function splitterOf(model: Model): (job: Job) => readonly Job[] {
+  const { problem, diagnostics } = pose(model, checkAbilities);
+  return (job) => {
+    if (job.engine === "induction") return halvesOf(job);
+    if (problem === null) return [];
+    const invariants = job.request.invariants ?? model.config?.invariants.map(({ text }) => text) ?? [];
+    const isSymbolic = job.engine === "bounded" || job.engine === "proof";
+    if (isSymbolic && invariants.length > 1 && keepsBehaviours(problem, diagnostics))
+      return byInvariant(job, invariants);
+    return isSymbolic || job.engine === "explore" ? byAction(job, problem) : [];
+  };
+}
+
+/** Splits a job until there are so many, or none of them can be split. The explicit search stays whole: its parts have most
+ *  states in common. */
+export function spread(job: Job, split: (job: Job) => readonly Job[], count: number): readonly Job[] {
+  const jobs: Job[] = [];
+  const open = [job];
+  while (open.length > 0 && jobs.length + open.length < count && job.engine !== "explore") {
+    const [first] = open.splice(0, 1);
+    const parts = split(first);
+    (parts.length === 0 ? jobs : open).push(...(parts.length === 0 ? [first] : parts));
+  }
+  return [...jobs, ...open];
+}
+
+/** Parts of a job that has reached its limit, with twice the time; none where it cannot be split. */
+export function smallerJobs(job: Job, split: (job: Job) => readonly Job[]): readonly Job[] {
+  return split(job).map((part) => withTwiceTheTime(part));
+}
+
+export function withTwiceTheTime(job: Job): Job {
+  return { ...job, options: { ...job.options, timeoutSeconds: 2 * job.options.timeoutSeconds } };
+}
+
+/** Precondition of `byInvariant`: dropping the properties and the deadlock check leaves the same spec. It does not where a
+ *  temporal property made Spec the default in place of Init and Next (N303), or where a formula can read the options. */
+function keepsBehaviours(problem: Problem, diagnostics: readonly Diagnostic[]): boolean {
+  if (problem.liveness.length > 0 && diagnostics.some(({ code }) => code === "N303")) return false;
+  return !hasEffects(problem);
+}
+
+/** A job for each invariant, and one for all that is checked besides. */
+function byInvariant(job: Job, invariants: readonly string[]): readonly Job[] {
+  const { request } = job;
+  return [
+    ...invariants.map((name) => ({
+      ...job,
+      request: { ...request, invariants: [name], properties: [], deadlock: false },
+    })),
+    { ...job, request: { ...request, invariants: [] } },
+  ];
+}
+
+/** Every other one of the obligations, and the rest of them. */
+function halvesOf(job: Job): readonly Job[] {
+  const { rest = 0, of = 1 } = job.options;
+  return [rest, rest + of].map((half) => ({ ...job, options: { ...job.options, rest: half, of: 2 * of } }));
+}
+
+function byAction(job: Job, problem: Problem): readonly Job[] {
+  const { first = [] } = job.request;
+  const { program, next } = problem;
+  if (next === null || first.length === mostSteps || job.engine === "proof" || !isSumOfParts(job, problem)) return [];
+  const actions = splitNext(program, next);
+  if (actions.length < 2) return [];
+  return actions.map(({ name }) => ({ ...job, request: { ...job.request, first: [...first, name] } }));
+}
+
+/** Whether an expression depends on the course of a search, or on chance. */
+const asksForSearch = reaches(
+  (e) => e.kind === "builtin" && builtin(e.operator).effect !== undefined && !harmless.includes(e.operator),
+);
+
+/** The only effects that do not depend on how a search is split. */
+const harmless: readonly string[] = ["Print", "PrintT", "Assert"];
+
+function hasEffects({ program, init, next, checks }: Problem): boolean {
+  const formulas: readonly (Expr | null)[] = [
+    init,
+    next,
+    ...[...checks, ...program.assumptions].map(({ expr }) => expr),
+  ];
+  return formulas.some((e) => e !== null && asksForSearch(program, e));
+}
+
+/** Precondition of `byAction`: every check is about single states and steps, and a search keeps the very states that it
+ *  finds. Then the whole has no error if no part has one. */
+function isSumOfParts({ engine, request }: Job, problem: Problem): boolean {
+  // a new field of `Problem` does not compile until it is judged here
+  const blocks: Readonly<Record<keyof Problem, boolean>> = {
+    program: false,
+    init: false,
+    next: false,
+    checks: problem.checks.some(({ role }) => role !== "required" && role !== "restriction"),
+    liveness: problem.liveness.length > 0 && request.properties?.length !== 0,
+    fairness: false,
+    view: problem.view !== null,
+    alias: false,
+    symmetry: problem.symmetry !== null && engine !== "bounded",
+    postcondition: problem.postcondition !== null && engine !== "bounded",
+    periodic: false,
+    checkDeadlock: false,
+  };
+  return !Object.values(blocks).includes(true) && !hasEffects(problem);
+}

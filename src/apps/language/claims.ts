@@ -1,0 +1,48 @@
+import type { Span } from "../../base/span.ts";
+import { claimed } from "../../frontend/lower/always-true.ts";
+import { load } from "../../frontend/module/load.ts";
+import { findModel } from "../../frontend/model/find-model.ts";
+import { readConfigFile } from "../../frontend/model/read-config.ts";
+import { lookup } from "../../frontend/lower/module-scope.ts";
+import type { Place, View } from "./view.ts";
+import { symbolSpan } from "../../frontend/lower/symbol.ts";
+
+/** Something that is said to be true of a model, and can be checked. */
+export interface Claim {
+  readonly kind: "invariant" | "property" | "theorem";
+  readonly name: string;
+  /** Of the name where it is defined, or of the theorem. */
+  readonly span: Span;
+}
+
+/** What the configuration next to the spec names, where this file defines it, and what theorems say is always true, in the
+ *  order of the text. Nothing without a configuration. */
+export function claimsOf(view: View, { host }: Place): readonly Claim[] {
+  const { config } = readConfigFile(findModel(view.path, null, host).config, host);
+  if (config === null) return [];
+  const scope = view.scopes.rootScope();
+  const claims = (kind: Claim["kind"], names: readonly { readonly text: string }[]): readonly Claim[] =>
+    names.flatMap(({ text: name }) => {
+      const found = lookup(scope, name, Number.MAX_SAFE_INTEGER);
+      const span = found === null ? null : symbolSpan(found.symbol);
+      return span?.file === view.path ? [{ kind, name, span }] : [];
+    });
+  const theorems = view.loaded.root.units.flatMap((unit): readonly Claim[] =>
+    unit.kind === "theorem"
+      ? claimed(unit.statement.goal).map((name) => ({ kind: "theorem", name, span: unit.span }))
+      : [],
+  );
+  return [
+    ...claims("invariant", config.invariants),
+    ...claims("property", config.properties),
+    ...theorems.filter(({ span }) => span.file === view.path),
+  ].sort((a, b) => a.span.start - b.span.start);
+}
+
+/** The texts that an answer about the model of a file depends on, by path. */
+export function modelTexts(path: string, { host, libraries, parse }: Place): ReadonlyMap<string, string> {
+  const { spec, config } = findModel(path, null, host);
+  const { sources } = load(spec, host, { libraryPaths: libraries, parse });
+  const text = config === null ? null : host.read(config);
+  return config === null || text === null ? sources : new Map([...sources, [config, text]]);
+}

@@ -1,0 +1,93 @@
+import { constantValues } from "../../eval/problem/constant-values.ts";
+import { levelName } from "../../frontend/lower/level-catalogue.ts";
+import { innermost, type DefinedSymbol, type NamedInstanceSymbol } from "../../frontend/lower/symbol.ts";
+import type { Model } from "../../frontend/model/model.ts";
+import type { Span } from "../../base/span.ts";
+import { printValue } from "../../core/value/print.ts";
+import { docOf } from "./builtin-docs.ts";
+import { commentAt } from "./comment-at.ts";
+import type { Local, Meaning } from "./occurrence.ts";
+import type { View } from "./view.ts";
+
+/** What an editor shows about a name. */
+export interface Description {
+  /** TLA+: the definition, or how an operator is used. */
+  readonly code: string;
+  /** Short sentences without a full stop: "a state function", "from module Sequences". */
+  readonly facts: readonly string[];
+  /** The comment about it; plain text. */
+  readonly comment: string;
+}
+
+/** Lines of a definition, and characters of a value. */
+const most = { lines: 12, characters: 500 };
+
+/** Expressions that are evaluated for a value, some milliseconds. */
+const evaluations = 100_000;
+
+/** What is known of a name; null for a field and for what has no description. `model`: tells levels and values, where the spec
+ *  is free of errors. */
+export function describe(meaning: Meaning, view: Pick<View, "loaded">, model: Model | null): Description | null {
+  const { loaded } = view;
+  const { sources } = loaded;
+  const written = ({ file, start, end }: Span): string => shortened(sources.get(file)?.slice(start, end) ?? "");
+  const comment = ({ file, start }: Span): string => commentAt(sources.get(file) ?? "", start);
+  switch (meaning.kind) {
+    case "field":
+      return null;
+    case "language":
+      return usageOf(meaning.name);
+    case "module":
+      return meaning.node === null
+        ? { code: `MODULE ${meaning.name}`, facts: ["a standard module"], comment: "" }
+        : { code: `MODULE ${meaning.name}`, facts: [], comment: comment(meaning.node.span) };
+    case "local":
+      return { code: written(meaning.span), facts: [roles[meaning.role]], comment: "" };
+    case "symbol": {
+      const symbol = innermost(meaning.symbol);
+      if (symbol.kind === "builtin") return usageOf(symbol.name);
+      const { span, text } = symbol.name;
+      const home = symbol.kind === "instance" ? symbol.site.home : symbol.home;
+      const from = home.name === loaded.root.name.text ? [] : [`from module ${home.name}`];
+      const known = { facts: [...factsOf(span, model), ...from], comment: comment(span) };
+      return symbol.kind === "definition" || symbol.kind === "instance"
+        ? { ...known, code: written({ ...span, end: endOf(symbol) }) }
+        : { ...known, code: `${symbol.kind.toUpperCase()} ${text}` };
+    }
+  }
+}
+
+/** Where the text of a definition ends. */
+function endOf(symbol: DefinedSymbol | NamedInstanceSymbol): number {
+  const { node } = symbol.kind === "instance" ? symbol.site : symbol;
+  const { span } = "body" in node ? node.body : node;
+  return span.file === symbol.name.span.file ? Math.max(span.end, symbol.name.span.end) : symbol.name.span.end;
+}
+
+const roles: Readonly<Record<Local["role"], string>> = {
+  parameter: "a parameter",
+  bound: "a bound name",
+  definition: "a local definition",
+  step: "a step of the proof",
+};
+
+function usageOf(name: string): Description | null {
+  const doc = docOf(name);
+  return doc === null ? null : { code: doc[0], facts: [], comment: doc[1] };
+}
+
+/** The level of a definition or a constant, and its value if it has one and the same in all states. */
+function factsOf({ file, start }: Span, model: Model | null): readonly string[] {
+  const lowered = model?.lowered ?? null;
+  const definition = lowered?.program.definitions.find(({ span }) => span.file === file && span.start === start);
+  if (lowered === null || definition === undefined) return [];
+  const { level, parameters, body } = definition;
+  const value = level > 0 || parameters.length > 0 ? null : constantValues(lowered.program, evaluations)(body);
+  const text = value === null ? "" : printValue(value);
+  return text === "" || text.length > most.characters ? [levelName(level)] : [levelName(level), `value: ${text}`];
+}
+
+function shortened(text: string): string {
+  const lines = text.split("\n");
+  return lines.length <= most.lines ? text : `${lines.slice(0, most.lines).join("\n")}\n...`;
+}

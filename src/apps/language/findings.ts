@@ -1,0 +1,53 @@
+import { type Diagnostic, sortDiagnostics, type Sources } from "../../core/diagnostic/index.ts";
+import { lower } from "../../frontend/lower/lower.ts";
+import { findModel } from "../../frontend/model/find-model.ts";
+import type { Model } from "../../frontend/model/model.ts";
+import { pose } from "../../frontend/model/pose.ts";
+import { readModel } from "../../frontend/model/read-model.ts";
+import { load } from "../../frontend/module/load.ts";
+import type { FileHost } from "../../frontend/module/loaded.ts";
+import { specOf } from "./spec-of.ts";
+import type { Place } from "./view.ts";
+
+/** Findings, and the texts that they are about. */
+export interface Findings {
+  readonly diagnostics: readonly Diagnostic[];
+  readonly sources: Sources;
+}
+
+/** Everything that is wrong with a `.tla` file and the configuration beside it, or with a `.cfg` file and its module, in all
+ *  files that this concerns. */
+export function findingsOf(path: string, place: Place): Findings {
+  const { spec, config } = modelFiles(path, place.host);
+  if (spec === null) return { diagnostics: [], sources: new Map() };
+  const findings = spec === path && config === null ? ofSpec(path, place) : ofModel(spec, config, place);
+  // a module that another one stands in for, as MCX does for X, is right or wrong by itself
+  const own = path.endsWith(".tla") && spec !== path ? ofSpec(path, place) : null;
+  return {
+    diagnostics: sortDiagnostics([...(own?.diagnostics ?? []), ...findings.diagnostics]),
+    sources: new Map([...findings.sources, ...(own?.sources ?? [])]),
+  };
+}
+
+function modelFiles(path: string, host: FileHost): { readonly spec: string | null; readonly config: string | null } {
+  return path.endsWith(".cfg") ? { spec: specOf(path, host), config: path } : findModel(path, null, host);
+}
+
+/** The model that a module or a configuration belongs to, with places in PlusCal algorithms; null where there is none. */
+export function modelOf(path: string, { host, libraries, parseAlgorithms }: Place): Model | null {
+  const { spec, config } = modelFiles(path, host);
+  if (spec === null) return null;
+  return readModel({ spec, libraries, ...(config === null ? {} : { config }) }, host, [], parseAlgorithms);
+}
+
+function ofSpec(path: string, { host, libraries, parse }: Place): Findings {
+  const { loaded, sources, diagnostics } = load(path, host, { libraryPaths: libraries, parse });
+  return { diagnostics: loaded === null ? diagnostics : [...diagnostics, ...lower(loaded, null).diagnostics], sources };
+}
+
+/** Counts all that some command checks as known. */
+function ofModel(spec: string, config: string | null, { host, libraries, parse }: Place): Findings {
+  const model = readModel({ spec, libraries, ...(config === null ? {} : { config }) }, host, [], parse);
+  const { diagnostics } = pose(model, { traceInvariants: true, checks: ["POSTCONDITION", "_POSSIBLE"] });
+  return { diagnostics, sources: model.sources };
+}

@@ -1,0 +1,90 @@
+import type { Span } from "../../base/span.ts";
+import { algorithmWords, findAlgorithm } from "../../frontend/pluscal/index.ts";
+import { keywords } from "../../frontend/syntax/tokens.ts";
+import type { highlightKinds } from "./highlight-kinds.ts";
+import type { Meaning, Occurrence } from "./occurrence.ts";
+import type { View } from "./view.ts";
+import { languageConstants, languageOperators } from "../../frontend/lower/operator-names.ts";
+
+/** A piece of text with its role; never longer than a line. `isConstant`: it has one value in all states. `isStandard`: it
+ *  comes with TLA+. */
+export interface Highlight {
+  readonly span: Span;
+  readonly kind: (typeof highlightKinds)[number];
+  readonly declares: boolean;
+  readonly isConstant: boolean;
+  readonly isStandard: boolean;
+}
+
+/** The text with the roles of its parts, in order, without overlaps. */
+export function highlightsOf({ text, path, occurrences }: View): readonly Highlight[] {
+  const names = new Map(occurrences.map((one) => [one.span.start, one]));
+  const algorithm = findAlgorithm(text);
+  const found: Highlight[] = [];
+  const add = (start: number, end: number, kind: Highlight["kind"], of?: Occurrence): void =>
+    void found.push({
+      span: { file: path, start, end },
+      kind,
+      declares: of?.declares === true,
+      isConstant: of?.meaning.kind === "symbol" && of.meaning.symbol.kind === "constant",
+      isStandard: of?.meaning.kind === "symbol" && of.meaning.symbol.kind === "builtin",
+    });
+  const token = /\\\*.*|\(\*|\*\)|"(?:[^"\\\n]|\\.)*"|\b[0-9]+\b|\w+/g;
+  let depth = 0;
+  let opened = 0;
+  const comment = (end: number): void => {
+    if (algorithm !== null && opened < algorithm.start && algorithm.start < end) return;
+    for (const line of text.slice(opened, end).matchAll(/\S.*/g))
+      add(opened + line.index, opened + line.index + line[0].length, "comment");
+  };
+  for (let match = token.exec(text); match !== null; match = token.exec(text)) {
+    const { 0: image, index } = match;
+    const end = index + image.length;
+    const isCode = algorithm !== null && algorithm.start <= index && index < algorithm.end;
+    if (image === "(*") {
+      if (depth++ === 0) opened = index;
+    } else if (image === "*)") {
+      if (depth > 0 && --depth === 0) comment(end);
+    } else if (depth > (isCode ? 1 : 0)) continue;
+    else if (image.startsWith("\\*")) add(index, end, "comment");
+    else if (image.startsWith('"')) add(index, end, "string");
+    else if (/^[0-9]+$/.test(image)) add(index, end, "number");
+    else {
+      const name = names.get(index);
+      const kind = name === undefined ? null : kindOf(name.meaning);
+      if (
+        languageOperators.has(image) ||
+        languageConstants.has(image) ||
+        keywords.has(image) ||
+        (isCode && algorithmWords.has(image))
+      )
+        add(index, end, "keyword");
+      else if (kind !== null) add(index, end, kind, name);
+    }
+  }
+  if (depth > 0) comment(text.length);
+  return found;
+}
+
+function kindOf(meaning: Meaning): Highlight["kind"] | null {
+  switch (meaning.kind) {
+    case "symbol":
+      switch (meaning.symbol.kind) {
+        case "constant":
+        case "variable":
+          return "variable";
+        case "instance":
+          return "namespace";
+        default:
+          return "function";
+      }
+    case "local":
+      return meaning.role === "definition" ? "function" : "parameter";
+    case "module":
+      return "namespace";
+    case "field":
+      return "property";
+    case "language":
+      return null;
+  }
+}

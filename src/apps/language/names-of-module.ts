@@ -1,0 +1,58 @@
+import { absurd } from "../../base/invariant.ts";
+import type { Scopes } from "../../frontend/lower/build-scope.ts";
+import type { LoadedModules } from "../../frontend/module/loaded.ts";
+import type { ModuleNode, Unit } from "../../frontend/syntax/tree.ts";
+import { Names } from "./names.ts";
+import { namesOfBounds, namesOfExpression, namesOfInstance } from "./names-of-expression.ts";
+import { namesOfFacts, namesOfProof, namesOfStatement } from "./names-of-proof.ts";
+import type { Occurrence } from "./occurrence.ts";
+
+/** All names of a module and of those nested in it, with what they stand for. Names that stand for nothing are left out. Cost: linear in the text. */
+export function namesOfModule(scopes: Scopes, { modules }: LoadedModules, module: ModuleNode): readonly Occurrence[] {
+  const scope = scopes.scopeOf(module.name.text);
+  if (scope === null) return [];
+  const names = new Names(scopes, modules, scope);
+  namesOfUnits(names, module);
+  return names.found;
+}
+
+function namesOfUnits(names: Names, module: ModuleNode): void {
+  names.add(module.name, { kind: "module", name: module.name.text, node: module });
+  for (const name of module.extends) names.module(name);
+  for (const unit of module.units) namesOfUnit(names, unit);
+}
+
+function namesOfUnit(names: Names, unit: Unit): void {
+  switch (unit.kind) {
+    case "constants":
+    case "recursive":
+      return unit.declarations.forEach(({ name }) => names.own(name));
+    case "variables":
+      return unit.names.forEach((name) => names.own(name));
+    case "operator":
+      names.own(unit.name);
+      return namesOfExpression(names, unit.body, names.parameters(unit.parameters, null));
+    case "function":
+      names.own(unit.name);
+      return namesOfExpression(names, unit.body, namesOfBounds(names, unit.bounds, null));
+    case "instance-definition":
+      names.own(unit.name);
+      return void namesOfInstance(names, unit.instance, names.parameters(unit.parameters, null));
+    case "instance":
+      return void namesOfInstance(names, unit.instance, null);
+    case "assume":
+      if (unit.name !== null) names.own(unit.name);
+      return namesOfExpression(names, unit.body, null);
+    case "theorem":
+      if (unit.name !== null) names.own(unit.name);
+      return namesOfProof(names, unit.proof, namesOfStatement(names, unit.statement, null));
+    case "facts":
+      return namesOfFacts(names, unit.facts, null);
+    case "module": {
+      const nested = names.scope.modules.get(unit.name.text);
+      return nested === undefined ? undefined : namesOfUnits(names.nested(nested.scope), unit);
+    }
+    default:
+      return absurd(unit);
+  }
+}

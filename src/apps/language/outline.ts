@@ -1,0 +1,79 @@
+import { joinSpans, type Span } from "../../base/span.ts";
+import type { ModuleNode, Name, Unit } from "../../frontend/syntax/tree.ts";
+import { outlineOfAlgorithm } from "./outline-of-algorithm.ts";
+import type { View } from "./view.ts";
+
+/** A part of a text that has a name. */
+export interface OutlineEntry {
+  readonly kind:
+    | "module"
+    | "constant"
+    | "variable"
+    | "operator"
+    | "function"
+    | "instance"
+    | "theorem"
+    | "assumption"
+    | "algorithm"
+    | "process"
+    | "procedure"
+    | "macro"
+    | "label";
+  readonly name: string;
+  /** All of it, and its name alone. */
+  readonly span: Span;
+  readonly at: Span;
+  readonly children: readonly OutlineEntry[];
+}
+
+/** The modules of a file with what they declare and define, and its PlusCal algorithm. */
+export function outlineOf({ path, text, loaded }: View): readonly OutlineEntry[] {
+  const algorithm = outlineOfAlgorithm(text, path);
+  const modules = [...new Set([loaded.root, ...loaded.modules.values()])].filter(({ span }) => span.file === path);
+  const isWritten = ({ at }: OutlineEntry): boolean =>
+    at.file === path && !(algorithm !== null && algorithm.span.start <= at.start && at.start < algorithm.span.end);
+  const withAlgorithm = (entry: OutlineEntry): OutlineEntry => {
+    const children = entry.children.filter(isWritten).map(withAlgorithm);
+    const isHere = algorithm !== null && entry.kind === "module" && isIn(algorithm.span, entry.span);
+    return isHere ? { ...entry, children: inOrder([...children, algorithm]) } : { ...entry, children };
+  };
+  return inOrder(modules.map(ofModule).map(withAlgorithm));
+}
+
+function ofModule(module: ModuleNode): OutlineEntry {
+  const { name, span, units } = module;
+  return { kind: "module", name: name.text, span, at: name.span, children: units.flatMap(ofUnit) };
+}
+
+function ofUnit(unit: Unit): readonly OutlineEntry[] {
+  const entry = (kind: OutlineEntry["kind"], { text, span: at }: Name, whole?: Span): OutlineEntry => {
+    const span = whole?.file === at.file ? joinSpans(whole, at) : at;
+    return { kind, name: text, span, at, children: [] };
+  };
+  switch (unit.kind) {
+    case "constants":
+      return unit.declarations.map(({ name }) => entry("constant", name));
+    case "variables":
+      return unit.names.map((name) => entry("variable", name));
+    case "operator":
+    case "function":
+      return [entry(unit.kind, unit.name, unit.span)];
+    case "instance-definition":
+      return [entry("instance", unit.name, unit.span)];
+    case "theorem":
+    case "assume":
+      return unit.name === null ? [] : [entry(unit.kind === "assume" ? "assumption" : "theorem", unit.name, unit.span)];
+    case "module":
+      return [ofModule(unit)];
+    case "recursive":
+    case "instance":
+    case "facts":
+      return [];
+  }
+}
+
+const isIn = (inner: Span, outer: Span): boolean => outer.start <= inner.start && inner.end <= outer.end;
+
+function inOrder(entries: readonly OutlineEntry[]): readonly OutlineEntry[] {
+  return [...entries].sort((a, b) => a.span.start - b.span.start);
+}

@@ -1,0 +1,31 @@
+import type { ParseFile } from "../../frontend/module/loaded.ts";
+import { type ParsedFile, parseFile } from "../../frontend/module/parse-file.ts";
+import { findAlgorithm } from "../../frontend/pluscal/index.ts";
+
+/** Files whose trees are kept: a large spec has some twenty. */
+const most = 100;
+
+/** Parses a file only when its text has changed since the last time. Memory: the trees of the last 100 files. */
+export function rememberParsed(): ParseFile {
+  const known = new Map<string, { readonly text: string; readonly parsed: ParsedFile }>();
+  return (text, file) => {
+    const before = known.get(file);
+    const parsed = before?.text === text ? before.parsed : parseFile(text, file);
+    known.delete(file); // and put it at the end: the first one was not used for the longest time
+    known.set(file, { text, parsed });
+    const [oldest] = known.keys();
+    if (known.size > most && oldest !== undefined) known.delete(oldest);
+    return parsed;
+  };
+}
+
+/** The same with a PlusCal algorithm in place of its translation, for names have their places in the algorithm. */
+export function parseAlgorithms(parse: ParseFile): ParseFile {
+  const withoutTranslations = rememberParsed();
+  return (text, file) => {
+    const body = findAlgorithm(text)?.translation?.body ?? null;
+    if (body === null) return parse(text, file);
+    const blank = text.slice(body.start, body.end).replace(/[^\r\n]/g, " ");
+    return withoutTranslations(text.slice(0, body.start) + blank + text.slice(body.end), file);
+  };
+}

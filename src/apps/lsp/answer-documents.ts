@@ -1,0 +1,160 @@
+import {
+  type CodeAction,
+  CodeActionKind,
+  type CodeLens,
+  CompletionItemKind,
+  type Connection,
+  type DocumentSymbol,
+  FoldingRangeKind,
+  SemanticTokensBuilder,
+  SymbolKind,
+} from "vscode-languageserver/node";
+import { fileName } from "../../base/path.ts";
+import {
+  claimsOf,
+  definitionsIn,
+  foldsOf,
+  highlightKinds,
+  highlightsOf,
+  type OutlineEntry,
+  outlineOf,
+  quickFixOf,
+  type Suggestion,
+  suggestionsAt,
+} from "../language/index.ts";
+import { workspaceEdit } from "./answer-names.ts";
+import type { RunCommands } from "./run-commands.ts";
+import { pathOf, type Workspace } from "./workspace.ts";
+
+/** Answers questions about whole texts. */
+export function answerDocuments(connection: Connection, workspace: Workspace, runs: RunCommands): void {
+  connection.onDocumentSymbol(({ textDocument: { uri } }) => {
+    const view = workspace.view(pathOf(uri));
+    return view === null || view.path.endsWith(".cfg")
+      ? []
+      : outlineOf(view).map((entry) => symbolOf(entry, workspace));
+  });
+  connection.onWorkspaceSymbol(({ query }) =>
+    workspace.modules().flatMap((path) => {
+      const text = workspace.place.host.read(path) ?? "";
+      return definitionsIn(text)
+        .filter(({ name }) => isIn(query.toLowerCase(), name.toLowerCase()))
+        .map(({ name, start }) => ({
+          name,
+          kind: symbolKinds.operator,
+          containerName: fileName(path).replace(/\.tla$/, ""),
+          location: {
+            uri: workspace.uriOf(path),
+            range: workspace.range({ file: path, start, end: start + name.length }),
+          },
+        }));
+    }),
+  );
+  connection.onFoldingRanges(({ textDocument: { uri } }) => {
+    const view = workspace.view(pathOf(uri));
+    return (view === null ? [] : foldsOf(view)).map(({ start, end, kind }) => ({
+      startLine: start,
+      endLine: end,
+      ...(kind === "comment" ? { kind: FoldingRangeKind.Comment } : {}),
+    }));
+  });
+  connection.languages.semanticTokens.on(({ textDocument: { uri } }) => {
+    const view = workspace.view(pathOf(uri));
+    const builder = new SemanticTokensBuilder();
+    for (const { span, kind, declares, isConstant, isStandard } of view === null ? [] : highlightsOf(view)) {
+      const { start } = workspace.range(span);
+      const modifiers = (declares ? 1 : 0) + (isConstant ? 2 : 0) + (isStandard ? 4 : 0);
+      const type = highlightKinds.indexOf(kind);
+      builder.push(start.line, start.character, span.end - span.start, type, modifiers);
+    }
+    return builder.build();
+  });
+  connection.onCompletion(({ textDocument: { uri }, position }) => {
+    const path = pathOf(uri);
+    const view = workspace.view(path);
+    if (view === null) return null;
+    const { span, items } = suggestionsAt(view, workspace.offset(path, position), workspace.place);
+    const range = workspace.range(span);
+    return items.map(({ kind, text, detail, comment, edits }) => ({
+      label: text,
+      kind: completionKinds[kind],
+      detail,
+      documentation: comment,
+      sortText: `${edits.length === 0 ? "a" : "b"}${text}`,
+      textEdit: { range, newText: text },
+      additionalTextEdits: edits.map((edit) => ({ range: workspace.range(edit.span), newText: edit.text })),
+    }));
+  });
+  connection.onCodeAction(({ textDocument: { uri }, range }) => {
+    const path = pathOf(uri);
+    const [from, to] = [workspace.offset(path, range.start), workspace.offset(path, range.end)];
+    return workspace.present.findings(path).diagnostics.flatMap((diagnostic): CodeAction[] => {
+      const { span } = diagnostic;
+      if (span.file !== path || span.end < from || to < span.start) return [];
+      const fix = quickFixOf(diagnostic, workspace.view(path));
+      return fix === null
+        ? []
+        : [
+            {
+              title: fix.title,
+              kind: CodeActionKind.QuickFix,
+              edit: workspaceEdit(fix.edits, workspace),
+              isPreferred: true,
+            },
+          ];
+    });
+  });
+  connection.onCodeLens(({ textDocument: { uri } }): CodeLens[] => {
+    const view = workspace.view(pathOf(uri));
+    if (view === null || view.path.endsWith(".cfg")) return [];
+    return claimsOf(view, workspace.place).flatMap(({ kind, name, span }) =>
+      runs.offered(uri, name, kind).map(({ title, command }) => ({
+        range: workspace.range(span),
+        command: { title, command: "talus.run", arguments: [{ command, uri, name }] },
+      })),
+    );
+  });
+}
+
+function symbolOf({ kind, name, span, at, children }: OutlineEntry, workspace: Workspace): DocumentSymbol {
+  return {
+    name,
+    kind: symbolKinds[kind],
+    range: workspace.range(span),
+    selectionRange: workspace.range(at),
+    children: children.map((child) => symbolOf(child, workspace)),
+  };
+}
+
+/** Whether the letters of `query` are in `name`, in their order. */
+function isIn(query: string, name: string): boolean {
+  let at = 0;
+  for (const letter of name) if (letter === query[at]) at++;
+  return at === query.length;
+}
+
+const symbolKinds: Readonly<Record<OutlineEntry["kind"], SymbolKind>> = {
+  module: SymbolKind.Module,
+  constant: SymbolKind.Constant,
+  variable: SymbolKind.Variable,
+  operator: SymbolKind.Function,
+  function: SymbolKind.Function,
+  instance: SymbolKind.Namespace,
+  theorem: SymbolKind.Property,
+  assumption: SymbolKind.Property,
+  algorithm: SymbolKind.Class,
+  process: SymbolKind.Class,
+  procedure: SymbolKind.Method,
+  macro: SymbolKind.Method,
+  label: SymbolKind.Event,
+};
+
+const completionKinds: Readonly<Record<Suggestion["kind"], CompletionItemKind>> = {
+  constant: CompletionItemKind.Constant,
+  variable: CompletionItemKind.Variable,
+  operator: CompletionItemKind.Function,
+  module: CompletionItemKind.Module,
+  keyword: CompletionItemKind.Keyword,
+  field: CompletionItemKind.Field,
+  word: CompletionItemKind.Text,
+};

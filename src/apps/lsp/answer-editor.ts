@@ -1,0 +1,52 @@
+import {
+  CodeLensRefreshRequest,
+  type Connection,
+  DidChangeWatchedFilesNotification,
+  type InitializeParams,
+  TextDocuments,
+} from "vscode-languageserver/node";
+import { TextDocument } from "vscode-languageserver-textdocument";
+import type { Settings } from "../cli/settings.ts";
+import { answerDocuments } from "./answer-documents.ts";
+import { answerNames } from "./answer-names.ts";
+import { FindingsPublisher } from "./findings-publisher.ts";
+import { runCommands } from "./run-commands.ts";
+import { pathOf, Workspace } from "./workspace.ts";
+
+/** Answers an editor whose handshake has begun. */
+export function answerEditor(connection: Connection, client: InitializeParams, settings: Settings): void {
+  const { workspace: known } = client.capabilities;
+  const folders = client.workspaceFolders?.map(({ uri }) => uri) ?? (client.rootUri == null ? [] : [client.rootUri]);
+  const workspace = new Workspace(settings.libraries, folders.map(pathOf));
+  const findings = new FindingsPublisher(workspace, connection);
+  const { showsAnswers = false } = (client.initializationOptions ?? {}) as { readonly showsAnswers?: boolean };
+  const refresh = (): void => {
+    if (known?.codeLens?.refreshSupport === true) connection.sendRequest(CodeLensRefreshRequest.type).catch(() => {}); // the editor is gone
+  };
+  connection.onInitialized(() => {
+    if (known?.didChangeWatchedFiles?.dynamicRegistration === true)
+      connection.client
+        .register(DidChangeWatchedFilesNotification.type, { watchers: [{ globPattern: "**/*.{tla,cfg}" }] })
+        .catch(() => {});
+  });
+  connection.onDidChangeWatchedFiles(() => {
+    workspace.forget();
+    findings.changedAll();
+  });
+  const documents = new TextDocuments(TextDocument);
+  documents.onDidOpen(({ document }) => {
+    workspace.set(pathOf(document.uri), document);
+    findings.changedAll([pathOf(document.uri)]);
+  });
+  documents.onDidChangeContent(({ document }) => {
+    workspace.set(pathOf(document.uri), document);
+    findings.changed(pathOf(document.uri));
+  });
+  documents.onDidClose(({ document }) => {
+    workspace.set(pathOf(document.uri), null);
+    findings.closed(pathOf(document.uri));
+  });
+  documents.listen(connection);
+  answerNames(connection, workspace);
+  answerDocuments(connection, workspace, runCommands(connection, workspace, settings, { showsAnswers, refresh }));
+}

@@ -1,0 +1,114 @@
+import {
+  type Connection,
+  DocumentHighlightKind,
+  ErrorCodes,
+  type Location,
+  MarkupKind,
+  ResponseError,
+  type TextDocumentPositionParams,
+  type WorkspaceEdit,
+} from "vscode-languageserver/node";
+import type { Span } from "../../base/span.ts";
+import {
+  callAt,
+  declarationOf,
+  describe,
+  identityOf,
+  mentionsOf,
+  type Occurrence,
+  occurrenceAt,
+  rename,
+  renameable,
+  type TextEdit,
+  type View,
+  wordAt,
+} from "../language/index.ts";
+import { libraryFile } from "./library-file.ts";
+import { markdown } from "./markdown.ts";
+import { pathOf, type Workspace } from "./workspace.ts";
+
+/** Answers questions about the name at a place of a text. */
+export function answerNames(connection: Connection, workspace: Workspace): void {
+  const at = <T>(
+    { textDocument, position }: TextDocumentPositionParams,
+    find: (view: View, offset: number) => Occurrence | null,
+    answer: (view: View, occurrence: Occurrence) => T,
+  ): T | null => {
+    const path = pathOf(textDocument.uri);
+    const view = workspace.view(path);
+    const occurrence = view === null ? null : find(view, workspace.offset(path, position));
+    return view === null || occurrence === null ? null : answer(view, occurrence);
+  };
+  const locationOf = (span: Span): Location | null => {
+    const file = span.file.startsWith("<") ? libraryFile(span.file) : span.file;
+    return file === null ? null : { uri: workspace.uriOf(file), range: workspace.range({ ...span, file }) };
+  };
+  const mentions = (view: View, occurrence: Occurrence): readonly Span[] =>
+    mentionsOf(view, occurrence, workspace.place, (path) => workspace.view(path));
+  connection.onDefinition((params) =>
+    at(params, wordAt, (_, { meaning }) => {
+      const span = declarationOf(meaning);
+      return span === null ? null : locationOf(span);
+    }),
+  );
+  connection.onReferences((params) =>
+    at(params, wordAt, (view, occurrence) => {
+      const declaration = declarationOf(occurrence.meaning);
+      return mentions(view, occurrence)
+        .filter(({ file, start }) => params.context.includeDeclaration || !isAt(declaration, file, start))
+        .flatMap((span) => locationOf(span) ?? []);
+    }),
+  );
+  connection.onDocumentHighlight((params) =>
+    at(params, occurrenceAt, (view, { meaning }) =>
+      view.occurrences
+        .filter((one) => identityOf(one.meaning) === identityOf(meaning))
+        .map(({ span, declares }) => ({
+          range: workspace.range(span),
+          kind: declares ? DocumentHighlightKind.Write : DocumentHighlightKind.Read,
+        })),
+    ),
+  );
+  connection.onHover((params) =>
+    at(params, wordAt, (view, { meaning, span }) => {
+      const description = describe(meaning, view, workspace.present.model(view.path));
+      if (description === null) return null;
+      return { contents: { kind: MarkupKind.Markdown, value: markdown(description) }, range: workspace.range(span) };
+    }),
+  );
+  connection.onPrepareRename((params) =>
+    at(params, occurrenceAt, (view, occurrence) => {
+      const refused = renameable(view, occurrence);
+      if (refused !== null) throw new ResponseError(ErrorCodes.InvalidRequest, refused.refusal);
+      return workspace.range(occurrence.span);
+    }),
+  );
+  connection.onRenameRequest((params) =>
+    at(params, occurrenceAt, (view, occurrence) => {
+      const edits = rename(view, occurrence, params.newName, workspace.place, (path) => workspace.view(path));
+      if ("refusal" in edits) throw new ResponseError(ErrorCodes.InvalidRequest, edits.refusal);
+      return workspaceEdit(edits, workspace);
+    }),
+  );
+  connection.onSignatureHelp(({ textDocument, position }) => {
+    const path = pathOf(textDocument.uri);
+    const view = workspace.view(path);
+    const call = view === null ? null : callAt(view, workspace.offset(path, position));
+    if (call === null) return null;
+    const { usage, parameters, active, comment } = call;
+    const signature = { label: usage, documentation: comment, parameters: parameters.map((label) => ({ label })) };
+    return { signatures: [signature], activeSignature: 0, activeParameter: active };
+  });
+}
+
+function isAt(span: Span | null, file: string, start: number): boolean {
+  return span !== null && span.file === file && span.start === start;
+}
+
+/** Edits by document, as the protocol has them. */
+export function workspaceEdit(edits: readonly TextEdit[], workspace: Workspace): WorkspaceEdit {
+  const changes: NonNullable<WorkspaceEdit["changes"]> = {};
+  for (const { span, text } of edits)
+    (changes[workspace.uriOf(span.file)] ??= []).push({ range: workspace.range(span), newText: text });
+  return { changes };
+}

@@ -1,0 +1,23 @@
+import { mkdirSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir, userInfo } from "node:os";
+import { join } from "node:path";
+import { version } from "../../api/report/version.ts";
+import { libraryModules } from "../../frontend/module/library/index.ts";
+
+/** The path of a file with the text of a library module, `<Functions>`, for an editor to show; null where there is no such text,
+ *  or where the file cannot be written. */
+export function libraryFile(file: string): string | null {
+  const name = file.slice(1, -1);
+  const text = libraryModules.get(name);
+  if (text === undefined) return null;
+  const folder = join(tmpdir(), `talus-${version}-${userInfo().username}`);
+  const path = join(folder, `${name}.tla`);
+  try {
+    mkdirSync(folder, { recursive: true, mode: 0o700 });
+    rmSync(path, { force: true });
+    writeFileSync(path, text, { mode: 0o400 }); // nobody edits it by mistake
+    return path;
+  } catch {
+    return null;
+  }
+}

@@ -1,0 +1,89 @@
+import type { Reporter } from "../../eval/verdict/report.ts";
+import { terminalText } from "../../core/diagnostic/terminal-text.ts";
+import { reportBug } from "../cli/bug-report.ts";
+import { readOptions } from "../cli/read-options.ts";
+import type { Outcome } from "../cli/outcome.ts";
+import { runSupervised } from "../cli/run-supervised.ts";
+import type { Settings } from "../cli/settings.ts";
+import { systemRefusal } from "../cli/system-refusal.ts";
+import { epochMilliseconds } from "../../runtime/clock.ts";
+
+/** What a code lens asks: a command about one invariant or property of a file, or about all (`name` is null). */
+export interface RunRequest {
+  readonly command: "check" | "prove" | "explain";
+  readonly uri: string;
+  readonly name: string | null;
+}
+
+export interface RunAnswer {
+  readonly verdict: string;
+  /** The sentence that says what was found. */
+  readonly headline: string;
+  /** What the command line shows. */
+  readonly text: string;
+  /** A page in HTML that shows the counterexample. */
+  readonly page: string | null;
+}
+
+/** An answer with the words of a code lens: "violated after 3 steps". */
+export interface Ran extends RunAnswer {
+  readonly brief: string;
+}
+
+/** Seconds where nobody has named others. */
+const timeoutSeconds = 60;
+
+/** Runs a command in a child process, on `texts` in place of the files of these paths. A claim that is named is checked alone,
+ *  and deadlocks are not looked for. `server`: the options of `talus lsp`. */
+export async function runClaim(
+  { command, name }: RunRequest,
+  claim: { readonly path: string; readonly isProperty: boolean },
+  server: Settings,
+  texts: Readonly<Record<string, string>>,
+  reporter: Reporter,
+  signal: AbortSignal,
+): Promise<Ran> {
+  const one = name === null ? {} : { deadlock: false, invariants: [name], temporal: [] };
+  const options: Settings = {
+    ...readOptions(claim.path, {}),
+    ...(claim.isProperty ? { ...one, invariants: [], temporal: [name ?? ""] } : one),
+    libraries: server.libraries,
+    timeoutSeconds: server.timeoutSeconds ?? timeoutSeconds,
+    memoryMegabytes: server.memoryMegabytes,
+    html: true,
+  };
+  const order = { command, options, color: false, width: 100, startedAt: epochMilliseconds(), texts };
+  try {
+    return answerOf(await runSupervised(order, reporter, { soon: signal, now: signal }));
+  } catch (error) {
+    const headline = systemRefusal(error) ?? reportBug(error, ["lsp", command, claim.path]).message.trim();
+    return { verdict: "unknown", headline, text: headline, page: null, brief: "unknown" };
+  }
+}
+
+function answerOf({ json, text, messages, files }: Outcome): Ran {
+  const plain = terminalText(text, false).trim();
+  const findings = terminalText(messages, false).trim();
+  const [first = ""] = (json.verdict === "error" ? findings : plain).split("\n");
+  return {
+    verdict: json.verdict,
+    headline: first,
+    text: [findings, plain].filter((part) => part !== "").join("\n\n"),
+    page: files.find((file) => file.name.endsWith(".html"))?.text ?? null,
+    brief: briefly(json),
+  };
+}
+
+function briefly({ verdict, depth, complete }: Outcome["json"]): string {
+  const steps = depth === 1 ? "1 step" : `${depth} steps`;
+  switch (verdict) {
+    case "holds":
+      return complete ? "holds in every reachable state" : `holds up to ${steps}`;
+    case "violated":
+      return `violated after ${steps}`;
+    case "evaluation-error":
+      return `cannot be evaluated after ${steps}`;
+    default:
+      return verdict;
+  }
+}

@@ -1,0 +1,120 @@
+import {
+  type CancellationToken,
+  type Connection,
+  MessageType,
+  ShowMessageNotification,
+} from "vscode-languageserver/node";
+import type { Reporter } from "../../eval/verdict/report.ts";
+import { type Claim, claimsOf } from "../language/index.ts";
+import { options } from "../cli/options.ts";
+import { toldProgress } from "../cli/progress.ts";
+import type { Settings } from "../cli/settings.ts";
+import { type Ran, runClaim, type RunAnswer, type RunRequest } from "./run-claim.ts";
+import { pathOf, type Workspace } from "./workspace.ts";
+
+/** What code lenses offer. */
+export interface RunCommands {
+  offered(uri: string, name: string, kind: Claim["kind"]): readonly Offer[];
+}
+
+interface Offer {
+  readonly title: string;
+  readonly command: RunRequest["command"];
+}
+
+/** `prove` does not take properties of whole behaviours. */
+const offersOf: Readonly<Record<Claim["kind"], readonly RunRequest["command"][]>> = {
+  invariant: ["check", "prove", "explain"],
+  property: ["check", "explain"],
+  theorem: ["prove"],
+};
+
+/** What an editor does by itself. */
+export interface EditorAbilities {
+  /** It shows the answers of `talus.run`, as the extension for VS Code does; others get the headline as a message. */
+  readonly showsAnswers: boolean;
+  /** Asks for code lenses again. */
+  readonly refresh: () => void;
+}
+
+/** The last answer about a claim, and the texts that it speaks of. */
+interface Known {
+  readonly ran: Ran;
+  readonly texts: ReadonlyMap<string, string>;
+}
+
+/** Answers `talus.run`, and remembers the answers until a text changes that they depend on. */
+export function runCommands(
+  connection: Connection,
+  workspace: Workspace,
+  settings: Settings,
+  editor: EditorAbilities,
+): RunCommands {
+  const answers = new Map<string, Known>();
+  const keyOf = (uri: string, name: string | null): string => JSON.stringify([uri, name]);
+  connection.onExecuteCommand(async ({ command, arguments: [request] = [] }, token): Promise<RunAnswer | null> => {
+    if (command !== "talus.run" || !isRequest(request)) return null;
+    const { uri, name } = request;
+    const path = pathOf(uri);
+    const texts = workspace.present.modelTexts(path);
+    const view = workspace.view(path);
+    const claims = view === null ? [] : claimsOf(view, workspace.place);
+    const isProperty = claims.some((claim) => claim.name === name && claim.kind === "property");
+    const ran = await withProgress(connection, request, token, (reporter, signal) =>
+      runClaim(request, { path, isProperty }, settings, workspace.texts, reporter, signal),
+    );
+    answers.set(keyOf(uri, name), { ran, texts });
+    const { verdict, headline, brief, text, page } = ran;
+    void connection.sendNotification("talus/verdict", { uri, name, verdict, headline, brief });
+    if (!editor.showsAnswers)
+      void connection.sendNotification(ShowMessageNotification.type, { type: MessageType.Info, message: headline });
+    editor.refresh();
+    return { verdict, headline, text, page };
+  });
+  return {
+    offered(uri, name, kind) {
+      const known = answers.get(keyOf(uri, name));
+      const isNew = known !== undefined && isSame(known.texts, workspace.present.modelTexts(pathOf(uri)));
+      return offersOf[kind].map((command, i) => ({
+        title: i === 0 && isNew ? `${known.ran.brief} · ${command} again` : command,
+        command,
+      }));
+    },
+  };
+}
+
+/** Runs with a progress bar, where the editor has one; its button and a cancelled request both end the run. */
+async function withProgress<T>(
+  connection: Connection,
+  { command, name }: RunRequest,
+  token: CancellationToken,
+  run: (reporter: Reporter, signal: AbortSignal) => Promise<T>,
+): Promise<T> {
+  const shown = await connection.window.createWorkDoneProgress();
+  const stop = new AbortController();
+  for (const one of [token, shown.token]) one.onCancellationRequested(() => stop.abort());
+  if (token.isCancellationRequested) stop.abort();
+  const progress = toldProgress(Number(options.length.default), (sentence) => shown.report(sentence));
+  shown.begin(`talus ${command}${name === null ? "" : ` ${name}`}`, undefined, undefined, true);
+  try {
+    return await run(progress, stop.signal);
+  } finally {
+    progress.end();
+    shown.done();
+  }
+}
+
+function isRequest(value: unknown): value is RunRequest {
+  if (typeof value !== "object" || value === null || !("command" in value && "uri" in value && "name" in value))
+    return false;
+  const { command, uri, name } = value;
+  return (
+    ["check", "prove", "explain"].some((one) => one === command) &&
+    typeof uri === "string" &&
+    (name === null || typeof name === "string")
+  );
+}
+
+function isSame(a: ReadonlyMap<string, string>, b: ReadonlyMap<string, string>): boolean {
+  return a.size === b.size && [...a].every(([path, text]) => b.get(path) === text);
+}

@@ -1,0 +1,135 @@
+import { sep } from "node:path";
+import { fileURLToPath, pathToFileURL } from "node:url";
+import { TextDocument } from "vscode-languageserver-textdocument";
+import type { Position, Range } from "vscode-languageserver/node";
+import { remember } from "../../base/remember.ts";
+import type { Span } from "../../base/span.ts";
+import {
+  findingsOf,
+  modelOf,
+  modelTexts,
+  parseAlgorithms,
+  type Place,
+  rememberParsed,
+  type View,
+  viewOf,
+} from "../language/index.ts";
+import { diskHost } from "../../frontend/model/disk-host.ts";
+import { memoryHost } from "../../frontend/model/memory-host.ts";
+import { modulesBelow } from "./modules-below.ts";
+
+/** The texts that an editor has open, over those of the disk, and what was made of them. Paths have slashes. */
+export class Workspace {
+  readonly #open = new Map<string, TextDocument>(); // by path
+  readonly #libraries: readonly string[];
+  readonly #folders: readonly string[];
+  readonly #parse = rememberParsed();
+  readonly #parseAlgorithms = parseAlgorithms(this.#parse);
+  #present: Present | null = null;
+
+  /** `folders`: those that the editor has open. */
+  constructor(libraries: readonly string[], folders: readonly string[]) {
+    this.#libraries = libraries;
+    this.#folders = folders;
+  }
+
+  /** The paths of the modules in all folders that the editor knows. */
+  modules(): readonly string[] {
+    const found = modulesBelow([...this.#folders, ...this.#libraries]);
+    return [...new Set([...this.#open.keys(), ...found])].filter((path) => path.endsWith(".tla"));
+  }
+
+  get open(): Iterable<string> {
+    return this.#open.keys();
+  }
+
+  /** The text of a path is now that of `document`; null: that of the disk. */
+  set(path: string, document: TextDocument | null): void {
+    if (document === null) this.#open.delete(path);
+    else this.#open.set(path, document);
+    this.forget();
+  }
+
+  /** Files of the disk have changed. */
+  forget(): void {
+    this.#present = null;
+  }
+
+  /** Texts by path that are not those of the disk, or may not be. */
+  get texts(): Readonly<Record<string, string>> {
+    return Object.fromEntries([...this.#open].map(([path, document]) => [path, document.getText()]));
+  }
+
+  /** What is made of the texts as they are now; later changes are not seen. */
+  get present(): Present {
+    this.#present ??= presentOf({
+      host: memoryHost(this.texts, diskHost()),
+      libraries: this.#libraries,
+      parse: this.#parse,
+      parseAlgorithms: this.#parseAlgorithms,
+    });
+    return this.#present;
+  }
+
+  get place(): Place {
+    return this.present.place;
+  }
+
+  view(path: string): View | null {
+    return this.present.view(path);
+  }
+
+  document(path: string): TextDocument | null {
+    return this.#open.get(path) ?? this.present.closed(path);
+  }
+
+  /** Null for a file that is not open. */
+  versionOf(path: string): number | null {
+    return this.#open.get(path)?.version ?? null;
+  }
+
+  /** As the client writes it. */
+  uriOf(path: string): string {
+    return this.#open.get(path)?.uri ?? uriOf(path);
+  }
+
+  offset(path: string, position: Position): number {
+    return this.document(path)?.offsetAt(position) ?? 0;
+  }
+
+  range({ file, start, end }: Span): Range {
+    const document = this.document(file);
+    const zero = { line: 0, character: 0 };
+    return document === null
+      ? { start: zero, end: zero }
+      : { start: document.positionAt(start), end: document.positionAt(end) };
+  }
+}
+
+/** What is made of texts, each thing once for a path. */
+type Present = ReturnType<typeof presentOf>;
+
+function presentOf(place: Place) {
+  return {
+    place,
+    view: remember((path: string) => viewOf(path, place)),
+    /** For levels and values of constants. */
+    model: remember((path: string) => modelOf(path, place)),
+    findings: remember((path: string) => findingsOf(path, place)),
+    modelTexts: remember((path: string) => modelTexts(path, place)),
+    /** The document of a file that no editor has open. */
+    closed: remember((path: string) => {
+      const text = place.host.read(path);
+      return text === null ? null : TextDocument.create(uriOf(path), "tlaplus", 0, text);
+    }),
+  };
+}
+
+/** The path of a document. One that is in no file has its URI as path. */
+export function pathOf(uri: string): string {
+  return uri.startsWith("file:") ? fileURLToPath(uri).replaceAll(sep, "/") : uri;
+}
+
+function uriOf(path: string): string {
+  return /^[a-z][\w+.-]+:/i.test(path) ? path : pathToFileURL(path).href;
+}

@@ -1,0 +1,82 @@
+import { basename } from "node:path";
+import { terminalText } from "../../core/diagnostic/terminal-text.ts";
+import type { Reporter } from "../../eval/verdict/report.ts";
+import { hashOf } from "../suite/inputs.ts";
+import { noOperands } from "../cli/operands.ts";
+import { type GivenOptions, optionsOf } from "../cli/options.ts";
+import { readOptions } from "../cli/read-options.ts";
+import type { Settings } from "../cli/settings.ts";
+import type { Outcome } from "../cli/outcome.ts";
+import { runSupervised } from "../cli/run-supervised.ts";
+import { resultsFolder, writeInto } from "../cli/write-files.ts";
+import { type Operand, tools } from "./tools.ts";
+import { defaultMegabytes } from "../../runtime/memory.node.ts";
+import { epochMilliseconds } from "../../runtime/clock.ts";
+
+/** Instructions that an agent reads first. */
+export interface ToolAnswer {
+  readonly verdict: string;
+  /** Begins with the sentence that says what was found. */
+  readonly answer: string;
+}
+
+/** Values of `inputSchema`. */
+export type ToolInput = Readonly<Record<string, string | number | boolean | readonly string[]>>;
+
+/** Limits where nobody has named others. Many clients wait for a minute. */
+const limits = { timeoutSeconds: 30, memoryMegabytes: 2048 };
+/** Characters of an answer. */
+const longest = 4_000;
+
+/** Runs the command of a tool as the command line does: supervised, within limits, from the same settings. `server`: what
+ *  `talus mcp` was given. Throws `UsageError` for a value that an option does not take. */
+export async function callTool(
+  name: string,
+  input: ToolInput,
+  server: Settings,
+  reporter: Reporter,
+  signal: AbortSignal,
+): Promise<ToolAnswer> {
+  const { command, options } = tools[name];
+  const text = (operand: Operand): string | null => (operand in input ? String(input[operand]) : null);
+  const spec = text("spec") ?? "";
+  const question = hashOf(JSON.stringify([name, input])).slice(0, 6); // calls at the same time have files of their own
+  const folder = `${resultsFolder}/${spec === "" ? "" : `${basename(spec, ".tla")}-`}${name}-${question}`;
+  const given = options.flatMap((option) => {
+    const value = input[option];
+    return value === undefined || value === false ? [] : [[option, typeof value === "number" ? String(value) : value]];
+  });
+  const hasFiles = optionsOf(command).some(([option]) => option === "out");
+  const all: GivenOptions = { ...(hasFiles ? { out: folder } : {}), ...Object.fromEntries(given) };
+  const operands = { ...noOperands, trace: text("trace"), expression: text("expression") };
+  const own = readOptions(spec, all, operands);
+  const settings: Settings = {
+    ...own,
+    libraries: server.libraries,
+    timeoutSeconds: own.timeoutSeconds ?? server.timeoutSeconds ?? limits.timeoutSeconds,
+    memoryMegabytes: server.memoryMegabytes ?? Math.min(limits.memoryMegabytes, defaultMegabytes()),
+    quiet: command !== "parse", // which lists definitions
+  };
+  const order = { command, options: settings, color: false, width: 100, startedAt: epochMilliseconds() };
+  return answerOf(await runSupervised(order, reporter, { soon: signal, now: signal }), folder);
+}
+
+/** Writes the files of an outcome, and the whole text where it is too long for an answer; names them at the end. */
+function answerOf({ json, text, messages, files, directory }: Outcome, folder: string): ToolAnswer {
+  const isWrong = json.verdict === "error" && messages !== ""; // the text only counts the errors
+  const parts = (isWrong ? [messages] : [text, messages]).map((part) => terminalText(part, false).trim());
+  const whole = parts.filter((part) => part !== "").join("\n\n");
+  const isLong = whole.length > longest;
+  const all = [...files, ...(isLong ? [{ name: "answer.txt", text: `${whole}\n` }] : [])];
+  const place = directory ?? folder;
+  const error = all.length === 0 ? null : writeInto(place, all);
+  const last = error?.message ?? `Written to ${place}: ${all.map((file) => file.name).join(", ")}`;
+  const answer = isLong ? withoutMiddle(whole) : whole;
+  return { verdict: json.verdict, answer: all.length === 0 ? answer : `${answer}\n\n${last}` };
+}
+
+/** The beginning and the end: the result, and how the run ends. */
+function withoutMiddle(text: string): string {
+  const count = (text.length - longest).toLocaleString("en");
+  return `${text.slice(0, longest / 2)}\n\n(${count} characters are left out here: answer.txt has them)\n\n${text.slice(-longest / 2)}`;
+}

@@ -1,0 +1,101 @@
+import type { CallToolResult, ServerContext } from "@modelcontextprotocol/server";
+import { exitCodes } from "../../answer/exit-code.ts";
+import { version } from "../../api/report/version.ts";
+import { reportBug } from "../cli/bug-report.ts";
+import { options } from "../cli/options.ts";
+import type { Settings } from "../cli/settings.ts";
+import { toldProgress, noProgress, type Progress } from "../cli/progress.ts";
+import type { Signals } from "../cli/signals.ts";
+import { systemRefusal } from "../cli/system-refusal.ts";
+import type { Terminal } from "../cli/terminal.ts";
+import { UsageError } from "../cli/usage-error.ts";
+import { callTool, type ToolAnswer, type ToolInput } from "./call-tool.ts";
+import { inputSchema, tools } from "./tools.ts";
+
+const instructions = `Talus checks TLA+ specs. Every answer begins with a verdict.
+"unknown" means that nothing was decided: it is never a success. Give a longer timeout, smaller constants, or another tool.
+"holds" says up to how many steps there is no error: read the sentence. Only "proved", or "any reachable state", speaks for all of them.
+A trace shows what each step changes.`;
+
+/** `talus mcp`: answers a client on standard input and output until it goes away, or until Ctrl-C. */
+export async function serve(settings: Settings, terminal: Terminal, signals: Signals): Promise<number> {
+  const { fromJsonSchema, McpServer, serveStdio, StdioServerTransport } = await protocol();
+  const newServer = (): InstanceType<typeof McpServer> => {
+    const server = new McpServer({ name: "talus", version }, { instructions });
+    for (const [name, tool] of Object.entries(tools))
+      server.registerTool(
+        name,
+        { description: tool.about, inputSchema: fromJsonSchema<ToolInput>(inputSchema(tool)) },
+        (input, context) => answer(name, input, settings, context),
+      );
+    return server;
+  };
+  if (process.stdin.isTTY) terminal.tell("talus mcp waits for a client on standard input; Ctrl-C ends.\n");
+  const transport = new StdioServerTransport();
+  await new Promise<void>((resolve) => {
+    serveStdio(newServer, { transport });
+    const { onclose } = transport;
+    transport.onclose = () => {
+      onclose?.();
+      resolve();
+    };
+    signals.soon.addEventListener("abort", () => resolve(), { once: true });
+  });
+  return exitCodes.ok.code;
+}
+
+/** The library of the protocol, which only this command needs. */
+async function protocol() {
+  try {
+    const [server, stdio] = await Promise.all([
+      import("@modelcontextprotocol/server"),
+      import("@modelcontextprotocol/server/stdio"),
+    ]);
+    return { ...server, ...stdio };
+  } catch (error) {
+    if (!(error instanceof Error && "code" in error && error.code === "ERR_MODULE_NOT_FOUND")) throw error;
+    const name = "@modelcontextprotocol/server";
+    throw new UsageError(`talus mcp needs the package ${name}`, `npm install ${name}`);
+  }
+}
+
+/** The answer to a call. An undecided or failed check is an error of the call: no client takes it for a success. */
+async function answer(
+  name: string,
+  input: ToolInput,
+  settings: Settings,
+  context: ServerContext,
+): Promise<CallToolResult> {
+  const progress = progressFor(context, Number(input.length ?? options.length.default));
+  let found: ToolAnswer;
+  try {
+    found = await callTool(name, input, settings, progress, context.mcpReq.signal);
+  } catch (error) {
+    found = failed(error, name, input);
+  } finally {
+    progress.end();
+  }
+  return {
+    content: [{ type: "text", text: `Verdict: ${found.verdict}\n${found.answer}` }],
+    structuredContent: { ...found },
+    isError: found.verdict === "unknown" || found.verdict === "error",
+  };
+}
+
+function failed(error: unknown, name: string, input: ToolInput): ToolAnswer {
+  if (error instanceof UsageError) return { verdict: "error", answer: error.message };
+  const refused = systemRefusal(error);
+  if (refused !== null) return { verdict: "unknown", answer: refused };
+  return { verdict: "unknown", answer: reportBug(error, ["mcp", name, JSON.stringify(input)]).message.trim() };
+}
+
+/** Tells a client that wants to know how far a call is; many wait longer then. */
+function progressFor({ mcpReq }: ServerContext, length: number): Progress {
+  const progressToken = mcpReq._meta?.progressToken;
+  if (progressToken === undefined) return noProgress;
+  let progress = 0;
+  return toldProgress(length, (message) => {
+    const params = { progressToken, progress: ++progress, message };
+    mcpReq.notify({ method: "notifications/progress", params }).catch(() => {}); // the client is gone
+  });
+}

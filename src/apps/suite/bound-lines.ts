@@ -1,0 +1,34 @@
+import { constantValues } from "../../eval/problem/constant-values.ts";
+import { checksOf } from "../../core/ir/checks-of.ts";
+import type { Definition, Expr, Problem } from "../../core/ir/ir.ts";
+import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
+import type { Model } from "../../frontend/model/index.ts";
+import { shortText } from "./checked-lines.ts";
+
+/** The definitions that bound a model, as sorted lines `Name == ...`: the value of each constant definition that Init,
+ *  Next or a constraint uses, and the text of the constraints and of the other definitions that they use. Constants of
+ *  the configuration are left to `checkedLines`. */
+export function boundLines({ config, sources, texts }: Model, problem: Problem): readonly string[] {
+  const { program, init, next } = problem;
+  const valueOf = constantValues(program);
+  const configured = [...(config?.constants ?? []), ...(config?.replacements ?? [])].map(({ name }) => name.text);
+  const usedBy = (roots: readonly (Expr | null)[]): readonly Definition[] => {
+    const parts = new Set(
+      roots.flatMap((e) => (e === null ? [] : [...reachable(e, (p) => evaluatedParts(p, program))])),
+    );
+    // Standard modules are not among `texts`; they change with Talus, not with the model.
+    return program.definitions.filter(
+      ({ name, body, span }) => parts.has(body) && texts.get(span.file) != null && !configured.includes(name),
+    );
+  };
+  const ofConstraints = usedBy(checksOf(problem, "restriction").map(({ expr }) => expr));
+  const lines = [...usedBy([init, next]), ...ofConstraints].flatMap((definition) => {
+    const { name, body } = definition;
+    const value = valueOf(body);
+    if (value !== null) return [`${name} == ${shortText(value)}`];
+    if (!ofConstraints.includes(definition)) return [];
+    const text = sources.get(body.span.file)?.slice(body.span.start, body.span.end) ?? "";
+    return [`${name} == ${text.replace(/(?:\\\*.*|\(\*[^]*?\*\)|\s)+/g, " ")}`];
+  });
+  return [...new Set(lines)].sort();
+}

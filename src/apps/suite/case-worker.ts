@@ -1,0 +1,51 @@
+import type { Checked, EngineName } from "../../answer/index.ts";
+import { isCounterexample } from "../../eval/verdict/verdict.ts";
+import { diskHost } from "../../frontend/model/disk-host.ts";
+import { readModel } from "../../frontend/model/read-model.ts";
+import { engines } from "../../portfolio/commands/engines.ts";
+import { proveAgain } from "../../portfolio/proof/prove-again.ts";
+import type { CaseOrder, CaseResult } from "./case-messages.ts";
+import { foundOf, withSize } from "./found-of.ts";
+import { inputsOf, WatchedEnvironment } from "./inputs.ts";
+import type { CaseRun } from "./run-case.ts";
+import { serveSupervisor } from "../../runtime/serve-supervisor.node.ts";
+
+// Entry of the supervised worker of one model: reads it and runs an engine. It emits the result to use if time or memory
+// runs out later.
+serveSupervisor<CaseOrder, CaseRun, CaseResult>(async (order, { emit }) => {
+  const host = diskHost();
+  const environment = new WatchedEnvironment();
+  for (const [name, value] of host.environment ?? []) environment.set(name, value);
+  const model = readModel(order.request, { ...host, environment });
+  const { earlier, timeoutSeconds } = order;
+  const certificate = earlier?.certificate ?? null;
+  if (certificate !== null && (await proveAgain(model, certificate, { timeoutSeconds }))) return "confirmed";
+  const ask = (engine: EngineName): Promise<Checked> =>
+    engines[engine](model, {
+      timeoutSeconds: order.timeoutSeconds,
+      memoryMegabytes: order.memoryMegabytes,
+      onDraft: (draft) => {
+        if (isCounterexample(draft.verdict)) emit({ found: foundOf(draft), engine, inputs: null, certificate: null });
+      },
+      workers: 1, // other models have the other processors
+      ...(order.length === null
+        ? {}
+        : { length: order.length, walkLength: order.length, bound: order.length, looksBeyond: true }),
+      ...(order.walks === null ? {} : { walks: order.walks }),
+    });
+  let engine = order.engine ?? "explore";
+  let answer = await ask(engine);
+  if (order.engine === null && answer.verdict.kind === "unknown") {
+    const bounded = await ask("bounded");
+    if (bounded.verdict.kind !== "unknown") [engine, answer] = ["bounded", bounded];
+  }
+  const run = {
+    found: foundOf(answer),
+    engine,
+    // it says nothing about properties with proofs of their own
+    certificate: answer.details.liveness === undefined ? (answer.details.certificate ?? null) : null,
+  };
+  emit({ ...run, inputs: null });
+  const found = await withSize(run.found, answer);
+  return { ...run, found, inputs: inputsOf(model.texts, environment) };
+});

@@ -1,0 +1,40 @@
+import { type Catalogue, diagnosticsOf } from "../../core/diagnostic/diagnostic.ts";
+
+/** Findings about the expectations of models. */
+export const suiteCatalogue = {
+  E740: {
+    text: (p: { paths: readonly string[] }) => `there is no model in ${p.paths.join(", ")}`,
+    hint: "a model is a configuration, X.cfg or X_Small.cfg, beside a module X.tla",
+  },
+  E741: { text: (p: { reason: string }) => `this file is not JSON: ${p.reason}` },
+  E742: { text: (p: { field: string; words: string }) => `'${p.field}' has to be ${p.words}` },
+  E743: {
+    text: (p: { field: string; known: readonly string[] }) =>
+      `unknown field '${p.field}': the fields are ${p.known.join(", ")}`,
+  },
+  E744: { text: (p: { reason: string }) => `no run can meet this expectation: ${p.reason}` },
+  E745: {
+    text: (p: { model: string }) => `there are two expectations of ${p.model}`,
+    hint: "keep one of them",
+  },
+  E746: { text: (p: { path: string }) => `there is no such file or folder: '${p.path}'` },
+  W740: { severity: "warning", text: (p: { path: string; reason: string }) => `'${p.path}' was left out: ${p.reason}` },
+  W741: {
+    severity: "warning",
+    text: (p: { model: string; reason: string }) => `${p.model} passes vacuously: ${p.reason}`,
+    hint: "if that is intended, `talus test --update` records it",
+  },
+  W742: {
+    severity: "warning",
+    text: (p: { model: string }) => `the size of ${p.model} is not recorded, so a smaller model would pass too`,
+    hint: "`talus test --update` records it",
+  },
+  W743: {
+    severity: "warning",
+    text: (p: { model: string; field: string }) =>
+      `'${p.field}' of ${p.model} was not compared: this run did not measure it`,
+    hint: "has the engine changed, or the model grown? `talus test --update` records what can be compared",
+  },
+} as const satisfies Catalogue;
+
+export const suiteDiagnostic = diagnosticsOf(suiteCatalogue);

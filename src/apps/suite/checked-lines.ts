@@ -1,0 +1,87 @@
+import type { Span } from "../../base/span.ts";
+import type { Config } from "../../frontend/config/config.ts";
+import { constantValues } from "../../eval/problem/constant-values.ts";
+import type { Lowered } from "../../frontend/lower/lowered.ts";
+import type { Model } from "../../frontend/model/index.ts";
+import type { Name } from "../../frontend/syntax/tree.ts";
+import { hashValue, printValue, type Value } from "../../core/value/index.ts";
+import { constantTruth } from "./constant-truth.ts";
+
+/** A part of what a model is checked for, as a configuration would say it, with its place. */
+export interface CheckedLine {
+  readonly text: string;
+  readonly span: Span | null;
+}
+
+/** Longest value that is written in full, in characters. */
+const longest = 200;
+
+/** What a model is checked for, section by section, each in the order of its names: behaviour, values of constants, what
+ *  narrows the search, and what has to hold. A constant that is replaced by a definition is shown with the value of that,
+ *  and an invariant or property that nothing could violate as "(always TRUE)". */
+export function checkedLines({ config, lowered, request }: Model): readonly CheckedLine[] {
+  if (lowered === null) return [];
+  const valueOf = valuesIn(lowered);
+  const truthOf = constantTruth(lowered.program);
+  const isTrue = (name: string): boolean => {
+    const definition = lowered.find(name);
+    return definition?.parameters.length === 0 && truthOf(definition.body) === true;
+  };
+  const list = (section: string, names: readonly (Name | null | undefined)[]): readonly CheckedLine[] =>
+    names.flatMap((name) => (name == null ? [] : [{ text: `${section} ${name.text}`, span: name.span }])).sort(byText);
+  const required = (section: string, names: readonly Name[] = []): readonly CheckedLine[] =>
+    list(
+      section,
+      names.map(({ text, span }) => ({ text: isTrue(text) ? `${text} (always TRUE)` : text, span })),
+    );
+  return [
+    ...list("SPECIFICATION", [config?.specification]),
+    ...list("INIT", [config?.init]),
+    ...list("NEXT", [config?.next]),
+    ...(config === null ? [] : constantLines(config, valueOf)),
+    ...list("CONSTRAINT", config?.constraints ?? []),
+    ...list("ACTION_CONSTRAINT", config?.actionConstraints ?? []),
+    ...list("VIEW", [config?.view]),
+    ...list("SYMMETRY", [config?.symmetry]),
+    ...required("INVARIANT", config?.invariants),
+    ...required("PROPERTY", config?.properties),
+    ...required("POSTCONDITION", config?.postconditions),
+    ...required("_POSSIBLE", config?.possible),
+    ...((request.deadlock ?? config?.checkDeadlock ?? true) ? [{ text: "CHECK_DEADLOCK TRUE", span: null }] : []),
+  ];
+}
+
+/** The value that a definition without parameters has in every state; null where it has none. */
+function valuesIn({ program, find }: Lowered): (name: string) => Value | null {
+  const valueOf = constantValues(program);
+  return (name) => {
+    const definition = find(name);
+    return definition === null || definition.parameters.length > 0 ? null : valueOf(definition.body);
+  };
+}
+
+function constantLines(
+  { constants, replacements }: Config,
+  valueOf: (name: string) => Value | null,
+): readonly CheckedLine[] {
+  const of = (module: Name | null): string => (module === null ? "" : ` of ${module.text}`);
+  return [
+    ...constants.map(({ name, module, arguments: args, value, span }) => {
+      const applied = args === null ? "" : `(${args.map(printValue).join(", ")})`;
+      return { text: `CONSTANT ${name.text}${applied}${of(module)} = ${shortText(value)}`, span };
+    }),
+    ...replacements.map(({ name, module, target, span }) => {
+      const value = valueOf(target.text);
+      const is = value === null ? "" : `, which is ${shortText(value)}`;
+      return { text: `CONSTANT ${name.text}${of(module)} <- ${target.text}${is}`, span };
+    }),
+  ].sort(byText);
+}
+
+const byText = (a: CheckedLine, b: CheckedLine): number => (a.text < b.text ? -1 : a.text > b.text ? 1 : 0);
+
+/** A long value by its beginning, and a number that another one hardly has. */
+export function shortText(value: Value): string {
+  const text = printValue(value);
+  return text.length <= longest ? text : `${text.slice(0, longest)}... (${(hashValue(value) >>> 0).toString(16)})`;
+}

@@ -1,0 +1,91 @@
+import { type EngineName, engineNames } from "../../answer/index.ts";
+import { type FoundVerdict, foundVerdicts } from "./found.ts";
+
+/** What `talus.json` says about one model: how to run it, then what is expected. What is left out is not compared, but for
+ *  the verdict, which is then "holds". */
+export interface Expectation {
+  /** The root module, from the folder of `talus.json`; absent: the one that the configuration is named after. */
+  readonly spec?: string;
+  /** Default "explore". */
+  readonly engine?: EngineName;
+  /** Of "bounded": steps; of "walks": those of a walk. */
+  readonly length?: number;
+  /** Of "walks". */
+  readonly walks?: number;
+  /** Seconds. */
+  readonly timeout?: number;
+  /** A run that reaches its limit without an error is good enough. */
+  readonly partial?: boolean;
+  /** Why the model is not run. */
+  readonly skip?: string;
+  /** For people. */
+  readonly note?: string;
+  readonly verdict?: Exclude<FoundVerdict, "unknown">;
+  readonly property?: string;
+  /** Steps to the error; without one, the least number to be searched completely, or "all". */
+  readonly steps?: number | "all";
+  /** Least number of distinct states. */
+  readonly states?: number;
+  /** Actions that have to be taken. */
+  readonly actions?: readonly string[];
+  /** The checks of the model, line by line, see `checkedLines`. */
+  readonly checked?: readonly string[];
+  /** Least number of states within so many steps, where the engine does not count `states`. */
+  readonly reachable?: { readonly steps: number | "all"; readonly states: number };
+  /** Definitions that must not change, where not all states are counted; see `boundLines`. */
+  readonly bounds?: readonly string[];
+  /** Accepted reasons for holding vacuously. */
+  readonly vacuous?: readonly string[];
+}
+
+/** The values that a field can hold, in words, and a test of them. */
+export interface FieldKind {
+  readonly words: string;
+  readonly accepts: (value: unknown) => boolean;
+}
+
+const text: FieldKind = { words: "a text", accepts: (v) => typeof v === "string" && v !== "" };
+const texts: FieldKind = { words: "a list of texts", accepts: (v) => Array.isArray(v) && v.every(text.accepts) };
+const count: FieldKind = { words: "a whole number", accepts: (v) => Number.isSafeInteger(v) && Number(v) >= 0 };
+const steps: FieldKind = { words: 'a whole number or "all"', accepts: (v) => v === "all" || count.accepts(v) };
+const oneOf = (choices: readonly string[]): FieldKind => ({
+  words: `one of ${choices.join(", ")}`,
+  accepts: (v) => choices.some((choice) => choice === v),
+});
+
+/** The fields of an expectation, in the order in which they are written. */
+export const fields: Readonly<Record<keyof Expectation, FieldKind>> = {
+  spec: text,
+  engine: oneOf(engineNames),
+  length: count,
+  walks: count,
+  timeout: { words: "a number of seconds", accepts: (v) => typeof v === "number" && v > 0 },
+  partial: { words: "true or false", accepts: (v) => typeof v === "boolean" },
+  skip: text,
+  note: text,
+  verdict: oneOf(foundVerdicts.filter((verdict) => verdict !== "unknown")),
+  property: text,
+  steps,
+  states: count,
+  actions: texts,
+  checked: texts,
+  reachable: {
+    words: 'an object with "steps" and "states"',
+    accepts: (v) =>
+      v instanceof Object && "steps" in v && "states" in v && steps.accepts(v.steps) && count.accepts(v.states),
+  },
+  bounds: texts,
+  vacuous: texts,
+};
+
+/** Why no run could meet the expectation; null where one can. */
+export function contradictionIn({ verdict = "holds", property, steps, states, actions }: Expectation): string | null {
+  const holds = verdict === "holds";
+  if (holds && property !== undefined) return `the verdict is "holds", but the property ${property} is to be violated`;
+  if (!holds && states !== undefined)
+    return `the verdict is "${verdict}", but ${states} states are to be free of errors`;
+  if (!holds && actions !== undefined)
+    return `the verdict is "${verdict}", but actions are to be taken without an error`;
+  if (!holds && steps === "all") return `the verdict is "${verdict}", but all steps are to be free of errors`;
+  return null;
+}

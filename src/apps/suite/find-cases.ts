@@ -1,0 +1,160 @@
+import { isAbsolute, posix } from "node:path";
+import { noSpan, type Span } from "../../base/span.ts";
+import type { Diagnostic, Sources } from "../../core/diagnostic/index.ts";
+import type { FileHost } from "../../frontend/module/loaded.ts";
+import { suiteDiagnostic } from "./catalogue.ts";
+import type { Expectation } from "./expectation.ts";
+import { canonical, contains, filesBelow, folderOf, foldersAround, kindOf } from "./find-files.ts";
+import { leftOut, leftOutFolders, originalOf } from "./left-out.ts";
+import { expectationFile, type Expectations, readExpectations } from "./read-expectations.ts";
+import { readManifest } from "./read-manifest.ts";
+
+/** A model of the suite. */
+export interface Case {
+  /** Path of its configuration. */
+  readonly config: string;
+  /** Path of its root module; null where no module fits the name of the configuration. */
+  readonly spec: string | null;
+  /** Null where nobody has said what to expect. */
+  readonly expected: Expectation | null;
+  /** Where the expectation is; null where it is not in a `talus.json`. */
+  readonly span: Span | null;
+  /** Seconds that a run took elsewhere, if known. */
+  readonly seconds: number | null;
+}
+
+export interface FoundCases {
+  /** Sorted by configuration. */
+  readonly cases: readonly Case[];
+  /** All that is in the files for expectations, also about other models. */
+  readonly expectations: readonly Expectations[];
+  readonly sources: Sources;
+  readonly diagnostics: readonly Diagnostic[];
+  /** Models that were left out (W740). */
+  readonly warnings: readonly Diagnostic[];
+}
+
+/** Finds the models in folders, or those of single modules and configurations. Where a folder has a manifest, that says
+ *  which configurations are models; elsewhere all are. Raises E740 to E746. */
+export function findCases(paths: readonly string[], host: FileHost): FoundCases {
+  const given = paths.map((path) => canonical(path.replaceAll("\\", "/"), !paths.every(isAbsolute)));
+  const missing = given.filter((path) => kindOf(path) === null);
+  const sources = new Map<string, string>();
+  const nothing = { cases: [], expectations: [], sources, warnings: [] };
+  if (missing.length > 0)
+    return { ...nothing, diagnostics: missing.map((path) => suiteDiagnostic("E746", { path }, noSpan)) };
+  const around = given.flatMap(foldersAround);
+  const files = new Set(
+    given
+      .flatMap((path) =>
+        kindOf(path) === "folder" ? filesBelow(path, { deep: true }) : filesBelow(folderOf(path), { deep: false }),
+      )
+      .filter((path) => /\.(?:tla|cfg|json)$/.test(path))
+      .map((path) => canonical(path)),
+  );
+  const read = (path: string): string => {
+    const text = host.read(path) ?? "";
+    sources.set(path, text);
+    return text;
+  };
+  const named = (name: string): readonly string[] => {
+    const above = around.map((folder) => posix.join(folder, name)).filter((path) => kindOf(path) === "file");
+    return [...new Set([...files, ...above])].filter((path) => posix.basename(path) === name).sort();
+  };
+  const readings = named(expectationFile).map((path) => readExpectations(path, read(path)));
+  const expectations = readings.map((reading) => reading.expectations);
+  const { cases, diagnostics } = joined(expectations, files, named("manifest.json"), read);
+  const isAsked = ({ config, spec }: Pick<Case, "config" | "spec">): boolean =>
+    given.some((path) => path === spec || contains(path, config));
+  const asked = cases.filter(isAsked).sort((a, b) => (a.config < b.config ? -1 : 1));
+  const found = [...readings.flatMap((reading) => reading.diagnostics), ...diagnostics];
+  if (asked.length === 0 && found.length === 0) found.push(suiteDiagnostic("E740", { paths }, noSpan));
+  const configs = asked.map(({ config }) => config);
+  const copies = new Map(
+    asked.flatMap(({ config, expected }) => {
+      const original = expected === null ? originalOf(config, configs, host) : null;
+      return original === null ? [] : [[config, leftOut(config, `it is a copy of ${original}`)] as const];
+    }),
+  );
+  const orphans = [...files]
+    .filter((config) => config.endsWith(".cfg") && !configs.includes(config) && isAsked({ config, spec: null }))
+    .filter((config) => !hasModules(config, files) && /^\s*(?:SPECIFICATION|INIT)\s+\w/m.test(host.read(config) ?? ""));
+  const warnings = [
+    ...given.flatMap((path) => (kindOf(path) === "folder" ? leftOutFolders(path, new Set(configs)) : [])),
+    ...orphans.map((config) => leftOut(config, 'there is no module beside it; name one as "spec" in talus.json')),
+    ...copies.values(),
+  ];
+  return {
+    cases: asked.filter(({ config }) => !copies.has(config)),
+    expectations,
+    sources,
+    diagnostics: found,
+    warnings,
+  };
+}
+
+/** Each model once, with what is expected of it. */
+function joined(
+  expectations: readonly Expectations[],
+  files: ReadonlySet<string>,
+  manifests: readonly string[],
+  read: (path: string) => string,
+): { readonly cases: readonly Case[]; readonly diagnostics: readonly Diagnostic[] } {
+  const cases = new Map<string, Case>();
+  const diagnostics: Diagnostic[] = [];
+  for (const { path, models } of expectations)
+    for (const [config, { expected, span }] of models) {
+      const earlier = cases.get(config)?.span;
+      if (earlier != null)
+        diagnostics.push(
+          suiteDiagnostic("E745", { model: config }, span, [{ message: "the other one", span: earlier }]),
+        );
+      const spec =
+        expected.spec === undefined
+          ? moduleOf(config, new Set(filesBelow(folderOf(config), { deep: false })))
+          : canonical(posix.join(folderOf(path), expected.spec));
+      cases.set(config, { config, spec, expected, span, seconds: null });
+    }
+  const folders: string[] = [];
+  for (const path of manifests) {
+    const models = readManifest(path, read(path), files);
+    if (models === null) continue;
+    if (files.has(path)) folders.push(folderOf(path)); // a manifest above the given paths hides none of their models
+    for (const { config, spec, expected, seconds } of models) {
+      const own = cases.get(config);
+      const { verdict = "holds", skip } = own?.expected ?? {};
+      if (own?.span != null && skip === undefined && expected.verdict !== undefined && verdict !== expected.verdict)
+        diagnostics.push(
+          suiteDiagnostic("E745", { model: config }, own.span, [
+            {
+              message: `this manifest expects "${expected.verdict}"`,
+              span: { file: path, start: 0, end: 0 },
+            },
+          ]),
+        );
+      cases.set(config, { config, spec, expected, span: null, ...own, seconds });
+    }
+  }
+  const isListed = (path: string): boolean => folders.some((folder) => contains(folder, path));
+  for (const config of files) {
+    if (!config.endsWith(".cfg") || cases.has(config) || isListed(config) || !hasModules(config, files)) continue;
+    cases.set(config, { config, spec: moduleOf(config, files), expected: null, span: null, seconds: null });
+  }
+  return { cases: [...cases.values()], diagnostics };
+}
+
+/** Whether a configuration lies beside a module: other tools have files of that name, too. */
+function hasModules(config: string, files: ReadonlySet<string>): boolean {
+  return [...files].some((file) => file.endsWith(".tla") && folderOf(file) === folderOf(config));
+}
+
+/** The module that a configuration is named after: `Lock.tla` for `Lock.cfg`, `Lock_Small.cfg` and `Lock-2.cfg`. Of
+ *  several the longest. */
+export function moduleOf(config: string, files: ReadonlySet<string>): string | null {
+  const name = config.replace(/\.cfg$/, "");
+  const fits = [...files].filter((file) => {
+    const module = file.replace(/\.tla$/, "");
+    return module !== file && name.startsWith(module) && !/^[A-Za-z0-9]/.test(name.slice(module.length));
+  });
+  return fits.sort((a, b) => b.length - a.length).at(0) ?? null;
+}

@@ -1,0 +1,61 @@
+import { accessSync, constants } from "node:fs";
+import { posix } from "node:path";
+import { noSpan } from "../../base/span.ts";
+import type { Diagnostic } from "../../core/diagnostic/index.ts";
+import type { FileHost } from "../../frontend/module/loaded.ts";
+import { suiteDiagnostic } from "./catalogue.ts";
+import { canonical, entriesOf, filesBelow, folderOf, isSearched, isToolFolder } from "./find-files.ts";
+
+/** Folders to look through below one that is left out: a link may lead to a whole disk. */
+const maxFolders = 1_000;
+
+/** W740: a file or folder is not checked. */
+export function leftOut(path: string, reason: string): Diagnostic {
+  return suiteDiagnostic("W740", { path: canonical(path), reason }, noSpan);
+}
+
+/** W740 for each folder below `folder` that `filesBelow` does not enter although it has, or may have, models that are not
+ *  among the `checked` configurations. */
+export function leftOutFolders(folder: string, checked: ReadonlySet<string>): readonly Diagnostic[] {
+  try {
+    accessSync(folder || ".", constants.R_OK | constants.X_OK);
+  } catch {
+    return [leftOut(folder, "it cannot be read")];
+  }
+  return entriesOf(folder).flatMap((entry) => {
+    if (entry.isFile() || [".git", ".talus", "node_modules"].includes(entry.name)) return [];
+    const path = posix.join(folder, entry.name);
+    if (isSearched(entry)) return leftOutFolders(path, checked);
+    const kind = entry.isDirectory() ? "hidden folders" : "symbolic links";
+    return hasOtherModels(path, checked)
+      ? [leftOut(path, `${kind} are searched only if named on the command line`)]
+      : [];
+  });
+}
+
+function hasOtherModels(root: string, checked: ReadonlySet<string>): boolean {
+  const folders = [root];
+  for (let i = 0; i < Math.min(folders.length, maxFolders); i++) {
+    const files = filesBelow(folders[i], { deep: false });
+    const hasConfig = files.some((file) => file.endsWith(".cfg") && !checked.has(canonical(file)));
+    if (hasConfig && files.some((file) => file.endsWith(".tla"))) return true;
+    for (const entry of entriesOf(folders[i])) if (isSearched(entry)) folders.push(posix.join(folders[i], entry.name));
+  }
+  return false;
+}
+
+/** The configuration that a build has copied to `config`, unchanged and with the modules beside it; null if there is
+ *  none. Such a copy lacks the expectations of its original. */
+export function originalOf(config: string, configs: readonly string[], host: FileHost): string | null {
+  const own = filesBelow(folderOf(config), { deep: false }).filter((file) => file === config || file.endsWith(".tla"));
+  const toolFolders = (path: string): number =>
+    posix
+      .resolve(folderOf(path))
+      .split("/")
+      .filter((name) => isToolFolder(name) && !name.startsWith(".")).length;
+  const isOriginal = (other: string): boolean =>
+    posix.basename(other) === posix.basename(config) &&
+    toolFolders(other) < toolFolders(config) &&
+    own.every((file) => host.read(file) === host.read(posix.join(folderOf(other), posix.basename(file))));
+  return configs.find(isOriginal) ?? null;
+}

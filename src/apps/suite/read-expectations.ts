@@ -1,0 +1,79 @@
+import { posix } from "node:path";
+import type { Span } from "../../base/span.ts";
+import type { Diagnostic } from "../../core/diagnostic/index.ts";
+import { suiteDiagnostic } from "./catalogue.ts";
+import { contradictionIn, type Expectation, fields } from "./expectation.ts";
+import { canonical, folderOf } from "./find-files.ts";
+
+/** Name of the files that hold expectations. */
+export const expectationFile = "talus.json";
+
+/** The text of a `talus.json`, and what it says of each model, by the path of its configuration. */
+export interface Expectations {
+  readonly path: string;
+  readonly text: string;
+  readonly models: ReadonlyMap<string, { readonly expected: Expectation; readonly span: Span }>;
+}
+
+/** Reads a `talus.json`. Raises E741 to E745, each at its place. */
+export function readExpectations(
+  path: string,
+  text: string,
+): { readonly expectations: Expectations; readonly diagnostics: readonly Diagnostic[] } {
+  const models = new Map<string, { readonly expected: Expectation; readonly span: Span }>();
+  const answer = (...diagnostics: readonly Diagnostic[]) => ({ expectations: { path, text, models }, diagnostics });
+  const start: Span = { file: path, start: 0, end: 0 };
+  let read: unknown;
+  try {
+    read = JSON.parse(text);
+  } catch (error) {
+    return answer(suiteDiagnostic("E741", { reason: error instanceof Error ? error.message : String(error) }, start));
+  }
+  const listed = isObject(read) ? read["models"] : null;
+  if (!isObject(listed))
+    return answer(suiteDiagnostic("E742", { field: "models", words: "an object with an entry for each model" }, start));
+  const diagnostics: Diagnostic[] = [];
+  for (const [name, entry] of Object.entries(listed)) {
+    const [span = start, again] = keysIn(text, path, name);
+    const model = canonical(posix.join(folderOf(path), name));
+    if (again !== undefined) diagnostics.push(suiteDiagnostic("E745", { model }, again, [{ message: "here", span }]));
+    const wrong = findingsOf(name, entry, span);
+    diagnostics.push(...wrong);
+    if (wrong.length === 0) models.set(model, { expected: entry as Expectation, span }); // its fields were looked at
+  }
+  return answer(...diagnostics);
+}
+
+function findingsOf(name: string, entry: unknown, span: Span): readonly Diagnostic[] {
+  if (!isObject(entry)) return [suiteDiagnostic("E742", { field: name, words: "an object" }, span)];
+  const kinds = new Map(Object.entries(fields));
+  const wrong = Object.entries(entry).flatMap(([field, value]) => {
+    const kind = kinds.get(field);
+    if (kind === undefined) return [suiteDiagnostic("E743", { field, known: [...kinds.keys()] }, span)];
+    return kind.accepts(value) ? [] : [suiteDiagnostic("E742", { field, words: kind.words }, span)];
+  });
+  const reason = wrong.length === 0 ? contradictionIn(entry as Expectation) : null; // its fields are right
+  return reason === null ? wrong : [suiteDiagnostic("E744", { reason }, span)];
+}
+
+/** Where a name stands as the key of an object. */
+function keysIn(text: string, file: string, name: string): readonly Span[] {
+  const key = JSON.stringify(name);
+  const found: Span[] = [];
+  for (let at = text.indexOf(key); at >= 0; at = text.indexOf(key, at + 1))
+    if (/^\s*:/.test(text.slice(at + key.length))) found.push({ file, start: at, end: at + key.length });
+  return found;
+}
+
+export function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
+  return typeof value === "object" && value !== null && !Array.isArray(value);
+}
+
+/** The value of a JSON text; null for any other text. */
+export function jsonIn(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return null;
+  }
+}

@@ -1,0 +1,57 @@
+import type { EngineName } from "../../answer/index.ts";
+import type { Certificate } from "../../certificate/invariant/certificate-module.ts";
+import { invariant } from "../../base/invariant.ts";
+import { supervise } from "../../runtime/supervise.node.ts";
+import type { CutReason } from "../../runtime/supervised-messages.ts";
+import type { CaseOrder, CaseResult } from "./case-messages.ts";
+import { type Found, nothingFound } from "./found.ts";
+import type { Inputs } from "./inputs.ts";
+
+/** The answer to a model, and the files that it depends on. */
+export interface CaseRun {
+  readonly found: Found;
+  readonly engine: EngineName;
+  /** Null where another run may find something else although all files are the same. */
+  readonly inputs: Inputs | null;
+  /** Of a proof. */
+  readonly certificate: Certificate | null;
+}
+
+/** Seconds that an engine may take to notice its limit, and a model to be read. */
+const graceSeconds = 20;
+
+const causes: Readonly<Record<CutReason, string>> = {
+  timeout: "The time limit was reached.",
+  interrupted: "Interrupted.",
+  memory: "Memory ran out.",
+  incomplete: "Something in the spec is nested too deeply.",
+};
+
+/** Checks one model in a supervised process. A spent limit, memory included, is an `unknown`, and so is a bug of Talus: the
+ *  other models have answers all the same. Returns `order.earlier` where that stands. */
+export async function runCase(order: CaseOrder, signal: AbortSignal): Promise<CaseRun> {
+  const unanswered = (why: string, isCut: boolean): CaseRun => ({
+    found: nothingFound(why, isCut),
+    engine: order.engine ?? "explore",
+    inputs: null,
+    certificate: null,
+  });
+  let draft: CaseRun | undefined;
+  try {
+    const ending = await supervise<CaseRun, CaseResult>("case-worker", order, {
+      megabytes: order.memoryMegabytes,
+      timeoutSeconds: order.timeoutSeconds * (order.engine === null || order.earlier !== null ? 2 : 1) + graceSeconds,
+      soon: signal,
+      now: signal,
+      onEvent: (run) => {
+        draft = run;
+      },
+    });
+    if (ending.kind === "cut") return draft ?? unanswered(causes[ending.reason], ending.reason !== "incomplete");
+    const run = ending.result === "confirmed" ? order.earlier : ending.result;
+    invariant(run !== null, "only an earlier proof is confirmed");
+    return run;
+  } catch (error) {
+    return unanswered(`A bug in Talus: ${error instanceof Error ? error.message : String(error)}`, false);
+  }
+}

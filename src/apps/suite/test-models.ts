@@ -1,0 +1,124 @@
+import { readFileSync } from "node:fs";
+import { availableParallelism } from "node:os";
+import { hasErrors } from "../../core/diagnostic/index.ts";
+import { diskHost } from "../../frontend/model/disk-host.ts";
+import { workerFile } from "../../runtime/worker-file.ts";
+import type { CaseOrder } from "./case-messages.ts";
+import { type Difference, differences, isUndecided } from "./differences.ts";
+import { type Case, findCases } from "./find-cases.ts";
+import { kindOf } from "./find-files.ts";
+import { nothingFound } from "./found.ts";
+import { KnownResults } from "./known-results.ts";
+import { type CaseRun, runCase } from "./run-case.ts";
+import type { Suite, Tested } from "./suite.ts";
+import { warningsOf } from "./warnings-of.ts";
+import { stopwatch } from "../../runtime/clock.ts";
+import { megabytesOfProcess, processesWithin } from "../../runtime/memory.node.ts";
+
+export interface TestOptions {
+  /** Folders, configurations and modules whose models are checked. Default: the present folder. */
+  readonly paths?: readonly string[];
+  /** Directories with more modules. */
+  readonly libraries?: readonly string[];
+  /** Models to check at a time, each in a thread. Default: one for each processor. */
+  readonly workers?: number;
+  /** Seconds for a model whose expectation does not say how many. Default 60. */
+  readonly timeoutSeconds?: number;
+  /** Memory for all models together. Default: most of the machine's. */
+  readonly memoryMegabytes?: number;
+  /** Results of earlier runs: the last text that `onResults` was given. */
+  readonly results?: string;
+  /** Takes the results so far as a text, after each model that was checked. */
+  readonly onResults?: (text: string) => void;
+  /** Told of each model when its result is known, and how many there are. */
+  readonly onTested?: (model: Tested, count: number) => void;
+  /** Ends the run soon; models without a result are "unknown". */
+  readonly signal?: AbortSignal;
+}
+
+/** Checks all models of a repository, and compares what is found with what `talus.json` expects. The models that take
+ *  longest come first; a result is reused where nothing that it depends on has changed. */
+export async function testModels(options: TestOptions = {}): Promise<Suite> {
+  const { paths = ["."], signal = new AbortController().signal } = options;
+  const workers = options.workers ?? Math.min(availableParallelism(), processesWithin(options.memoryMegabytes));
+  const host = diskHost();
+  const { cases, ...files } = findCases(paths, host);
+  if (hasErrors(files.diagnostics)) return { ...files, models: [] };
+  const known = new KnownResults(options.results ?? null, readFileSync(workerFile("case-worker"), "utf8"));
+  const tested: Tested[] = [];
+  const finish = (model: Tested): void => {
+    tested.push(model);
+    options.onTested?.(model, cases.length);
+  };
+  const toRun: (Case & { readonly order: CaseOrder })[] = [];
+  for (const one of cases) {
+    const order = orderFor(one, options, workers);
+    if (order === null) finish(unrun(one));
+    else {
+      const run = known.find(one.config, order, host);
+      const judged = run === null ? null : judge(one, run);
+      if (judged === null || judged.status === "unknown") toRun.push({ ...one, order });
+      else if (run?.certificate != null) toRun.push({ ...one, order: { ...order, earlier: run } });
+      else finish({ ...judged, seconds: known.secondsOf(one.config) ?? 0, isKnown: true });
+    }
+  }
+  const expectedSeconds = ({ config, seconds }: Case): number => known.secondsOf(config) ?? seconds ?? Infinity;
+  const waiting = toRun.sort((a, b) => Math.sign(expectedSeconds(b) - expectedSeconds(a)) || 0).values();
+  const work = async (): Promise<void> => {
+    for (const { order, ...one } of waiting) {
+      const elapsed = stopwatch();
+      const run = await runCase(order, signal);
+      const seconds = elapsed();
+      const judged = judge(one, run);
+      if (!signal.aborted) {
+        known.add(one.config, order, run, seconds, judged.status !== "unknown");
+        options.onResults?.(known.toText());
+      }
+      finish({ ...judged, seconds, isKnown: run === order.earlier });
+    }
+  };
+  await Promise.all(Array.from({ length: workers }, work));
+  return { ...files, models: tested.sort((a, b) => (a.config < b.config ? -1 : 1)) };
+}
+
+/** What to ask about a model; null where there is nothing to run. */
+function orderFor({ config, spec, expected }: Case, options: TestOptions, workers: number): CaseOrder | null {
+  if (spec === null || expected?.skip !== undefined || kindOf(config) === null) return null;
+  const { libraries = [], timeoutSeconds = 60, memoryMegabytes } = options;
+  return {
+    request: { spec, config, libraries },
+    engine: expected === null ? null : (expected.engine ?? "explore"),
+    length: expected?.length ?? null,
+    walks: expected?.walks ?? null,
+    timeoutSeconds: expected?.timeout ?? timeoutSeconds,
+    memoryMegabytes: megabytesOfProcess(memoryMegabytes, workers),
+    earlier: null,
+  };
+}
+
+function unrun(one: Case): Tested {
+  const skip = one.expected?.skip;
+  const why =
+    skip ??
+    (kindOf(one.config) === null
+      ? "There is no such file. If that is meant, remove its entry from talus.json."
+      : 'No module fits the name of this configuration: name one as "spec" in talus.json.');
+  const found = nothingFound(why, false);
+  const common = { ...one, found, engine: "explore", seconds: 0, isKnown: false } as const;
+  return skip === undefined
+    ? { ...common, status: "failed", differences: [{ message: why, place: { file: one.config, line: 1 } }] }
+    : { ...common, status: "skipped", differences: [] };
+}
+
+function judge(one: Case, { found, engine }: CaseRun): Omit<Tested, "seconds" | "isKnown"> {
+  const list: readonly Difference[] = differences(one.expected ?? {}, found);
+  const status = list.length === 0 ? "passed" : isUndecided(one.expected ?? {}, found) ? "unknown" : "failed";
+  return {
+    ...one,
+    status,
+    found,
+    engine,
+    differences: list,
+    warnings: status === "passed" ? warningsOf(one, found) : [],
+  };
+}

@@ -1,0 +1,28 @@
+import { noSpan } from "../../base/span.ts";
+import type { Diagnostic } from "../../core/diagnostic/index.ts";
+import { suiteDiagnostic } from "./catalogue.ts";
+import { newlyVacuous, statesWithin } from "./differences.ts";
+import type { Case } from "./find-cases.ts";
+import type { Found } from "./found.ts";
+import { expectationOf } from "./record.ts";
+
+/** Warnings about a model that has passed: it is vacuous (W741), its entry lacks its size (W742), or a part of its entry
+ *  could not be compared (W743). */
+export function warningsOf({ config: model, expected, span }: Case, found: Found): readonly Diagnostic[] {
+  const { checked, states, reachable, bounds, actions } = expected ?? {};
+  const at = span ?? noSpan;
+  const now = expectationOf(found);
+  const lacksSize = (states ?? reachable ?? bounds) === undefined && (now.reachable ?? now.bounds) !== undefined;
+  const isFinished = found.verdict === "holds"; // a partial run is not expected to know everything
+  const unknown = {
+    states: isFinished && states !== undefined && statesWithin(found, "all") === null,
+    actions: isFinished && actions !== undefined && found.actions === null,
+    reachable: reachable !== undefined && statesWithin(found, reachable.steps) === null,
+    bounds: bounds !== undefined && found.bounds === undefined,
+  };
+  return [
+    ...newlyVacuous(expected ?? {}, found).map((reason) => suiteDiagnostic("W741", { model, reason }, at)),
+    ...(checked !== undefined && lacksSize ? [suiteDiagnostic("W742", { model }, at)] : []),
+    ...Object.entries(unknown).flatMap(([field, is]) => (is ? [suiteDiagnostic("W743", { model, field }, at)] : [])),
+  ];
+}

@@ -1,0 +1,51 @@
+// The engine of the playground, which runs in a web worker. The workers of the portfolio run this script too.
+import { exitCodeOf, headline } from "../../../answer/index.ts";
+import { pageOfCounterexample, pageOfTrace, toText } from "../../../api/report/index.ts";
+import { diagnosticToJson } from "../../../core/diagnostic/index.ts";
+import { isCounterexample } from "../../../eval/verdict/verdict.ts";
+import { memoryHost } from "../../../frontend/model/memory-host.ts";
+import { readModel } from "../../../frontend/model/read-model.ts";
+import { serveStrategy } from "../../../portfolio/serve-strategy.ts";
+import { check } from "../../../api/check.ts";
+import { explain } from "../../../api/explain.ts";
+import { explore } from "../../../portfolio/commands/explore.ts";
+import { parse } from "../../../api/parse.ts";
+import { prove } from "../../../portfolio/commands/prove.ts";
+import { whatIf } from "../../../api/what-if.ts";
+import type { PageModel } from "../questions.ts";
+import { serve } from "../serve.ts";
+import { traceAnswers } from "../trace-answers.ts";
+import type { PlaygroundQuestions } from "./questions.ts";
+
+const read = ({ request, files }: PageModel) => readModel(request, memoryHost(files));
+const runs = { check, explore, prove, explain };
+
+serveStrategy(null);
+serve<PlaygroundQuestions>({
+  ...traceAnswers,
+  findings: async (model) => {
+    const {
+      warnings,
+      model: { sources },
+    } = await parse(read(model));
+    return warnings.map((d) => diagnosticToJson(d, sources));
+  },
+  run: async ({ command, model }) => {
+    const answer = await runs[command](read(model));
+    const text = toText(answer, { color: false, width: 100 });
+    const isGood = exitCodeOf(answer) === 0;
+    if (answer.kind !== "checked") return { headline: text.split("\n")[0], isGood, text, page: null };
+    const { verdict, problem } = answer;
+    const page =
+      problem !== null && isCounterexample(verdict) ? pageOfCounterexample(answer.model, problem, verdict) : null;
+    return { headline: headline(verdict), isGood, text, page };
+  },
+  begin: async (given) => {
+    const model = read(given);
+    const what = whatIf(model);
+    const [state] = what?.next(null) ?? [];
+    if (what === null || state === undefined) return "There is no initial state to begin in.";
+    const variables = what.problem.program.variables.map((v) => v.name);
+    return pageOfTrace(model, { variables, states: [state] }, "Step by step");
+  },
+});

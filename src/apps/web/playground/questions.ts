@@ -1,0 +1,25 @@
+import type { TracePage } from "../../../api/report/index.ts";
+import type { JsonDiagnostic } from "../../../core/diagnostic/index.ts";
+import type { PageModel, TraceQuestions } from "../questions.ts";
+
+export const commands = ["check", "explore", "prove", "explain"] as const;
+export type Command = (typeof commands)[number];
+
+/** What a command has found out. */
+export interface Found {
+  readonly headline: string;
+  readonly isGood: boolean;
+  /** What the command line shows. */
+  readonly text: string;
+  /** The first counterexample. */
+  readonly page: TracePage | null;
+}
+
+/** Questions of the playground to its engine. */
+export interface PlaygroundQuestions extends TraceQuestions {
+  /** What is wrong with a model, or worth a warning. */
+  findings(model: PageModel): readonly JsonDiagnostic[];
+  run(question: { readonly command: Command; readonly model: PageModel }): Found;
+  /** The page of a behaviour that has only begun; a sentence where there is none. */
+  begin(model: PageModel): TracePage | string;
+}

@@ -1,0 +1,41 @@
+import { type Answered, type Ask, type Asked, engineName } from "./questions.ts";
+import { type Port, startWebWorker } from "../../runtime/web-worker.ts";
+
+export interface Engine<Q extends { readonly [K in keyof Q]: (question: never) => unknown }> {
+  readonly ask: Ask<Q>;
+  /** Ends the thread; what is not answered is rejected. The next question starts another one. */
+  end(): void;
+}
+
+/** An engine that is started with the first question. `library`: the text of a script that calls `serve`. */
+export function startEngine<Q extends { readonly [K in keyof Q]: (question: never) => unknown }>(
+  library: () => Promise<string>,
+): Engine<Q> {
+  let worker: Promise<Port> | null = null;
+  let last = 0;
+  const waiting = new Map<number, (answer: Answered) => void>();
+  const start = async (): Promise<Port> => {
+    const script = new Blob([await library()], { type: "text/javascript" });
+    const started = startWebWorker(URL.createObjectURL(script), engineName);
+    started.onmessage = ({ data }: { readonly data: Answered }) => waiting.get(data.id)?.(data);
+    return started;
+  };
+  return {
+    ask: (name, question) =>
+      new Promise((resolve, reject) => {
+        const id = ++last;
+        waiting.set(id, (answer) => {
+          waiting.delete(id);
+          if ("error" in answer) reject(new Error(answer.error));
+          else resolve(answer.answer as never); // what `Q` says of this name
+        });
+        worker ??= start();
+        worker.then((w) => w.postMessage({ id, name, question } satisfies Asked), reject);
+      }),
+    end() {
+      void worker?.then((w) => w.terminate());
+      worker = null;
+      for (const [id, tell] of waiting) tell({ id, error: "stopped" });
+    },
+  };
+}

@@ -1,0 +1,40 @@
+import { headline } from "../../answer/index.ts";
+import { pageOfCounterexample } from "../../api/report/index.ts";
+import { isCounterexample } from "../../eval/verdict/verdict.ts";
+import { memoryHost } from "../../frontend/model/memory-host.ts";
+import type { Model } from "../../frontend/model/index.ts";
+import { readModel } from "../../frontend/model/read-model.ts";
+import { type WhatIf, whatIf } from "../../api/what-if.ts";
+import { reviveTrace } from "../../core/trace/index.ts";
+import { printValue } from "../../core/value/index.ts";
+import type { Answers, TraceQuestions } from "./questions.ts";
+
+/** Seconds that the search for the rest of a behaviour may take. */
+const patience = 20;
+
+let opened: { readonly model: Model; readonly what: WhatIf } | null = null;
+
+function current(): NonNullable<typeof opened> {
+  if (opened === null) throw new Error("the model cannot be read in this page");
+  return opened;
+}
+
+/** Answers about what else could have happened in a trace. */
+export const traceAnswers: Answers<TraceQuestions> = {
+  open: async ({ request, files }) => {
+    const model = readModel(request, memoryHost(files));
+    const what = whatIf(model);
+    opened = what && { model, what };
+    return model.diagnostics.filter((d) => d.severity === "error").map((d) => d.message);
+  },
+  next: async (path) => current().what.next(reviveTrace(path).states.at(-1) ?? null),
+  complete: async ({ path, goal, length }) => {
+    const { model, what } = current();
+    const verdict = await what.complete(reviveTrace(path), reviveTrace(goal), length, patience);
+    return isCounterexample(verdict) ? pageOfCounterexample(model, what.problem, verdict) : headline(verdict);
+  },
+  values: async ({ expression, trace }) =>
+    current()
+      .what.values(expression, reviveTrace(trace))
+      .map((value) => (typeof value === "object" && "error" in value ? value.error : printValue(value))),
+};

@@ -1,0 +1,34 @@
+import { render } from "preact";
+import type { GraphPage, TracePage } from "../../../api/report/index.ts";
+import type { Ask, TraceQuestions } from "../questions.ts";
+import { startEngine } from "../start-engine.ts";
+import { GraphView } from "./graph-view.tsx";
+import { TraceView } from "./trace-view.tsx";
+
+const textOf = (id: string): string => document.getElementById(id)?.textContent ?? "";
+
+/** The engine stands compressed at the end of the page, so that nobody waits for it who only looks. */
+async function library(): Promise<string> {
+  const bytes = Uint8Array.from(atob(textOf("engine")), (character) => character.charCodeAt(0));
+  return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate-raw"))).text();
+}
+
+/** The view of a trace; its engine begins to read the model when the page has loaded. */
+function traceView(page: TracePage) {
+  const engine = startEngine<TraceQuestions>(library);
+  const opened = new Promise<void>((resolve, reject) => {
+    const open = (): void => void engine.ask("open", page).then(() => resolve(), reject);
+    addEventListener("load", () => setTimeout(open));
+  });
+  opened.catch(() => {}); // said where something is asked
+  const ask: Ask = async (name, question) => {
+    await opened;
+    return engine.ask(name, question);
+  };
+  return <TraceView page={page} ask={ask} />;
+}
+
+const page: TracePage | GraphPage = JSON.parse(textOf("page"));
+document.title = `${page.spec}: ${page.finding}`;
+const root = document.getElementById("root");
+if (root !== null) render("places" in page && "edges" in page ? <GraphView page={page} /> : traceView(page), root);

@@ -1,0 +1,166 @@
+import type { DisabledJson, LeafJson, ReasonJson, WhyJson } from "../../../api/report/index.ts";
+
+/** Told that somebody wants to see a place in the spec: `Spec.tla:279:5`. */
+export type OnPlace = (place: string) => void;
+
+/** What fails at the end of the trace, down to the values. */
+export function Why({ why, onPlace }: { readonly why: WhyJson; readonly onPlace: OnPlace }) {
+  switch (why.kind) {
+    case "property":
+      return <Reason reason={why.reason} onPlace={onPlace} />;
+    case "deadlock":
+      return <Disabled actions={why.actions} onPlace={onPlace} />;
+    case "fair":
+      return (
+        <>
+          {why.reasons.map((sentence) => (
+            <p key={sentence}>{sentence}</p>
+          ))}
+          <Disabled actions={why.actions} onPlace={onPlace} />
+        </>
+      );
+    case "error":
+      return (
+        <>
+          <p>
+            {why.message} <Place place={why.place} onPlace={onPlace} />
+          </p>
+          {why.expression !== null && <code>{why.expression}</code>}
+          <Values values={why.values} />
+          {why.condition !== null && <Reason reason={why.condition} onPlace={onPlace} />}
+        </>
+      );
+  }
+}
+
+/** Places of the parts that are false or have no value. */
+export function failingPlaces(why: WhyJson): readonly string[] {
+  const inside = (reason: ReasonJson): readonly string[] =>
+    "truth" in reason ? (reason.truth === true ? [] : [reason.place]) : reason.parts.flatMap(inside);
+  switch (why.kind) {
+    case "property":
+      return inside(why.reason);
+    case "error":
+      return [why.place];
+    case "deadlock":
+    case "fair":
+      return why.actions.flatMap(({ reason }) => inside(reason));
+  }
+}
+
+function Disabled({ actions, onPlace }: { readonly actions: readonly DisabledJson[]; readonly onPlace: OnPlace }) {
+  return (
+    <ul class="reason">
+      {actions.map(({ action, reason }) => (
+        <li key={action}>
+          <details>
+            <summary>
+              <code>{action}</code> has no step
+            </summary>
+            <Reason reason={reason} onPlace={onPlace} />
+          </details>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+function Reason({ reason, onPlace }: { readonly reason: ReasonJson; readonly onPlace: OnPlace }) {
+  if ("truth" in reason) return <Leaf leaf={reason} onPlace={onPlace} />;
+  const { named, bound, others, parts } = reason;
+  const choice = bound.map(({ name, value }) => `${name} = ${value}`).join(", ");
+  const inside = (
+    <>
+      {choice !== "" && (
+        <p class="choice">
+          for {choice}
+          {others > 0 && ` (and ${others} more)`}
+        </p>
+      )}
+      <ul class="reason">
+        {[...parts]
+          .sort((a, b) => Number(isTrue(a)) - Number(isTrue(b)))
+          .map((part, i) => (
+            <li key={i}>
+              <Reason reason={part} onPlace={onPlace} />
+            </li>
+          ))}
+      </ul>
+    </>
+  );
+  if (named === null) return inside;
+  return (
+    <details open={!named.truth}>
+      <summary>
+        <Truth truth={named.truth} /> <code>{named.text}</code>
+      </summary>
+      {inside}
+    </details>
+  );
+}
+
+/** What holds is read last: it explains why the rest matters. */
+function isTrue(reason: ReasonJson): boolean {
+  return "truth" in reason ? reason.truth === true : reason.named?.truth === true;
+}
+
+function Leaf({ leaf, onPlace }: { readonly leaf: LeafJson; readonly onPlace: OnPlace }) {
+  const { text, truth, place, values, error, note } = leaf;
+  return (
+    <div class="leaf">
+      <Truth truth={truth} /> <code>{text}</code> <Place place={place} onPlace={onPlace} />
+      {note !== "" && <span class="note"> {note}</span>}
+      {error !== null && <p>{error}</p>}
+      {truth === true && values.length > 0 ? (
+        <details class="more">
+          <summary>values</summary>
+          <Values values={values} />
+        </details>
+      ) : (
+        <Values values={values} />
+      )}
+    </div>
+  );
+}
+
+function Truth({ truth }: { readonly truth: boolean | null }) {
+  if (truth === null) return <span class="truth fails">error</span>;
+  return <span class={`truth ${truth ? "holds" : "fails"}`}>{truth ? "true" : "false"}</span>;
+}
+
+function Values({ values }: { readonly values: LeafJson["values"] }) {
+  if (values.length === 0) return null;
+  return (
+    <ul class="values">
+      {values.map(({ text, value }) => (
+        <li key={text}>
+          <LongText text={`${text} = ${value}`} />
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+/** A text that is cut to its first line until somebody asks for it. */
+function LongText({ text }: { readonly text: string }) {
+  const mostCharacters = 110;
+  if (text.length <= mostCharacters) return <code>{text}</code>;
+  return (
+    <details>
+      <summary>
+        <code class="cut">{text.slice(0, mostCharacters)}…</code>
+      </summary>
+      <code>{text}</code>
+    </details>
+  );
+}
+
+function Place({ place, onPlace }: { readonly place: string; readonly onPlace: OnPlace }) {
+  const found = /([^/\\]+):(\d+):\d+$/.exec(place);
+  if (found === null) return null;
+  return (
+    <button type="button" class="place" data-place={place} onClick={() => onPlace(place)}>
+      {found[1]}:{found[2]}
+    </button>
+  );
+}

@@ -1,0 +1,23 @@
+import type { PagePlace, TracePage, WhyJson } from "../../../api/report/index.ts";
+import { type Trace, unpackTrace } from "../../../core/trace/index.ts";
+
+/** The behaviour on the screen. */
+export interface Shown {
+  readonly trace: Trace;
+  readonly finding: string;
+  readonly fails: boolean;
+  readonly why: WhyJson | null;
+  readonly places: readonly (readonly PagePlace[])[];
+  readonly aliases: TracePage["aliases"];
+}
+
+export function shownOf({ trace, finding, fails, why, places, aliases }: TracePage): Shown {
+  return { trace: unpackTrace(trace), finding, fails, why, places, aliases };
+}
+
+/** Which states of a place matter: the failure follows from the value that it has there. */
+export function matters(places: readonly PagePlace[] | undefined, variable: number, key: string | null): boolean {
+  return (places ?? []).some(
+    (place) => place.variable === variable && (key === null || place.keys.length === 0 || place.keys[0] === key),
+  );
+}

@@ -1,0 +1,113 @@
+import { useEffect, useMemo, useState } from "preact/hooks";
+import type { TracePage } from "../../../api/report/index.ts";
+import { sameState } from "../../../core/value/state-map.ts";
+import { changesAt, shorten, type Trace, type TraceState } from "../../../core/trace/index.ts";
+import type { Ask } from "../questions.ts";
+import type { Ends } from "./messages-of.ts";
+import { stepTitle } from "./step-title.ts";
+
+interface Props {
+  readonly ask: Ask;
+  /** The behaviour on the screen, and the state in it that is selected. */
+  readonly trace: Trace;
+  readonly at: number;
+  /** Whether the behaviour ends in an error, so that nobody wants to go on from there. */
+  readonly fails: boolean;
+  readonly ends: Ends | null;
+  /** Takes another step: the behaviour up to it. */
+  readonly onPath: (path: Trace) => void;
+}
+
+/** Steps of which more are found by filtering. */
+const mostListed = 60;
+
+/** Every step that the spec allows in place of the selected one, or after it. */
+export function WhatIf({ ask, trace, at, fails, ends, onPath }: Props) {
+  const isAtEnd = at === trace.states.length - 1;
+  const [wanted, setWanted] = useState<"instead" | "after" | null>(null);
+  const mode = wanted ?? (at > 0 && (fails || !isAtEnd) ? "instead" : "after");
+  const [filter, setFilter] = useState("");
+  const length = mode === "instead" ? at : at + 1;
+  const path = useMemo(() => ({ variables: trace.variables, states: trace.states.slice(0, length) }), [trace, length]);
+  const found = useNext(ask, path);
+  const options = typeof found === "string" ? [] : found.map((state) => ({ state, ...describe(path, state, ends) }));
+  const matching = options.filter(({ title, changes }) =>
+    `${title} ${changes.join(" ")}`.toLowerCase().includes(filter.toLowerCase()),
+  );
+  return (
+    <div class="what-if">
+      <p class="tools">
+        <select
+          aria-label="Which step to choose"
+          value={mode}
+          onChange={({ currentTarget }) => setWanted(currentTarget.value === "after" ? "after" : "instead")}
+        >
+          <option value="instead">
+            {at === 0
+              ? "Another initial state"
+              : `After state ${at}, instead of ${stepTitle(trace.states[at].action, at, ends)}`}
+          </option>
+          <option value="after">After state {at + 1}</option>
+        </select>
+        <input
+          type="search"
+          placeholder="Filter"
+          value={filter}
+          onInput={({ currentTarget }) => setFilter(currentTarget.value)}
+        />
+        {typeof found === "string" ? found : `${found.length} possible`}
+        {length < trace.states.length - 1 && "; the steps behind it are dropped"}
+      </p>
+      <ul class="options">
+        {matching.slice(0, mostListed).map(({ state, title, changes }, i) => (
+          <li key={i}>
+            <button type="button" onClick={() => onPath({ ...path, states: [...path.states, state] })}>
+              <strong>{title}</strong>
+              {isNextIn(trace, length, state) && " (this trace)"}
+              <small>{changes.join("\n")}</small>
+            </button>
+          </li>
+        ))}
+      </ul>
+      {matching.length > mostListed && <p class="nothing">{matching.length - mostListed} more: use the filter.</p>}
+    </div>
+  );
+}
+
+/** The states that can follow a path; a sentence until they are known, and where they cannot be listed. */
+function useNext(ask: Ask, path: Trace): readonly TraceState[] | string {
+  const [found, setFound] = useState<{ readonly path: Trace; readonly states: readonly TraceState[] | string }>();
+  useEffect(() => {
+    ask("next", path).then(
+      (states) => setFound({ path, states }),
+      (error: Error) => setFound({ path, states: `The steps cannot be listed: ${error.message}` }),
+    );
+  }, [ask, path]);
+  return found?.path === path ? found.states : "Looking for steps…";
+}
+
+function isNextIn({ states }: Trace, index: number, { values }: TraceState): boolean {
+  return index < states.length && sameState(states[index].values, values);
+}
+
+function describe(path: Trace, state: TraceState, ends: Ends | null) {
+  const at = path.states.length;
+  const trace = { ...path, states: [...path.states, state] };
+  const lines =
+    at === 0
+      ? path.variables.map((name, v) => `${name} = ${shorten(state.values[v], 80)}`)
+      : changesAt(trace, at, 90).flatMap((change) => change.lines.slice(0, 2));
+  return {
+    title: stepTitle(state.action, at, ends),
+    changes: lines.length === 0 ? ["changes nothing"] : lines.slice(0, 6),
+  };
+}
+
+/** Steps that the search for the rest of a behaviour goes beyond the length of the counterexample. */
+const further = 4;
+
+/** The rest of a behaviour to the same violation, or a sentence that says that there is none. */
+export function complete(ask: Ask, path: Trace, goal: Trace): Promise<TracePage | string> {
+  const length = Math.max(1, goal.states.length - path.states.length) + further;
+  return ask("complete", { path, goal, length });
+}

@@ -1,0 +1,87 @@
+import { createLevelled, EvaluationError, type Levelled, Sampler, truthOf } from "../../eval/explicit/index.ts";
+import type { Expr, NamedExpr, Problem } from "../../core/ir/ir.ts";
+import type { TraceState } from "../../core/trace/trace.ts";
+import { domainList, isFunction, rangeList, type Value } from "../../core/value/index.ts";
+import { metered, spend, ticks, tuning } from "../../runtime/index.ts";
+
+type State = readonly Value[];
+
+/** The result of an evaluation, or an error of the spec; undefined where the explicit evaluator cannot tell. */
+export type Probed<T> = T | EvaluationError | undefined;
+
+/** Errors that both evaluators must report: a function outside its domain, a missing field, a sequence operator out of
+ *  range, CHOOSE or CASE without a match, division by zero, Assert, an unassigned variable. Others may be limits of
+ *  enumeration, or depend on the order in which elements of different kinds are compared. */
+const definiteErrors: ReadonlySet<string> = new Set("E501 E503 E504 E505 E506 E507 E515 E516 E520".split(" "));
+
+/** Thrown to end a search at its first state. */
+const enough = new Error("one state is enough");
+
+/** The explicit evaluator with random choices, on a counted budget. `level` is the value of TLCGet("level"). */
+export class Probe {
+  readonly sampler = new Sampler(1);
+  readonly levelled: Levelled;
+  #ticksLeft: number = tuning.crossCheck.ticks;
+  readonly #tooCostly = new Set<Expr>();
+
+  constructor({ program, checkDeadlock }: Problem) {
+    this.levelled = createLevelled(program, { sampler: this.sampler, deadlock: checkDeadlock });
+  }
+
+  /** Runs an evaluation of `expr`. An expression that has exceeded its budget is not evaluated again. */
+  attempt<T>(expr: Expr, run: () => T | EvaluationError): Probed<T> {
+    if (this.#ticksLeft <= 0 || this.#tooCostly.has(expr)) return undefined;
+    const { result, ticks } = metered(tuning.crossCheck.ticksAtOnce, () => {
+      try {
+        return run();
+      } catch (error) {
+        if (error instanceof EvaluationError) return error;
+        throw error;
+      }
+    });
+    this.#ticksLeft -= ticks;
+    if (result === undefined) this.#tooCostly.add(expr);
+    return result instanceof EvaluationError && !definiteErrors.has(result.diagnostic.code) ? undefined : result;
+  }
+
+  /** Evaluates a predicate in a state, or on the step to `next`. */
+  truth(predicate: NamedExpr, level: number, state: State, next: State | null = null): Probed<boolean> {
+    this.levelled.atLevel(level);
+    return this.attempt(predicate.expr, () => truthOf(this.levelled.evaluator, predicate, state, next));
+  }
+
+  /** Returns a random successor of `state`, or without one a random initial state; null if there certainly is no such state. */
+  successor(action: Expr, level: number, state: State | null): Probed<TraceState | null> {
+    const { evaluator, atLevel } = this.levelled;
+    const { sampledSets } = this.sampler;
+    let found: TraceState | null = null;
+    const visit = (values: State, label: number): never => {
+      values.forEach(spendSize);
+      const { name, span } = evaluator.labels[label];
+      found = { values: values.slice(), action: state === null ? null : { name, span, arguments: [] } };
+      throw enough;
+    };
+    atLevel(level);
+    const result = this.attempt(action, () => {
+      try {
+        if (state === null) evaluator.visitInitial(action, visit);
+        else evaluator.visitSuccessors(action, state, visit);
+      } catch (error) {
+        if (error !== enough) throw error;
+      }
+      return found;
+    });
+    return result === null && this.sampler.sampledSets > sampledSets ? undefined : result;
+  }
+}
+
+/** A value that doubles with each step costs one tick to make, so its size is charged too. */
+function spendSize(value: Value): void {
+  const size =
+    typeof value === "bigint" ? value.toString(32).length : typeof value === "string" ? 1 + (value.length >> 5) : 1;
+  spend(size * ticks.explicitStep);
+  if (typeof value !== "object") return;
+  if (value.kind === "set") value.elements.forEach(spendSize);
+  if (value.kind === "function") domainList(value).forEach(spendSize);
+  if (isFunction(value)) rangeList(value).forEach(spendSize);
+}

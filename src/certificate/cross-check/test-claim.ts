@@ -1,0 +1,68 @@
+import { EvaluationError } from "../../eval/explicit/index.ts";
+import { checksOf } from "../../core/ir/checks-of.ts";
+import type { Check, NamedExpr, Problem } from "../../core/ir/ir.ts";
+import type { Trace } from "../../core/trace/trace.ts";
+import { keyOf } from "../../eval/problem/named-actions.ts";
+import type { Untaken } from "../../eval/verdict/untaken.ts";
+import { Disagreement } from "./disagreement.ts";
+import { Probe } from "./probe.ts";
+import { type Sample, statesWithin, type Walk } from "./sample.ts";
+import { testLassos } from "./test-lassos.ts";
+
+/** The parts of a "no error" beyond the safety checks of its problem. */
+export interface Claim {
+  /** Temporal properties that hold, by name. */
+  readonly temporal?: readonly string[] | undefined;
+  /** Actions that are never taken. */
+  readonly untaken?: readonly Untaken[] | undefined;
+  /** No behaviour has more steps. */
+  readonly maxSteps?: number;
+}
+
+/** Throws `Disagreement` if a sampled behaviour has an error that `problem` asks about, or contradicts the claim.
+ *  Precondition: no walk is longer than the bound of the result. */
+export function testClaim(problem: Problem, sample: Sample, claim: Claim): void {
+  const { temporal = [], untaken = [], maxSteps = Infinity } = claim;
+  const probe = new Probe(problem);
+  for (const walk of sample.walks) {
+    testChecks(probe, checksOf(problem, "required"), walk);
+    if (walk.end instanceof EvaluationError) throw new Disagreement(walk.end.message, walk);
+    if (walk.end === "deadlock" && problem.checkDeadlock) throw new Disagreement("a deadlock is reachable", walk);
+    if (walk.states.length - 1 > maxSteps) throw new Disagreement("a behaviour goes on after the search ended", walk);
+    for (const action of untaken) testUntaken(action, walk);
+  }
+  for (const property of problem.liveness) if (temporal.includes(property.name)) testLassos(problem, sample, property);
+}
+
+/** Throws `Disagreement` if an inductive invariant is false in a sampled state within the constraints. */
+export function testInvariant(problem: Problem, sample: Sample, invariant: NamedExpr): void {
+  const probe = new Probe(problem);
+  const check: Check = { ...invariant, role: "required", about: "state" };
+  for (const walk of sample.walks) testChecks(probe, [check], { ...walk, states: statesWithin(walk) });
+}
+
+/** Whether all assumptions evaluate to TRUE within the budget of the cross-check. */
+export function assumptionsHold(problem: Problem): boolean {
+  const probe = new Probe(problem);
+  const { evaluator } = probe.levelled;
+  return problem.program.assumptions.every(({ expr }) => probe.attempt(expr, () => evaluator.constant(expr)) === true);
+}
+
+function testChecks(probe: Probe, checks: readonly Check[], { variables, states }: Trace): void {
+  for (const [i, { values }] of states.entries())
+    for (const check of checks) {
+      if (check.about === (i === 0 ? "step" : "initial state")) continue;
+      const truth =
+        check.about === "step"
+          ? probe.truth(check, i, states[i - 1].values, values)
+          : probe.truth(check, i + 1, values);
+      if (truth === true || truth === undefined) continue;
+      const reason = truth === false ? `${check.name} is violated` : `in ${check.name}, ${truth.message}`;
+      throw new Disagreement(reason, { variables, states: states.slice(0, i + 1) });
+    }
+}
+
+function testUntaken(action: Untaken, walk: Walk): void {
+  const step = statesWithin(walk).findIndex((s) => s.action !== null && keyOf(s.action) === keyOf(action));
+  if (step >= 0 && step <= (action.steps ?? Infinity)) throw new Disagreement(`${action.name} is taken`, walk);
+}

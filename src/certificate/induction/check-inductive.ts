@@ -1,0 +1,172 @@
+import { deadlineIn, linkedSignal, stopwatch, workwatch } from "../../runtime/index.ts";
+import { invariant } from "../../base/invariant.ts";
+import { isEncodingName } from "../../../encodings/index.ts";
+import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
+import { createSolver, isProgram, isSolverName, Lanes, LemmaLog, type Solver } from "../../solver/index.ts";
+import { fewUnfoldings, isUnsupported } from "../../eval/symbolic/index.ts";
+import { createMachine } from "../../eval/unrolling/create-machine.ts";
+import { type Disagreement, type Sample, testInvariant } from "../cross-check/index.ts";
+import type { NamedAction } from "../../eval/problem/named-actions.ts";
+import type { Reporter } from "../../eval/verdict/report.ts";
+import { Induction, type InductionContext } from "./induction.ts";
+import { type Obligation, type Share, undecided } from "./obligation.ts";
+import type { Profiler } from "../../core/profile/index.ts";
+
+export interface InductOptions {
+  /** The candidate for an inductive invariant; it also says what states there are (`x \in S` for each variable). */
+  readonly candidate: NamedExpr;
+  /** What is known of the constants; the candidate may rely on it. */
+  readonly constantInit?: NamedExpr;
+  /** Measures what expressions cost; absent: nothing does. */
+  readonly profiler?: Profiler;
+  /** What the candidate has to imply. */
+  readonly safety: readonly NamedExpr[];
+  /** Ask also for what bounded checking looks for beyond invariants: action properties and deadlock. */
+  readonly complete: boolean;
+  /** Ask for each action by itself; else for Next as a whole. */
+  readonly perAction: boolean;
+  /** k of k-induction, at least 1: the candidate is assumed in so many states in a row. */
+  readonly length: number;
+  /** Counterexamples wanted for each obligation, at least 1. */
+  readonly maxErrors: number;
+  /** Takes each obligation that fails, while the others are still open. */
+  readonly onFailed?: (obligation: Obligation) => void;
+  readonly view: NamedExpr | null;
+  readonly solver: string;
+  /** "auto" is "mixed": bits, and integers of the solver where a range has no end. */
+  readonly encoding: string;
+  readonly timeoutSeconds: number | null;
+  readonly signal: AbortSignal;
+  /** Where recursion may go on forever, cut it short, and show that no state of the candidate goes so far. An obligation that
+   *  holds then counts only together with all others. Absent: false. */
+  readonly unfolds?: boolean;
+  /** Check a proof of each answer "unsat" of our own core. Absent: false. */
+  readonly isProving?: boolean;
+  /** Threads that answer obligations, beside the one that writes them; absent: 1. */
+  readonly workers?: number;
+  /** For so many work seconds one thread works alone; absent: 0. */
+  readonly secondsAlone?: number;
+  /** Decides these obligations only; absent: all. */
+  readonly share?: Share;
+  /** Real behaviours: if all obligations hold, the candidate must hold in them and the encoding must admit them. */
+  readonly sample?: Sample | undefined;
+}
+
+export interface InductReport {
+  /** In the order of the three parts; never empty. The same for any number of threads. */
+  readonly obligations: readonly Obligation[];
+  /** All obligations hold: the candidate (and what it implies) holds in every reachable state. */
+  readonly proved: boolean;
+  /** With `perAction`: whether there is an initial state, and the actions that no state of the candidate allows. */
+  readonly hasInitialState: boolean;
+  readonly impossible: readonly NamedAction[];
+  readonly solver: string;
+  readonly stats: { readonly solverSeconds: number; readonly terms: number };
+}
+
+/** Checks that a predicate is an inductive invariant: Init => P, P /\ Next => P', P => Safety, the second one for each
+ *  conjunct and action; and that Next, CONSTRAINT and ACTION_CONSTRAINT can be evaluated wherever P holds, since what
+ *  cannot be evaluated says nothing about successors. */
+export async function checkInductive(
+  problem: Problem,
+  options: InductOptions,
+  reporter: Reporter,
+): Promise<InductReport> {
+  invariant(
+    options.length >= 1 && options.maxErrors >= 1,
+    "k-induction assumes at least one state, and an obligation has at least one counterexample",
+  );
+  const clocks = { elapsed: stopwatch(), deadline: deadlineIn(options.timeoutSeconds) };
+  const refused = new AbortController();
+  const signal = linkedSignal(options.signal, refused.signal);
+  const report = await checkWithin(problem, { ...options, signal }, reporter, clocks, Infinity, () => {
+    if (options.unfolds === true) refused.abort();
+  });
+  return refused.signal.aborted ? checkWithin(problem, options, reporter, clocks, fewUnfoldings) : report;
+}
+
+/** All parts have the same limit of `unfoldings`: one of them shows for all that no state needs more. `tooDeep` is called
+ *  where a part ends because operators are nested too deep. */
+async function checkWithin(
+  problem: Problem,
+  options: InductOptions,
+  reporter: Reporter,
+  clocks: Pick<InductionContext, "elapsed" | "deadline">,
+  unfoldings: number,
+  tooDeep: () => void = () => {},
+): Promise<InductReport> {
+  const encoding = options.encoding === "auto" ? "mixed" : options.encoding;
+  const solverName = options.solver;
+  invariant(isEncodingName(encoding) && isSolverName(solverName), "encoding and solver are among the known ones");
+  // a profile is of one thing at a time
+  const size = options.profiler === undefined ? (options.workers ?? 1) : 1;
+  const worked = workwatch();
+  const run = async <T>(kind: Obligation["kind"], part: (induction: Induction) => Promise<T>): Promise<Part<T>> => {
+    const machine = createMachine(problem.program, encoding, { unfoldings }, options.profiler ?? null);
+    const { terms } = machine.m;
+    const shared = { isProving: options.isProving, lemmas: size === 1 ? undefined : new LemmaLog() };
+    const solvers = new Lanes(await createSolver(solverName, terms, shared), {
+      size,
+      secondsAlone: (options.secondsAlone ?? 0) - worked(),
+      // the witness hears nothing of the others: its models would depend on their number
+      more: (isApart): Promise<Solver> => createSolver(solverName, terms, isApart ? { isApart, ...shared } : {}),
+    });
+    const induction = new Induction({ problem, machine, solvers, options, reporter, ...clocks });
+    const { obligations } = induction;
+    let result: T | null = null;
+    try {
+      result = await part(induction);
+    } catch (error) {
+      if (!isUnsupported(error)) throw error;
+      if (machine.isTooDeep) tooDeep();
+      await induction.settle();
+      const question = { kind, conjunct: options.candidate, action: null, steps: 0 };
+      obligations.push({ ...question, ...undecided, reason: error.message });
+    } finally {
+      solvers.dispose();
+    }
+    return {
+      result,
+      obligations,
+      lost: induction.lost,
+      solver: solvers.name,
+      seconds: solvers.seconds,
+      terms: machine.m.terms.size,
+    };
+  };
+  const parts = [
+    await run("initiation", (induction) => induction.initiation()),
+    await run("consecution", (induction) => induction.consecution()),
+    await run("safety", (induction) => induction.safety()),
+  ] as const;
+  const obligations = parts.flatMap((part) => part.obligations);
+  invariant(obligations.length > 0, "an induction proof has obligations");
+  const proved = obligations.every((o) => o.answer === "holds");
+  if (proved && options.sample !== undefined) {
+    testInvariant(problem, options.sample, options.candidate);
+    for (const { lost } of parts) if (lost !== null) throw lost;
+  }
+  return {
+    obligations,
+    proved,
+    hasInitialState: parts[0].result ?? true,
+    impossible: parts[1].result ?? [],
+    // one answer without a second one is enough
+    solver: parts.map(({ solver }) => solver).find(isProgram) ?? parts[parts.length - 1].solver,
+    stats: {
+      solverSeconds: parts.reduce((sum, { seconds }) => sum + seconds, 0),
+      terms: parts.reduce((sum, { terms }) => sum + terms, 0),
+    },
+  };
+}
+
+/** What a part of an induction proof has found. */
+interface Part<T> {
+  /** Null where something is not supported. */
+  readonly result: T | null;
+  readonly lost: Disagreement | null;
+  readonly obligations: readonly Obligation[];
+  readonly solver: string;
+  readonly seconds: number;
+  readonly terms: number;
+}

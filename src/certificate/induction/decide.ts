@@ -1,0 +1,55 @@
+import { stopwatch } from "../../runtime/index.ts";
+import type { Lanes } from "../../solver/lanes.ts";
+import type { Answer, CheckLimits, Solver } from "../../solver/solver.ts";
+import type { Term } from "../../solver/term/term-table.ts";
+
+/** Asks whether all of `bad` can be true at once. */
+export interface Claim {
+  readonly bad: readonly Term[];
+  /** Ways to take it apart, the best one first. Where all of `bad` are true, all terms of one part are, too. */
+  readonly splits: readonly (readonly (readonly Term[])[])[];
+}
+
+export interface Decided {
+  readonly answer: Answer;
+  readonly seconds: number;
+}
+
+/** Conflicts after which a question is taken apart. Many small ones take less time than a large one: each depends on a few
+ *  variables only, and several solvers share them. Z3 takes no notice: parts took it up to twice as long as the whole. */
+const patience = 300;
+
+/** Decides claims side by side, and those that take long part by part. `check` asks a solver for all of these terms. */
+export async function decide<C extends Claim>(
+  claims: readonly C[],
+  solvers: Lanes,
+  check: (claim: C, terms: readonly Term[], solver: Solver, limits: CheckLimits) => Promise<Answer>,
+): Promise<ReadonlyMap<C, Decided>> {
+  const known = new Map<C, Decided>(claims.map((c) => [c, { answer: { kind: "unsat", core: [] }, seconds: 0 }]));
+  let open = claims.map((claim) => ({ claim, terms: claim.bad, splits: claim.splits }));
+  while (open.length > 0) {
+    const parts: typeof open = [];
+    await solvers.each(open, async ({ claim, terms, splits: [split, ...splits] }, solver, limits) => {
+      if (known.get(claim)?.answer.kind === "sat") return;
+      const elapsed = stopwatch();
+      const answer = await check(
+        claim,
+        terms,
+        solver,
+        split === undefined ? limits : { ...limits, conflicts: patience },
+      );
+      const isOpen = split !== undefined && answer.kind === "unknown" && answer.reason === "timeout";
+      if (isOpen) parts.push(...split.map((part) => ({ claim, terms: [...part, ...terms], splits })));
+      const before = known.get(claim) ?? { answer, seconds: 0 };
+      known.set(claim, {
+        answer: isOpen || weight[answer.kind] < weight[before.answer.kind] ? before.answer : answer,
+        seconds: before.seconds + elapsed(),
+      });
+    });
+    open = parts;
+  }
+  return known;
+}
+
+/** The answer to a claim is that of the part with the largest weight. */
+const weight: Readonly<Record<Answer["kind"], number>> = { unsat: 0, unknown: 1, sat: 2 };

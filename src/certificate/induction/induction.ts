@@ -1,0 +1,441 @@
+import type { Deadline } from "../../runtime/index.ts";
+import { invariant } from "../../base/invariant.ts";
+import { checksOf } from "../../core/ir/checks-of.ts";
+import type { Check, NamedExpr, Problem } from "../../core/ir/ir.ts";
+import type { Wrong } from "../../core/ir/wrong.ts";
+import type { Lanes } from "../../solver/lanes.ts";
+import { knowsIntegers } from "../../solver/names.ts";
+import { type Answer, type CheckLimits, type Solver, timeLimitOf } from "../../solver/solver.ts";
+import {
+  type Machine,
+  type StateSym,
+  type Step,
+  decodeState,
+  endless as mayBeEndless,
+  initialStep,
+  nextStep,
+  type Target,
+  expansionTargets,
+  predicate,
+  restrictions,
+  stepTargets,
+} from "../../eval/symbolic/index.ts";
+import { disjuncts } from "../../solver/term/disjuncts.ts";
+import { FALSE, TRUE, type Term, not } from "../../solver/term/term-table.ts";
+import type { Trace } from "../../core/trace/trace.ts";
+import type { Assignment } from "../../../encodings/integer-encoding.ts";
+import { differs } from "../../eval/unrolling/differs.ts";
+import { confirm } from "../../eval/verdict/confirm.ts";
+import { coveringPaths, type Disagreement, lostPath, pathsIn } from "../cross-check/index.ts";
+import { type NamedAction, namedActions } from "../../eval/problem/named-actions.ts";
+import type { Reporter } from "../../eval/verdict/report.ts";
+import { splitConjuncts } from "../../eval/problem/split-conjuncts.ts";
+import type { Verdict } from "../../eval/verdict/verdict.ts";
+import { candidateStates } from "./candidate-states.ts";
+import type { InductOptions } from "./check-inductive.ts";
+import { type Claim, decide } from "./decide.ts";
+import { type Obligation, type Question, describe, leftToOthers, undecided } from "./obligation.ts";
+
+/** What the parts of an induction proof work with. */
+export interface InductionContext {
+  readonly problem: Problem;
+  readonly machine: Machine;
+  readonly solvers: Lanes;
+  readonly options: InductOptions;
+  readonly reporter: Reporter;
+  /** Both are of the whole proof. */
+  readonly elapsed: () => number;
+  readonly deadline: Deadline;
+}
+
+/** When a conjunct does not hold: it is false, or cannot be evaluated although all conjuncts before it are true. */
+interface Broken {
+  readonly conjunct: NamedExpr;
+  readonly wrong: Term;
+  /** The part of `wrong` where evaluating it may not end. */
+  readonly endless: Term;
+  readonly false: Term;
+  /** Parts of that: \A x \in S : P(x) is false for one of the elements. */
+  readonly cases: Split;
+}
+
+type Split = Claim["splits"][number];
+
+/** Parts that an obligation may have in each split. */
+const mostParts = 200;
+
+/** When an action is taken, and the ways to take it: with other arguments, or from another place in the spec. */
+interface Taken {
+  readonly guard: Term;
+  readonly ways: Split;
+}
+
+const excluded: Answer = { kind: "unsat", core: [FALSE] };
+
+/** An obligation that is not decided; it fails where all of `bad` hold. */
+interface Asked extends Claim {
+  readonly question: Question;
+  readonly claimOf: (model: Assignment) => Wrong;
+  /** Where it fails because an evaluation may not end. */
+  readonly endless: Term;
+  /** The problem whose states and steps a counterexample consists of. */
+  readonly problem: Problem;
+}
+
+/** One of the three parts of an induction proof, over the terms of one machine. Obligations are collected for as long as
+ *  nothing more is asserted, and then answered side by side. NOTE(witness): which of them a solver has seen before
+ *  depends on the number of threads, and so does the model that it finds. So counterexamples come from a solver of their own, which is
+ *  asked for nothing else, in the order of the obligations. */
+export class Induction {
+  /** In the order in which they were asked. */
+  readonly obligations: Obligation[] = [];
+  /** A sampled path that the encoding excludes; that is expected where the candidate is not an invariant. */
+  lost: Disagreement | null = null;
+  readonly #cx: InductionContext;
+  readonly #steps: Step[] = [];
+  #open: Asked[] = [];
+  #asked = 0;
+
+  constructor(context: InductionContext) {
+    this.#cx = context;
+  }
+
+  /** Init => P, and in k-induction also P after each of the first k - 1 steps. False where there is no initial state. */
+  async initiation(): Promise<boolean> {
+    const { problem, machine, options } = this.#cx;
+    invariant(
+      problem.init !== null && problem.next !== null,
+      "there is an initial predicate and a next-state relation",
+    );
+    const initial = initialStep(machine, problem.init);
+    await this.#assert(initial.inputs);
+    // where Init cannot be evaluated, `initial` says nothing about the initial states
+    for (const target of expansionTargets(machine, problem, initial, true)) {
+      const conjunct = { ...options.candidate, name: "Init can be evaluated" };
+      this.#excludeOne({ kind: "initiation", conjunct, action: null, steps: 0 }, target, problem);
+    }
+    await this.#append(initial);
+    const isPossible = !options.perAction || (await this.#check([])).kind !== "unsat";
+    for (let k = 0; ; k++) {
+      const asked = { kind: "initiation", action: null, steps: k } as const;
+      for (const broken of this.#broken(options.candidate))
+        this.#ask({ ...asked, conjunct: broken.conjunct }, broken, [], problem);
+      if (k === options.length - 1) break;
+      const before = this.#last();
+      await this.#within(before, null);
+      await this.#append(nextStep(machine, problem.next, before));
+      this.#checkStep(before, problem); // consecution covers only the steps from the k-th on
+      await this.#within(before, this.#last());
+    }
+    await this.settle();
+    await this.#crossCheck("initial");
+    return isPossible;
+  }
+
+  /** P /\ Next => P', with P in as many states as k says. Comes back with the actions that no state of P allows, where
+   *  each action is looked at by itself. */
+  async consecution(): Promise<readonly NamedAction[]> {
+    const { problem, machine, options } = this.#cx;
+    invariant(problem.next !== null, "there is a next-state relation");
+    await this.#appendCandidate();
+    for (let k = 1; ; k++) {
+      const before = this.#last();
+      this.#exclude(restrictions(machine, problem, before, null).targets);
+      await this.#within(before, null);
+      await this.#append(nextStep(machine, problem.next, before));
+      this.#exclude(restrictions(machine, problem, before, this.#last()).targets);
+      if (k === options.length) break;
+      await this.#within(before, this.#last());
+      await this.#assert(
+        this.#broken(options.candidate).map(({ wrong, false: fails }) => not(machine.m.terms.or(wrong, fails))),
+      );
+    }
+    const before = this.#steps[this.#steps.length - 2].state;
+    this.#checkStep(before, this.#fromCandidate());
+    await this.#within(before, this.#last());
+    const possible = options.perAction ? await this.#actions() : new Map<string, Taken>();
+    const actions = options.perAction ? [...possible] : [[null, { guard: TRUE, ways: [] }] as const];
+    for (const broken of this.#broken(options.candidate)) {
+      for (const [action, { guard, ways }] of actions) {
+        const question: Question = { kind: "consecution", conjunct: broken.conjunct, action, steps: 0 };
+        this.#ask(question, broken, guard === TRUE ? [] : [guard], this.#fromCandidate(), ways);
+      }
+    }
+    await this.settle();
+    await this.#crossCheck("anywhere");
+    if (!options.perAction || (options.share?.rest ?? 0) > 0) return []; // another job looks at the actions
+    const impossible: NamedAction[] = [];
+    for (const action of namedActions(problem.program, problem.next)) {
+      const guard = possible.get(action.name)?.guard ?? FALSE;
+      if (guard === FALSE || (await this.#check([guard])).kind === "unsat") impossible.push(action);
+    }
+    return impossible;
+  }
+
+  /** P => Safety, and from P the next-state relation can be evaluated. */
+  async safety(): Promise<void> {
+    const { problem, machine, options } = this.#cx;
+    invariant(problem.next !== null, "there is a next-state relation");
+    await this.#appendCandidate();
+    for (const property of options.safety) {
+      for (const broken of this.#broken(property)) {
+        this.#ask(
+          { kind: "safety", conjunct: broken.conjunct, action: null, steps: 0 },
+          broken,
+          [],
+          this.#fromCandidate(),
+        );
+      }
+    }
+    // the step from these states is not asserted: a deadlock is a state without one
+    const state = this.#last();
+    await this.#within(state, null);
+    const expansion = nextStep(machine, problem.next, state);
+    await this.#assert(expansion.inputs);
+    this.#exclude(expansionTargets(machine, problem, expansion, !options.complete));
+    await this.settle();
+  }
+
+  async #crossCheck(from: "initial" | "anywhere"): Promise<void> {
+    const { machine, options, solvers } = this.#cx;
+    if (options.sample === undefined || this.obligations.some((o) => o.answer !== "holds")) return;
+    const states = this.#steps.map((s) => s.state);
+    this.lost = await lostPath(
+      { machine, states, hasIntegers: knowsIntegers(solvers.name), check: (...query) => solvers.check(...query) },
+      coveringPaths(pathsIn(options.sample, states.length, from)),
+    );
+  }
+
+  /** A state that is reached by a step outside of ACTION_CONSTRAINT is checked, but goes no further: P need not hold
+   *  there, Safety has to. Action properties have to hold of every step. `from`: the problem that replays the steps. */
+  #checkStep(before: StateSym, from: Problem): void {
+    const { problem, machine, options } = this.#cx;
+    if (options.complete) this.#exclude(stepTargets(machine, problem, before, this.#last()), from);
+    for (const constraint of checksOf(problem, "restriction", "step")) {
+      const { holds } = predicate(machine, constraint.expr, before, this.#last());
+      if (holds === TRUE) continue;
+      for (const property of options.safety) {
+        for (const broken of this.#broken(property)) {
+          const question: Question = {
+            kind: "consecution",
+            conjunct: broken.conjunct,
+            action: `~${constraint.name}`,
+            steps: 0,
+          };
+          this.#ask(question, broken, [not(holds)], from);
+        }
+      }
+    }
+  }
+
+  /** Goes on only within the restrictions on a state, or on a step. */
+  #within(state: StateSym, next: StateSym | null): Promise<void> {
+    const { machine, problem } = this.#cx;
+    return this.#assert(restrictions(machine, problem, state, next).holds);
+  }
+
+  /** What was asked so far is answered without these terms. */
+  async #assert(terms: readonly Term[]): Promise<void> {
+    await this.settle();
+    for (const t of terms) this.#cx.solvers.assert(t);
+  }
+
+  /** A target of bounded checking as an obligation: nothing that is asserted so far makes it true. */
+  #exclude(targets: readonly Target[], from: Problem = this.#fromCandidate()): void {
+    for (const target of targets)
+      this.#excludeOne(
+        { kind: "safety", conjunct: this.#conjunctOf(target.claim), action: null, steps: 0 },
+        target,
+        from,
+      );
+  }
+
+  #excludeOne(question: Question, { claim, term, endless = FALSE }: Target, problem: Problem): void {
+    this.#open.push({ question, bad: [term], splits: [], claimOf: () => claim, endless, problem });
+  }
+
+  #conjunctOf(claim: Wrong): NamedExpr {
+    const { candidate } = this.#cx.options;
+    if (claim.kind === "deadlock") return { ...candidate, name: "there is a successor" };
+    if (claim.kind !== "evaluation-error") return claim.check;
+    return { ...(claim.check ?? candidate), name: `${claim.check?.name ?? "Next"} can be evaluated` };
+  }
+
+  /** All states that the candidate allows. */
+  async #appendCandidate(): Promise<void> {
+    const { step, holds } = candidateStates(this.#cx.machine, this.#assumed());
+    await this.#append(step);
+    await this.#assert(holds);
+  }
+
+  /** The candidate with what is known of the constants. */
+  #assumed(): NamedExpr {
+    const { candidate, constantInit } = this.#cx.options;
+    if (constantInit === undefined) return candidate;
+    return { ...candidate, expr: { kind: "and", items: [constantInit.expr, candidate.expr], span: candidate.span } };
+  }
+
+  #fromCandidate(): Problem {
+    return { ...this.#cx.problem, init: this.#assumed().expr };
+  }
+
+  async #append(step: Step): Promise<void> {
+    await this.#assert([...step.inputs, step.taken]);
+    this.#steps.push(step);
+  }
+
+  #last(): StateSym {
+    return this.#steps[this.#steps.length - 1].state;
+  }
+
+  /** The conjuncts of a predicate in the last state. Each is looked at by itself, so that all that break are found. */
+  #broken(p: NamedExpr): readonly Broken[] {
+    const { terms } = this.#cx.machine.m;
+    let before: Term = TRUE;
+    return splitConjuncts(this.#cx.machine.program, p).map((conjunct) => {
+      const { holds, fails, endless } = predicate(this.#cx.machine, conjunct.expr, this.#last(), null);
+      const wrong = terms.and(fails, before);
+      before = terms.all([before, holds, not(fails)]);
+      return {
+        conjunct,
+        wrong,
+        endless,
+        false: terms.and(not(holds), not(fails)),
+        cases: [[wrong], ...this.#grouped(disjuncts(terms, not(holds))).map((t) => [t, not(fails)])],
+      };
+    });
+  }
+
+  /** The last step's selectors by the name of the action. Together they cover every step: what no label covers, if
+   *  there is such a step, counts as Next. */
+  async #actions(): Promise<ReadonlyMap<string, Taken>> {
+    const { terms } = this.#cx.machine.m;
+    const last = this.#steps[this.#steps.length - 1];
+    const guards = new Map<string, Term[]>();
+    const add = (name: string, guard: Term): void => {
+      const list = guards.get(name);
+      if (list === undefined) guards.set(name, [guard]);
+      else list.push(guard);
+    };
+    for (const { guard, value } of last.labels) add(value?.name ?? "Next", guard);
+    const rest = terms.and(last.taken, not(terms.any([...guards.values()].flat())));
+    if (rest !== FALSE && (await this.#check([rest])).kind !== "unsat") add("Next", rest);
+    return new Map(
+      [...guards].map(([name, list]) => [name, { guard: terms.any(list), ways: this.#grouped(list).map((t) => [t]) }]),
+    );
+  }
+
+  /** The terms, or as many disjunctions of them as a split may have parts. */
+  #grouped(terms: readonly Term[]): readonly Term[] {
+    const size = Math.ceil(terms.length / mostParts);
+    if (size <= 1) return terms;
+    return Array.from({ length: Math.ceil(terms.length / size) }, (_, i) =>
+      this.#cx.machine.m.terms.any(terms.slice(i * size, (i + 1) * size)),
+    );
+  }
+
+  #ask(question: Question, broken: Broken, where: readonly Term[], problem: Problem, ways: Split = []): void {
+    const { conjunct, wrong, endless, cases } = broken;
+    const check: Check = { ...conjunct, role: "required", about: "state" };
+    const claimOf = (model: Assignment): Wrong => ({
+      kind: model.truth(wrong) ? "evaluation-error" : "violated",
+      check,
+    });
+    const bad = [...where, this.#cx.machine.m.terms.or(wrong, broken.false)];
+    const splits = [cases, ways].filter((parts) => parts.length > 1);
+    this.#open.push({ question, bad, splits, claimOf, endless, problem });
+  }
+
+  /** Decides what was asked and is not decided. */
+  async settle(): Promise<void> {
+    const asked = this.#open;
+    this.#open = [];
+    if (asked.length === 0) return;
+    const { machine, options, reporter, solvers, elapsed } = this.#cx;
+    const { share = { rest: 0, of: 1 } } = options;
+    const own = asked.filter((_, i) => (this.#asked + i) % share.of === share.rest);
+    this.#asked += asked.length;
+    const answers = await decide(own, solvers, async ({ question }, terms, solver, limits) => {
+      if (terms.includes(FALSE)) return excluded;
+      reporter.step({
+        depth: this.#steps.length - 1,
+        seconds: elapsed(),
+        terms: machine.m.terms.size,
+        phase: describe(question, options.candidate.name),
+        solver: solver.name,
+      });
+      return this.#check(terms, solver, limits);
+    });
+    for (const one of asked) {
+      const found = answers.get(one);
+      if (found === undefined) {
+        this.obligations.push({ ...one.question, ...undecided, reason: leftToOthers });
+        continue;
+      }
+      const { answer, seconds } = found;
+      const decided: Omit<Obligation, "seconds"> =
+        answer.kind === "sat"
+          ? await this.#refute(one)
+          : {
+              ...one.question,
+              answer: answer.kind === "unsat" ? "holds" : "unknown",
+              counterexamples: [],
+              reason: answer.kind === "unsat" ? null : (answer.detail ?? answer.reason),
+            };
+      this.obligations.push({ ...decided, seconds });
+      if (decided.answer === "fails") options.onFailed?.({ ...decided, seconds });
+    }
+  }
+
+  /** An obligation that fails, with counterexamples, all of them confirmed. See NOTE(witness). */
+  async #refute({ question, bad, claimOf, endless, problem }: Asked): Promise<Omit<Obligation, "seconds">> {
+    const { machine, options, solvers } = this.#cx;
+    const witness = await solvers.witness();
+    const counterexamples: Verdict[] = [];
+    const blocked: Term[] = [];
+    let reason: string | null = null;
+    while (counterexamples.length < options.maxErrors) {
+      const answer = await this.#check([...bad, ...blocked], witness);
+      if (answer.kind === "unknown") reason = answer.detail ?? answer.reason;
+      if (answer.kind !== "sat") break;
+      if (answer.model.truth(endless)) {
+        reason = mayBeEndless;
+        break;
+      }
+      const trace = this.#trace(answer.model);
+      const verdict = confirm(problem, trace, claimOf(answer.model));
+      if (verdict.kind === "unknown") {
+        reason = verdict.detail;
+        break;
+      }
+      counterexamples.push(verdict);
+      blocked.push(
+        differs(
+          machine,
+          options.view,
+          this.#steps.map((s) => s.state),
+          trace,
+        ),
+      );
+    }
+    invariant(counterexamples.length > 0 || reason !== null, "two solvers agree that an obligation fails");
+    return { ...question, answer: counterexamples.length > 0 ? "fails" : "unknown", counterexamples, reason };
+  }
+
+  #trace(model: Assignment): Trace {
+    const { m, program } = this.#cx.machine;
+    const states = this.#steps.map((s, i) => decodeState(m, s.state, i === 0 ? null : s.labels, model));
+    return { variables: program.variables.map((v) => v.name), states };
+  }
+
+  async #check(
+    assumptions: readonly Term[],
+    solver: Pick<Solver, "check"> = this.#cx.solvers,
+    limits: CheckLimits = {},
+  ): Promise<Answer> {
+    const { signal } = this.#cx.options;
+    if (signal.aborted) return { kind: "unknown", reason: "interrupted" };
+    if (this.#cx.deadline.expired()) return { kind: "unknown", reason: "timeout" };
+    return solver.check(assumptions, { ...limits, ...timeLimitOf(this.#cx.deadline), signal });
+  }
+}

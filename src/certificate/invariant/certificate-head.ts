@@ -1,0 +1,53 @@
+import { type Restriction, restrictionText } from "../../eval/verdict/restriction.ts";
+
+/** What the comment at the head of a certificate says. */
+export interface CertificateClaim {
+  readonly spec: string;
+  /** How many states in a row have to satisfy the invariant for the next one to. */
+  readonly length: number;
+  /** The constraints without which the invariant need not hold. */
+  readonly within: readonly Restriction[];
+  /** What the invariant implies. */
+  readonly properties: readonly string[];
+}
+
+/** The comment at the head of a certificate, as lines. */
+export function certificateHead({ spec, length, within, properties }: CertificateClaim): readonly string[] {
+  return [
+    ...(length === 1
+      ? [
+          "(* Found by Talus. The invariant holds in all initial states of",
+          ...(within.length === 0
+            ? [`   ${spec}, every step preserves it, and it implies:`]
+            : [`   ${spec}, every step ${restrictedSteps(within)}`, "   preserves it, and it implies:"]),
+        ]
+      : [
+          `(* Found by Talus. The invariant holds in the first ${length} states of each`,
+          `   behaviour of ${spec}, and in every state after ${length} in a row`,
+          "   in which it holds; and it implies:",
+        ]),
+    ...wrapped(properties, 70).map((line) => `   ${line}`),
+    ...(within.length === 0 ? [] : [`   This is so of behaviours within ${restrictionText(within)} only.`]),
+    ...(length === 1 ? [] : [`   To check it again: talus induct --length ${length}`]),
+    "*)",
+  ];
+}
+
+/** The steps that a search goes on from: CONSTRAINT speaks of the state that a step begins in. */
+function restrictedSteps(within: readonly Restriction[]): string {
+  const of = (kind: Restriction["kind"]): string => restrictionText(within.filter((r) => r.kind === kind));
+  return [of("CONSTRAINT"), of("ACTION_CONSTRAINT")]
+    .flatMap((text, i) => (text === "" ? [] : [`${i === 0 ? "from a state " : ""}within ${text}`]))
+    .join(" and ");
+}
+
+function wrapped(words: readonly string[], width: number): readonly string[] {
+  const lines: string[] = [];
+  words.forEach((word, i) => {
+    const piece = i + 1 < words.length ? `${word},` : `${word}.`;
+    const last = lines[lines.length - 1];
+    if (last !== undefined && last.length + 1 + piece.length <= width) lines[lines.length - 1] = `${last} ${piece}`;
+    else lines.push(piece);
+  });
+  return lines;
+}

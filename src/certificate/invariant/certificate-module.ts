@@ -1,0 +1,181 @@
+import type { Program, VariableId } from "../../core/ir/ir.ts";
+import type { Shape } from "../../transforms/finite-domains/shape.ts";
+import type { TransitionSystem } from "../../transforms/finite-domains/transition-system.ts";
+import type { ModelValue } from "../../core/value/value.ts";
+import type { Restriction } from "../../eval/verdict/restriction.ts";
+import { certificateHead } from "./certificate-head.ts";
+import { wrappedLines } from "./clause-layout.ts";
+import type { Cube } from "../../transforms/finite-domains/cube.ts";
+import { functionDomains } from "./function-domains.ts";
+import { moduleText } from "./module-text.ts";
+import { NameSupply } from "../../transforms/text/name-supply.ts";
+import { hasLengths, neededModules } from "./needed-modules.ts";
+import { namedValues } from "./named-values.ts";
+import { shapeConjuncts } from "./shape-text.ts";
+import type { Names } from "../../transforms/text/value-text.ts";
+import type { NamedDefinition } from "../../transforms/predicates/with-predicates.ts";
+
+/** An inductive invariant as TLA+ text over the spec's own variables. */
+export interface Certificate {
+  /** Name of the module and of its invariant. */
+  readonly module: string;
+  readonly invariant: string;
+  readonly text: string;
+  /** Constants that the module adds, with the model values that they stand for. */
+  readonly constants: readonly { readonly name: string; readonly value: ModelValue }[];
+  /** Number of conjuncts beyond the shape of the variables. */
+  readonly clauses: number;
+  /** How many states in a row have to satisfy it for the next one to: k of k-induction. */
+  readonly length: number;
+  /** What TLC can check in place of the invariant, which need not hold in states that an ACTION_CONSTRAINT leads no
+   *  further from; null: the invariant itself. */
+  readonly property: string | null;
+}
+
+/** What a certificate says of itself where it is not about the invariants of the spec. */
+export interface CertificateSubject {
+  /** A name for the module, if that is not taken. */
+  readonly module: string;
+  /** Lines of the head comment. */
+  readonly head: readonly string[];
+}
+
+/** What every certificate is written from. */
+export interface CertificateFrame {
+  readonly program: Program;
+  /** Those of the spec. */
+  readonly variables: Program["variables"];
+  /** Lines of definitions for invariants that the spec does not define. */
+  readonly definitions: readonly string[];
+  /** Names that are taken in the root module. */
+  readonly taken: ReadonlySet<string>;
+  /** What the invariant implies, for the head comment. */
+  readonly properties: readonly string[];
+  readonly within: readonly Restriction[];
+  readonly about?: CertificateSubject | undefined;
+  readonly length: number;
+}
+
+/** What the certificate of a transition system is written from. Its program has variables for all that clauses speak of;
+ *  those that are not the spec's are defined. */
+export interface CertificateContent extends CertificateFrame {
+  readonly system: TransitionSystem;
+  /** Variables that the system holds still; all that is known of them is the set that they stay in. */
+  readonly counters: ReadonlyMap<VariableId, string>;
+  /** Texts of conjuncts that the clauses rely on. */
+  readonly lemmas: readonly string[];
+  /** Cubes without a reachable state, for the shapes. */
+  readonly excluded: readonly Cube[];
+  /** Definitions for clauses to name: those that none does are left out. */
+  readonly named: readonly NamedDefinition[];
+  /** Null: there is no certificate. */
+  readonly conjuncts: (names: Names, supply: NameSupply) => Conjuncts | null;
+}
+
+export interface Conjuncts {
+  /** The shapes of the variables: those of the system, or some that cover all reachable states. */
+  readonly shapes: readonly Shape[];
+  /** Lines of each conjunct beyond the shapes. */
+  readonly lines: readonly (readonly string[])[];
+}
+
+/** Names that a certificate defines. */
+interface CertificateNames {
+  readonly module: string;
+  readonly invariant: string;
+  readonly property: string | null;
+}
+
+function certificateNames({ about, program, within }: CertificateFrame, supply: NameSupply): CertificateNames {
+  return {
+    module: supply.global(about?.module ?? `${program.name}_proof`),
+    invariant: supply.global("InductiveInvariant"),
+    property: within.some((r) => r.kind === "ACTION_CONSTRAINT") ? supply.global("InductiveProperty") : null,
+  };
+}
+
+/** The module of an inductive invariant: it extends the spec, and defines the shape of the variables and the
+ *  invariant. */
+export function certificateModule(content: CertificateContent): Certificate | null {
+  const { program, variables, system, taken } = content;
+  const supply = new NameSupply(taken);
+  const own = certificateNames(content, supply);
+  const shapeName = supply.global("Shape");
+  const { names, made } = namedValues(program, supply);
+  const conjuncts = content.conjuncts(names, supply);
+  if (conjuncts === null) return null;
+  const { shapes, lines: clauses } = conjuncts;
+  const shown = { ...system, shapes };
+  const shapeNames = {
+    names,
+    supply,
+    scope: [],
+    domains: functionDomains(shown, content.excluded),
+    lengths: hasLengths(taken),
+  };
+  const shape = variables.flatMap((v) => {
+    const numbers = content.counters.get(v.id);
+    return numbers === undefined ? shapeConjuncts(program, shown, v.id, shapeNames) : [`${v.name} \\in ${numbers}`];
+  });
+  const body = [
+    `${shapeName} ==`,
+    ...shape.flatMap((c) => wrappedLines(`  /\\ ${c}`)),
+    "",
+    `${own.invariant} ==`,
+    `  /\\ ${shapeName}`,
+    ...content.lemmas.map(conjunctText),
+    ...clauses.flat(),
+  ].join("\n");
+  const isNamed = ({ name }: { readonly name: string }): boolean => new RegExp(`\\b${name}\\b`).test(body);
+  const constants = made().filter(isNamed); // names are also asked for while texts are compared
+  const definitions = [...content.definitions, ...content.named.filter(isNamed).flatMap((d) => d.lines)];
+  return { ...written({ ...content, definitions }, own, constants, body), clauses: clauses.length };
+}
+
+const conjunctText = (text: string): string => `  /\\ ${text.replaceAll("\n", "\n    ")}`;
+
+/** The module of an inductive invariant that consists of these texts. */
+export function statedCertificate(frame: CertificateFrame, conjuncts: readonly string[]): Certificate {
+  const own = certificateNames(frame, new NameSupply(frame.taken));
+  const body = [`${own.invariant} ==`, ...conjuncts.map(conjunctText)].join("\n");
+  return { ...written(frame, own, [], body), clauses: conjuncts.length };
+}
+
+function written(
+  frame: CertificateFrame,
+  own: CertificateNames,
+  constants: Certificate["constants"],
+  body: string,
+): Omit<Certificate, "clauses"> {
+  const { program, taken, length, within, properties, definitions } = frame;
+  const { module, invariant, property } = own;
+  const lines = [
+    ...(frame.about?.head ?? certificateHead({ spec: program.name, length, within, properties })),
+    `EXTENDS ${[program.name, ...neededModules(body, taken)].join(", ")}`,
+    ...(constants.length === 0 ? [] : ["", `CONSTANTS ${constants.map((c) => c.name).join(", ")}`]),
+    "",
+    ...(definitions.length === 0 ? [] : [...definitions, ""]),
+    body,
+    ...(property === null ? [] : propertyLines(property, invariant, frame)),
+  ];
+  return { module, invariant, text: moduleText(module, lines), constants, length, property };
+}
+
+/** The invariant as a property of steps: TLC checks an INVARIANT also where ACTION_CONSTRAINT lets no step go on
+ *  from. */
+function propertyLines(
+  name: string,
+  invariantName: string,
+  { variables, within }: CertificateFrame,
+): readonly string[] {
+  const allowed = within
+    .filter((r) => r.kind === "ACTION_CONSTRAINT")
+    .map((r) => r.name)
+    .join(" /\\ ");
+  return [
+    "",
+    `${name} ==`,
+    `  /\\ ${invariantName}`,
+    `  /\\ [][${allowed} => ${invariantName}']_<<${variables.map((v) => v.name).join(", ")}>>`,
+  ];
+}

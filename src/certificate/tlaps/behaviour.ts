@@ -1,0 +1,53 @@
+import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
+import type { Argument, DefId, Definition, Expr, Program } from "../../core/ir/ir.ts";
+import { type Model, textInScope } from "../../frontend/model/index.ts";
+import { sourceText } from "../../eval/problem/source-text.ts";
+
+/** How a module that extends the spec speaks of its behaviours. */
+export interface Behaviour {
+  readonly init: string;
+  readonly next: string;
+  /** The subscript of `[][Next]_vars`. */
+  readonly subscript: string;
+  /** Definitions that the subscript consists of. */
+  readonly parts: readonly string[];
+  /** The name of the formula for all of it; null: the configuration names Init and Next. */
+  readonly spec: string | null;
+}
+
+/** Null where it cannot say them. */
+export function behaviourOf(model: Model, init: Expr, next: Expr): Behaviour | null {
+  const { config, lowered, sources } = model;
+  const [first, step] = [init, next].map((e) => textInScope(model, e));
+  if (first === null || step === null || lowered === null) return null;
+  const { program } = lowered;
+  const whole = { init: first, next: step };
+  const spec = config?.specification?.text ?? null;
+  const definition = spec === null ? null : lowered.find(spec);
+  if (definition === null) {
+    const variables = program.variables.map((v) => v.name).join(", ");
+    return { ...whole, subscript: `<<${variables}>>`, parts: [], spec: null };
+  }
+  for (const e of partsOf(program, definition.body)) {
+    if (e.kind !== "box-action") continue;
+    const subscript = sourceText({ expr: e.subscript, frames: [] }, sources);
+    return {
+      ...whole,
+      subscript,
+      parts: definitionsIn(program, partsOf(program, e.subscript)).map((d) => d.name),
+      spec,
+    };
+  }
+  return null;
+}
+
+/** All that evaluating an expression may evaluate, apart from the bodies of some definitions. */
+export const partsOf = (program: Program, e: Expr, closed: ReadonlySet<DefId> = new Set()): readonly Argument[] => [
+  ...reachable(e, (part) =>
+    part.kind === "apply" && closed.has(part.definition) ? part.arguments : evaluatedParts(part, program),
+  ),
+];
+
+/** The definitions among these parts. */
+export const definitionsIn = (program: Program, parts: readonly Argument[]): readonly Definition[] =>
+  parts.flatMap((part) => (part.kind === "apply" ? [program.definitions[part.definition]] : []));

@@ -1,0 +1,64 @@
+import type { Evaluator } from "../../eval/explicit/index.ts";
+import type { DefId, Definition, Program } from "../../core/ir/ir.ts";
+import { isElement, makeSet, type ModelValue, modelValue, printValue } from "../../core/value/index.ts";
+import { chosenFrom } from "../../eval/first-order/chosen-subsets.ts";
+import { areSubsets, type FreeSet, haveCommonMembers, mentions } from "../../eval/first-order/free-sets.ts";
+
+/** The assumptions of a proof about the constants. */
+export interface ConstantFacts {
+  /** Elements that these facts speak of, and that have to be declared. */
+  readonly declared: readonly string[];
+  /** Conjuncts. */
+  readonly facts: readonly string[];
+  /** Are some of them about sets of subsets? */
+  readonly hasQuorums: boolean;
+  /** Definitions of which nothing else is needed. */
+  readonly opaque: ReadonlySet<DefId>;
+}
+
+/** The facts about constants for a proof with sets `free` of any size: quorums are subsets that have members in common
+ *  where those of the configuration do, and any other constant has its value. `used`: definitions that the proof needs;
+ *  `given`: the names of constants; the last argument: three names for bound variables. */
+export function constantFacts(
+  { modelValues }: Program,
+  used: readonly Definition[],
+  given: ReadonlySet<string>,
+  free: readonly FreeSet[],
+  evaluator: Evaluator,
+  [q, r, x]: readonly string[],
+): ConstantFacts {
+  const facts: string[] = [];
+  const opaque = new Set(free.map(({ definition }) => definition));
+  const named = new Map<ModelValue, string>();
+  const quorums: FreeSet[] = [];
+  for (const { id, name, parameters, body, level } of used) {
+    if (opaque.has(id) || parameters.length > 0 || !(given.has(name) || (level === 0 && chosenFrom(body) !== null)))
+      continue;
+    const value = evaluator.constant(body);
+    const of = free.find((set) => areSubsets(value, set));
+    if (of !== undefined && typeof value === "object" && value.kind === "set" && value.elements.length > 0) {
+      quorums.push({ definition: id, name, elements: value.elements });
+      facts.push(`${name} \\subseteq SUBSET ${of.name}`);
+    } else if (!given.has(name)) continue;
+    else if (typeof value === "object" && value.kind === "model") named.set(value, name);
+    else {
+      for (const one of modelValues.map(modelValue))
+        if (mentions(value, new Set([one])) && !named.has(one)) named.set(one, one.name);
+      facts.push(`${name} = ${printValue(value)}`);
+    }
+    opaque.add(id);
+  }
+  quorums.forEach((a, i) => {
+    for (const b of quorums.slice(i))
+      if (haveCommonMembers(a.elements, b.elements))
+        facts.push(`\\A ${q} \\in ${a.name}, ${r} \\in ${b.name} : \\E ${x} \\in ${q} : ${x} \\in ${r}`);
+  });
+  const names = [...named];
+  names.forEach(([value, name], i) => {
+    for (const set of free)
+      facts.push(`${name} ${isElement(value, makeSet(set.elements)) ? "\\in" : "\\notin"} ${set.name}`);
+    for (const [, other] of names.slice(i + 1)) facts.push(`${name} # ${other}`);
+  });
+  const declared = names.map(([, name]) => name).filter((name) => !given.has(name));
+  return { declared, facts, hasQuorums: quorums.length > 0, opaque };
+}

@@ -1,0 +1,86 @@
+import { filled } from "../invariant/clause-layout.ts";
+import type { ActionCase } from "./action-cases.ts";
+
+/** The parts of the text of a proof. */
+export interface Proof {
+  readonly init: string;
+  readonly next: string;
+  /** The subscript of `[][Next]_vars`, and definitions that it needs. */
+  readonly vars: string;
+  readonly parts: readonly string[];
+  /** The name of the formula for all behaviours, if it has one. */
+  readonly spec: string | null;
+  readonly invariant: string;
+  /** Its conjuncts, to be shown one by one; fewer than two: all at once. */
+  readonly conjuncts: readonly string[];
+  /** Names of the invariants that hold in all reachable states: this one, or those that it implies. */
+  readonly goals: readonly string[];
+  /** Names of theorems and assumptions that every step may use. */
+  readonly facts: readonly string[];
+  readonly cases: readonly ActionCase[];
+  /** Names for two lemmas. */
+  readonly initial: string;
+  readonly step: string;
+  /** Definitions to expand: of the invariant, of Init, of Next down to its cases, and of the implied invariants. */
+  readonly names: Readonly<Record<"invariant" | "init" | "next" | "implied", readonly string[]>>;
+  readonly namesOf: (action: ActionCase) => readonly string[];
+}
+
+/** The lemmas and the theorem: Init => Inv, Inv /\ [Next]_vars => Inv', and Spec => []Safety. */
+export function proofLines(proof: Proof): readonly string[] {
+  const { init, next, vars, parts, spec, invariant, goals, facts, cases, initial, step, names } = proof;
+  const goal = goals.length === 1 ? goals[0] : `(${goals.join(" /\\ ")})`;
+  const labels = [...cases, null].map((_, i) => `<1>${i + 1}`);
+  const last = labels[cases.length];
+  return [
+    `LEMMA ${initial} == ${init} => ${invariant}`,
+    ...using("  BY", facts, [...names.invariant, ...names.init]),
+    "",
+    `LEMMA ${step} == ${invariant} /\\ [${next}]_${vars} => ${invariant}'`,
+    `  <1> SUFFICES ASSUME ${invariant}, [${next}]_${vars}`,
+    `               PROVE  ${invariant}'`,
+    "    OBVIOUS",
+    ...using("  <1> USE", facts, names.invariant),
+    ...cases.flatMap((one, i) => caseLines(labels[i], one, proof)),
+    `  ${last}. CASE UNCHANGED ${vars}`,
+    ...using("    BY", [last], parts),
+    "  <1> QED",
+    ...using("    BY", labels, names.next),
+    "",
+    `THEOREM ${spec ?? `${init} /\\ [][${next}]_${vars}`} => []${goal}`,
+    `  <1>1. ${invariant} => ${goal}`,
+    ...using("    BY", facts, [...names.invariant, ...names.implied]),
+    "  <1> QED",
+    ...using("    BY", [initial, step, "<1>1", "PTL"], spec === null ? [] : [spec, ...parts]),
+  ];
+}
+
+/** That a step of one action keeps the invariant. */
+function caseLines(
+  label: string,
+  action: ActionCase,
+  { invariant, conjuncts, names, namesOf }: Proof,
+): readonly string[] {
+  const more = namesOf(action).filter((name) => !names.invariant.includes(name));
+  const steps = conjuncts.map((_, i) => `<2>${i + 1}`);
+  return [
+    ...listed(`  ${label}. ASSUME `, [...action.bound.map((b) => `NEW ${b}`), action.text]),
+    `        PROVE  ${invariant}'`,
+    ...(conjuncts.length < 2
+      ? using("    BY", [label], more)
+      : [
+          ...using("    <2> USE", [label], more),
+          ...conjuncts.map((name, i) => `    ${steps[i]}. ${name}'  OBVIOUS`),
+          ...using("    <2> QED BY", steps, []),
+        ]),
+  ];
+}
+
+/** `BY <1>1, Constants DEF SendVote, Shape` */
+function using(word: string, facts: readonly string[], names: readonly string[]): readonly string[] {
+  const head = facts.length === 0 ? word : `${word} ${facts.join(", ")}`;
+  return names.length === 0 ? [head] : listed(`${head} DEF `, names);
+}
+
+const listed = (head: string, items: readonly string[]): readonly string[] =>
+  filled([...new Set(items)], ",", head, " ".repeat(head.length));

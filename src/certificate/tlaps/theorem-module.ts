@@ -1,0 +1,137 @@
+import type { Evaluator } from "../../eval/explicit/index.ts";
+import type { Definition, Expr, Program } from "../../core/ir/ir.ts";
+import type { Model } from "../../frontend/model/index.ts";
+import { type FreeSet, freeSets } from "../../eval/first-order/free-sets.ts";
+import { moduleText } from "../invariant/module-text.ts";
+import { NameSupply } from "../../transforms/text/name-supply.ts";
+import { actionCases } from "./action-cases.ts";
+import { behaviourOf, definitionsIn, partsOf } from "./behaviour.ts";
+import { constantFacts } from "./constant-facts.ts";
+import { proofLines } from "./proof-lines.ts";
+
+/** A TLA+ module with a proof for TLAPS. */
+export interface TheoremModule {
+  readonly module: string;
+  readonly text: string;
+}
+
+/** A theorem about the behaviours of a spec. */
+export interface Claim {
+  readonly init: Expr;
+  readonly next: Expr;
+  /** Name of the inductive invariant. */
+  readonly invariant: string;
+  /** Names of the invariants that it implies. */
+  readonly implied: readonly string[];
+  /** Names of the sets that may have any number of elements. */
+  readonly sets: readonly string[];
+}
+
+/** Writes down why an invariant is inductive, action by action, and implies others, as a module that extends the spec. Null
+ *  where such a module cannot say it. TLAPS has not checked it: some steps may have to be split for its provers. */
+export function theoremModule(model: Model, claim: Claim, evaluator: Evaluator): TheoremModule | null {
+  const { lowered, sources, config } = model;
+  if (lowered === null) return null;
+  const { program, names: scope } = lowered;
+  const { init, next, implied } = claim;
+  const behaviour = behaviourOf(model, init, next);
+  const actions = actionCases(program, next, sources);
+  const [inductive, ...others] = [claim.invariant, ...implied].map((name) => lowered.find(name));
+  if (behaviour === null || actions === null || inductive === null || others.includes(null)) return null;
+
+  const given = [...(config?.constants ?? []), ...(config?.replacements ?? [])].map((c) => c.name.text);
+  const declared = new Set(given.filter((name) => scope.includes(name)));
+  const free = freeSets(program).filter(({ name }) => claim.sets.includes(name));
+  const implications = others.flatMap((d) => d?.body ?? []);
+  const whole: Expr = { kind: "and", items: [init, next, inductive.body, ...implications], span: next.span };
+  const used = definitionsIn(program, partsOf(program, whole));
+  const supply = new NameSupply(new Set([...scope, ...program.variables.map((v) => v.name)]));
+  const bound: string[] = [];
+  for (const wish of ["q", "r", "x"]) bound.push(supply.bound(wish, bound));
+  const constants = constantFacts(program, used, declared, free, evaluator, bound);
+  const needed = partsOf(program, whole, constants.opaque);
+  const isOpen = (d: Definition): boolean => !constants.opaque.has(d.id) && !d.span.file.startsWith("<");
+  const isUnsaid = (d: Definition): boolean => d.local === true || d.captured > 0 || declared.has(d.name);
+  if (definitionsIn(program, needed).some((d) => isOpen(d) && isUnsaid(d))) return null;
+  const namesIn = (...exprs: readonly Expr[]): readonly string[] =>
+    exprs
+      .flatMap((e) => definitionsIn(program, partsOf(program, e, constants.opaque)).filter(isOpen))
+      .map((d) => d.name);
+  const counts = needed.some((e) => e.kind === "builtin" && e.operator === "Cardinality");
+
+  const module = supply.global(`${program.name.replace(/_proof$/, "")}_theorem`);
+  const hasStrings = needed.some((e) => e.kind === "literal" && typeof e.value === "string");
+  const claims = [...constants.facts, ...(hasStrings ? apartFromStrings(free, bound[2]) : [])];
+  const facts = claims.length === 0 ? [] : [supply.global("Constants")];
+  const atMostOne = counts ? [supply.global("AtMostOne")] : [];
+  const own = /^\w+$/.test(behaviour.subscript) ? null : supply.global("Variables"); // a name for the subscript
+  const goals = implied.length === 0 ? [claim.invariant] : implied;
+  const lines = [
+    `(* Why ${goals.join(", ")} ${goals.length === 1 ? "holds" : "hold"} in every reachable state. TLAPS checks it:`,
+    `     tlapm ${module}.tla`,
+    "   Talus has not run it. If a prover gives up on a step, split that step.",
+    "*)",
+    `EXTENDS ${[program.name, "TLAPS", ...(counts ? ["FiniteSetTheorems"] : [])].join(", ")}`,
+    "",
+    ...(constants.declared.length === 0 ? [] : [`CONSTANTS ${constants.declared.join(", ")}`, ""]),
+    ...facts.flatMap((name) => [`ASSUME ${name} ==`, ...claims.map((claim) => `  /\\ ${claim}`), ""]),
+    ...atMostOne.flatMap((name) => countingLemma(name, bound)),
+    ...(own === null ? [] : [`${own} == ${behaviour.subscript}`, ""]),
+    ...proofLines({
+      ...behaviour,
+      invariant: claim.invariant,
+      goals,
+      vars: own ?? behaviour.subscript,
+      parts: own === null ? behaviour.parts : [own, ...behaviour.parts],
+      // without quorums the provers find everything at once
+      conjuncts: constants.hasQuorums ? conjunctsOf(program, inductive) : [],
+      facts: [...facts, ...atMostOne],
+      cases: actions.cases,
+      initial: supply.global("Initially"),
+      step: supply.global("Preserved"),
+      names: {
+        invariant: [claim.invariant, ...namesIn(inductive.body)],
+        init: namesIn(init),
+        next: [...actions.seenThrough],
+        implied: [...implied, ...namesIn(...implications)],
+      },
+      namesOf: ({ expr }) => namesIn(expr),
+    }),
+  ];
+  return { module, text: moduleText(module, lines) };
+}
+
+/** Model values differ from strings such as `"nobody"`. Sets that the spec lists consist of strings themselves. */
+const apartFromStrings = (free: readonly FreeSet[], x: string): readonly string[] =>
+  free
+    .filter(({ elements }) => elements.every((v) => typeof v !== "string"))
+    .map(({ name }) => `\\A ${x} \\in ${name} : ${x} \\notin STRING`);
+
+/** Specs often state mutual exclusion with a cardinality: `Cardinality(inside) <= 1`. */
+const countingLemma = (name: string, [set, other, x]: readonly string[]): readonly string[] => [
+  `LEMMA ${name} == \\A ${set} : (\\A ${x}, ${other} \\in ${set} : ${x} = ${other}) => Cardinality(${set}) <= 1`,
+  `  <1> TAKE ${set}`,
+  `  <1> HAVE \\A ${x}, ${other} \\in ${set} : ${x} = ${other}`,
+  `  <1>1. CASE ${set} = {}`,
+  "    BY <1>1, FS_EmptySet",
+  `  <1>2. CASE ${set} # {}`,
+  `    <2> PICK ${x} \\in ${set} : TRUE`,
+  "      BY <1>2",
+  `    <2> ${set} = {${x}}`,
+  "      OBVIOUS",
+  "    <2> QED",
+  "      BY FS_Singleton",
+  "  <1> QED",
+  "    BY <1>1, <1>2",
+  "",
+];
+
+/** The conjuncts of an invariant by their places, `Inv!2`; those that only say which values variables have, together. */
+function conjunctsOf(program: Program, { name, body }: Definition): readonly string[] {
+  const items = body.kind === "and" ? body.items : [];
+  if (items.every((item) => item.kind === "builtin" && item.operator === "\\in")) return [name];
+  return items.flatMap((item, i) => {
+    const isNamed = item.kind === "apply" && item.arguments.length === 0;
+    return isNamed ? conjunctsOf(program, program.definitions[item.definition]) : [`${name}!${i + 1}`];
+  });
+}

@@ -1,0 +1,46 @@
+import type { Profiler } from "../../core/profile/index.ts";
+import type { Value } from "../../core/value/value.ts";
+import type { CheckReport } from "../../eval/verdict/report.ts";
+import type { SearchStatistics } from "../../search/counters.ts";
+import type { StartHelper } from "./helpers.ts";
+
+/** What an explicit search is asked to do. */
+export interface ExploreOptions {
+  /** Greatest number of steps: states that are that far away are checked and not expanded. Null: no bound. */
+  readonly depth: number | null;
+  /** Threads that expand states, at least 1. With one, everything that is counted is exact, and so is the order of the
+   *  search. */
+  readonly workers: number;
+  /** Until then the first thread searches alone; absent: 0. */
+  readonly secondsAlone?: number;
+  /** Makes the threads besides the one that `explore` is called in; without it everything happens there. */
+  readonly startHelper?: StartHelper;
+  readonly seed: number;
+  readonly timeoutSeconds: number | null;
+  /** Limit of the memory for states, in bytes; the search ends with `unknown` before it takes more. Null: none. */
+  readonly memoryBytes: number | null;
+  /** Aborted on Ctrl-C. */
+  readonly signal: AbortSignal;
+  /** Lets in what may abort it, without waiting. */
+  readonly poll?: () => void;
+  /** Seconds since 1970, for JavaTime. */
+  readonly now: () => number;
+  /** Told each distinct state within the constraints, and the steps to it; only with one worker. The array is reused. */
+  readonly onState?: (values: readonly Value[], steps: number) => void;
+  /** Called with each state outside the constraints, each time it is found; only with one worker. The array is reused. */
+  readonly onLeftOut?: (values: readonly Value[]) => void;
+  /** Measures what is evaluated in the thread that `explore` is called in. */
+  readonly profiler?: Profiler;
+  readonly bound?: Bound;
+}
+
+/** Who wants to know as soon as nothing is wrong within so many steps; the search goes on. Not told with a VIEW, nor where
+ *  whole behaviours are asked about. */
+export interface Bound {
+  readonly steps: number;
+  readonly tell: (report: ExploreReport) => void;
+}
+
+export interface ExploreReport extends CheckReport {
+  readonly search: SearchStatistics;
+}

@@ -1,0 +1,246 @@
+import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
+import { Asymmetry, EvaluationError } from "../../eval/explicit/index.ts";
+import type { Problem } from "../../core/ir/ir.ts";
+import { LivenessSearch } from "./liveness/index.ts";
+import { trueOfAll } from "../../eval/temporal/true-of-all.ts";
+import { engineDiagnostic } from "../../eval/verdict/catalogue.ts";
+import { checkAssumptions } from "../../eval/verdict/check-assumptions.ts";
+import { limitOrError } from "../../eval/verdict/limit-verdict.ts";
+import { Limits } from "../../eval/verdict/limits.ts";
+import { type Reporter, silentReporter } from "../../eval/verdict/report.ts";
+import { restricted, restrictionsOf } from "../../eval/verdict/restriction.ts";
+import type { Untaken } from "../../eval/verdict/untaken.ts";
+import type { Verdict } from "../../eval/verdict/verdict.ts";
+import type { SearchStatistics } from "../../search/counters.ts";
+import type { ExploreOptions, ExploreReport } from "./explore-options.ts";
+import { type Aspect, aspectOf } from "../../search/aspect.ts";
+import { asksForOneThread, asksForQueue } from "../../search/facts.ts";
+import { asymmetricConstant } from "../../transforms/symmetry/asymmetric-constant.ts";
+import { afterSearch } from "./after-search.ts";
+import { BreadthFirstSearch } from "./breadth-first-search.ts";
+import { searchTools } from "../../search/search-tools.ts";
+import { SharedSearch } from "../../search/shared-search.ts";
+import { type Permutation, symmetryGroup } from "../../transforms/symmetry/symmetry.ts";
+import { vacuityOf } from "../../search/vacuity-of.ts";
+import { hiddenInput } from "../../search/hidden-input.ts";
+
+/** Checks every reachable state, in breadth-first order, as TLC does: so the first violation that is found is a
+ *  shortest one. Ends with `holds` only when no state is left, or none within `depth`. Properties of whole behaviours are
+ *  judged along the way, and at the end. SYMMETRY is used for as long as everything that is evaluated treats exchanged
+ *  values alike; where something does not, the search begins anew without it. */
+export async function explore(problem: Problem, wanted: ExploreOptions, reporter: Reporter): Promise<ExploreReport> {
+  const options = wanted.workers > 1 && asksForOneThread(problem) ? { ...wanted, workers: 1 } : wanted;
+  const limits = new Limits(options);
+  try {
+    return await searchStates(problem, "all", options, limits, reporter);
+  } catch (error) {
+    if (!(error instanceof Asymmetry) || problem.symmetry === null) throw error;
+    const warning = engineDiagnostic(
+      "W607",
+      { symmetry: problem.symmetry.name, construct: constructIn(problem, error) },
+      error.span,
+    );
+    const report = await searchStates(problem, "without symmetry", options, limits, reporter);
+    return { ...report, warnings: [warning, ...report.warnings] };
+  }
+}
+
+/** `the CHOOSE in 'Priority'`; a constant is named already. */
+function constructIn({ program }: Problem, { construct, span }: Asymmetry): string {
+  if (construct.startsWith("'")) return construct;
+  const around = program.definitions.filter(
+    ({
+      body: {
+        span: { file, start, end },
+      },
+    }) => file === span.file && start <= span.start && span.end <= end,
+  );
+  const nearest = around.sort((a, b) => b.body.span.start - a.body.span.start).at(0);
+  return `${construct}${nearest === undefined ? "" : ` in '${nearest.name}'`}`;
+}
+
+async function searchStates(
+  given: Problem,
+  aspect: Aspect,
+  options: ExploreOptions,
+  limits: Limits,
+  reporter: Reporter,
+): Promise<ExploreReport> {
+  const problem = aspectOf(given, aspect);
+  const warnings: Diagnostic[] = [];
+  const warn = (warning: Diagnostic): void => void warnings.push(warning);
+  let symmetry: readonly Permutation[] = [];
+  try {
+    symmetry = symmetryGroup(problem);
+  } catch (error) {
+    if (error instanceof EvaluationError) return report([limitOrError(error.diagnostic, -1)], warnings, nothing);
+    throw error;
+  }
+  const { workers, seed, now, profiler } = options;
+  const shared = new SharedSearch(workers);
+  const print = (text: string): void => reporter.note(text);
+  const tools = searchTools(problem, { mode: "bfs", shared, symmetry, seed, now, profiler, print, warn });
+  const { evaluator, facts } = tools;
+  const wrong = checkAssumptions(problem, evaluator);
+  if (wrong !== null) return report([wrong], warnings, nothing);
+  if (problem.init === null || problem.next === null)
+    return report([{ kind: "holds", depth: 0, complete: true }], warnings, nothing);
+  try {
+    // temporal properties get a search of their own, without symmetry
+    const apart = symmetry.length === 0 ? null : asymmetricConstant({ ...problem, liveness: [] }, evaluator, symmetry);
+    if (apart !== null) throw apart;
+    // where a property is about the search, the states are those that this one tells apart
+    const isWhole = symmetry.length === 0 && (problem.view === null || asksForQueue(problem));
+    const wantsGraph = isWhole && problem.liveness.length > 0;
+    const search = new BreadthFirstSearch(tools, { ...options, limits, aspect, wantsGraph }, reporter);
+    const observe = (): Promise<null> => {
+      if (search.steps === options.bound?.steps && decidesBound(problem, search))
+        options.bound.tell(reportOfBound(problem, search, warnings));
+      return Promise.resolve(null);
+    };
+    let verdicts = wantsGraph
+      ? await searchBehaviours(problem, search, limits, seed, warn)
+      : [(await search.run(observe)) ?? search.holds()];
+    if (search.isDone && problem.liveness.length > 0) {
+      if (!isWhole) verdicts = await searchWholeStates(problem, search, options, limits, warn);
+      verdicts = verdicts.map(openBeyondDepth);
+    }
+    if (search.isDone) warnings.push(...trueOfAll(problem));
+    const [{ kind }] = verdicts;
+    const { possible } = search.statistics();
+    const after = kind === "holds" ? afterSearch({ problem, evaluator, facts, possible, ...search.holds() }) : [];
+    const all = after.length === 0 ? verdicts : after;
+    const isClean = search.isDone && all.every((v) => v.kind === "holds" || v.kind === "unknown");
+    const seen = isClean ? vacuityOf(problem, search.holds(), search.statistics()) : null;
+    warnings.push(...(seen?.findings ?? []));
+    const within = restrictionsOf(problem, search.isCut);
+    const said = all.map((verdict) => restricted(verdict, within));
+    return report(said, warnings, search.statistics(), seen?.untaken);
+  } catch (error) {
+    if (!(error instanceof EvaluationError)) throw error;
+    return report([limitOrError(error.diagnostic, -1)], warnings, nothing);
+  }
+}
+
+/** Whether the levels so far answer all that the bounded search would. */
+function decidesBound(problem: Problem, search: BreadthFirstSearch): boolean {
+  const hasWitnesses = search.statistics().possible.every((count) => (count ?? 0) > 0);
+  return problem.view === null && problem.liveness.length === 0 && hasWitnesses && hiddenInput(problem) === null;
+}
+
+/** Nothing is wrong within the steps that the search has done. */
+function reportOfBound(problem: Problem, search: BreadthFirstSearch, warnings: readonly Diagnostic[]): ExploreReport {
+  const { steps } = search;
+  const holds = { kind: "holds", depth: steps, complete: false } as const;
+  const seen = vacuityOf(problem, holds, search.statistics());
+  const verdict = restricted(holds, restrictionsOf(problem, search.isCut));
+  return { ...report([verdict], [...warnings, ...seen.findings], search.statistics(), seen.untaken), depth: steps };
+}
+
+/** Runs a search that keeps all states and steps, and judges properties of whole behaviours along the way and at the
+ *  end. It is given up when there are more than `most` states. */
+async function searchBehaviours(
+  problem: Problem,
+  search: BreadthFirstSearch,
+  limits: Limits,
+  seed: number,
+  warn: (warning: Diagnostic) => void,
+  most = Infinity,
+): Promise<readonly Verdict[]> {
+  const { graph } = search;
+  const liveness = new LivenessSearch(problem, graph, limits, seed);
+  const tooMany: Verdict = {
+    kind: "unknown",
+    depth: 0,
+    reason: "incomplete",
+    detail: `${liveness.names.join(", ")}: the VIEW leaves out what makes more than ${most} states, and behaviours are judged by whole states`,
+  };
+  const verdict = await search.run(async () => (await liveness.look()) ?? (graph.size > most ? tooMany : null));
+  if (verdict === null) return search.onGraph(() => liveness.conclude(search.holds(), search.isCut, warn));
+  return [verdict.kind === "unknown" ? (liveness.found ?? verdict) : verdict];
+}
+
+/** Properties of whole behaviours are judged by whole states, of which a VIEW may leave no end. The search for them is
+ *  given up when there are so many more than the VIEW tells apart; below the first number it is always gone through. */
+const fewStates = 20_000;
+const statesOfOneView = 100;
+
+/** Judges properties of whole behaviours after a search that has taken many states for one: by VIEW or SYMMETRY. */
+async function searchWholeStates(
+  problem: Problem,
+  reduced: BreadthFirstSearch,
+  options: ExploreOptions,
+  limits: Limits,
+  warn: (warning: Diagnostic) => void,
+): Promise<readonly Verdict[]> {
+  const { distinct } = reduced.statistics();
+  const most = problem.view === null ? Infinity : Math.max(fewStates, statesOfOneView * distinct);
+  const verdicts = await checkLiveness(problem, options, warn, limits, most);
+  const { depth } = reduced.holds();
+  return verdicts.map((v) => (v.kind === "holds" || v.kind === "unknown" ? { ...v, depth } : v));
+}
+
+/** Judges properties of whole behaviours, and nothing else, by all states within the constraints, whatever VIEW and
+ *  SYMMETRY say. `holds` is complete when all states are known, and else speaks for the behaviours that repeat themselves
+ *  within its depth. Gives up where there are more than `most` states. */
+export async function checkLiveness(
+  problem: Problem,
+  options: ExploreOptions,
+  warn: (warning: Diagnostic) => void,
+  limits = new Limits(options),
+  most = Infinity,
+): Promise<readonly Verdict[]> {
+  const { workers, seed, now } = options;
+  const aspect = "behaviours";
+  const tools = searchTools(aspectOf(problem, aspect), { mode: "bfs", shared: new SharedSearch(workers), seed, now });
+  tools.evaluator.assumption(); // its registers
+  const settings = { ...options, onState: undefined, limits, aspect, wantsGraph: true } as const;
+  const search = new BreadthFirstSearch(tools, settings, silentReporter);
+  return searchBehaviours(problem, search, limits, seed, warn, most);
+}
+
+/** Nothing is known of the behaviours that go beyond the depth. */
+function openBeyondDepth(verdict: Verdict): Verdict {
+  if (verdict.kind !== "holds" || verdict.complete) return verdict;
+  const { depth, temporal = [] } = verdict;
+  const detail = `${temporal.join(", ")}: no counterexample among the behaviours that never go beyond the depth; others were not checked`;
+  return { kind: "unknown", depth, reason: "incomplete", detail };
+}
+
+/** The state-space statistics of a search that found no state. */
+const nothing: SearchStatistics = {
+  generated: 0,
+  distinct: 0,
+  queue: 0,
+  depth: 0,
+  degrees: [],
+  isShared: false,
+  actions: [],
+  possible: [],
+  bytes: 0,
+};
+
+function report(
+  verdicts: readonly Verdict[],
+  warnings: readonly Diagnostic[],
+  search: SearchStatistics,
+  untaken?: readonly Untaken[],
+): ExploreReport {
+  return {
+    verdicts,
+    warnings,
+    untaken,
+    search,
+    depth: Math.max(0, search.depth - 1),
+    engine: "explicit",
+    solver: "none",
+    stats: {
+      solverSeconds: 0,
+      terms: 0,
+      generated: search.generated,
+      distinct: search.distinct,
+      queue: search.queue,
+      searchDepth: search.depth,
+    },
+  };
+}

@@ -1,0 +1,181 @@
+import { Asymmetry } from "../../eval/explicit/index.ts";
+import type { Value } from "../../core/value/value.ts";
+import type { Counts } from "../../search/counters.ts";
+import { Expander, type State, type Visitor } from "../../search/expander.ts";
+import type { ExploreOptions } from "./explore-options.ts";
+import type { Claim, Finding } from "../../search/finding.ts";
+import type { FingerprintSet } from "./fingerprint-set.ts";
+import { Predecessors } from "./predecessors.ts";
+import { IntList } from "../../base/int-list.ts";
+import { rebuild } from "../../search/rebuild-trace.ts";
+import type { SearchTools } from "../../search/search-tools.ts";
+import { type Batch, BatchReader, BatchWriter } from "./state-batches.ts";
+import type { StateCodec } from "./state-codec.ts";
+import type { Edges } from "./state-graph.ts";
+
+/** What an explorer works with. `room` is called when the set of fingerprints is full, and must make room in it. */
+export interface ExplorerParts {
+  readonly tools: SearchTools;
+  readonly set: FingerprintSet;
+  readonly codec: StateCodec;
+  readonly thread: number;
+  readonly room: () => void;
+  /** Called now and then while states are listed; may throw, to end that. */
+  readonly look: () => void;
+  readonly onState?: ExploreOptions["onState"];
+  readonly onLeftOut?: ExploreOptions["onLeftOut"];
+}
+
+/** The part of a breadth-first search that runs in each of its threads: expands the states of batches, and packs those
+ *  that are new. */
+export class Explorer implements Visitor {
+  readonly #parts: ExplorerParts;
+  readonly #expander: Expander;
+  readonly #predecessors = new Predecessors();
+  readonly #batches: BatchWriter;
+  readonly #reader = new BatchReader();
+  readonly #edges = new IntList();
+  readonly #current: Value[];
+  #parent = -1;
+  /** Steps to the states that are found. */
+  #steps = 0;
+  /** The number of the state that was new last. */
+  #state = -1;
+  #known: { readonly state: number; readonly way: readonly State[] } = { state: -1, way: [] };
+
+  constructor(parts: ExplorerParts) {
+    const { tools, look, thread } = parts;
+    this.#parts = parts;
+    this.#expander = new Expander(tools, this, look, thread);
+    this.#batches = new BatchWriter(parts.codec);
+    this.#current = tools.problem.program.variables.map(() => false);
+  }
+
+  /** Bytes of the memory outside the heap of JavaScript. */
+  get bytes(): number {
+    return this.#predecessors.bytes + this.#batches.bytes + this.#parts.codec.bytes;
+  }
+
+  /** States found since the batches were taken. */
+  get waiting(): number {
+    return this.#batches.size;
+  }
+
+  get counts(): Counts {
+    return this.#expander.counts;
+  }
+
+  /** The states found since the last call. */
+  takeBatches(): readonly Batch[] {
+    return this.#batches.take();
+  }
+
+  /** The predecessor of a state of this thread, and half of its own fingerprint. */
+  link(state: number): { readonly parent: number; readonly word: number } {
+    const { thread, tools } = this.#parts;
+    const index = (state - thread) / tools.facts.shared.threads;
+    return { parent: this.#predecessors.parent(index), word: this.#predecessors.word(index) };
+  }
+
+  /** Finds the initial states. */
+  start(): Finding | null {
+    try {
+      return this.#finding(this.#expander.start());
+    } catch (thrown) {
+      return this.#apart(thrown);
+    }
+  }
+
+  /** Begins with a batch; `next` then takes its states one by one. */
+  open(batch: Batch): void {
+    this.#reader.open(batch);
+    this.#edges.length = 0;
+  }
+
+  /** States of the batch that are still to be expanded. */
+  get left(): number {
+    return this.#reader.left;
+  }
+
+  /** What the states of the batch lead to. */
+  get edges(): Edges {
+    return this.#edges.words().slice();
+  }
+
+  /** Expands the next state of the batch, which is of the given level. */
+  next(level: number): Finding | null {
+    const { codec, tools, thread } = this.#parts;
+    const reader = this.#reader;
+    const edges = this.#edges;
+    reader.next();
+    codec.readState(reader.bytes, reader.at, this.#current);
+    this.#parent = reader.state;
+    this.#steps = level;
+    tools.facts.shared.countExpanded(thread);
+    const before = edges.length;
+    edges.push(0);
+    try {
+      const claim = this.#expander.expand(this.#current, level);
+      edges.set(before, edges.length - before - 1);
+      return this.#finding(claim);
+    } catch (thrown) {
+      return this.#apart(thrown);
+    }
+  }
+
+  knows(state: State): boolean {
+    const { identity } = this.#parts.tools;
+    identity.of(state);
+    return this.#parts.set.has(identity.words[0], identity.words[1]);
+  }
+
+  enter(state: State): boolean {
+    const { set, thread, tools } = this.#parts;
+    const { facts, identity } = tools;
+    identity.of(state);
+    const { words } = identity;
+    const fresh = this.#predecessors.size * facts.shared.threads + thread;
+    const number = set.insert(words[0], words[1], fresh);
+    if (this.#parent >= 0 && set.isNumbered) this.#edges.push(number);
+    if (number !== fresh) return false;
+    const all = facts.shared.countDistinct();
+    facts.diameter = Math.max(facts.diameter, facts.level);
+    this.#predecessors.add(this.#parent, words[0]);
+    this.#state = fresh;
+    if (all >= set.capacity) this.#parts.room();
+    return true;
+  }
+
+  keep(state: State): void {
+    this.#batches.add(this.#state, state);
+    this.#parts.onState?.(state, this.#steps);
+  }
+
+  leaveOut(state: State): void {
+    this.#parts.onLeftOut?.(state);
+  }
+
+  /** The states up to the one that is expanded, by running the spec once more; remembers the last. */
+  way(): readonly State[] {
+    const state = this.#parent;
+    if (this.#known.state === state) return this.#known.way;
+    const path: number[] = [];
+    for (let at = state; at >= 0; at = this.link(at).parent) path.unshift(this.link(at).word);
+    const { facts } = this.#parts.tools;
+    const { level, behaviour } = facts;
+    const way = rebuild(path, this.#parts.tools, (states) => states.map((s) => s.values)) ?? [];
+    Object.assign(facts, { level, behaviour });
+    this.#known = { state, way };
+    return way;
+  }
+
+  #finding(claim: Claim | null): Finding | null {
+    return claim === null ? null : { parent: this.#parent, claim };
+  }
+
+  #apart(thrown: unknown): Finding {
+    if (!(thrown instanceof Asymmetry)) throw thrown;
+    const { construct, span } = thrown;
+    return { parent: this.#parent, claim: { kind: "asymmetry", construct, span } };
+  }
+}

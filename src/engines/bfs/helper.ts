@@ -1,0 +1,130 @@
+import { type MessagePort, receiveMessageOnPort } from "node:worker_threads";
+import { invariant } from "../../base/invariant.ts";
+import type { Problem } from "../../core/ir/ir.ts";
+import { aspectOf } from "../../search/aspect.ts";
+import { Explorer } from "./explorer.ts";
+import type { Facts } from "../../search/facts.ts";
+import type { Finding } from "../../search/finding.ts";
+import { FingerprintSet } from "./fingerprint-set.ts";
+import type { HelperReply, HelperRequest, HelperStart } from "./helper-protocol.ts";
+import { searchTools } from "../../search/search-tools.ts";
+import { SharedSearch } from "../../search/shared-search.ts";
+import { StateCodec } from "./state-codec.ts";
+import type { Edges } from "./state-graph.ts";
+import { symmetryGroup } from "../../transforms/symmetry/symmetry.ts";
+
+/** Unwinds the evaluation of a helper when the search was stopped while it waited for room, or listed successors. */
+class Stopped {}
+
+/** Serves the coordinator of a search on `port`, for as long as the thread lives: expands batches of states, level by
+ *  level. */
+export function runHelper(problem: Problem, start: HelperStart, port: MessagePort, now: () => number): void {
+  const helper = new Helper(aspectOf(problem, start.aspect), start, port, now);
+  port.on("message", (request: HelperRequest) => helper.answer(request));
+  port.postMessage({ kind: "ready" } satisfies HelperReply);
+}
+
+class Helper {
+  readonly #port: MessagePort;
+  readonly #shared: SharedSearch;
+  readonly #set: FingerprintSet;
+  readonly #codec: StateCodec;
+  readonly #explorer: Explorer;
+  readonly #facts: Facts;
+
+  constructor(problem: Problem, start: HelperStart, port: MessagePort, now: () => number) {
+    const { thread, threads, seed } = start;
+    const shared = new SharedSearch(threads, start.memory);
+    const print = (text: string): void => port.postMessage({ kind: "note", text } satisfies HelperReply);
+    const tools = searchTools(problem, { mode: "bfs", shared, symmetry: symmetryGroup(problem), seed, now, print });
+    tools.muted(() => tools.evaluator.assumption()); // its registers
+    this.#port = port;
+    this.#shared = shared;
+    this.#facts = tools.facts;
+    this.#set = new FingerprintSet(start.wantsGraph, start.set);
+    this.#codec = new StateCodec(thread, threads);
+    this.#explorer = new Explorer({
+      tools,
+      thread,
+      set: this.#set,
+      codec: this.#codec,
+      room: () => this.#waitForRoom(),
+      look: () => {
+        if (shared.stopped) throw new Stopped();
+      },
+    });
+  }
+
+  answer(request: HelperRequest): void {
+    switch (request.kind) {
+      case "set":
+        return this.#set.attach(request.buffer);
+      case "link":
+        return this.#reply({ kind: "link", ...this.#explorer.link(request.state) });
+      case "level": {
+        for (const { thread, pages } of request.news) this.#codec.learn(thread, pages);
+        const edges: [number, Edges][] = [];
+        const finding = this.#expandLevel(request, edges);
+        this.#shared.leaveLevel();
+        const { counts, bytes } = this.#explorer;
+        this.#reply({
+          kind: "level",
+          batches: this.#explorer.takeBatches(),
+          news: this.#codec.news(),
+          counts,
+          bytes,
+          diameter: this.#facts.diameter,
+          finding,
+          edges,
+        });
+      }
+    }
+  }
+
+  #reply(reply: HelperReply): void {
+    this.#port.postMessage(reply);
+  }
+
+  #expandLevel(
+    { batches, steps }: Extract<HelperRequest, { kind: "level" }>,
+    edges: [number, Edges][],
+  ): Finding | null {
+    const shared = this.#shared;
+    const explorer = this.#explorer;
+    try {
+      for (let i = shared.claim(); i < batches.length; i = shared.claim()) {
+        explorer.open(batches[i]);
+        while (explorer.left > 0) {
+          if (shared.roomWanted) this.#waitForRoom();
+          if (shared.stopped) return null;
+          const finding = explorer.next(steps + 1);
+          if (finding === null) continue;
+          shared.stop();
+          return finding;
+        }
+        if (this.#set.isNumbered) edges.push([i, explorer.edges]);
+      }
+    } catch (error) {
+      if (!(error instanceof Stopped)) throw error;
+    }
+    return null;
+  }
+
+  /** Asks for room in the set of fingerprints, and waits until the coordinator has made it. */
+  #waitForRoom(): void {
+    const shared = this.#shared;
+    if (!shared.roomWanted) shared.wantRoom();
+    this.#reply({ kind: "full" });
+    shared.park();
+    for (
+      let received = receiveMessageOnPort(this.#port);
+      received !== undefined;
+      received = receiveMessageOnPort(this.#port)
+    ) {
+      const request = received.message as HelperRequest; // the coordinator sends nothing else
+      invariant(request.kind === "set", "within a level the coordinator only tells where the set of fingerprints is");
+      this.#set.attach(request.buffer);
+    }
+    if (shared.stopped) throw new Stopped();
+  }
+}

@@ -1,0 +1,258 @@
+import type { Diagnostic } from "../../../core/diagnostic/diagnostic.ts";
+import { createLevelled, EvaluationError, type Levelled } from "../../../eval/explicit/index.ts";
+import type { NamedExpr, Problem } from "../../../core/ir/ir.ts";
+import type { ActionLabel, Trace, TraceState } from "../../../core/trace/trace.ts";
+import type { Value } from "../../../core/value/value.ts";
+import { actionOfStep } from "../../../eval/problem/action-of-step.ts";
+import { confirmLasso } from "../../../eval/lasso/index.ts";
+import { limitOrError, limitVerdict } from "../../../eval/verdict/limit-verdict.ts";
+import { asksForQueue } from "../../../search/facts.ts";
+import { Moments } from "../moments.ts";
+import type { StateGraph } from "../state-graph.ts";
+import { LimitReached, type Limits } from "../../../eval/verdict/limits.ts";
+import { nothingFair } from "../../../eval/verdict/no-states.ts";
+import type { Verdict } from "../../../eval/verdict/verdict.ts";
+import { alternativesOf, type Conditions } from "../../../eval/temporal/conditions.ts";
+import { findLasso, type NodeLasso } from "./find-lasso.ts";
+import type { Formula } from "../../../eval/temporal/formula.ts";
+import { buildProduct, initialNodes, plainProduct, type Product } from "./product.ts";
+import { Tableau } from "./tableau.ts";
+import { NotCheckable, Translator } from "../../../eval/temporal/translate.ts";
+import { AtomFails, Valuation } from "./valuation.ts";
+
+/** States that there are when the graph is looked at first, and how many times more there are each next time. */
+const firstLook = 1 << 14;
+const growth = 4;
+/** How many times more states are searched for something wrong with a state, which is easier to understand, after a
+ *  behaviour was found. */
+const patience = 2;
+
+interface Searched {
+  readonly rest: Formula;
+  readonly tableau: Tableau;
+  readonly product: Product;
+}
+
+/** Checks the properties about whole behaviours that a problem has, under its fairness (Lichtenstein and Pnueli, POPL'85;
+ *  Manna and Pnueli, 1995): is there a fair behaviour that satisfies the negation of one? The graph may still be growing.
+ *  `violated` comes with a lasso that was judged by the definition of its formulas. */
+export class LivenessSearch {
+  readonly #problem: Problem;
+  readonly #levelled: Levelled;
+  readonly #graph: StateGraph;
+  readonly #moments: Moments;
+  readonly #limits: Limits;
+  readonly #seed: number;
+  readonly #translator: Translator;
+  readonly #valuation: Valuation;
+  /** Of the properties. */
+  readonly names: readonly string[];
+  #fairness: Formula | null = null;
+  /** What a behaviour that violates a property satisfies, once it is known. */
+  readonly #negated = new Map<NamedExpr, readonly Conditions[] | null>();
+  /** The automaton and product that were used last: alternatives of one property often share them. */
+  #last: Searched | null = null;
+  /** States that the graph has when it is looked at next. */
+  #next = firstLook;
+  /** A violation among the behaviours so far, if one is known. */
+  found: Verdict | null = null;
+
+  constructor(problem: Problem, graph: StateGraph, limits: Limits, seed: number) {
+    this.#problem = problem;
+    this.#graph = graph;
+    this.#moments = new Moments(graph);
+    this.#levelled = createLevelled(problem.program, { seed }, (state) => this.#moments.of(state - 1));
+    this.#limits = limits;
+    this.#seed = seed;
+    const { evaluator, atLevel } = this.#levelled;
+    this.#translator = new Translator(problem.program, evaluator, problem.next);
+    this.#valuation = new Valuation(graph, this.#translator.atoms, evaluator, (node) => atLevel(node + 1));
+    this.names = [...new Set(problem.liveness.map((property) => property.name))];
+  }
+
+  /** Looks for a violation among the behaviours so far, when the graph has grown enough since the last time: so all looks
+   *  together cost little more than the last. Comes back with it some time after it was found. Throws LimitReached. */
+  async look(): Promise<Verdict | null> {
+    const { size } = this.#graph;
+    // how many states wait is known when all states are
+    if (size < this.#next || asksForQueue(this.#problem)) return null;
+    if (this.found !== null) return this.found;
+    this.found = (await this.#judge()).find((verdict) => verdict.kind !== "unknown") ?? null;
+    this.#next = size * (this.found === null ? growth : patience);
+    return null;
+  }
+
+  /** The verdicts for the graph when it grows no more, after a search that `holds`. Where that is not complete, states
+   *  that were not expanded only stutter, and `holds` speaks for the behaviours that repeat themselves within its depth.
+   *  `isCut`: a constraint has kept a state or a step out. `warn` is called if no behaviour is fair. */
+  async conclude(
+    holds: Extract<Verdict, { kind: "holds" }>,
+    isCut: boolean,
+    warn: (warning: Diagnostic) => void,
+  ): Promise<readonly Verdict[]> {
+    const { names } = this;
+    const { complete, depth } = holds;
+    this.#graph.close();
+    try {
+      const verdicts = await this.#judge();
+      if (verdicts.length > 0) return verdicts.map((v) => (v.kind === "unknown" ? { ...v, depth } : v));
+      const mayBeUnfair = isCut || (this.#problem.fairness.length > 0 && this.#graph.size > 0);
+      if (complete && mayBeUnfair && !(await this.#hasFairBehaviour())) warn(nothingFair(this.#problem, names, isCut));
+      return [{ ...holds, temporal: names }];
+    } catch (error) {
+      if (error instanceof LimitReached) return [error.verdict(depth)];
+      throw error;
+    }
+  }
+
+  /** The first violation, or a verdict for each property that cannot be decided. */
+  async #judge(): Promise<readonly Verdict[]> {
+    this.#valuation.grow();
+    this.#last = null;
+    const undecided: Verdict[] = [];
+    for (const property of this.#problem.liveness) {
+      const verdict = await this.#property(property);
+      if (verdict !== null && verdict.kind !== "unknown") return [verdict];
+      if (verdict !== null) undecided.push(verdict);
+    }
+    return undecided;
+  }
+
+  async #property(property: NamedExpr): Promise<Verdict | null> {
+    const unknown = (detail: string, span = property.span): Verdict => ({
+      kind: "unknown",
+      depth: 0,
+      reason: "incomplete",
+      detail,
+      span,
+    });
+    try {
+      const alternatives = this.#negation(property);
+      if (alternatives === null)
+        return unknown(`${property.name} together with the fairness has too many alternatives`);
+      const lasso = await this.#lasso(alternatives);
+      return lasso === null ? null : this.#confirmed(property, lasso);
+    } catch (error) {
+      if (error instanceof NotCheckable)
+        return unknown(`${property.name} was not checked: ${error.message} cannot be checked`, error.span);
+      if (error instanceof AtomFails) return this.#failing(property, error);
+      if (!(error instanceof EvaluationError)) throw error;
+      return limitOrError(error.diagnostic, 0, `${property.name} was not checked: `);
+    }
+  }
+
+  #confirmed(property: NamedExpr, lasso: NodeLasso): Verdict {
+    const moments = lasso.nodes.map((node) => this.#moments.of(node));
+    const verdict = confirmLasso(this.#problem, property, this.#traceOf(lasso), this.#seed, moments);
+    return verdict.kind === "violated" && asksForQueue({ ...this.#problem, liveness: [property] })
+      ? { ...verdict, queue: moments[moments.length - 1].queue }
+      : verdict;
+  }
+
+  #negation(property: NamedExpr): readonly Conditions[] | null {
+    const known = this.#negated.get(property);
+    if (known !== undefined) return known;
+    const { table } = this.#translator;
+    const formula = table.and([this.#fair(), this.#translator.translate(property.expr, false)]);
+    const alternatives = alternativesOf(formula, table);
+    this.#negated.set(property, alternatives);
+    return alternatives;
+  }
+
+  /** Whether the graph has any fair behaviour; true where that is not known. */
+  async #hasFairBehaviour(): Promise<boolean> {
+    const alternatives = alternativesOf(this.#fair(), this.#translator.table);
+    try {
+      return alternatives === null || (await this.#lasso(alternatives)) !== null;
+    } catch (error) {
+      if (error instanceof LimitReached || error instanceof AtomFails) return true;
+      throw error;
+    }
+  }
+
+  #fair(): Formula {
+    return (this.#fairness ??= this.#translator.table.and(
+      this.#problem.fairness.map((f) => this.#translator.translate(f, true)),
+    ));
+  }
+
+  /** A behaviour that satisfies one of the alternatives, or null. */
+  async #lasso(alternatives: readonly Conditions[]): Promise<NodeLasso | null> {
+    for (const conditions of alternatives) {
+      const { tableau, product } = await this.#productWith(conditions);
+      this.#limits.check(this.#graph.bytes + product.bytes + this.#valuation.bytes);
+      const lasso = findLasso({ product, conditions, tableau, valuation: this.#valuation }, this.#limits);
+      if (lasso !== null) return lasso;
+    }
+    return null;
+  }
+
+  async #productWith({ rest }: Conditions): Promise<Searched> {
+    if (this.#last?.rest === rest) return this.#last;
+    this.#last = null; // its memory is not needed any more
+    const tableau = new Tableau(rest, (atom) => this.#valuation.isOfStep(atom));
+    const product =
+      rest.kind === "true"
+        ? plainProduct(this.#graph)
+        : await buildProduct(this.#graph, tableau, this.#valuation, this.#limits);
+    return (this.#last = { rest, tableau, product });
+  }
+
+  /** The verdict for a part of a formula that has no value: with a way to the place. */
+  #failing(property: NamedExpr, { error, node, target }: AtomFails): Verdict {
+    const trace = this.#traceOf({
+      nodes: [...this.#wayTo(node), ...(target === null || target === node ? [] : [target])],
+      loop: 0,
+    });
+    const { diagnostic } = error;
+    const states: Trace = { variables: trace.variables, states: trace.states };
+    return (
+      limitVerdict(diagnostic, -1) ?? {
+        kind: "evaluation-error",
+        in: "property",
+        property: property.name,
+        diagnostic,
+        trace: states,
+      }
+    );
+  }
+
+  #wayTo(node: number): readonly number[] {
+    const graph = this.#graph;
+    const before = new Map<number, number>(initialNodes(graph).map((n) => [n, -1]));
+    for (const at of before.keys()) {
+      if (at === node) break;
+      for (let edge = graph.firstEdge(at); edge < graph.firstEdge(at + 1); edge++) {
+        const target = graph.targetOf(edge);
+        if (!before.has(target)) before.set(target, at);
+      }
+    }
+    const way = [node];
+    for (let at = before.get(node) ?? -1; at >= 0; at = before.get(at) ?? -1) way.unshift(at);
+    return way;
+  }
+
+  #traceOf({ nodes, loop }: NodeLasso): Trace {
+    const states = nodes.map(
+      (node, i): TraceState => ({
+        values: this.#stateOf(node),
+        action: i === 0 ? null : this.#actionOf(nodes[i - 1], node),
+      }),
+    );
+    const last = nodes.length - 1;
+    const back = loop === last ? null : this.#actionOf(nodes[last], nodes[loop]);
+    return { variables: this.#problem.program.variables.map((v) => v.name), states, loop, back };
+  }
+
+  #stateOf(node: number): readonly Value[] {
+    const values: Value[] = [];
+    this.#graph.read(node, values);
+    return values;
+  }
+
+  #actionOf(before: number, after: number): ActionLabel | null {
+    const { evaluator, atLevel } = this.#levelled;
+    atLevel(before + 1);
+    return actionOfStep(this.#problem.next, evaluator, this.#stateOf(before), this.#stateOf(after));
+  }
+}

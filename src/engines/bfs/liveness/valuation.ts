@@ -1,0 +1,119 @@
+import { spend, ticks } from "../../../runtime/index.ts";
+import { EvaluationError, evaluationDiagnostic, type Evaluator } from "../../../eval/explicit/index.ts";
+import type { Expr } from "../../../core/ir/ir.ts";
+import { printValue } from "../../../core/value/print.ts";
+import type { Value } from "../../../core/value/value.ts";
+import type { Formula } from "../../../eval/temporal/formula.ts";
+import type { StateGraph } from "../state-graph.ts";
+import { holds, type Truth } from "./tableau.ts";
+import type { Atom } from "../../../eval/temporal/translate.ts";
+
+/** Thrown where an atom has no value: where it was looked at. */
+export class AtomFails extends Error {
+  readonly error: EvaluationError;
+  readonly node: number;
+  readonly target: number | null;
+  readonly atom: Expr;
+  constructor(error: EvaluationError, node: number, target: number | null, atom: Expr) {
+    super(error.message);
+    this.atom = atom;
+    this.error = error;
+    this.node = node;
+    this.target = target;
+  }
+}
+
+/** The truth of atoms over a state graph: each is evaluated when it is first asked for, once for a state or for a
+ *  step. */
+export class Valuation {
+  readonly #graph: StateGraph;
+  readonly #atoms: readonly Atom[];
+  readonly #evaluator: Evaluator;
+  readonly #enter: (node: number) => void;
+  readonly #known: (Uint8Array | undefined)[] = []; // by atom, then node or edge: 0 not known, 1 false, 2 true
+  readonly #source: Value[] = [];
+  readonly #target: Value[] = [];
+  #loadedSource = -1;
+  #loadedTarget = -1;
+  #node = -1;
+  #edge: number | null = null;
+  readonly #here: Truth = (atom) => this.#truth(atom, this.#node, this.#edge);
+
+  /** `enter` is told the node before something is evaluated there. */
+  constructor(graph: StateGraph, atoms: readonly Atom[], evaluator: Evaluator, enter: (node: number) => void) {
+    this.#graph = graph;
+    this.#enter = enter;
+    this.#atoms = atoms;
+    this.#evaluator = evaluator;
+  }
+
+  get bytes(): number {
+    return this.#known.reduce((sum, known) => sum + (known?.length ?? 0), 0);
+  }
+
+  /** Makes room for what the graph has got since; what is known stays. */
+  grow(): void {
+    this.#known.forEach((known, atom) => {
+      if (known === undefined) return;
+      const larger = this.#unknown(atom);
+      larger.set(known);
+      this.#known[atom] = larger;
+    });
+  }
+
+  /** The truths at a node, from which the edge is taken; null: whatever step follows, which no atom may look at then.
+   *  To be used before the next call. */
+  at(node: number, edge: number | null): Truth {
+    this.#node = node;
+    this.#edge = edge;
+    return this.#here;
+  }
+
+  holds(f: Formula, node: number, edge: number | null): boolean {
+    return holds(f, this.at(node, edge));
+  }
+
+  isOfStep(atom: number): boolean {
+    return this.#atoms[atom].ofStep;
+  }
+
+  #truth(atom: number, node: number, edge: number | null): boolean {
+    spend(ticks.element);
+    const { ofStep } = this.#atoms[atom];
+    const index = ofStep ? (edge ?? -1) : node;
+    const known = (this.#known[atom] ??= this.#unknown(atom));
+    if (known[index] === 0)
+      known[index] = this.#evaluate(atom, node, ofStep ? this.#graph.targetOf(index) : null) ? 2 : 1;
+    return known[index] === 2;
+  }
+
+  #unknown(atom: number): Uint8Array {
+    return new Uint8Array(this.#atoms[atom].ofStep ? this.#graph.edges : this.#graph.size);
+  }
+
+  #evaluate(atom: number, node: number, target: number | null): boolean {
+    spend(ticks.state);
+    const { expr, change } = this.#atoms[atom];
+    if (change !== null && target === node) return false;
+    if (change === "every" && (target !== null || this.#graph.leads(node))) return true;
+    if (this.#loadedSource !== node) this.#graph.read(node, this.#source);
+    this.#loadedSource = node;
+    if (target !== null && this.#loadedTarget !== target) {
+      this.#graph.read(target, this.#target);
+      this.#loadedTarget = target;
+    }
+    this.#enter(node);
+    try {
+      const value =
+        target === null
+          ? this.#evaluator.state(expr, this.#source)
+          : this.#evaluator.step(expr, this.#source, this.#target);
+      if (typeof value === "boolean") return value;
+      throw new EvaluationError(
+        evaluationDiagnostic("E510", { operator: "a temporal formula", value: printValue(value) }, expr.span),
+      );
+    } catch (error) {
+      throw error instanceof EvaluationError ? new AtomFails(error, node, target, expr) : error;
+    }
+  }
+}

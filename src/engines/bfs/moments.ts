@@ -1,0 +1,35 @@
+import type { Moment } from "../../eval/explicit/index.ts";
+import type { StateGraph } from "./state-graph.ts";
+
+/** What a search by one thread knew about itself when it was done with a state. Read from the graph that it has left:
+ *  nodes are in the order in which they were found and expanded. TLC judges the states of a behaviour at that moment, so
+ *  `TLCGet("queue") = 0` means that the search ends there. */
+export class Moments {
+  readonly #graph: StateGraph;
+  /** For each node how many were known when it had been expanded. */
+  #known = new Int32Array(0);
+
+  constructor(graph: StateGraph) {
+    this.#graph = graph;
+  }
+
+  of(node: number): Required<Moment> {
+    const { expanded } = this.#graph;
+    return { level: this.#graph.levelOf(node), queue: this.#knownAfter(node) - Math.min(node + 1, expanded) };
+  }
+
+  #knownAfter(node: number): number {
+    const graph = this.#graph;
+    if (this.#known.length < graph.size) {
+      const known = new Int32Array(graph.size);
+      let most = graph.initial;
+      for (let at = 0; at < known.length; at++) {
+        for (let edge = graph.firstEdge(at); edge < graph.firstEdge(at + 1); edge++)
+          most = Math.max(most, graph.targetOf(edge) + 1);
+        known[at] = most;
+      }
+      this.#known = known;
+    }
+    return this.#known[node];
+  }
+}

@@ -1,0 +1,36 @@
+import { MessageChannel } from "node:worker_threads";
+import { InternalError } from "../../base/invariant.ts";
+import type { HelperThread, StartHelper } from "./helpers.ts";
+import { copyOf, type Model } from "../../frontend/model/index.ts";
+import { startWorker } from "../../runtime/start-worker.node.ts";
+import type { ExploreWorkerData } from "./explore-worker.ts";
+
+/** Starts helper threads of a search that get a copy of the model; undefined where only this thread can read its
+ *  files. `megabytes`: limit of the heap of each. */
+export function startExploreHelper(model: Model, megabytes: number): StartHelper | undefined {
+  const copy = copyOf(model);
+  if (copy === null) return undefined;
+  return (start): HelperThread => {
+    const { port1, port2 } = new MessageChannel();
+    const data: ExploreWorkerData = { model: copy, start, port: port2 };
+    const worker = startWorker("explore-worker", data, { megabytes, ports: [port2] });
+    let ended = false;
+    const failure = new Promise<never>((_, reject) => {
+      worker.on("error", reject);
+      worker.on("exit", (code) => {
+        if (!ended)
+          reject(new InternalError(`a helper thread lives as long as the search (it ended with code ${code})`));
+      });
+    });
+    failure.catch(() => undefined); // also when nobody waits for it
+    return {
+      port: port1,
+      failure,
+      async end() {
+        ended = true;
+        port1.close();
+        await worker.terminate();
+      },
+    };
+  };
+}

@@ -1,0 +1,145 @@
+import type { Value } from "../../core/value/value.ts";
+import { IntList } from "../../base/int-list.ts";
+import { type Batch, BatchReader } from "./state-batches.ts";
+import type { StateCodec } from "./state-codec.ts";
+
+/** What the states of a batch lead to, within the constraints: for each how many numbers of states follow, then these. */
+export type Edges = Int32Array;
+
+/** The graph of the states that a breadth-first search has found, growing level by level. Nodes are in the order in which
+ *  they were found, the edges of a node next to each other. Every node that was expanded has an edge to itself, the
+ *  stuttering step, as its last one; the others have none. Cost: 16 bytes a state (20 with several threads) besides its
+ *  packed values, and 4 bytes an edge. */
+export class StateGraph {
+  readonly #codec: StateCodec;
+  readonly #variables: number;
+  readonly #reader = new BatchReader();
+  /** The memory of the batches, which the search has written. */
+  readonly #pages: Uint8Array[] = [];
+  readonly #page = new IntList();
+  readonly #place = new IntList(); // of the values in the page
+  readonly #first = new IntList();
+  readonly #target = new IntList();
+  readonly #seenFrom = new IntList(); // the node whose edge to this node was added last
+  /** The nodes of each thread's states; none where there is one thread, whose numbers of states are the nodes. */
+  readonly #nodes: readonly IntList[];
+  #initial = 0;
+  #packed = 0;
+  /** The first node of each level. */
+  readonly #levels: number[] = [];
+  #expanded = Infinity;
+
+  constructor(codec: StateCodec, threads: number, variables: number) {
+    this.#codec = codec;
+    this.#variables = variables;
+    this.#nodes = threads === 1 ? [] : Array.from({ length: threads }, () => new IntList());
+  }
+
+  get size(): number {
+    return this.#place.length;
+  }
+
+  get edges(): number {
+    return this.#target.length;
+  }
+
+  /** Nodes below this number are initial states. */
+  get initial(): number {
+    return this.#initial;
+  }
+
+  /** Nodes below this number were expanded. */
+  get expanded(): number {
+    return Math.min(this.#expanded, this.#first.length);
+  }
+
+  /** The number of states on the way that the search has found to the node. */
+  levelOf(node: number): number {
+    let [low, high] = [0, this.#levels.length];
+    while (low < high) {
+      const middle = (low + high) >> 1;
+      if (this.#levels[middle] <= node) low = middle + 1;
+      else high = middle;
+    }
+    return low;
+  }
+
+  get bytes(): number {
+    const lists = [this.#page, this.#place, this.#first, this.#target, this.#seenFrom, ...this.#nodes];
+    return lists.reduce((sum, list) => sum + list.bytes, this.#packed);
+  }
+
+  /** Adds a level: what the states of the level before lead to, batch by batch, and the states that are new. */
+  grow(edges: readonly Edges[], states: readonly Batch[]): void {
+    this.#levels.push(this.size);
+    for (const batch of states) this.#add(batch);
+    if (this.#first.length === 0 && edges.length === 0) this.#initial = this.size;
+    for (const words of edges) this.#connect(words);
+  }
+
+  /** Lets the states that were not expanded stay as they are, and do nothing else. */
+  close(): void {
+    this.#expanded = this.expanded;
+    while (this.#first.length < this.size) this.#connect(stays);
+  }
+
+  /** The first edge of a node; of node `size`, the number of edges. */
+  firstEdge(node: number): number {
+    return node < this.#first.length ? this.#first.at(node) : this.#target.length;
+  }
+
+  /** Whether a step leads from the node to another one. */
+  leads(node: number): boolean {
+    return this.firstEdge(node + 1) - this.firstEdge(node) > 1;
+  }
+
+  targetOf(edge: number): number {
+    return this.#target.at(edge);
+  }
+
+  /** Reads the state of a node into `values`. */
+  read(node: number, values: Value[]): void {
+    values.length = this.#variables;
+    this.#codec.readState(this.#pages[this.#page.at(node)], this.#place.at(node), values);
+  }
+
+  #add(batch: Batch): void {
+    const reader = this.#reader;
+    const threads = this.#nodes.length;
+    reader.open(batch);
+    this.#packed += batch.to - batch.from;
+    if (this.#pages.at(-1)?.buffer !== batch.buffer) this.#pages.push(reader.bytes);
+    while (reader.left > 0) {
+      reader.next();
+      if (threads > 0) this.#nodes[reader.state % threads].push(this.size);
+      this.#page.push(this.#pages.length - 1);
+      this.#place.push(reader.at);
+      this.#seenFrom.push(-1);
+    }
+  }
+
+  #connect(words: Edges): void {
+    const target = this.#target;
+    const seenFrom = this.#seenFrom;
+    for (let at = 0; at < words.length; ) {
+      const node = this.#first.length;
+      this.#first.push(target.length);
+      const end = at + 1 + words[at];
+      for (at++; at < end; at++) {
+        const to = this.#nodeOf(words[at]);
+        if (to === node || seenFrom.at(to) === node) continue;
+        seenFrom.set(to, node);
+        target.push(to);
+      }
+      target.push(node);
+    }
+  }
+
+  #nodeOf(state: number): number {
+    const threads = this.#nodes.length;
+    return threads === 0 ? state : this.#nodes[state % threads].at(Math.floor(state / threads));
+  }
+}
+
+/** A state without steps. */
+const stays: Edges = new Int32Array(1);

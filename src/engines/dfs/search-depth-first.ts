@@ -1,0 +1,155 @@
+import type { Problem } from "../../core/ir/ir.ts";
+import { checkAssumptions } from "../../eval/verdict/check-assumptions.ts";
+import { LimitReached, Limits } from "../../eval/verdict/limits.ts";
+import type { CheckReport, Reporter } from "../../eval/verdict/report.ts";
+import { restricted, restrictionsOf } from "../../eval/verdict/restriction.ts";
+import type { Verdict } from "../../eval/verdict/verdict.ts";
+import { Expander, type State, type Visitor } from "../../search/expander.ts";
+import type { Claim } from "../../search/finding.ts";
+import { concludePath } from "../../search/rebuild-trace.ts";
+import { type SearchTools, searchTools } from "../../search/search-tools.ts";
+import { SharedSearch } from "../../search/shared-search.ts";
+import { vacuityOf } from "../../search/vacuity-of.ts";
+
+export interface DepthFirstOptions {
+  /** Greatest number of steps. */
+  readonly length: number;
+  readonly timeoutSeconds: number | null;
+  readonly signal: AbortSignal;
+  /** Lets in what may abort it, without waiting. */
+  readonly poll?: () => void;
+  /** Seconds since 1970, for JavaTime. */
+  readonly now: () => number;
+}
+
+/** Searches all behaviours of up to `length` steps depth first: an error far from the initial states is often found after
+ *  a few states, and only the way to the present state is kept besides the set of states seen. The trace is seldom a
+ *  shortest one. A state is expanded again where it is reached in fewer steps than before, so the bound leaves nothing
+ *  out. Cost: one text a state. */
+export async function searchDepthFirst(
+  problem: Problem,
+  options: DepthFirstOptions,
+  reporter: Reporter,
+): Promise<CheckReport> {
+  const { now } = options;
+  const print = (text: string): void => reporter.note(text);
+  const tools = searchTools(problem, { mode: "dfs", shared: new SharedSearch(1), seed: 0, now, print });
+  const limits = new Limits(options);
+  const search = new DepthFirstSearch(tools, options.length, () => limits.look(0));
+  const report = (verdict: Verdict): CheckReport => {
+    const { counts } = search.expander;
+    const seen = verdict.kind === "holds" ? vacuityOf(problem, verdict, counts) : null;
+    return {
+      verdicts: [restricted(verdict, restrictionsOf(problem, counts.cut))],
+      warnings: seen?.findings ?? [],
+      untaken: seen?.untaken,
+      stats: { solverSeconds: 0, terms: 0, distinct: counts.distinct },
+      depth: verdict.kind === "holds" ? verdict.depth : -1,
+      engine: "depth-first",
+      solver: "no solver",
+    };
+  };
+  const wrong = checkAssumptions(problem, tools.evaluator);
+  if (wrong !== null) return report(wrong);
+  try {
+    for (let verdict = search.start(); ; verdict = search.next()) {
+      if (verdict !== null) return report(verdict);
+      if (!limits.due) continue;
+      await limits.pause(0);
+      const { generated, distinct } = tools.facts.shared;
+      const states = { generated, distinct, queue: search.waiting };
+      reporter.step({ depth: search.steps, seconds: tools.facts.duration(), terms: 0, states });
+    }
+  } catch (error) {
+    if (error instanceof LimitReached) return report(error.verdict(-1));
+    throw error;
+  }
+}
+
+class DepthFirstSearch implements Visitor {
+  readonly expander: Expander;
+  readonly #tools: SearchTools;
+  readonly #length: number;
+  /** In how few steps each state was reached, by its fingerprint. */
+  readonly #seen = new Map<string, number>();
+  readonly #way: State[] = [];
+  /** Of each state of the way the successors that are still to be expanded, the next one last; the first are the initial
+   *  states. */
+  readonly #open: State[][] = [];
+  #deepest = 0;
+  #isCut = false; // by the bound
+
+  constructor(tools: SearchTools, length: number, look: () => void) {
+    this.expander = new Expander(tools, this, look);
+    this.#tools = tools;
+    this.#length = length;
+  }
+
+  /** Steps from an initial state to the last one that was expanded. */
+  get steps(): number {
+    return Math.max(0, this.#way.length - 1);
+  }
+
+  get waiting(): number {
+    return this.#open.reduce((n, states) => n + states.length, 0);
+  }
+
+  /** Finds the initial states; the verdict if something is wrong with them. */
+  start(): Verdict | null {
+    return this.#list(() => this.expander.start());
+  }
+
+  /** Expands one more state; the verdict when the search is over. */
+  next(): Verdict | null {
+    while (this.#open.at(-1)?.length === 0) this.#open.pop();
+    const state = this.#open.at(-1)?.pop();
+    if (state === undefined) return this.#holds();
+    this.#way.length = this.#open.length - 1;
+    this.#way.push(state);
+    if (this.steps < this.#length) return this.#list(() => this.expander.expand(state, this.#way.length));
+    this.#isCut = true;
+    return null;
+  }
+
+  knows(state: State): boolean {
+    return this.#seen.has(this.#key(state));
+  }
+
+  enter(state: State): boolean {
+    const { facts } = this.#tools;
+    const key = this.#key(state);
+    const steps = this.#way.length;
+    const known = this.#seen.get(key);
+    if (known !== undefined && known <= steps) return false;
+    this.#seen.set(key, steps);
+    this.#open[this.#open.length - 1].push(state.slice());
+    this.#deepest = Math.max(this.#deepest, steps);
+    facts.diameter = this.#deepest + 1;
+    if (known === undefined) facts.shared.countDistinct();
+    return known === undefined;
+  }
+
+  keep(): void {}
+
+  way(): readonly State[] {
+    return this.#way;
+  }
+
+  #key(state: State): string {
+    const { identity } = this.#tools;
+    identity.of(state);
+    return identity.words.join();
+  }
+
+  #list(search: () => Claim | null): Verdict | null {
+    this.#open.push([]);
+    const claim = search();
+    this.#open[this.#open.length - 1].reverse();
+    return claim === null ? null : concludePath(this.#way, claim, this.#tools);
+  }
+
+  #holds(): Verdict {
+    const depth = this.#isCut ? this.#length : this.expander.generated === 0 ? -1 : this.#deepest;
+    return { kind: "holds", depth, complete: !this.#isCut };
+  }
+}

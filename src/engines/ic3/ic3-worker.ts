@@ -1,0 +1,30 @@
+import { tuning } from "../../runtime/index.ts";
+import { parentPort, workerData } from "node:worker_threads";
+import { invariant } from "../../base/invariant.ts";
+import { Lockstep } from "../../runtime/lockstep.ts";
+import { unpackCircuit } from "./circuit.ts";
+import { ClauseLog } from "./clause-log.ts";
+import { Ic3 } from "./ic3.ts";
+import type { SearchEnd, SearchOrder, SentResult } from "./search-together.ts";
+import { imagesOf } from "../../transforms/symmetry/symmetry-of.ts";
+
+// The thread of a further search for a proof; it is ended when one of them has a result.
+const port = parentPort;
+invariant(port !== null, "this is the entry of a thread");
+const { circuit, preferred, exchanges, log, clocks, thread } = workerData as SearchOrder; // written by search-together.ts
+const lockstep = new Lockstep(clocks, thread);
+const system = unpackCircuit(circuit);
+const kept = new Set(preferred);
+void new Ic3(system, {
+  images: (cube) => imagesOf(exchanges, cube),
+  preferred: (bit) => kept.has(bit),
+  log: new ClauseLog(lockstep, log),
+  // below 1: an occurrence in a clause counts more
+  bias: (literal) => ((literal + 1) * thread * 0.618034) % 1,
+  stop: async () => !(await lockstep.advance(tuning.ic3.lag, () => Promise.resolve(false))),
+})
+  .run()
+  .then((result) => {
+    const sent: SentResult = result.kind === "reachable" ? { ...result, bad: system.bad.indexOf(result.bad) } : result;
+    port.postMessage({ kind: "result", result: sent, epoch: lockstep.now() } satisfies SearchEnd);
+  });

@@ -1,0 +1,46 @@
+import { workwatch } from "../../runtime/index.ts";
+import type { Check, Problem } from "../../core/ir/ir.ts";
+import type { BadTerm, TransitionSystem } from "../../transforms/finite-domains/transition-system.ts";
+import { FALSE } from "../../solver/term/term-table.ts";
+import { keyOf, type NamedAction, namedActions } from "../../eval/problem/named-actions.ts";
+import type { Untaken } from "../../eval/verdict/untaken.ts";
+import { Ic3 } from "./ic3.ts";
+
+interface Question {
+  readonly action: NamedAction;
+  /** Holds for a step that the action takes. */
+  readonly taken: BadTerm;
+}
+
+/** The actions that no reachable state allows. IC3 looks for a step of any of them until it finds none; the actions
+ *  that are left are never taken. `steps` is 0 for those that are still open after `workSeconds`, or once `isOver`
+ *  returns true. The steps of the system cover all reachable states. */
+export async function untakenActions(
+  { program, next }: Problem,
+  system: TransitionSystem,
+  workSeconds: number,
+  isOver: () => Promise<boolean>,
+): Promise<readonly Untaken[]> {
+  const worked = workwatch();
+  const stop = async (): Promise<boolean> => (await isOver()) || worked() > workSeconds;
+  const actions = next === null ? [] : namedActions(program, next);
+  const questions = actions.map((action): Question => {
+    const labels = system.labels.filter(({ value }) => value !== null && keyOf(value) === keyOf(action));
+    const term = system.table.any(labels.map(({ guard }) => guard));
+    const { name, span } = action;
+    const never: Check = { name, span, expr: { kind: "literal", value: false, span }, role: "required", about: "step" };
+    return { action, taken: { wrong: { kind: "violated", check: never }, about: "step", term } };
+  });
+  const untaken = (some: readonly Question[], steps: 0 | null): readonly Untaken[] =>
+    some.map(({ action: { name, span } }) => ({ name, span, steps }));
+  const impossible = questions.filter(({ taken }) => taken.term === FALSE);
+  let open = questions.filter(({ taken }) => taken.term !== FALSE);
+  while (open.length > 0) {
+    const ic3 = new Ic3({ ...system, bad: open.map(({ taken }) => taken) }, { images: (cube) => [cube], stop });
+    const result = await ic3.run();
+    if (result.kind !== "reachable")
+      return [...untaken(impossible, null), ...untaken(open, result.kind === "proved" ? null : 0)];
+    open = open.filter(({ taken }) => taken !== result.bad);
+  }
+  return untaken(impossible, null);
+}

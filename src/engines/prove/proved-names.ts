@@ -1,8 +1,0 @@
-import { checksOf } from "../../ir/checks-of.ts";
-import type { Problem } from "../../ir/ir.ts";
-
-/** What a proof of this problem says, by name. */
-export function provedNames(problem: Problem): readonly string[] {
-  const names = new Set(checksOf(problem, "required").map((p) => p.name));
-  return [...names, ...(problem.checkDeadlock ? ["no deadlock"] : []), "no evaluation error"];
-}

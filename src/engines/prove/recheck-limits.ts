@@ -1,9 +1,0 @@
-import type { CheckOptions } from "../report.ts";
-
-/** The options of validating a certificate. */
-export interface RecheckLimits extends Pick<CheckOptions, "crossCheck"> {
-  /** How integers become formulas; absent: "auto". */
-  readonly encoding?: string;
-  readonly timeoutSeconds: number | null;
-  readonly signal: AbortSignal;
-}

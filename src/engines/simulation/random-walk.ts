@@ -1,0 +1,85 @@
+import { spend, ticks } from "../../runtime/index.ts";
+import type { Verdict } from "../../eval/verdict/verdict.ts";
+import { Expander, type State, type Visitor } from "../../search/expander.ts";
+import type { Claim } from "../../search/finding.ts";
+import { concludePath } from "../../search/rebuild-trace.ts";
+import type { SearchTools } from "../../search/search-tools.ts";
+
+/** Takes random walks through the states of a spec. All successors of a state on the way are judged; one of those within
+ *  the constraints is gone to, all with the same chance. */
+export class RandomWalker implements Visitor {
+  readonly expander: Expander;
+  readonly #tools: SearchTools;
+  readonly #random: () => number;
+  readonly #look: () => void;
+  #starts: readonly State[] | null = null;
+  #way: State[] = [];
+  /** What may follow. */
+  #kept: State[] = [];
+
+  /** `look` is called for each state of a walk, and now and then while states are listed; it may throw. */
+  constructor(tools: SearchTools, random: () => number, look: () => void) {
+    this.expander = new Expander(tools, this, look);
+    this.#tools = tools;
+    this.#random = random;
+    this.#look = look;
+  }
+
+  /** Initial states that a walk can begin in; null before the first. */
+  get starts(): number | null {
+    return this.#starts === null ? null : this.#starts.length;
+  }
+
+  /** Steps of the walk so far. */
+  get steps(): number {
+    return Math.max(0, this.#way.length - 1);
+  }
+
+  /** One walk of up to `length` steps; comes back with what was wrong. */
+  walk(length: number): Verdict | null {
+    spend(ticks.state);
+    const { facts } = this.#tools;
+    this.#way = [];
+    if (this.#starts === null) {
+      const wrong = this.#list(() => this.expander.start());
+      if (wrong !== null) return wrong;
+      this.#starts = this.#kept;
+    }
+    for (let at = this.#pick(this.#starts); at !== null; at = this.#pick(this.#kept)) {
+      this.#way.push(at);
+      if (this.steps === length) return null;
+      facts.diameter = Math.max(facts.diameter, this.#way.length);
+      const state = at;
+      const wrong = this.#list(() => this.expander.expand(state, this.#way.length));
+      if (wrong !== null) return wrong;
+      this.#look();
+    }
+    return null;
+  }
+
+  knows(): boolean {
+    return false;
+  }
+
+  enter(): boolean {
+    return true;
+  }
+
+  keep(state: State): void {
+    this.#kept.push(state.slice());
+  }
+
+  way(): readonly State[] {
+    return this.#way;
+  }
+
+  #list(search: () => Claim | null): Verdict | null {
+    this.#kept = [];
+    const claim = search();
+    return claim === null ? null : concludePath(this.#way, claim, this.#tools);
+  }
+
+  #pick(states: readonly State[]): State | null {
+    return states.length === 0 ? null : states[Math.floor(this.#random() * states.length)];
+  }
+}

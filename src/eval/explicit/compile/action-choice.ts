@@ -1,0 +1,40 @@
+import type { Span } from "../../../base/span.ts";
+import type { Binding } from "../../../core/ir/ir.ts";
+import type { ActionContext } from "./action-context.ts";
+import type { Block } from "./block.ts";
+import { within } from "./context.ts";
+import { bindVariable, compileBounds, loopOver, openLoop } from "./loops.ts";
+
+/** ENABLED has to see every choice, or its FALSE would be wrong. */
+const isSampled = ({ unit, target }: ActionContext): boolean => unit.base.sampled && target !== "enabled";
+
+/** Returns a block for each disjunct of an action. They run in the order of the text, or in the sampler's. */
+export function disjunctBlocks(count: number, context: ActionContext): readonly Block[] {
+  const indices = Array.from({ length: count }, (_, i) => i);
+  if (!isSampled(context)) return indices.map(() => context.block.braced(""));
+  const name = context.unit.base.fresh("i");
+  const loop = context.block.braced(`for (const ${name} of R.sampler.shuffled([${indices.join(", ")}]))`);
+  return indices.map((i) => loop.braced(`if (${name} === ${i})`));
+}
+
+/** Opens the loop of an action's choice from the set called `set`; in its body, `name` is the element. */
+export function openChoice(set: string, span: Span, context: ActionContext): ReturnType<typeof openLoop> {
+  if (!isSampled(context)) return openLoop(set, { span, listed: false }, context, false);
+  const { base } = context.unit;
+  const name = base.fresh("x");
+  return { name, block: context.block.braced(`for (const ${name} of R.sampler.choices(${set}, ${base.site(span)}))`) };
+}
+
+/** Opens the loops of an action's \E, and returns the context of their body. */
+export function openChoices(bindings: readonly Binding[], context: ActionContext): ActionContext {
+  const bounds = compileBounds(bindings, context, "\\E", !isSampled(context));
+  // TLC's order: the first variable changes fastest
+  return bounds.reduceRight<ActionContext>(
+    (outer, bound) => {
+      if (!isSampled(context)) return { ...outer, ...loopOver(bound, outer, false) };
+      const { block, name } = openChoice(bound.set, bound.span, outer);
+      return { ...outer, ...bindVariable(bound.variable, name, within(outer, block), "value") };
+    },
+    { ...context, block: context.block.braced("") },
+  );
+}

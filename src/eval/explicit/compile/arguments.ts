@@ -1,0 +1,163 @@
+import { invariant } from "../../../base/invariant.ts";
+import { freeLocals } from "../../../core/ir/free-locals.ts";
+import type { Argument, Expr, Lambda, LocalId, Parameter } from "../../../core/ir/ir.ts";
+import type { ActionContext } from "./action-context.ts";
+import { accessOf, compileClosure } from "./apply.ts";
+import { bind, type CompileContext, type Entry, type Environment } from "./context.ts";
+import { compile } from "./expr.ts";
+
+/** The JavaScript argument for a parameter: a function for an operator, a value where that is safe or `strict`, else a
+ *  thunk. */
+export function argumentCode(argument: Argument, context: CompileContext, strict: boolean): string {
+  if (argument.kind === "lambda") return closureCode(argument, context);
+  if (strict || isHarmless(argument, context)) return compile(argument, context).code;
+  if (argument.kind === "local") {
+    const entry = context.environment.get(argument.id);
+    if (entry !== undefined && (entry.kind === "parameter" || entry.kind === "let")) {
+      const access = accessOf(entry, context);
+      if (access !== null && access.form !== "call") return access.name; // passed on as it came
+    }
+  }
+  const name = context.unit.base.fresh("h");
+  const body = context.block.braced(`const ${name} = new Thunk(() =>`, "});");
+  body.line(`return ${compile(argument, { ...context, block: body }).code};`);
+  return name;
+}
+
+function closureCode(lambda: Lambda, context: CompileContext): string {
+  const passed = passedOn(lambda);
+  const entry = passed === null ? undefined : context.environment.get(passed);
+  if (entry !== undefined && (entry.kind === "parameter" || entry.kind === "let")) {
+    const access = accessOf(entry, context);
+    if (access !== null) return access.name;
+  }
+  const name = context.unit.base.fresh("f");
+  compileClosure(name, lambda, context);
+  return name;
+}
+
+/** The operator parameter that is passed on by this argument, which only applies it. */
+export function passedOn({ parameters, body }: Lambda): LocalId | null {
+  const isPassedOn =
+    body.kind === "apply-local" &&
+    body.arguments.length === parameters.length &&
+    body.arguments.every((a, i) => a.kind === "local" && a.id === parameters[i].id);
+  return isPassedOn ? body.id : null;
+}
+
+/** A JavaScript function for a value that is evaluated whenever it is asked for: the state that it depends on may still
+ *  be under construction. */
+export function computedAnew(argument: Expr, context: CompileContext): string {
+  const name = context.unit.base.fresh("n");
+  const body = context.block.braced(`const ${name} = () =>`, "};");
+  body.line(`return ${compile(argument, { ...context, block: body }).code};`);
+  return name;
+}
+
+/** Whether evaluating it early cannot fail and costs little. */
+export function isHarmless(e: Expr, context: CompileContext): boolean {
+  switch (e.kind) {
+    case "literal":
+      return true;
+    case "variable":
+      return context.mode === 0 && !context.frame.open;
+    case "local": {
+      const entry = context.environment.get(e.id);
+      invariant(entry !== undefined, `the local ${e.name} is bound`, e.span);
+      if (entry.kind === "value") return true;
+      if (entry.kind === "inlined")
+        return (
+          entry.argument.kind !== "lambda" && isHarmless(entry.argument, { ...context, environment: entry.environment })
+        );
+      return entry.kind === "parameter" && entry.mode === context.mode && entry.current?.form === "value";
+    }
+    case "tuple":
+      return e.elements.every((part) => isHarmlessValue(part, context));
+    case "record":
+      return e.fields.every((part) => isHarmlessValue(part.value, context));
+    case "set":
+      return e.elements.length === 0 || (e.elements.length === 1 && isHarmlessValue(e.elements[0], context));
+    case "apply": {
+      const definition = context.unit.analysis.program.definitions[e.definition];
+      return (
+        definition.parameters.length === 0 &&
+        (definition.body.kind === "literal" ||
+          (definition.body.kind === "variable" && context.mode === 0 && !context.frame.open))
+      );
+    }
+    default:
+      return false;
+  }
+}
+
+/** The same for a part of a value, which has to be listed if it is lazy: locals may be. */
+function isHarmlessValue(e: Expr, context: CompileContext): boolean {
+  if (e.kind !== "local") return isHarmless(e, context);
+  const entry = context.environment.get(e.id);
+  return entry?.kind === "value" && entry.piece.type !== "any";
+}
+
+/** The environment of an operator's body that is generated in place: arguments are generated wherever their parameter
+ *  is used. */
+export function inlineArguments(
+  parameters: readonly Parameter[],
+  args: readonly Argument[],
+  context: CompileContext,
+  environment: Environment,
+): Environment {
+  const entries = parameters.map((p, i): readonly [LocalId, Entry] => [
+    p.id,
+    { kind: "inlined", argument: args[i], environment: context.environment },
+  ]);
+  return bind(environment, entries);
+}
+
+/** The expression that a parameter or a LET definition stands for here; null for a value, and for an operator. */
+export function namedBy(
+  e: Extract<Expr, { kind: "local" }>,
+  environment: Environment,
+): { readonly expr: Expr; readonly environment: Environment } | null {
+  const entry = environment.get(e.id);
+  if (entry?.kind === "inlined")
+    return entry.argument.kind === "lambda" ? null : { expr: entry.argument, environment: entry.environment };
+  if (entry?.kind !== "let" || entry.definition.parameters.length > 0 || entry.definition.recursive) return null;
+  return { expr: entry.definition.body, environment: entry.context().environment };
+}
+
+/** Whether the value depends on the next state, also through what its locals stand for. */
+export function dependsOnNextState(e: Expr, environment: Environment, context: CompileContext): boolean {
+  const { analysis } = context.unit;
+  if (analysis.mentionsPrime(e)) return true;
+  return [...freeLocals(e).keys()].some((id) => {
+    const entry = environment.get(id);
+    if (entry?.kind === "inlined")
+      return entry.argument.kind === "lambda"
+        ? analysis.mentionsPrime(entry.argument)
+        : dependsOnNextState(entry.argument, entry.environment, context);
+    return (
+      entry?.kind === "let" &&
+      dependsOnNextState(entry.definition.body, without(entry.context().environment, id), context)
+    );
+  });
+}
+
+/** Whether the value may change while a state is searched: in Init, that of all that mentions a variable does. */
+export function changesMeanwhile(e: Argument, context: ActionContext): boolean {
+  const { analysis } = context.unit;
+  const isInit = context.target === "init";
+  if (isInit && analysis.mentionsVariable(e)) return true;
+  if (e.kind !== "lambda" && dependsOnNextState(e, context.environment, context)) return true;
+  return [...freeLocals(e).keys()].some((id) => {
+    const entry = context.environment.get(id);
+    return entry?.kind === "parameter"
+      ? entry.current?.form === "call"
+      : isInit && (entry?.kind === "inlined" || entry?.kind === "let");
+  });
+}
+
+/** An environment without one local, which may be defined by itself. */
+function without(environment: Environment, id: LocalId): Environment {
+  const rest = new Map(environment);
+  rest.delete(id);
+  return rest;
+}

@@ -1,0 +1,82 @@
+import { freeLocals } from "../../../core/ir/free-locals.ts";
+import type { Expr, LocalId } from "../../../core/ir/ir.ts";
+import { type Access, bind, call, type CompileContext, type Entry, keep, type Piece, within } from "./context.ts";
+import { asBoolean, compile } from "./expr.ts";
+import { closureOver } from "./logic.ts";
+
+type Choose = Extract<Expr, { kind: "choose" }>;
+type Let = Extract<Expr, { kind: "let" }>;
+type Select = Extract<Expr, { kind: "select" }>;
+
+/** CHOOSE where values may be exchanged: all candidates are looked at. See `runtime/interchange.ts`. */
+export function compileWatchedChoose(e: Choose & { readonly set: Expr }, context: CompileContext): Piece {
+  const from = compile(e.set, context);
+  return call(context, "chosen", ["R", from.code, testOf(e, context)], e.span, "value");
+}
+
+/** `LET x == CHOOSE y \in S : p IN e`, where `e` may come to the same whatever is chosen, as a sum does that takes one
+ *  element after the other; null for other LETs. */
+export function compileLetOfChoice(e: Let, context: CompileContext): Piece | null {
+  const { analysis, base } = context.unit;
+  const at = base.watched
+    ? e.definitions.findIndex((d) => d.parameters.length === 0 && !d.recursive && isChoice(d.body))
+    : -1;
+  if (at < 0) return null;
+  const { id, body: choice } = e.definitions[at];
+  const later = e.definitions.slice(at + 1);
+  const rest: Expr = later.length === 0 ? e.body : { ...e, definitions: later };
+  if (!isChoice(choice) || (analysis.usedUnderPrime(rest).has(id) && !isRigid(choice, context))) return null;
+  if (at > 0)
+    return compile(
+      { ...e, definitions: e.definitions.slice(0, at), body: { ...e, definitions: e.definitions.slice(at) } },
+      context,
+    );
+  return withChoice(id, choice, rest, context);
+}
+
+/** `(CHOOSE x \in S : p).field`: what is asked of the choice may be the same for all candidates. */
+export function compileSelectOfChoice(e: Select, context: CompileContext): Piece | null {
+  const { function: choice } = e;
+  if (!context.unit.base.watched || !isChoice(choice)) return null;
+  const { id, name } = choice.variable; // free once the choice is made
+  return withChoice(id, choice, { ...e, function: { kind: "local", id, name, span: choice.span } }, context);
+}
+
+function isChoice(e: Expr): e is Choose & { readonly set: Expr } {
+  return e.kind === "choose" && e.set !== null;
+}
+
+/** Whether it means the same under a prime. */
+function isRigid(choice: Choose, { unit: { analysis }, environment }: CompileContext): boolean {
+  return (
+    !analysis.mentionsVariable(choice) &&
+    [...freeLocals(choice).keys()].every((id) => environment.get(id)?.kind === "value")
+  );
+}
+
+function withChoice(id: LocalId, choice: Choose & { readonly set: Expr }, body: Expr, context: CompileContext): Piece {
+  const { base } = context.unit;
+  const parameter = base.fresh("p");
+  const current: Access = { name: parameter, form: "value-or-thunk", type: "any" };
+  const entry: Entry = {
+    kind: "parameter",
+    mode: context.mode,
+    current,
+    next: isRigid(choice, context) ? current : null,
+  };
+  const from = closure("", choice.set, context);
+  const value = closure(parameter, body, { ...context, environment: bind(context.environment, [[id, entry]]) });
+  return call(context, "withChosen", ["R", from, testOf(choice, context), value], choice.span, "any");
+}
+
+function closure(parameter: string, e: Expr, context: CompileContext): string {
+  const name = context.unit.base.fresh("f");
+  const block = context.block.braced(`const ${name} = (${parameter}) =>`, "};");
+  block.line(`return ${compile(e, within(context, block)).code};`);
+  return name;
+}
+
+function testOf(e: Choose, context: CompileContext): string {
+  return keep(context, closureOver(e, context, (piece, inner) => asBoolean(piece, inner, "CHOOSE", e.body)).code, "any")
+    .code;
+}

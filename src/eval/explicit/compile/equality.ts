@@ -1,0 +1,37 @@
+import type { Expr } from "../../../core/ir/ir.ts";
+import { modelType } from "../../../core/value/construct.ts";
+import type { Value } from "../../../core/value/value.ts";
+import { call, type CompileContext, keep, type Piece } from "./context.ts";
+import { compile } from "./expr.ts";
+
+/** a = b. Comparisons with a literal are decided in place where that is sound: an untyped model value is equal to itself
+ *  only, and never refuses. */
+export function compileEquality(a: Expr, b: Expr, at: Expr, context: CompileContext): Piece {
+  const left = compile(a, context);
+  const right = compile(b, context);
+  const literal = literalOf(b, context) ?? literalOf(a, context);
+  const other = literalOf(b, context) === null ? right : left;
+  const pair = `${left.code}, ${right.code}`;
+  if (typeof literal === "object" && literal?.kind === "model") {
+    const isSame = `${left.code} === ${right.code}`;
+    if (modelType(literal) === null) return { code: `(${isSame})`, type: "bool" };
+    return keep(context, `${isSame} || eq(${pair}, ${context.unit.base.site(at.span)})`, "bool");
+  }
+  if (typeof literal === "string") {
+    if (other.type === "string") return { code: `(${left.code} === ${right.code})`, type: "bool" };
+    return keep(
+      context,
+      `${left.code} === ${right.code} || (typeof ${other.code} !== "string" && eq(${pair}, ${context.unit.base.site(at.span)}))`,
+      "bool",
+    );
+  }
+  return call(context, "eq", [left.code, right.code], at.span, "bool");
+}
+
+/** The value of a literal, or of a constant that the config gave one. */
+function literalOf(e: Expr, context: CompileContext): Value | null {
+  if (e.kind === "literal") return e.value;
+  if (e.kind !== "apply" || e.arguments.length > 0) return null;
+  const { body } = context.unit.analysis.program.definitions[e.definition];
+  return body.kind === "literal" ? body.value : null;
+}

@@ -1,0 +1,88 @@
+import { children } from "../../../core/ir/children.ts";
+import type { Argument, DefId, LocalId, Parameter, Program } from "../../../core/ir/ir.ts";
+import { reachable } from "../../../core/ir/reachable.ts";
+
+/** Parameters and LET definitions whose value may be a function that is written [x \in S |-> e], or have one in it:
+ *  what it is depends on who asks first, see NOTE(demand). The least solution: starts from none and adds until nothing
+ *  changes, because definitions pass their parameters on to each other. */
+export function heldFunctions(program: Program): ReadonlySet<LocalId> {
+  const locals = new Set<LocalId>();
+  const definitions = new Set<DefId>();
+  const holds = (e: Argument): boolean => {
+    switch (e.kind) {
+      case "function":
+        return e.self === null;
+      case "local":
+      case "apply-local":
+        return locals.has(e.id);
+      case "apply":
+        return definitions.has(e.definition);
+      default:
+        return valueParts(e).some(holds);
+    }
+  };
+  const bound = boundExpressions(program);
+  for (let changed = true; changed; ) {
+    changed = false;
+    for (const [id, e] of bound) {
+      if (locals.has(id) || !holds(e)) continue;
+      locals.add(id);
+      changed = true;
+    }
+    for (const { id, body } of program.definitions) {
+      if (definitions.has(id) || !holds(body)) continue;
+      definitions.add(id);
+      changed = true;
+    }
+  }
+  return locals;
+}
+
+/** What parameters and LET definitions may stand for. */
+function boundExpressions(program: Program): readonly (readonly [LocalId, Argument])[] {
+  const found: (readonly [LocalId, Argument])[] = [];
+  const operators = new Map<LocalId, readonly Parameter[]>();
+  const give = (parameters: readonly Parameter[], args: readonly Argument[]): void =>
+    parameters.forEach((p, i) => void (args[i] !== undefined && found.push([p.id, args[i]])));
+  for (const definition of program.definitions)
+    for (const e of reachable(definition.body)) {
+      if (e.kind === "apply") give(program.definitions[e.definition].parameters, e.arguments);
+      if (e.kind === "apply-local") give(operators.get(e.id) ?? [], e.arguments);
+      if (e.kind !== "let") continue;
+      for (const inner of e.definitions) {
+        operators.set(inner.id, inner.parameters);
+        found.push([inner.id, inner.body]);
+      }
+    }
+  return found;
+}
+
+/** The parts that may be in the value of `e`, or be that value. */
+function valueParts(e: Exclude<Argument, { kind: "function" }>): readonly Argument[] {
+  switch (e.kind) {
+    case "if":
+      return [e.then, e.else];
+    case "case":
+      return [...e.arms.map((arm) => arm.value), ...(e.other === null ? [] : [e.other])];
+    case "let":
+    case "map":
+      return [e.body];
+    case "select":
+      return [e.function];
+    case "filter":
+      return [e.binding.set];
+    case "choose":
+      return e.set === null ? [] : [e.set];
+    case "set":
+    case "tuple":
+    case "record":
+    case "except":
+    case "builtin":
+    case "lambda":
+    case "prime":
+    case "replaced":
+      return children(e);
+    default:
+      return [];
+  }
+}

@@ -1,0 +1,220 @@
+import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
+import { checksOf } from "../../core/ir/checks-of.ts";
+import type { Check, Expr, Problem } from "../../core/ir/ir.ts";
+import type { Wrong } from "../../core/ir/wrong.ts";
+import type { Trace } from "../../core/trace/trace.ts";
+import { equalValues } from "../../core/value/compare.ts";
+import type { Value } from "../../core/value/value.ts";
+import { EvaluationError, isUnlistable } from "./evaluation-error.ts";
+import type { Evaluator } from "./evaluator.ts";
+import { truthOf } from "./judge.ts";
+import { isPartial } from "./runtime/force.ts";
+import { witnessesIn } from "./witnesses.ts";
+
+/** `diagnostic` is that of a claimed evaluation error, which may be a limit of this evaluator. A refusal names the
+ *  state (from 0) where the trace stops being one of the spec's; `undecided`: it was not refuted, only this evaluator
+ *  cannot tell. */
+export type Replayed =
+  | { readonly ok: true; readonly diagnostic: Diagnostic | null }
+  | { readonly ok: false; readonly step: number; readonly reason: string; readonly undecided: boolean };
+
+/** Checks a trace state by state: the first state against Init, each step against Next, CONSTRAINTs in all states but
+ *  the last and ACTION_CONSTRAINTs on all steps but the last, and then that its end is wrong as claimed (null: nothing is). Where a \E ranges over an infinite
+ *  set in a step or a constraint, the values that occur in the two states and in the label are tried, and those
+ *  `chosen` for it; a claim is judged without them. `atLevel` is told TLCGet("level") before each evaluation: 0 in
+ *  Init, then the number of the state, from 1; of a step that of its first state. */
+export function replay(
+  problem: Problem,
+  evaluator: Evaluator,
+  trace: Trace,
+  claim: Wrong | null,
+  atLevel: (level: number) => void = () => undefined,
+  chosen: readonly (readonly Value[])[] = [],
+): Replayed {
+  return new Replay(problem, evaluator, trace, atLevel, chosen).run(claim);
+}
+
+type Truth = boolean | EvaluationError;
+
+class Replay {
+  readonly #problem: Problem;
+  readonly #evaluator: Evaluator;
+  readonly #trace: Trace;
+  readonly #atLevel: (level: number) => void;
+  readonly #chosen: readonly (readonly Value[])[];
+
+  constructor(
+    problem: Problem,
+    evaluator: Evaluator,
+    trace: Trace,
+    atLevel: (level: number) => void,
+    chosen: readonly (readonly Value[])[],
+  ) {
+    this.#problem = problem;
+    this.#evaluator = evaluator;
+    this.#trace = trace;
+    this.#atLevel = atLevel;
+    this.#chosen = chosen;
+  }
+
+  run(claim: Wrong | null): Replayed {
+    const { states } = this.#trace;
+    for (let i = 0; i < states.length; i++) {
+      const refused = i === 0 ? this.#initial() : this.#step(i);
+      const outside = refused ?? (i < states.length - 1 ? this.#outside(i) : null);
+      if (outside !== null) return outside;
+    }
+    return claim === null ? { ok: true, diagnostic: null } : this.#claimed(claim);
+  }
+
+  #values(i: number): readonly Value[] {
+    return this.#trace.states[i].values;
+  }
+
+  #witnesses(i: number): readonly Value[] {
+    const labels = this.#trace.states[i].action?.arguments.map((a) => a.value) ?? [];
+    return witnessesIn([
+      ...labels,
+      ...(this.#chosen[i] ?? []),
+      ...this.#values(i),
+      ...(i > 0 ? this.#values(i - 1) : []),
+    ]);
+  }
+
+  #initial(): Replayed | null {
+    const { init } = this.#problem;
+    if (init === null) return refuse(0, "there is no initial predicate");
+    this.#atLevel(0);
+    const tried = this.#witnesses(0);
+    const truth = this.#truth(() => this.#evaluator.state(init, this.#values(0), tried));
+    return truth === true
+      ? null
+      : refuse(0, `the first state is not an initial state${because(truth, tried)}`, truth, tried);
+  }
+
+  /** Evaluates Next over the two states; where that fails, looks whether the search for successors comes by the second
+   *  one before it fails. */
+  #step(i: number): Replayed | null {
+    const { next } = this.#problem;
+    if (next === null) return refuse(i, "there is no next-state relation");
+    this.#atLevel(i);
+    const tried = this.#witnesses(i);
+    const truth = this.#truth(() => this.#evaluator.step(next, this.#values(i - 1), this.#values(i), tried));
+    if (truth === true) return null;
+    if (typeof truth !== "boolean" && this.#isVisited(next, i)) return null;
+    return refuse(
+      i,
+      `the step from state ${i} to state ${i + 1} is not a step of the next-state relation${because(truth, tried)}`,
+      truth,
+      tried,
+    );
+  }
+
+  #isVisited(next: Expr, i: number): boolean {
+    let found = false;
+    const wanted = this.#values(i);
+    this.#truth(() => {
+      this.#evaluator.visitSuccessors(next, this.#values(i - 1), (values) => {
+        found ||= values.every((v, j) => equalValues(v, wanted[j]));
+      });
+      return true;
+    });
+    return found;
+  }
+
+  /** A state that is not the last has to be one that is expanded. */
+  #outside(i: number): Replayed | null {
+    this.#atLevel(i + 1);
+    const refused = this.#restricted("state", i, `state ${i + 1} is outside the constraint`);
+    if (refused !== null || i === 0) return refused;
+    this.#atLevel(i);
+    return this.#restricted("step", i, `the step to state ${i + 1} is outside the action constraint`);
+  }
+
+  #restricted(about: "state" | "step", i: number, reason: string): Replayed | null {
+    const [state, next] = about === "state" ? [this.#values(i), null] : [this.#values(i - 1), this.#values(i)];
+    for (const check of checksOf(this.#problem, "restriction", about)) {
+      const tried = this.#witnesses(i);
+      const truth = truthOf(this.#evaluator, check, state, next, tried);
+      if (truth !== true) return refuse(i, `${reason} ${check.name}${because(truth, tried)}`, truth, tried);
+    }
+    return null;
+  }
+
+  #claimed(claim: Wrong): Replayed {
+    const last = this.#trace.states.length - 1;
+    if (claim.kind === "evaluation-error") return this.#failing(claim, last);
+    if (last < 0) return refuse(0, "the trace has no state");
+    if (claim.kind === "deadlock") return this.#deadlock(last);
+    const truth = this.#property(claim.check, last);
+    if (typeof truth !== "boolean")
+      return refuse(last, `${claim.check.name} cannot be evaluated at the end${because(truth)}`, truth);
+    return truth ? refuse(last, `${claim.check.name} holds at the end of the trace`) : { ok: true, diagnostic: null };
+  }
+
+  #property(check: Check, last: number): Truth {
+    const isAction = check.about === "step";
+    this.#atLevel(isAction ? Math.max(1, last) : last + 1);
+    // A behaviour of one state is followed by steps that change nothing.
+    return isAction
+      ? truthOf(this.#evaluator, check, this.#values(Math.max(0, last - 1)), this.#values(last))
+      : truthOf(this.#evaluator, check, this.#values(last), null);
+  }
+
+  #deadlock(last: number): Replayed {
+    const { next } = this.#problem;
+    if (next === null) return refuse(last, "there is no next-state relation");
+    this.#atLevel(last + 1);
+    let count = 0;
+    const truth = this.#truth(() => {
+      this.#evaluator.visitSuccessors(next, this.#values(last), () => count++);
+      return true;
+    });
+    if (count > 0) return refuse(last, "the last state has a successor");
+    return typeof truth !== "boolean"
+      ? refuse(last, `the successors of the last state cannot be enumerated${because(truth)}`, truth)
+      : { ok: true, diagnostic: null };
+  }
+
+  #failing({ check }: Extract<Wrong, { kind: "evaluation-error" }>, last: number): Replayed {
+    const truth = this.#evaluate(check, last);
+    if (typeof truth === "boolean")
+      return refuse(
+        Math.max(0, last),
+        `${check?.name ?? "the next-state relation"} can be evaluated at the end of the trace`,
+      );
+    return { ok: true, diagnostic: truth.diagnostic };
+  }
+
+  #evaluate(check: Check | null, last: number): Truth {
+    const { init, next } = this.#problem;
+    if (check !== null) return this.#property(check, last);
+    this.#atLevel(last + 1);
+    return this.#truth(() => {
+      if (last < 0 && init !== null) this.#evaluator.visitInitial(init, () => undefined);
+      if (last >= 0 && next !== null) this.#evaluator.visitSuccessors(next, this.#values(last), () => undefined);
+      return true;
+    });
+  }
+
+  #truth(evaluate: () => Value): Truth {
+    try {
+      return evaluate() === true;
+    } catch (error) {
+      if (error instanceof EvaluationError) return error;
+      throw error;
+    }
+  }
+}
+
+function because(truth: Truth, tried: readonly Value[] = []): string {
+  if (typeof truth !== "boolean") return `: ${truth.diagnostic.message}`;
+  return isPartial(tried) ? ", as far as elements of infinite sets were tried" : "";
+}
+
+/** `tried`: what stood for the elements of infinite sets. */
+function refuse(step: number, reason: string, truth?: Truth, tried: readonly Value[] = []): Replayed {
+  const diagnostic = truth instanceof EvaluationError ? truth.diagnostic : null;
+  const isLimit = diagnostic !== null && (diagnostic.limit === true || isUnlistable(diagnostic));
+  return { ok: false, step, reason, undecided: isLimit || isPartial(tried) };
+}

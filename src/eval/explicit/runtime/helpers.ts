@@ -1,0 +1,134 @@
+import {
+  booleanSet,
+  emptySet,
+  emptyTuple,
+  makeTuple,
+  recordOfSorted,
+  nextInteger,
+} from "../../../core/value/construct.ts";
+import { exactText } from "../../../core/value/print.ts";
+import { listed } from "../../../core/value/unlisted.ts";
+import type { Value } from "../../../core/value/value.ts";
+import { evaluationDiagnostic } from "../catalogue.ts";
+import { Failure, show, type Site } from "./failure.ts";
+import { cursor, finiteSet, force, set, showOutcome } from "./force.ts";
+import * as functions from "./functions.ts";
+import type { Outcome } from "./lazy.ts";
+import { InfiniteSet } from "./lazy-sets.ts";
+import { demand } from "./demand.ts";
+import { found } from "./machine.ts";
+import { recalled, remembered, slotOf } from "./operation-cache.ts";
+import * as bags from "./bags.ts";
+import * as scalars from "./scalars.ts";
+import * as sequences from "./sequences.ts";
+import * as sets from "./sets.ts";
+import { chosen, foldInAnyOrder, unmoved, withChosen } from "./interchange.ts";
+import { Thunk } from "./thunk.ts";
+import { evaluated, requireListed } from "./unlisted.ts";
+import { intervalSize } from "../../../core/value/sizes.ts";
+import { spend } from "../../../runtime/work.ts";
+
+/** An operation without a value, by the code of its message. */
+function failConstruct(code: "E507" | "E522" | "E523" | "E532", construct: string, site: Site): never {
+  throw new Failure(site, (span) => {
+    switch (code) {
+      case "E507":
+        return evaluationDiagnostic("E507", undefined as never, span); // this text has no parameters
+      case "E523":
+        return evaluationDiagnostic("E523", { operator: construct }, span);
+      default:
+        return evaluationDiagnostic(code, { construct }, span);
+    }
+  });
+}
+
+function failChoose(from: Outcome, site: Site): never {
+  throw new Failure(site, (span) => evaluationDiagnostic("E506", { set: showOutcome(from) }, span));
+}
+
+/** The parts of an element that is bound by a tuple pattern. */
+function matchTuple(value: Value, size: number, pattern: string, site: Site): readonly Value[] {
+  const whole = listed(value);
+  if (typeof whole === "object" && whole.kind === "tuple" && whole.elements.length === size) return whole.elements;
+  throw new Failure(site, (span) => evaluationDiagnostic("E524", { pattern, value: show(value) }, span));
+}
+
+/** An end of an interval that is run through. */
+function intervalEnd(value: Outcome, site: Site): number | bigint {
+  return scalars.integer(value, "..", site);
+}
+
+/** Rejects a loop over more than 2^53 integers, unless a replay supplies witnesses. */
+function requireEnumerable(
+  witnesses: readonly Value[] | null,
+  low: number | bigint,
+  high: number | bigint,
+  site: Site,
+): void {
+  if (witnesses !== null || intervalSize(low, high) <= Number.MAX_SAFE_INTEGER) return;
+  throw new Failure(site, (span) =>
+    evaluationDiagnostic("E517", { set: "an interval", size: "too many", limit: Number.MAX_SAFE_INTEGER }, span),
+  );
+}
+
+function memberOfInterval(value: Value, low: Outcome, high: Outcome, site: Site): boolean {
+  if (typeof value === "number" && typeof low === "number" && typeof high === "number")
+    return value >= low && value <= high;
+  const [from, to] = [scalars.integer(low, "..", site), scalars.integer(high, "..", site)];
+  if (typeof value === "number" || typeof value === "bigint") return value >= from && value <= to;
+  return from <= to && sets.member(value, sets.interval(from, to, site), site);
+}
+
+const noCandidates: readonly number[] = [];
+
+/** What is tried before the elements of an interval when a witness is searched; nothing for a short one. */
+function candidates(witnesses: readonly Value[] | null, low: number | bigint, high: number | bigint): readonly Value[] {
+  if (witnesses === null || intervalSize(low, high) <= 1024) return noCandidates;
+  return witnesses.filter((v) => (typeof v === "number" || typeof v === "bigint") && v >= low && v <= high);
+}
+
+/** Everything that generated code refers to by name. */
+export const helpers = {
+  ...bags,
+  ...functions,
+  ...scalars,
+  ...sequences,
+  ...sets,
+  recalled,
+  remembered,
+  slotOf,
+  Thunk,
+  demand,
+  spend,
+  found,
+  booleanSet,
+  emptySet,
+  emptyTuple,
+  makeTuple,
+  recordOfSorted,
+  exactText,
+  naturals: new InfiniteSet("Nat"),
+  integers: new InfiniteSet("Int"),
+  reals: new InfiniteSet("Real"),
+  strings: new InfiniteSet("STRING"),
+  anything: new InfiniteSet("Any"),
+  chosen,
+  withChosen,
+  foldInAnyOrder,
+  unmoved,
+  cursor,
+  candidates,
+  evaluated,
+  requireListed,
+  finiteSet,
+  force,
+  set,
+  failConstruct,
+  failChoose,
+  matchTuple,
+  intervalEnd,
+  intervalSize,
+  nextInteger,
+  requireEnumerable,
+  memberOfInterval,
+};

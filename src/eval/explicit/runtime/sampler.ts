@@ -1,0 +1,142 @@
+import {
+  functionOfSorted,
+  makeInteger,
+  makeTuple,
+  recordOfSorted,
+  setOfSorted,
+} from "../../../core/value/construct.ts";
+import type { Value } from "../../../core/value/value.ts";
+import type { Site } from "./failure.ts";
+import { finiteSet } from "./force.ts";
+import {
+  type AnySet,
+  CombinedSet,
+  FilteredSet,
+  FunctionSet,
+  InfiniteSet,
+  Interval,
+  PowerSet,
+  ProductSet,
+  RecordSet,
+  SequenceSet,
+  sizeOf,
+  UnionSet,
+} from "./lazy-sets.ts";
+import { randomFrom } from "./random.ts";
+import { makeSetOf } from "./sets.ts";
+import { spend, ticks } from "../../../runtime/index.ts";
+
+/** A lazy set of up to this size is enumerated; a larger one is sampled. */
+const maxEnumerated = 128;
+
+/** Draws from a sampled set before the search backtracks. */
+const maxDraws = 24;
+
+/** Elements of a drawn sequence, or of a drawn subset of a large set. */
+const maxElements = 3;
+
+/** Resolves the choices of Init and Next in random order, and samples sets that are wide or infinite. Every value it
+ *  yields is a member of the set, so every state found is a real one. ENABLED and tests are never sampled. */
+export class Sampler {
+  /** Counts the sets that were sampled: a search during which it grew may have missed states. */
+  sampledSets = 0;
+  readonly #random: () => number;
+
+  constructor(seed: number) {
+    this.#random = randomFrom(seed);
+  }
+
+  /** Returns a random integer in 0..limit - 1. */
+  below(limit: number): number {
+    return Math.floor(this.#random() * limit);
+  }
+
+  /** Yields all items in random order. */
+  *shuffled<T>(items: readonly T[]): Iterable<T> {
+    spend(items.length);
+    const rest = items.slice();
+    for (let left = rest.length; left > 0; left--) {
+      const i = this.below(left);
+      yield rest[i];
+      rest[i] = rest[left - 1];
+    }
+  }
+
+  /** Yields the values to try for a choice from `set`. */
+  choices(set: AnySet, site: Site): Iterable<Value> {
+    if (set.kind === "set" || set.size <= maxEnumerated) return this.shuffled(elementsOf(set, site));
+    this.sampledSets++;
+    return this.#draws(set, maxDraws, site);
+  }
+
+  *#draws(set: AnySet, attempts: number, site: Site): Iterable<Value> {
+    for (let i = 0; i < attempts; i++) {
+      const value = this.#draw(set, site);
+      if (value !== undefined) yield value;
+    }
+  }
+
+  /** Undefined: this attempt found no member. */
+  #draw(set: AnySet, site: Site): Value | undefined {
+    spend(ticks.explicitStep);
+    if (set.kind === "set" || set.size === 0) return this.#pick(elementsOf(set, site));
+    if (set instanceof Interval) return this.#between(BigInt(set.low), BigInt(set.high));
+    if (set instanceof InfiniteSet) {
+      if (set.name === "Nat") return this.#magnitude();
+      return set.name === "Int" ? this.#magnitude() - this.#magnitude() : undefined;
+    }
+    if (set instanceof SequenceSet) return makeTuple(this.#few(set.base, site));
+    if (set instanceof PowerSet) return this.#subset(set.base, site);
+    if (set instanceof ProductSet) return this.#each(set.factors, site, makeTuple);
+    if (set instanceof RecordSet) return this.#each(set.sets, site, (values) => recordOfSorted(set.fields, values));
+    if (set instanceof FunctionSet) {
+      const keys = elementsOf(set.domain, site);
+      const ranges = keys.map(() => set.range);
+      return this.#each(ranges, site, (values) => functionOfSorted(keys, values));
+    }
+    const source = this.#pick(coverOf(set));
+    const value = source === undefined ? undefined : this.#draw(source, site);
+    return value !== undefined && set.has(value, site) ? value : undefined;
+  }
+
+  #pick<T>(items: readonly T[]): T | undefined {
+    return items.at(this.below(items.length));
+  }
+
+  #few(set: AnySet, site: Site): Value[] {
+    return [...this.#draws(set, this.below(maxElements + 1), site)];
+  }
+
+  #subset(base: AnySet, site: Site): Value {
+    if (sizeOf(base) > maxEnumerated) return makeSetOf(this.#few(base, site), site);
+    const density = this.#random();
+    return setOfSorted(elementsOf(base, site).filter(() => this.#random() < density));
+  }
+
+  #each(sets: readonly AnySet[], site: Site, make: (values: Value[]) => Value): Value | undefined {
+    const values = sets.flatMap((set) => this.#draw(set, site) ?? []);
+    return values.length === sets.length ? make(values) : undefined;
+  }
+
+  /** Mostly small, because guards compare with small constants. */
+  #magnitude(): number {
+    return this.below(this.below(4) > 0 ? 4 : 2 ** this.below(12));
+  }
+
+  /** Two thirds of the draws are at or near a bound. */
+  #between(low: bigint, high: bigint): Value {
+    const size = high - low + 1n;
+    const offset = this.below(3) === 0 ? (size * BigInt(this.below(2 ** 32))) >> 32n : BigInt(this.#magnitude()) % size;
+    return makeInteger(this.below(2) === 0 ? low + offset : high - offset);
+  }
+}
+
+const elementsOf = (set: AnySet, site: Site): readonly Value[] => finiteSet(set, "\\in", site).elements;
+
+/** Sets whose union includes `set`; empty where none are known. */
+function coverOf(set: AnySet): readonly AnySet[] {
+  if (set instanceof FilteredSet) return [set.base];
+  if (set instanceof UnionSet) return set.parts;
+  if (set instanceof CombinedSet) return set.operator === "\\" ? [set.left] : [set.left, set.right];
+  return [];
+}

@@ -1,0 +1,139 @@
+import { absurd } from "../../base/invariant.ts";
+import { children } from "../../core/ir/children.ts";
+import type { Binding, Expr } from "../../core/ir/ir.ts";
+import { reaches } from "../../core/ir/reaches.ts";
+import { countedQuorums, isFromCounts } from "./counted-quorums.ts";
+import { all, any, type Formula, no, not, yes } from "./formula.ts";
+import { combinations, comparedCount, operand } from "./lift-builtin.ts";
+import { groundWays, type LiftedSet, NotLifted, test } from "./lifted.ts";
+import { asFunction, type Lifter, type Scope } from "./lifter.ts";
+
+/** When evaluating the expression may fail. More than that is possible, as parts are asked that need not be
+ *  evaluated. `isAction`: it is a conjunct of Init or Next, where TLC explores the disjuncts after a true one, too. */
+export function failures(lifter: Lifter, e: Expr, scope: Scope, isAction = false): Formula {
+  const branch = (x: Expr, inner: Scope = scope): Formula => failures(lifter, x, inner, isAction);
+  const of = (x: Expr, inner: Scope = scope): Formula => failures(lifter, x, inner);
+  const holds = (x: Expr): Formula => lifter.truth(x, scope);
+  if (e.kind === "literal") return no;
+  if (lifter.isFixed(e)) return lifter.tryConstant(e) === null ? yes : no;
+  switch (e.kind) {
+    case "variable":
+      return no;
+    case "local":
+    case "apply-local": {
+      const expansion = lifter.expansion(e.id, e.kind === "local" ? [] : e.arguments, scope);
+      return expansion === null ? no : branch(expansion.body, expansion.scope);
+    }
+    case "apply":
+      return branch(lifter.evaluator.program.definitions[e.definition].body, lifter.applied(e, scope));
+    case "let":
+      return branch(e.body, lifter.defined(e.definitions, scope));
+    case "prime":
+      return of(e.body, { ...scope, primed: true });
+    case "and":
+      return any(e.items.map((item, i) => all([...e.items.slice(0, i).map(holds), branch(item)])));
+    case "or":
+      if (isAction) return any(e.items.map((item) => branch(item)));
+      return any(e.items.map((item, i) => all([...e.items.slice(0, i).map((x) => not(holds(x))), of(item)])));
+    case "map":
+      requireComparable(lifter.set(e, scope));
+      return inside(lifter, e.bindings, e.body, scope);
+    case "exists":
+    case "forall":
+      return inside(lifter, e.bindings, e.body, scope, isAction);
+    case "function":
+      return inside(lifter, e.bindings, e.body, scope);
+    case "set":
+      requireComparable(lifter.set(e, scope));
+      return any(e.elements.map((x) => of(x)));
+    case "filter":
+      return lifter.isOneValue(e) || countedQuorums(lifter, e, scope) !== null
+        ? no
+        : inside(lifter, [e.binding], e.body, scope);
+    case "if":
+      return any([
+        of(e.condition),
+        all([holds(e.condition), branch(e.then)]),
+        all([not(holds(e.condition)), branch(e.else)]),
+      ]);
+    case "case": {
+      const guards = e.arms.map((arm) => holds(arm.guard));
+      const before = (i: number): readonly Formula[] => guards.slice(0, i).map(not);
+      return any([
+        ...e.arms.flatMap((arm, i) => [
+          all([...before(i), of(arm.guard)]),
+          all([...before(i), guards[i], branch(arm.value)]),
+        ]),
+        all([...before(guards.length), e.other === null ? "true" : branch(e.other)]),
+      ]);
+    }
+    case "select": {
+      const key = lifter.value(e.argument, scope);
+      const outside = test(lifter.value(e.function, scope), (v) => not(asFunction(v).domain.has(key)));
+      return any([of(e.function), of(e.argument), outside]);
+    }
+    case "except": {
+      // the old value, `@`, is that of a key of the function
+      const at = e.updates.map(({ path, at: id, value }, i) => {
+        const old = path.reduce<Expr>(
+          (f, argument) => ({ kind: "select", function: f, argument, span: e.span }),
+          i === 0 ? e.base : { ...e, updates: e.updates.slice(0, i) },
+        );
+        const definition = { id, name: "@", parameters: [], body: old, recursive: false, span: e.span };
+        return any([of(old), of({ kind: "let", definitions: [definition], body: value, span: e.span })]);
+      });
+      return any([of(e.base), ...at]);
+    }
+    case "builtin":
+      return ofBuiltin(lifter, e, scope, isAction);
+    case "unchanged":
+      return any([of(e.body), of(e.body, { ...scope, primed: true })]);
+    case "box-action":
+    case "angle-action":
+      return any([branch(e.action), of({ kind: "unchanged", body: e.subscript, span: e.span })]);
+    case "tuple":
+    case "record":
+    case "product":
+    case "record-set":
+      return any(children(e).map((x) => of(operand(x))));
+    case "choose":
+    case "enabled":
+    case "replaced":
+    case "temporal":
+    case "unbounded":
+      throw new NotLifted(`${e.kind} depends on the number of elements`);
+    default:
+      return absurd(e);
+  }
+}
+
+/** Throws NotLifted unless all elements can be compared, without which there is no set of them. */
+function requireComparable(set: LiftedSet, added: LiftedSet = set): void {
+  added.sample((v) => set.has(v));
+}
+
+function inside(lifter: Lifter, bindings: readonly Binding[], body: Expr, scope: Scope, isAction = false): Formula {
+  const sets = bindings.map((b) => failures(lifter, b.set, scope));
+  return any([...sets, lifter.bind(bindings, scope, (inner) => failures(lifter, body, inner, isAction))]);
+}
+
+const countsElements = reaches((e) => e.kind === "builtin" && e.operator === "Cardinality");
+
+function ofBuiltin(lifter: Lifter, e: Extract<Expr, { kind: "builtin" }>, scope: Scope, isAction: boolean): Formula {
+  const args = e.arguments.map((a, i) =>
+    failures(lifter, operand(a), scope, isAction && e.operator === "=>" && i === 1),
+  );
+  const [a, b] = e.arguments.map(operand);
+  if (e.operator === "\\union") requireComparable(lifter.set(a, scope), lifter.set(b, scope));
+  if (e.operator === "UNION") requireComparable(lifter.set(e, scope));
+  if (e.operator === "=>") return any([args[0], all([lifter.truth(a, scope), args[1]])]);
+  if (e.operator === "Assert") return any([args[0], not(lifter.truth(a, scope))]);
+  const isCounting = countsElements(lifter.evaluator.program, e);
+  if (isCounting && (isFromCounts(lifter, e, scope) || comparedCount(lifter, e, scope) !== null)) return any(args);
+  if (!e.arguments.every((x) => groundWays(lifter.value(operand(x), scope)) !== null)) {
+    lifter.value(e, scope); // throws NotLifted unless the operator has an encoding for these operands
+    return any(args);
+  }
+  const without = combinations(lifter, e, scope).filter(({ values }) => lifter.applyBuiltin(e, values) === null);
+  return any([...args, ...without.map(({ when }) => when)]);
+}

@@ -1,0 +1,121 @@
+import { stringSets } from "../problem/string-sets.ts";
+import { chosenFrom } from "./chosen-subsets.ts";
+import type { DefId, Expr, Program } from "../../core/ir/ir.ts";
+import { reaches } from "../../core/ir/reaches.ts";
+import {
+  isElement,
+  makeSet,
+  makeTuple,
+  type ModelValue,
+  modelType,
+  type SetValue,
+  type Value,
+} from "../../core/value/index.ts";
+
+/** A set of model values that the configuration gives, or of strings that the spec names nowhere else, and that may have any
+ *  number of elements. */
+export interface FreeSet {
+  readonly definition: DefId;
+  readonly name: string;
+  readonly elements: readonly Value[];
+}
+
+/** Quorums that the configuration lists: subsets of a free set. */
+export interface ListedQuorums extends FreeSet {
+  readonly of: FreeSet;
+}
+
+/** The sets of model values in a program that may have more elements while all else stays as it is. Some of them may have
+ *  a name, and quorums may be listed; a set that another one shares elements with, or a graph of them, is left out. */
+export function freeSets(program: Program): readonly FreeSet[] {
+  const given = givenValues(program);
+  const strings = new Set(stringSets(program).map(({ definition }) => definition));
+  return givenSets(program).filter((set) => {
+    const elements = new Set(set.elements);
+    const isTied = ({ name, value }: GivenValue): boolean =>
+      name === set.name || (!isModel(value) && mentions(value, elements) && !areSubsets(value, set));
+    return (
+      (strings.has(set.definition) || set.elements.every((v) => isModel(v) && modelType(v) === null)) &&
+      given.every((other) => other.definition === set.definition || !isTied(other))
+    );
+  });
+}
+
+export function listedQuorums(program: Program, free: readonly FreeSet[]): readonly ListedQuorums[] {
+  return givenSets(program).flatMap((set) => {
+    const of = free.find((f) => areSubsets(makeSet(set.elements), f));
+    return of === undefined ? [] : [{ ...set, of }];
+  });
+}
+
+/** Does the expression choose among subsets, as majorities are chosen, or among listed quorums? */
+export function choosesQuorums(program: Program, e: Expr): boolean {
+  const listed = listedQuorums(program, freeSets(program)).map((q) => q.definition);
+  const test = reaches((x) => (x.kind === "apply" && listed.includes(x.definition)) || chosenFrom(x) !== null);
+  return test(program, e);
+}
+
+/** Has each of the first sets an element in common with each of the second ones? */
+export const haveCommonMembers = (a: readonly Value[], b: readonly Value[]): boolean =>
+  a.every((p) => b.every((q) => isSet(p) && isSet(q) && p.elements.some((v) => isElement(v, q))));
+
+/** Is it a set of subsets, none of them empty? */
+export function areSubsets(value: Value, { elements }: FreeSet): boolean {
+  const whole = makeSet(elements);
+  const isPart = (q: Value): boolean =>
+    isSet(q) && q.elements.length > 0 && q.elements.every((v) => isElement(v, whole));
+  return isSet(value) && value.elements.every(isPart);
+}
+
+const givenSets = (program: Program): readonly FreeSet[] =>
+  givenValues(program).flatMap(({ value, ...given }) =>
+    isSet(value) && value.elements.length > 0 ? [{ ...given, elements: value.elements }] : [],
+  );
+
+interface GivenValue {
+  readonly definition: DefId;
+  readonly name: string;
+  readonly value: Value;
+}
+
+/** Those with a name of their own: not of an INSTANCE, nor another name for one of them. */
+function givenValues(program: Program): readonly GivenValue[] {
+  return program.definitions.flatMap(({ id, name, parameters, body }) => {
+    const isOwn = !name.includes("!") && parameters.length === 0 && body.kind !== "apply";
+    const value = isOwn ? givenValue(program, body) : null;
+    return value === null ? [] : [{ definition: id, name, value }];
+  });
+}
+
+/** The value of a constant, or of sets and tuples that are written with constants: `{{a1, a2}, {a1, a3}}`. */
+function givenValue(program: Program, e: Expr): Value | null {
+  if (e.kind === "literal") return e.value;
+  if (e.kind === "apply" && e.arguments.length === 0) {
+    const { body } = program.definitions[e.definition];
+    return body.kind === "literal" ? body.value : null;
+  }
+  if (e.kind !== "set" && e.kind !== "tuple") return null;
+  const elements = e.elements.map((x) => givenValue(program, x));
+  if (elements.includes(null)) return null;
+  return (e.kind === "set" ? makeSet : makeTuple)(elements.filter((v) => v !== null));
+}
+
+const isModel = (value: Value): value is ModelValue => typeof value === "object" && value.kind === "model";
+
+const isSet = (value: Value): value is SetValue => typeof value === "object" && value.kind === "set";
+
+/** Does one of the elements occur in the value? */
+export function mentions(value: Value, elements: ReadonlySet<Value>): boolean {
+  if (typeof value !== "object") return elements.has(value);
+  switch (value.kind) {
+    case "model":
+      return elements.has(value);
+    case "set":
+    case "tuple":
+      return value.elements.some((v) => mentions(v, elements));
+    case "record":
+      return value.values.some((v) => mentions(v, elements));
+    case "function":
+      return [...value.keys, ...value.values].some((v) => mentions(v, elements));
+  }
+}

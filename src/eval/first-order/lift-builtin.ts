@@ -1,0 +1,158 @@
+import { builtins } from "../../core/ir/builtins.ts";
+import type { Argument, Expr } from "../../core/ir/ir.ts";
+import type { Value } from "../../core/value/index.ts";
+import { all, any, type Formula, iff, not } from "./formula.ts";
+import { isQuorum } from "./counted-quorums.ts";
+import type { Lifter, Scope } from "./lifter.ts";
+import { asFunction } from "./lifter.ts";
+import {
+  cases,
+  each,
+  ground,
+  groundWays,
+  type Lifted,
+  type LiftedSet,
+  nothing,
+  NotLifted,
+  same,
+  truth,
+  within,
+} from "./lifted.ts";
+import { filtered, functions, joined, subsets, union } from "./sets.ts";
+
+type Builtin = Extract<Expr, { kind: "builtin" }>;
+
+/** Combinations of values that a built-in operator is applied to one by one. */
+const mostCombinations = 400;
+
+/** Whether the result may depend on more than the operands, or may be an element of a sized set although no operand is. */
+export const isOpaque = ({ operator, arguments: [name] }: Builtin): boolean =>
+  "effect" in builtins[operator] ||
+  (operator === "OutsideValue" && (name.kind !== "literal" || name.value === "TLCModelValue"));
+
+/** An operand that is not an operator. */
+export function operand(e: Argument): Expr {
+  if (e.kind === "lambda") throw new NotLifted("an operator is passed on");
+  return e;
+}
+
+export function liftBuiltin(lifter: Lifter, e: Builtin, scope: Scope): Lifted {
+  const { declare } = lifter.vocabulary;
+  const arg = (i: number): Expr => operand(e.arguments[i]);
+  const value = (i: number): Lifted => lifter.value(arg(i), scope);
+  const holds = (i: number): Formula => lifter.truth(arg(i), scope);
+  const set = (i: number): LiftedSet => lifter.set(arg(i), scope);
+  switch (e.operator) {
+    case "~":
+      return truth(not(holds(0)));
+    case "=>":
+      return truth(any([not(holds(0)), holds(1)]));
+    case "<=>":
+      return truth(iff(holds(0), holds(1)));
+    case "\\in":
+      return truth(set(1).has(value(0)));
+    case "\\notin":
+      return truth(not(set(1).has(value(0))));
+    case "\\subseteq":
+      return truth(within(set(0), set(1)));
+    case "\\union":
+      return union(set(0), set(1), declare);
+    case "\\intersect": {
+      const other = set(1);
+      return filtered(set(0), (v) => other.has(v));
+    }
+    case "\\": {
+      const other = set(1);
+      return filtered(set(0), (v) => not(other.has(v)));
+    }
+    case "SUBSET":
+      return subsets(set(0), declare);
+    case "UNION":
+      return joined(set(0));
+    case "->":
+      return functions(set(0), set(1));
+    case "DOMAIN":
+      return each(value(0), (v) => asFunction(v).domain);
+    case "TLCEval":
+      return value(0);
+    case "IsFiniteSet":
+      set(0); // throws NotLifted for infinite sets and for other values
+      return truth("true"); // there is any finite number of elements
+    case "Assert":
+      return truth("true"); // where it is false, that is a failure
+    case "=":
+    case "#": {
+      const counted = comparedCount(lifter, e, scope);
+      if (counted !== null) return truth(counted);
+      const equal = same(value(0), value(1));
+      return truth(e.operator === "=" ? equal : not(equal));
+    }
+    default:
+      return overCombinations(lifter, e, scope);
+  }
+}
+
+const groundOr = (value: Value | null): Lifted => (value === null ? nothing : ground(value));
+
+function overCombinations(lifter: Lifter, e: Builtin, scope: Scope): Lifted {
+  const counted = comparedCount(lifter, e, scope);
+  if (counted !== null) return truth(counted);
+  if (isOpaque(e)) throw new NotLifted(`${e.operator} has no fixed value`);
+  return cases(
+    combinations(lifter, e, scope).map(({ when, values }) => ({
+      when,
+      value: groundOr(lifter.applyBuiltin(e, values)),
+    })),
+  );
+}
+
+/** The values of the operands, and when they have them. */
+export function combinations(
+  lifter: Lifter,
+  e: Builtin,
+  scope: Scope,
+): readonly { readonly when: Formula; readonly values: readonly Value[] }[] {
+  let found: readonly { readonly when: Formula; readonly values: readonly Value[] }[] = [{ when: "true", values: [] }];
+  for (const a of e.arguments) {
+    const ways = groundWays(lifter.value(operand(a), scope));
+    if (ways === null) throw new NotLifted(`${e.operator} depends on the number of elements`);
+    found = found.flatMap((f) =>
+      ways.map((way) => ({ when: all([f.when, way.when]), values: [...f.values, way.value] })),
+    );
+    if (found.length > mostCombinations) throw new NotLifted(`${e.operator} has operands of too many values`);
+  }
+  return found;
+}
+
+const mirrored = { "<": ">", ">": "<", "\\leq": "\\geq", "\\geq": "\\leq", "=": "=", "#": "#" } as const;
+
+/** `Cardinality(S) <= 1` and the like, and comparisons with the number of all elements; null for anything else. */
+export function comparedCount(lifter: Lifter, e: Builtin, scope: Scope): Formula | null {
+  const operator = e.operator as keyof typeof mirrored;
+  if (!(operator in mirrored)) return null;
+  const [a, b] = e.arguments.map(operand);
+  const isCount = (x: Expr): x is Builtin => x.kind === "builtin" && x.operator === "Cardinality";
+  if (isCount(b) && !isCount(a))
+    return comparedCount(lifter, { ...e, operator: mirrored[operator], arguments: [b, a] }, scope);
+  if (!isCount(a) || !lifter.isFixed(b)) return isQuorum(lifter, e, scope);
+  const [size] = groundWays(lifter.value(b, scope)) ?? [];
+  if (typeof size?.value !== "number") return null;
+  const n = size.value;
+  const elements = lifter.set(operand(a.arguments[0]), scope);
+  const atLeast = (least: number): Formula => {
+    const visit = (found: readonly Lifted[]): Formula =>
+      found.length >= least
+        ? "true"
+        : elements.some((v) => all([...found.map((other) => not(same(v, other))), visit([...found, v])]));
+    return visit([]);
+  };
+  const ways: Readonly<Record<keyof typeof mirrored, () => Formula>> = {
+    "<": () => not(atLeast(n)),
+    "\\leq": () => not(atLeast(n + 1)),
+    ">": () => atLeast(n + 1),
+    "\\geq": () => atLeast(n),
+    "=": () => all([atLeast(n), not(atLeast(n + 1))]),
+    "#": () => any([not(atLeast(n)), atLeast(n + 1)]),
+  };
+  return ways[operator]();
+}

@@ -1,0 +1,293 @@
+import {
+  compareValues,
+  domainList,
+  equalValues,
+  isFunction,
+  KindMismatch,
+  modelType,
+  modelValue,
+  rangeList,
+  strictEqual,
+  type Value,
+} from "../../core/value/index.ts";
+import { all, any, choose, type Formula, iff, no, not, yes } from "./formula.ts";
+
+/** Nothing can be said of all sizes: the reason. Mostly something in the spec has no counterpart in first-order logic. */
+export class NotLifted extends Error {}
+
+/** The value of an expression in all models at once, whatever the number of elements. */
+export type Lifted =
+  /** A value without any element of a sized set. */
+  | { readonly kind: "ground"; readonly value: Value }
+  | { readonly kind: "truth"; readonly holds: Formula }
+  | LiftedElement
+  /** The value whose condition holds; exactly one does. */
+  | { readonly kind: "cases"; readonly ways: readonly Way<Single>[] }
+  | LiftedSet
+  | LiftedFunction;
+
+/** A value that is not split into cases. Code that branches on the kind of a value takes this type, and gets it from
+ *  `each`, `test` or `termOf`: otherwise "cases" would silently fall into its last branch. */
+export type Single = Exclude<Lifted, { readonly kind: "cases" }>;
+
+/** An element of a sized set, or a quorum. */
+export interface LiftedElement {
+  readonly kind: "element";
+  readonly sort: string;
+  readonly term: Formula;
+  /** Of a quorum. */
+  readonly members: LiftedSet | null;
+  /** Whether the elements are strings, not model values. */
+  readonly isString: boolean;
+}
+
+export interface Way<T extends Lifted = Lifted> {
+  readonly when: Formula;
+  readonly value: T;
+}
+
+export interface LiftedSet {
+  readonly kind: "set";
+  has(value: Lifted): Formula;
+  /** Does an element pass? */
+  some(test: (value: Lifted) => Formula): Formula;
+  /** The same where the formula is only asked to be satisfiable, so that functions and sets can be chosen, too. */
+  pick(test: (value: Lifted) => Formula): Formula;
+  /** The same for some elements only, where there are too many to speak of: true only where `some` is. */
+  sample(test: (value: Lifted) => Formula): Formula;
+  /** An arbitrary element that depends on arguments of these sorts. */
+  arbitrary(parameters: readonly string[]): (args: readonly Formula[]) => Lifted;
+  /** Terms that tell its elements apart, and are the same for equal ones. */
+  code(): Code;
+}
+
+export interface Code {
+  readonly sorts: readonly string[];
+  of(value: Lifted): readonly Formula[];
+}
+
+export interface LiftedFunction {
+  readonly kind: "function";
+  readonly domain: LiftedSet;
+  /** The keys of a tuple or record, in the order of values; null: they are not known one by one. */
+  readonly keys: readonly Value[] | null;
+  at(key: Lifted): Lifted;
+}
+
+export const ground = (value: Value): Lifted => ({ kind: "ground", value });
+
+/** A value that is equal to no other: where an expression has none, and what follows does not matter. */
+export const nothing: Lifted = ground(modelValue("no value"));
+
+export const truth = (holds: Formula): Lifted => ({ kind: "truth", holds });
+
+/** The value that has one of these cases; any value where none is possible. */
+export function cases(ways: readonly Way[]): Lifted {
+  const flat = ways.flatMap(({ when, value }): readonly Way<Single>[] =>
+    value.kind === "cases"
+      ? value.ways.map((way) => ({ when: all([when, way.when]), value: way.value }))
+      : [{ when, value }],
+  );
+  const possible = flat.filter(({ when }) => when !== no);
+  const certain = possible.find(({ when }) => when === yes);
+  if (certain !== undefined) return certain.value;
+  if (possible.length === 0) return nothing;
+  if (
+    possible.every(
+      ({ value }) => value.kind === "truth" || (value.kind === "ground" && typeof value.value === "boolean"),
+    )
+  )
+    return truth(any(possible.map(({ when, value }) => all([when, truthOf(value)]))));
+  return possible.length === 1 ? possible[0].value : { kind: "cases", ways: possible };
+}
+
+/** The function applied to the value, case by case. */
+export const each = (value: Lifted, f: (value: Single) => Lifted): Lifted =>
+  value.kind === "cases" ? cases(value.ways.map(({ when, value: v }) => ({ when, value: f(v) }))) : f(value);
+
+/** The test of the value, case by case. */
+export function test(value: Lifted, f: (value: Single) => Formula): Formula {
+  if (value.kind !== "cases") return f(value);
+  const passes = value.ways.map((way) => f(way.value));
+  const [first] = passes;
+  if (passes.every((p) => p === first)) return first; // one of the cases holds
+  return any(value.ways.map(({ when }, i) => all([when, passes[i]])));
+}
+
+export function truthOf(value: Lifted): Formula {
+  return test(value, (v) => {
+    if (v.kind === "truth") return v.holds;
+    if (v.kind === "ground" && typeof v.value === "boolean") return v.value ? yes : no;
+    throw new NotLifted("a formula has a value that is not a boolean");
+  });
+}
+
+/** The ground values that it may have, and when; null: others are possible. */
+export function groundWays(value: Lifted): readonly { readonly when: Formula; readonly value: Value }[] | null {
+  if (value.kind === "ground") return [{ when: yes, value: value.value }];
+  if (value.kind === "truth")
+    return [
+      { when: value.holds, value: true },
+      { when: not(value.holds), value: false },
+    ];
+  if (value.kind !== "cases") return null;
+  const ways = value.ways.map((way) => groundWays(way.value)?.map((v) => ({ ...v, when: all([way.when, v.when]) })));
+  return ways.includes(undefined) ? null : ways.flatMap((way) => way ?? []);
+}
+
+/** One term for the value, by the term of each case. */
+export function termOf(value: Lifted, term: (value: Single) => Formula): Formula {
+  if (value.kind !== "cases") return term(value);
+  const terms = value.ways.map((way) => termOf(way.value, term));
+  return terms.reduceRight((other, then, i) =>
+    i === terms.length - 1 ? then : choose(value.ways[i].when, then, other),
+  );
+}
+
+export function functionOf(value: Single): LiftedFunction | null {
+  if (value.kind === "function") return value;
+  if (value.kind !== "ground" || !isFunction(value.value)) return null;
+  return withKeys(domainList(value.value), rangeList(value.value).map(ground));
+}
+
+/** A tuple, a record or any other function with these keys. */
+export function withKeys(given: readonly Value[], values: readonly Lifted[]): LiftedFunction {
+  const sorted = given.map((key, i) => ({ key, value: values[i] })).sort((a, b) => compareValues(a.key, b.key));
+  const keys = sorted.map(({ key }) => key);
+  return {
+    kind: "function",
+    keys,
+    domain: listed(keys.map(ground), null),
+    at: (key) => cases(sorted.map((one) => ({ when: same(key, ground(one.key)), value: one.value }))),
+  };
+}
+
+/** The set of these elements. `declare` makes a new function. */
+export function listed(elements: readonly Lifted[], declare: Declare | null): LiftedSet {
+  const sort = elements.length > 2 ? "Int" : "Bool";
+  const number = (i: number): Formula => (sort === "Int" ? String(i) : i === 0 ? yes : no);
+  const some = (check: (value: Lifted) => Formula): Formula => any(elements.map(check));
+  const last = elements.length - 1;
+  const numberOf = (value: Lifted): Formula =>
+    elements.slice(0, -1).reduceRight((other, e, i) => choose(same(e, value), number(i), other), number(last));
+  return {
+    kind: "set",
+    has: (value) => any(elements.map((e) => same(e, value))),
+    some,
+    pick: some,
+    sample: some,
+    arbitrary(parameters) {
+      if (elements.length === 0 || declare === null) throw new NotLifted("a value is chosen from an empty set");
+      if (elements.length === 1) return () => elements[0];
+      const chosen = declare(parameters, sort);
+      return (args) => {
+        const whens = elements.slice(1).map((_, i) => iff(chosen(args), number(i)));
+        const ways = elements.map((value, i) => ({ when: whens[i] ?? not(any(whens)), value }));
+        return cases(ways);
+      };
+    },
+    code: () => ({
+      sorts: elements.length < 2 ? [] : [sort],
+      of: (value) => (elements.length < 2 ? [] : [numberOf(value)]),
+    }),
+  };
+}
+
+/** Makes a function of the logic, which is applied to terms of these sorts. */
+export type Declare = (parameters: readonly string[], result: string) => (args: readonly Formula[]) => Formula;
+
+export function setOf(value: Lifted, declare: Declare | null = null): LiftedSet {
+  if (value.kind === "set") return value;
+  if (value.kind === "element" && value.members !== null) return value.members;
+  if (value.kind === "ground" && typeof value.value === "object" && value.value.kind === "set")
+    return listed(value.value.elements.map(ground), declare);
+  if (value.kind !== "cases") throw new NotLifted("the elements of something else than a set are asked for");
+  const ways = value.ways.map((way) => ({ when: way.when, set: setOf(way.value, declare) }));
+  return {
+    kind: "set",
+    has: (v) => any(ways.map(({ when, set }) => all([when, set.has(v)]))),
+    some: (check) => any(ways.map(({ when, set }) => all([when, set.some(check)]))),
+    pick: (check) => any(ways.map(({ when, set }) => all([when, set.pick(check)]))),
+    sample: (check) => any(ways.map(({ when, set }) => all([when, set.sample(check)]))),
+    arbitrary: () => noCode("a value is chosen from one of several sets"),
+    code: () => noCode("a set has elements from one of several sets"),
+  };
+}
+
+export function noCode(reason: string): never {
+  throw new NotLifted(reason);
+}
+
+export const within = (a: LiftedSet, b: LiftedSet): Formula => not(a.some((v) => not(b.has(v))));
+
+export const isSet = (v: Single): boolean => kindOf(v) === "set";
+
+/** Membership in a set whose elements are of another kind: false for an untyped model value. Throws NotLifted for any other
+ *  value, for which TLC reports an error. */
+export const foreignMember = (v: Single): Formula =>
+  kindOf(v) === "model" && !isTyped(v) ? no : noCode("values of different kinds are compared");
+
+/** Are the values equal? */
+export function same(a: Lifted, b: Lifted): Formula {
+  if (a.kind === "cases") return test(a, (v) => same(v, b));
+  if (b.kind === "cases") return test(b, (v) => same(a, v));
+  if (a.kind === "element" && b.kind === "element" && a.sort === b.sort)
+    return a.term === b.term ? yes : `(= ${a.term} ${b.term})`;
+  const [kind, other] = [kindOf(a), kindOf(b)];
+  if (kind === "model" || other === "model") {
+    if (a.kind === "ground" && b.kind === "ground") return sameGround(a.value, b.value);
+    if (kind !== other && (isTyped(a) || isTyped(b)))
+      throw new NotLifted("a typed model value is compared with another value");
+    return no;
+  }
+  if (kind !== other) throw new NotLifted("values of different kinds are compared");
+  if (kind === "string" && (a.kind === "element" || b.kind === "element"))
+    throw new NotLifted("an element may be another string of the spec");
+  if (a.kind === "ground" && b.kind === "ground") return sameGround(a.value, b.value);
+  if (kind === "boolean") return iff(truthOf(a), truthOf(b));
+  if (kind === "set") return all([within(setOf(a), setOf(b)), within(setOf(b), setOf(a))]);
+  const [f, g] = [functionOf(a), functionOf(b)];
+  if (f === null || g === null) throw new NotLifted(`values of the kind ${kind} cannot be compared`);
+  const { keys } = f;
+  if (keys === null) return all([same(f.domain, g.domain), not(f.domain.some((k) => not(same(f.at(k), g.at(k)))))]);
+  if (g.keys !== null && (keys.length !== g.keys.length || !keys.every((k, i) => equalValues(k, (g.keys ?? [])[i]))))
+    return no;
+  return all([
+    g.keys === null ? same(f.domain, g.domain) : yes,
+    ...keys.map((k) => same(f.at(ground(k)), g.at(ground(k)))),
+  ]);
+}
+
+function sameGround(a: Value, b: Value): Formula {
+  try {
+    return strictEqual(a, b) ? yes : no;
+  } catch (error) {
+    if (error instanceof KindMismatch) throw new NotLifted("values of different kinds are compared");
+    throw error;
+  }
+}
+
+const isTyped = (v: Single): boolean =>
+  v.kind === "ground" && typeof v.value === "object" && v.value.kind === "model" && modelType(v.value) !== null;
+
+type Kind = "model" | "boolean" | "number" | "string" | "set" | "function";
+
+/** Values of different kinds are not compared by TLC, apart from model values. */
+function kindOf(v: Single): Kind {
+  switch (v.kind) {
+    case "truth":
+      return "boolean";
+    case "element":
+      return v.members !== null ? "set" : v.isString ? "string" : "model";
+    case "set":
+    case "function":
+      return v.kind;
+    case "ground": {
+      const { value } = v;
+      if (typeof value === "object") return value.kind === "model" || value.kind === "set" ? value.kind : "function";
+      return typeof value === "boolean" || typeof value === "string"
+        ? (typeof value as "boolean" | "string")
+        : "number";
+    }
+  }
+}

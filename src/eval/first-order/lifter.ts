@@ -1,0 +1,451 @@
+import { spend, ticks } from "../../runtime/index.ts";
+import type { Evaluator } from "../explicit/index.ts";
+import { EvaluationError } from "../explicit/index.ts";
+import { freeLocals } from "../../core/ir/free-locals.ts";
+import type { Argument, Binding, DefId, Expr, LocalId, Parameter } from "../../core/ir/ir.ts";
+import { mentionedVariables } from "../../core/ir/mentioned-variables.ts";
+import { reaches } from "../../core/ir/reaches.ts";
+import { domainList, exactText, printValue, rangeList, type Value } from "../../core/value/index.ts";
+import { all, any, type Formula, no, not, yes } from "./formula.ts";
+import { chosenFrom } from "./chosen-subsets.ts";
+import { countedQuorums } from "./counted-quorums.ts";
+import { type FreeSet, freeSets, type ListedQuorums, listedQuorums, mentions } from "./free-sets.ts";
+import { isOpaque, liftBuiltin } from "./lift-builtin.ts";
+import {
+  cases,
+  each,
+  functionOf,
+  ground,
+  type Lifted,
+  type LiftedFunction,
+  type LiftedSet,
+  listed,
+  NotLifted,
+  same,
+  setOf,
+  type Single,
+  truth,
+  truthOf,
+  withKeys,
+} from "./lifted.ts";
+import { filtered, mapped, product } from "./sets.ts";
+import type { Vocabulary } from "./sorts.ts";
+
+/** Values of variables; undefined: none so far. */
+export type State = readonly (Lifted | undefined)[];
+
+export interface Scope {
+  readonly locals: ReadonlyMap<LocalId, Bound>;
+  readonly now: State;
+  readonly next: State;
+  readonly primed: boolean;
+}
+
+type Bound =
+  | { readonly kind: "value"; readonly value: Lifted }
+  | {
+      readonly kind: "expression";
+      readonly body: Expr;
+      readonly parameters: readonly Parameter[];
+      readonly locals: ReadonlyMap<LocalId, Bound>;
+    };
+
+/** Parts that are looked at for one question; definitions are read again for each use. */
+const mostParts = 200_000;
+
+/** All subsets of a set of more elements are not looked at one by one. */
+const mostChosen = 12;
+
+/** Evaluates expressions for any number of elements of the sized sets, to formulas of first-order logic. Throws
+ *  NotLifted where an expression depends on more than that logic can say. */
+export class Lifter {
+  readonly vocabulary: Vocabulary;
+  readonly evaluator: Evaluator;
+  readonly #sets: readonly FreeSet[];
+  readonly #open: readonly FreeSet[];
+  readonly #quorums: readonly ListedQuorums[];
+  /** Does an expression mention elements, by any way? */
+  readonly #depends: (e: Argument) => boolean;
+  readonly #dependsOnOpen: (e: Argument) => boolean;
+  readonly #isOver: () => boolean;
+  #parts = 0;
+
+  /** `open`: those of the free sets that may have any number of elements; `isOver`: there is no time for more. */
+  constructor(evaluator: Evaluator, open: readonly FreeSet[], vocabulary: Vocabulary, isOver = (): boolean => false) {
+    this.#isOver = isOver;
+    const { program } = evaluator;
+    this.evaluator = evaluator;
+    this.vocabulary = vocabulary;
+    this.#sets = freeSets(program);
+    this.#open = open;
+    this.#quorums = listedQuorums(program, open);
+    const dependsOn = (sets: readonly FreeSet[]): ((e: Argument) => boolean) => {
+      const elements = new Set(sets.flatMap((s) => s.elements));
+      const test = reaches(
+        (e) => (e.kind === "literal" && mentions(e.value, elements)) || (e.kind === "builtin" && isOpaque(e)),
+      );
+      return (e) => test(program, e);
+    };
+    this.#depends = dependsOn(this.#sets);
+    this.#dependsOnOpen = dependsOn(open);
+  }
+
+  truth(e: Expr, scope: Scope): Formula {
+    return truthOf(this.value(e, scope));
+  }
+
+  set(e: Expr, scope: Scope): LiftedSet {
+    return setOf(this.value(e, scope), this.vocabulary.declare);
+  }
+
+  value(e: Expr, scope: Scope): Lifted {
+    spend(ticks.firstOrderExpr);
+    if (++this.#parts > mostParts || (this.#parts % 256 === 0 && this.#isOver()))
+      throw new NotLifted("the spec is too large");
+    if (this.isFixed(e)) return ground(this.constant(e));
+    switch (e.kind) {
+      case "variable": {
+        const value = (scope.primed ? scope.next : scope.now)[e.variable];
+        if (value === undefined) throw new NotLifted("a variable has no value yet");
+        return value;
+      }
+      case "local":
+        return this.#local(e.id, [], scope);
+      case "apply-local":
+        return this.#local(e.id, e.arguments, scope);
+      case "apply":
+        return (
+          this.#given(e.definition) ??
+          this.value(this.evaluator.program.definitions[e.definition].body, this.applied(e, scope))
+        );
+      case "let":
+        return this.value(e.body, this.defined(e.definitions, scope));
+      case "prime":
+        return this.value(e.body, { ...scope, primed: true });
+      case "and":
+        return truth(all(e.items.map((item) => this.truth(item, scope))));
+      case "or":
+        return truth(any(e.items.map((item) => this.truth(item, scope))));
+      case "exists":
+        return truth(this.bind(e.bindings, scope, (inner) => this.truth(e.body, inner)));
+      case "forall":
+        return truth(not(this.bind(e.bindings, scope, (inner) => not(this.truth(e.body, inner)))));
+      case "if":
+        return this.#first([{ guard: e.condition, value: e.then }], e.else, scope);
+      case "case":
+        return this.#first(e.arms, e.other, scope);
+      case "unchanged":
+        return truth(same(this.value(e.body, { ...scope, primed: true }), this.value(e.body, scope)));
+      case "box-action":
+        return truth(
+          any([this.truth(e.action, scope), this.truth({ ...e, kind: "unchanged", body: e.subscript }, scope)]),
+        );
+      case "angle-action":
+        return truth(
+          all([this.truth(e.action, scope), not(this.truth({ ...e, kind: "unchanged", body: e.subscript }, scope))]),
+        );
+      case "set":
+        return listed(
+          e.elements.map((x) => this.value(x, scope)),
+          this.vocabulary.declare,
+        );
+      case "tuple":
+        return withKeys(
+          e.elements.map((_, i) => i + 1),
+          e.elements.map((x) => this.value(x, scope)),
+        );
+      case "record":
+        return withKeys(
+          e.fields.map((f) => f.name),
+          e.fields.map((f) => this.value(f.value, scope)),
+        );
+      case "product":
+        return product(
+          e.factors.map((_, i) => i + 1),
+          e.factors.map((x) => this.set(x, scope)),
+        );
+      case "record-set":
+        return product(
+          e.fields.map((f) => f.name),
+          e.fields.map((f) => this.set(f.value, scope)),
+        );
+      case "select": {
+        const key = this.value(e.argument, scope);
+        return each(this.value(e.function, scope), (v) => asFunction(v).at(key));
+      }
+      case "except":
+        return e.updates.reduce(
+          (base: Lifted, { path, at, value }) =>
+            this.#updated(
+              base,
+              path,
+              (old) => {
+                const locals = new Map(scope.locals).set(at, { kind: "value", value: old });
+                return this.value(value, { ...scope, locals });
+              },
+              scope,
+            ),
+          this.value(e.base, scope),
+        );
+      case "filter":
+        return this.#filter(e, scope);
+      case "map": {
+        const sets = e.bindings.map((b) => this.set(b.set, scope));
+        return mapped(sets, (values) => this.value(e.body, this.#with(e.bindings, values, scope)));
+      }
+      case "function": {
+        if (e.self !== null) throw new NotLifted("a function is recursive");
+        const sets = e.bindings.map((b) => this.set(b.set, scope));
+        const keys = sets.map((_, i) => i + 1);
+        const parts = (key: Lifted): readonly Lifted[] =>
+          sets.length === 1 ? [key] : keys.map((k) => each(key, (v) => asFunction(v).at(ground(k))));
+        return {
+          kind: "function",
+          domain: sets.length === 1 ? sets[0] : product(keys, sets),
+          keys: null,
+          at: (key) => this.value(e.body, this.#with(e.bindings, parts(key), scope)),
+        };
+      }
+      case "builtin":
+        return liftBuiltin(this, e, scope);
+      case "literal":
+        return this.#literal(e.value);
+      default:
+        throw new NotLifted(`${e.kind} depends on the number of elements`);
+    }
+  }
+
+  /** Whether some elements of these sets, bound to the names, pass. */
+  bind(
+    bindings: readonly Binding[],
+    scope: Scope,
+    check: (inner: Scope) => Formula,
+    by: "some" | "pick" | "sample" = "some",
+  ): Formula {
+    const sets = bindings.map((b) => this.set(b.set, scope));
+    const visit = (values: readonly Lifted[]): Formula =>
+      values.length === sets.length
+        ? check(this.#with(bindings, values, scope))
+        : sets[values.length][by]((v) => visit([...values, v]));
+    return visit([]);
+  }
+
+  /** Has the expression the same value in every state, and for any number of elements? */
+  isFixed(e: Expr): boolean {
+    return !this.#depends(e) && this.#isConstant(e);
+  }
+
+  /** Has the expression the same value in every state, though its elements are some that have names? */
+  isOneValue(e: Expr): boolean {
+    return !this.#dependsOnOpen(e) && this.#isConstant(e);
+  }
+
+  readonly #isConstant = (e: Expr): boolean =>
+    freeLocals(e).size === 0 && mentionedVariables(this.evaluator.program, e).size === 0 && !this.#isLong(e);
+
+  /** Are there too many subsets to look at each, as in `{s \in SUBSET (Node \X Node \X Node) : ...}`? */
+  #isLong(e: Expr): boolean {
+    const whole = chosenFrom(e);
+    const value = whole === null ? null : this.tryConstant(whole);
+    return typeof value === "object" && value?.kind === "set" && value.elements.length > mostChosen;
+  }
+
+  readonly #known = new Map<string, Value | null>();
+
+  /** The value of a built-in operator for these values; null: none. */
+  applyBuiltin(e: Extract<Expr, { kind: "builtin" }>, values: readonly Value[]): Value | null {
+    const key = `${e.operator} ${values.map(exactText).join(", ")}`;
+    const known = this.#known.get(key);
+    if (known !== undefined) return known;
+    const literals = values.map((value): Expr => ({ kind: "literal", value, span: e.span }));
+    const value = this.tryConstant({ ...e, arguments: literals });
+    this.#known.set(key, value);
+    return value;
+  }
+
+  /** The value of a constant expression; null if evaluating it fails. */
+  tryConstant(e: Expr): Value | null {
+    try {
+      return this.evaluator.constant(e);
+    } catch (error) {
+      if (error instanceof EvaluationError) return null;
+      throw error;
+    }
+  }
+
+  /** The value of an expression that is fixed. */
+  constant(e: Expr): Value {
+    const value = this.tryConstant(e);
+    if (value === null) throw new NotLifted("a constant expression has no value");
+    return value;
+  }
+
+  #given(definition: DefId): LiftedSet | null {
+    const set = this.#sets.find((s) => s.definition === definition);
+    if (set !== undefined) return this.#sized(set);
+    const quorums = this.#quorums.find((q) => q.definition === definition);
+    if (quorums === undefined) return null;
+    const { name, of, elements } = quorums;
+    this.#sized(of);
+    return this.vocabulary.quorums(of.name, { kind: "listed", name, sets: elements });
+  }
+
+  #sized(set: FreeSet): LiftedSet {
+    const names = this.#isOpen(set) ? null : set.elements.map(printValue);
+    return this.vocabulary.sized(set.name, names, typeof set.elements[0] === "string");
+  }
+
+  readonly #isOpen = (set: FreeSet): boolean => this.#open.some((o) => o.definition === set.definition);
+
+  /** The set of any number of elements that this is as a whole; null for other values. */
+  openSet(value: Lifted): FreeSet | null {
+    return this.#open.find((s) => this.#sized(s) === value) ?? null;
+  }
+
+  /** A value in which elements of the sets may occur by name. */
+  #literal(value: Value): Lifted {
+    if (typeof value !== "object") return ground(value);
+    if (value.kind === "model") {
+      const set = this.#sets.find((s) => s.elements.includes(value));
+      if (set === undefined) return ground(value);
+      this.#sized(set);
+      return this.vocabulary.named(set.name, value.name);
+    }
+    if (value.kind === "set")
+      return listed(
+        value.elements.map((v) => this.#literal(v)),
+        this.vocabulary.declare,
+      );
+    const keys = domainList(value);
+    if (keys.some((key) => this.#literal(key).kind !== "ground"))
+      throw new NotLifted("a constant function has elements as keys");
+    return withKeys(
+      keys,
+      rangeList(value).map((v) => this.#literal(v)),
+    );
+  }
+
+  applied(e: Extract<Expr, { kind: "apply" }>, scope: Scope): Scope {
+    const { parameters, recursive, name } = this.evaluator.program.definitions[e.definition];
+    if (recursive) throw new NotLifted(`${name} is recursive`);
+    return { ...scope, locals: this.#arguments(parameters, e.arguments, scope, new Map()) };
+  }
+
+  #arguments(
+    parameters: readonly Parameter[],
+    args: readonly Argument[],
+    { locals }: Scope,
+    outer: ReadonlyMap<LocalId, Bound>,
+  ): ReadonlyMap<LocalId, Bound> {
+    const inner = new Map(outer);
+    parameters.forEach((p, i) => {
+      const arg = args[i];
+      const own = arg.kind === "lambda" ? arg.parameters : [];
+      inner.set(p.id, { kind: "expression", body: arg.kind === "lambda" ? arg.body : arg, parameters: own, locals });
+    });
+    return inner;
+  }
+
+  defined(
+    definitions: readonly Pick<
+      Extract<Expr, { kind: "let" }>["definitions"][number],
+      "id" | "parameters" | "body" | "recursive" | "name"
+    >[],
+    scope: Scope,
+  ): Scope {
+    const locals = new Map(scope.locals);
+    for (const { id, parameters, body, recursive, name } of definitions) {
+      if (recursive) throw new NotLifted(`${name} is recursive`);
+      locals.set(id, { kind: "expression", body, parameters, locals });
+    }
+    return { ...scope, locals };
+  }
+
+  /** The expression that a local stands for, where it is not a value. */
+  expansion(
+    id: LocalId,
+    args: readonly Argument[],
+    scope: Scope,
+  ): { readonly body: Expr; readonly scope: Scope } | null {
+    const bound = scope.locals.get(id);
+    if (bound === undefined) throw new NotLifted("a name has no value here");
+    if (bound.kind === "value") return null;
+    return {
+      body: bound.body,
+      scope: { ...scope, locals: this.#arguments(bound.parameters, args, scope, bound.locals) },
+    };
+  }
+
+  #local(id: LocalId, args: readonly Argument[], scope: Scope): Lifted {
+    const expansion = this.expansion(id, args, scope);
+    if (expansion !== null) return this.value(expansion.body, expansion.scope);
+    const bound = scope.locals.get(id);
+    if (bound?.kind !== "value") throw new NotLifted("a name has no value here");
+    return bound.value;
+  }
+
+  #with(bindings: readonly Binding[], values: readonly Lifted[], scope: Scope): Scope {
+    const locals = new Map(scope.locals);
+    bindings.forEach((b, i) => locals.set(b.variable.id, { kind: "value", value: values[i] }));
+    const patterns = bindings.flatMap((b, i) => {
+      const parts = b.variable.tuple ?? [];
+      if (parts.length > 0) each(values[i], (v) => withLength(v, parts.length));
+      return parts;
+    });
+    return patterns.length === 0 ? { ...scope, locals } : this.defined(patterns, { ...scope, locals });
+  }
+
+  #first(arms: readonly { readonly guard: Expr; readonly value: Expr }[], other: Expr | null, scope: Scope): Lifted {
+    const guards = arms.map((arm) => this.truth(arm.guard, scope));
+    const before = (i: number): readonly Formula[] => guards.slice(0, i).map(not);
+    const ways = arms.map((arm, i) => ({ when: all([...before(i), guards[i]]), value: arm.value }));
+    const rest = other === null ? [] : [{ when: all(before(arms.length)), value: other }];
+    const possible = [...ways, ...rest].filter(({ when }) => when !== no);
+    return cases(possible.map(({ when, value }) => ({ when, value: this.value(value, scope) })));
+  }
+
+  #updated(base: Lifted, path: readonly Expr[], put: (old: Lifted) => Lifted, scope: Scope): Lifted {
+    if (path.length === 0) return put(base);
+    const [first, ...rest] = path;
+    const key = this.value(first, scope);
+    return each(base, (v) => {
+      const f = asFunction(v);
+      const at = (k: Lifted): Lifted => {
+        const isIt = same(k, key);
+        return isIt === no
+          ? f.at(k)
+          : cases([
+              { when: isIt, value: this.#updated(f.at(k), rest, put, scope) },
+              ...(isIt === yes ? [] : [{ when: not(isIt), value: f.at(k) }]),
+            ]);
+      };
+      return f.keys === null
+        ? { ...f, at }
+        : withKeys(
+            f.keys,
+            f.keys.map((k) => at(ground(k))),
+          );
+    });
+  }
+
+  #filter(e: Extract<Expr, { kind: "filter" }>, scope: Scope): Lifted {
+    if (this.isOneValue(e)) return this.#literal(this.constant(e));
+    const quorums = countedQuorums(this, e, scope);
+    if (quorums !== null) return quorums;
+    return filtered(this.set(e.binding.set, scope), (v) => this.truth(e.body, this.#with([e.binding], [v], scope)));
+  }
+}
+
+export function asFunction(v: Single): LiftedFunction {
+  const f = functionOf(v);
+  if (f === null) throw new NotLifted("something else than a function is applied");
+  return f;
+}
+
+/** The value, which a pattern of so many names fits. */
+function withLength(v: Single, length: number): Lifted {
+  const { keys } = asFunction(v);
+  if (keys?.length !== length || keys.some((key, i) => key !== i + 1))
+    throw new NotLifted("a value may not match the pattern of a tuple");
+  return v;
+}

@@ -1,0 +1,160 @@
+import type { Value } from "../../core/value/index.ts";
+import { all, any, type Formula, not } from "./formula.ts";
+import {
+  cases,
+  type Declare,
+  each,
+  foreignMember,
+  functionOf,
+  ground,
+  type Lifted,
+  type LiftedSet,
+  listed,
+  noCode,
+  nothing,
+  same,
+  setOf,
+  test,
+  within,
+  withKeys,
+} from "./lifted.ts";
+
+type Check = (value: Lifted) => Formula;
+
+/** A set that nothing is known of but these tests. */
+export function described(set: Pick<LiftedSet, "has" | "some"> & Partial<LiftedSet>): LiftedSet {
+  return {
+    kind: "set",
+    pick: set.some,
+    sample: set.some,
+    arbitrary: () => noCode("a value is chosen from a set that depends on the state"),
+    code: () => noCode("a set has elements that cannot be told apart by single terms"),
+    ...set,
+  };
+}
+
+export const union = (a: LiftedSet, b: LiftedSet, declare: Declare): LiftedSet => ({
+  kind: "set",
+  has: (v) => any([a.has(v), b.has(v)]),
+  some: (check) => any([a.some(check), b.some(check)]),
+  pick: (check) => any([a.pick(check), b.pick(check)]),
+  sample: (check) => any([a.sample(check), b.sample(check)]),
+  arbitrary(parameters) {
+    const [first, one, other] = [declare(parameters, "Bool"), a.arbitrary(parameters), b.arbitrary(parameters)];
+    return (args) =>
+      cases([
+        { when: first(args), value: one(args) },
+        { when: not(first(args)), value: other(args) },
+      ]);
+  },
+  code() {
+    const [one, other] = [a.code(), b.code()];
+    return {
+      sorts: ["Bool", ...one.sorts, ...other.sorts],
+      of: (v) => [a.has(v), ...one.of(v), ...other.of(v)],
+    };
+  },
+});
+
+export const filtered = (set: LiftedSet, passes: Check): LiftedSet =>
+  described({
+    has: (v) => all([set.has(v), passes(v)]),
+    some: (check) => set.some((v) => all([passes(v), check(v)])),
+    pick: (check) => set.pick((v) => all([passes(v), check(v)])),
+    sample: (check) => set.sample((v) => all([passes(v), check(v)])),
+    code: () => set.code(),
+  });
+
+/** The set of `f` of elements of these sets; `f` is given one of each. */
+export function mapped(sets: readonly LiftedSet[], f: (values: readonly Lifted[]) => Lifted): LiftedSet {
+  const through =
+    (by: "some" | "pick" | "sample") =>
+    (check: Check): Formula => {
+      const visit = (values: readonly Lifted[]): Formula =>
+        values.length === sets.length ? check(f(values)) : sets[values.length][by]((v) => visit([...values, v]));
+      return visit([]);
+    };
+  return described({
+    has: (v) => through("some")((e) => same(e, v)),
+    some: through("some"),
+    pick: through("pick"),
+    sample: through("sample"),
+  });
+}
+
+/** All tuples or records that have an element of each set under these keys. */
+export function product(keys: readonly Value[], sets: readonly LiftedSet[]): LiftedSet {
+  const made = mapped(sets, (values) => withKeys(keys, values));
+  const part = (value: Lifted, i: number): Lifted => each(value, (v) => functionOf(v)?.at(ground(keys[i])) ?? nothing);
+  const probe = listed(keys.map(ground), null);
+  return {
+    ...made,
+    has: (value) =>
+      test(value, (v) => {
+        const f = functionOf(v);
+        if (f === null) return foreignMember(v);
+        if (f.keys === null) return all([same(f.domain, probe), ...sets.map((set, i) => set.has(part(v, i)))]);
+        const fits = f.keys.length === keys.length && same(listed(f.keys.map(ground), null), probe) === "true";
+        return fits ? all(sets.map((set, i) => set.has(part(v, i)))) : "false";
+      }),
+    arbitrary(parameters) {
+      const parts = sets.map((set) => set.arbitrary(parameters));
+      return (args) =>
+        withKeys(
+          keys,
+          parts.map((p) => p(args)),
+        );
+    },
+    code() {
+      const codes = sets.map((set) => set.code());
+      return { sorts: codes.flatMap((c) => c.sorts), of: (v) => codes.flatMap((c, i) => c.of(part(v, i))) };
+    },
+  };
+}
+
+/** SUBSET. */
+export function subsets(set: LiftedSet, declare: Declare): LiftedSet {
+  const arbitrary: LiftedSet["arbitrary"] = (parameters) => {
+    const { sorts, of } = set.code();
+    const has = declare([...parameters, ...sorts], "Bool");
+    return (args) => filtered(set, (v) => has([...args, ...of(v)]));
+  };
+  return described({
+    has: (value) => test(value, (v) => within(setOf(v), set)),
+    some: () => noCode("it is said of all subsets of a set"),
+    pick: (check) => check(arbitrary([])([])),
+    sample: (check) => any([check(listed([], null)), check(set), set.some((v) => check(listed([v], null)))]),
+    arbitrary,
+  });
+}
+
+/** `[domain -> range]` */
+export function functions(domain: LiftedSet, range: LiftedSet): LiftedSet {
+  const arbitrary: LiftedSet["arbitrary"] = (parameters) => {
+    const { sorts, of } = domain.code();
+    const value = range.arbitrary([...parameters, ...sorts]);
+    return (args) => ({ kind: "function", domain, keys: null, at: (key) => value([...args, ...of(key)]) });
+  };
+  return described({
+    has: (value) =>
+      test(value, (v) => {
+        const f = functionOf(v);
+        return f === null
+          ? foreignMember(v)
+          : all([same(f.domain, domain), not(f.domain.some((key) => not(range.has(f.at(key)))))]);
+      }),
+    some: () => noCode("it is said of all functions of a set"),
+    pick: (check) => check(arbitrary([])([])),
+    sample: (check) => range.sample((value) => check({ kind: "function", domain, keys: null, at: () => value })),
+    arbitrary,
+  });
+}
+
+/** UNION. */
+export const joined = (sets: LiftedSet): LiftedSet =>
+  described({
+    has: (v) => sets.some((set) => setOf(set).has(v)),
+    some: (check) => sets.some((set) => setOf(set).some(check)),
+    pick: (check) => sets.pick((set) => setOf(set).pick(check)),
+    sample: (check) => sets.sample((set) => setOf(set).sample(check)),
+  });

@@ -1,0 +1,190 @@
+import { exactText, type Value } from "../../core/value/index.ts";
+import { haveCommonMembers } from "./free-sets.ts";
+import { filtered } from "./sets.ts";
+import { all, any, call, type Formula, no, yes } from "./formula.ts";
+import {
+  type Declare,
+  foreignMember,
+  isSet,
+  type Lifted,
+  type LiftedElement,
+  type LiftedSet,
+  NotLifted,
+  same,
+  setOf,
+  type Single,
+  termOf,
+  test,
+  within,
+} from "./lifted.ts";
+
+/** Asks the solver whether no model satisfies all of these lines. */
+export type Refuted = (lines: readonly string[]) => Promise<boolean>;
+
+/** Subsets of a sized set that the spec chooses by their number of elements, or that the configuration lists. */
+export type Quorums =
+  /** `condition`: of the number `q` of elements of one, and the number `n` of all. */
+  | { readonly kind: "counted"; readonly condition: Formula }
+  | { readonly kind: "listed"; readonly name: string; readonly sets: readonly Value[] };
+
+/** The sorts and functions of one question to the solver, as they are made. */
+export class Vocabulary {
+  readonly #lines: string[] = [];
+  readonly #sets = new Map<string, LiftedSet>();
+  readonly #quorums = new Map<string, { readonly sort: string; readonly of: string; readonly quorums: Quorums }>();
+  /** Elements with a name, by sort; there are no others where it is not open. */
+  readonly #elements = new Map<string, { readonly named: Set<string>; readonly isOpen: boolean }>();
+  #names = 0;
+
+  /** What was declared. */
+  get lines(): readonly string[] {
+    return this.#lines;
+  }
+
+  /** Names of the quorums that the configuration lists. */
+  get listed(): readonly string[] {
+    return [...this.#quorums.values()].flatMap(({ quorums }) => (quorums.kind === "listed" ? [quorums.name] : []));
+  }
+
+  /** That elements with different names differ, and that quorums have a member in common, where they do whatever the
+   *  number of elements. Throws NotLifted where quorums may not exist, since a sort has an element, and where a
+   *  set that contains a quorum may not be one. */
+  async axioms(refuted: Refuted): Promise<readonly string[]> {
+    const found = [...this.#elements].flatMap(([sort, { named, isOpen }]) => {
+      const terms = [...named].map(termOfElement);
+      const isOne = any(terms.map((t) => `(= x ${t})`));
+      return [
+        ...(terms.length < 2 ? [] : [`(assert (distinct ${terms.join(" ")}))`]),
+        ...(isOpen ? [] : [`(assert (forall ((x ${sort})) ${isOne}))`]),
+      ];
+    });
+    const list = [...this.#quorums.values()];
+    for (const [i, a] of list.entries()) {
+      if (!(await areMany(a.quorums, refuted))) throw new NotLifted("not every set that contains a quorum is one");
+      for (const b of list.slice(i)) {
+        if (a.of !== b.of || !(await meet(a.quorums, b.quorums, refuted))) continue;
+        const both = all([call(`${a.sort}_has`, ["a", "x"]), call(`${b.sort}_has`, ["b", "x"])]);
+        found.push(`(assert (forall ((a ${a.sort}) (b ${b.sort})) (exists ((x ${a.of})) ${both})))`);
+      }
+    }
+    return found;
+  }
+
+  readonly declare: Declare = (parameters, result) => {
+    const name = `f${++this.#names}`;
+    this.#lines.push(`(declare-fun ${name} (${parameters.join(" ")}) ${result})`);
+    return (args) => call(name, args);
+  };
+
+  /** A set of any number of values, at least one, or of those with these names. They are model values or strings. */
+  sized(name: string, only: readonly string[] | null = null, isString = false): LiftedSet {
+    const sort = sortOf(name);
+    const known = this.#sets.get(sort);
+    if (known !== undefined) return known;
+    const set = this.#sort(sort, () => null, null, isString);
+    this.#sets.set(sort, set);
+    this.#elements.set(sort, { named: new Set(), isOpen: only === null });
+    only?.forEach((element) => this.named(name, element));
+    return set;
+  }
+
+  /** An element of a set that was made by `sized`, by its name. */
+  named(name: string, element: string): Lifted {
+    const sort = sortOf(name);
+    const named = this.#elements.get(sort)?.named;
+    const term = termOfElement(element);
+    if (named?.has(element) === false) this.#lines.push(`(declare-const ${term} ${sort})`);
+    named?.add(element);
+    return { kind: "element", sort, term, members: null, isString: false };
+  }
+
+  /** Some subsets of that set. */
+  quorums(of: string, quorums: Quorums): LiftedSet {
+    const base = this.sized(of);
+    // LOCAL definitions of different modules may share a name
+    const parts = quorums.kind === "listed" ? [quorums.name, ...quorums.sets.map(exactText)] : [quorums.condition];
+    const key = [of, ...parts].join(" ");
+    const known = this.#sets.get(key);
+    if (known !== undefined) return known;
+    const sort = `Q${this.#quorums.size}`;
+    const membersOf = (term: Formula): LiftedSet =>
+      filtered(base, (v) => call(`${sort}_has`, [term, ...base.code().of(v)]));
+    const set = this.#sort(sort, membersOf, (v) =>
+      quorums.kind === "listed"
+        ? set.some((q) => same(q, v))
+        : all([within(setOf(v), base), set.some((q) => within(setOf(q), setOf(v)))]),
+    );
+    this.#lines.push(`(declare-fun ${sort}_has (${sort} ${sortOf(of)}) Bool)`);
+    this.#quorums.set(key, { sort, of: sortOf(of), quorums });
+    this.#sets.set(key, set);
+    return set;
+  }
+
+  /** `hasSet`: of quorums, whether a set is one. */
+  #sort(
+    sort: string,
+    membersOf: (term: Formula) => LiftedSet | null,
+    hasSet: ((set: Lifted) => Formula) | null = null,
+    isString = false,
+  ): LiftedSet {
+    this.#lines.push(`(declare-sort ${sort} 0)`);
+    const anyOne = this.declare([], sort)([]);
+    const element = (term: Formula): Lifted => ({ kind: "element", sort, term, members: membersOf(term), isString });
+    const isOne = (v: Single): v is LiftedElement => v.kind === "element" && v.sort === sort;
+    const hasOther = (v: Single): Formula => {
+      if (isString) return same(element(anyOne), v); // which says whether they can be compared
+      if (hasSet === null) return no; // an untyped model value differs from any other value
+      return isSet(v) ? hasSet(v) : foreignMember(v);
+    };
+    const some: LiftedSet["some"] = (check) => {
+      const name = `x${++this.#names}`;
+      const body = check(element(name));
+      return body === yes || body === no ? body : `(exists ((${name} ${sort})) ${body})`;
+    };
+    return {
+      kind: "set",
+      has: (value) => test(value, (v) => (isOne(v) ? yes : hasOther(v))),
+      some,
+      pick: some,
+      sample: some,
+      arbitrary: (parameters) => {
+        const chosen = this.declare(parameters, sort);
+        return (args) => element(chosen(args));
+      },
+      code: () => ({
+        sorts: [sort],
+        of: (value) => [
+          termOf(value, (v) => {
+            if (hasSet !== null && isSet(v) && !isOne(v)) throw new NotLifted("a set may be a quorum");
+            return isOne(v) ? v.term : anyOne;
+          }),
+        ],
+      }),
+    };
+  }
+}
+
+const sortOf = (name: string): string => `set_${name}`;
+const termOfElement = (name: string): Formula => `|element ${name}|`;
+
+/** Are all elements together a quorum, and each set that contains one, whatever their number? */
+const areMany = async (quorums: Quorums, refuted: Refuted): Promise<boolean> =>
+  quorums.kind === "listed" ||
+  refuted([
+    "(declare-const n Int) (declare-const p Int) (declare-const r Int)",
+    "(assert (and (< 0 n) (<= 0 p r n)))",
+    `(assert (or (let ((q n)) (not ${quorums.condition}))`,
+    `  (and (let ((q p)) ${quorums.condition}) (let ((q r)) (not ${quorums.condition})))))`,
+  ]);
+
+/** Has each of the first quorums a member in common with each of the second ones? */
+async function meet(a: Quorums, b: Quorums, refuted: Refuted): Promise<boolean> {
+  if (a.kind === "listed" && b.kind === "listed") return haveCommonMembers(a.sets, b.sets);
+  if (a.kind === "listed" || b.kind === "listed") return false;
+  return refuted([
+    "(declare-const n Int) (declare-const p Int) (declare-const r Int)",
+    "(assert (and (<= 0 p n) (<= 0 r n) (<= (+ p r) n) (< 0 n)))", // then two sets of so many elements need not meet
+    `(assert (let ((q p)) ${a.condition}))`,
+    `(assert (let ((q r)) ${b.condition}))`,
+  ]);
+}

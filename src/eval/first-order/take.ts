@@ -1,0 +1,107 @@
+import type { Expr, VariableId } from "../../core/ir/ir.ts";
+import { all, any, type Formula, not } from "./formula.ts";
+import { failures } from "./failures.ts";
+import { operand } from "./lift-builtin.ts";
+import type { Lifted } from "./lifted.ts";
+import type { Lifter, Scope, State } from "./lifter.ts";
+
+/** The variables of both states, as far as they have values. */
+export interface States {
+  readonly now: State;
+  readonly next: State;
+}
+
+export interface Taking {
+  /** The state that the expression gives values to. */
+  readonly assigns: keyof States;
+  /** Where evaluating it may fail, the formula holds, too. */
+  readonly orFails: boolean;
+  /** The formula is asked to be satisfiable, so that values can be chosen from sets of sets and functions. Or its negation
+   *  is: then a few of these values are enough. */
+  readonly isAsked: boolean;
+}
+
+type Then = (states: States) => Formula;
+
+/** Reads a predicate as TLC does, giving values to variables from left to right: whether it has a way after which `then`
+ *  holds. */
+export function take(lifter: Lifter, e: Expr, scope: Scope, taking: Taking, then: Then): Formula {
+  const { program } = lifter.evaluator;
+  const go = (x: Expr, inner: Scope, rest: Then = then): Formula => take(lifter, x, inner, taking, rest);
+  const failing = (x: Expr, isAction = false): Formula =>
+    taking.orFails ? failures(lifter, x, scope, isAction) : "false";
+  const states: States = { now: scope.now, next: scope.next };
+  switch (e.kind) {
+    case "and": {
+      const visit = (i: number, known: States): Formula =>
+        i === e.items.length ? then(known) : go(e.items[i], { ...scope, ...known }, (more) => visit(i + 1, more));
+      return visit(0, states);
+    }
+    case "or":
+      return any(e.items.map((item) => go(item, scope)));
+    case "exists":
+      return any([
+        ...e.bindings.map((b) => failing(b.set)),
+        lifter.bind(e.bindings, scope, (inner) => go(e.body, inner), taking.isAsked ? "pick" : "sample"),
+      ]);
+    case "if": {
+      const condition = lifter.truth(e.condition, scope);
+      return any([failing(e.condition), all([condition, go(e.then, scope)]), all([not(condition), go(e.else, scope)])]);
+    }
+    case "let":
+      return go(e.body, lifter.defined(e.definitions, scope));
+    case "apply":
+      return go(program.definitions[e.definition].body, lifter.applied(e, scope));
+    case "local":
+    case "apply-local": {
+      const expansion = lifter.expansion(e.id, e.kind === "local" ? [] : e.arguments, scope);
+      if (expansion !== null) return go(expansion.body, expansion.scope);
+      break;
+    }
+    case "unchanged":
+      return unchanged(lifter, e, scope, taking, then);
+    case "builtin": {
+      const [a, b] = e.arguments;
+      const variable = e.operator === "=" || e.operator === "\\in" ? assigned(operand(a), taking) : null;
+      if (variable === null || scope[taking.assigns][variable] !== undefined) break;
+      const put = (value: Lifted): Formula => then(withValue(states, taking, variable, value));
+      const right = operand(b);
+      if (e.operator === "=") return any([failing(right), put(lifter.value(right, scope))]);
+      return any([failing(right), lifter.set(right, scope)[taking.isAsked ? "pick" : "sample"](put)]);
+    }
+    default:
+  }
+  return any([failing(e, true), all([lifter.truth(e, scope), then(states)])]);
+}
+
+function withValue(states: States, { assigns }: Taking, variable: VariableId, value: Lifted): States {
+  const changed = [...states[assigns]];
+  changed[variable] = value;
+  return { ...states, [assigns]: changed };
+}
+
+/** The variable that may get a value where this stands on the left. */
+function assigned(e: Expr, { assigns }: Taking): VariableId | null {
+  const variable = assigns === "next" && e.kind === "prime" ? e.body : e;
+  return variable.kind === "variable" && (assigns === "now" || e.kind === "prime") ? variable.variable : null;
+}
+
+function unchanged(
+  lifter: Lifter,
+  e: Extract<Expr, { kind: "unchanged" }>,
+  scope: Scope,
+  taking: Taking,
+  then: Then,
+): Formula {
+  const { body, span } = e;
+  if (body.kind === "tuple") {
+    const items = body.elements.map((x): Expr => ({ kind: "unchanged", body: x, span }));
+    return take(lifter, { kind: "and", items, span }, scope, taking, then);
+  }
+  if (body.kind === "apply" && body.arguments.length === 0) {
+    const inner = lifter.evaluator.program.definitions[body.definition].body;
+    return take(lifter, { kind: "unchanged", body: inner, span }, scope, taking, then);
+  }
+  const equal = { kind: "builtin", operator: "=", arguments: [{ kind: "prime", body, span }, body], span } as const;
+  return take(lifter, equal, scope, taking, then);
+}

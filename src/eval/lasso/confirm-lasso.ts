@@ -1,0 +1,42 @@
+import { createLevelled, type Moment } from "../explicit/index.ts";
+import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
+import type { Trace } from "../../core/trace/trace.ts";
+import { ReplayRefused } from "../verdict/confirm.ts";
+import { statesText } from "../verdict/states-text.ts";
+import type { Verdict } from "../verdict/verdict.ts";
+import { judgeLasso, truthOverLasso } from "./judge-lasso.ts";
+
+/** The verdict for a behaviour that a search says is one of the spec's and violates a property, after an evaluator of
+ *  its own has judged both. `unknown` where that cannot be judged. Throws ReplayRefused where the judgement is
+ *  another. `moments`: for each state of the trace what the search knew when it was done with it, where a property may ask
+ *  for that; a step may only ask for the level. */
+export function confirmLasso(
+  problem: Problem,
+  property: NamedExpr,
+  trace: Trace,
+  seed: number,
+  moments?: readonly Moment[],
+): Verdict {
+  const { program } = problem;
+  const loop = trace.loop ?? trace.states.length - 1;
+  const momentOf = moments && ((state: number): Moment => moments[state - 1] ?? moments[loop]);
+  const { evaluator, atLevel } = createLevelled(program, { seed }, momentOf && ((n) => ({ level: momentOf(n).level })));
+  const unknown = (reason: string): Verdict => ({
+    kind: "unknown",
+    depth: 0,
+    reason: "incomplete",
+    detail: `a counterexample to ${property.name} could not be confirmed: ${reason}`,
+  });
+  const judgement = judgeLasso(problem, evaluator, trace, atLevel);
+  if (judgement.kind === "rejected") throw disagreement(property, trace, judgement.reason);
+  if (judgement.kind === "undecided") return unknown(judgement.reason);
+  const judge = createLevelled(program, { seed }, momentOf);
+  const truth = truthOverLasso(problem, judge.evaluator, trace, property.expr, judge.atLevel);
+  if (truth.kind === "true") throw disagreement(property, trace, "the behaviour satisfies the property");
+  if (truth.kind === "undecided") return unknown(truth.reason);
+  return { kind: "violated", of: "liveness", property: property.name, conjunct: null, trace };
+}
+
+function disagreement(property: NamedExpr, trace: Trace, why: string): ReplayRefused {
+  return new ReplayRefused(`a counterexample to ${property.name} is wrong: ${why}\n${statesText(trace)}`, trace);
+}

@@ -1,0 +1,22 @@
+import { EvaluationError, type Evaluator } from "../explicit/index.ts";
+import type { Expr } from "../../core/ir/ir.ts";
+import type { ActionLabel } from "../../core/trace/trace.ts";
+import { equalValues } from "../../core/value/compare.ts";
+import type { Value } from "../../core/value/value.ts";
+
+/** The action of `next` that takes one state to the other; null where none does, or where that has no value. */
+export function actionOfStep(
+  next: Expr | null,
+  evaluator: Evaluator,
+  before: readonly Value[],
+  after: readonly Value[],
+): ActionLabel | null {
+  if (next === null) return null;
+  try {
+    const steps = evaluator.successors(next, before);
+    return steps.find((s) => s.values.every((value, i) => equalValues(value, after[i])))?.action ?? null;
+  } catch (error) {
+    if (error instanceof EvaluationError) return null;
+    throw error;
+  }
+}

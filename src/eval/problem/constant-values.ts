@@ -1,0 +1,52 @@
+import { remember } from "../../base/remember.ts";
+import { Analysis } from "../explicit/compile/analysis.ts";
+import { createEvaluator, EvaluationError, type Evaluator } from "../explicit/index.ts";
+import type { Expr, Program } from "../../core/ir/ir.ts";
+import { Profiler } from "../../core/profile/index.ts";
+import type { Value } from "../../core/value/value.ts";
+
+/** Expressions that the explicit evaluator evaluates for one program, all questions together: some seconds. */
+const evaluations = 20_000_000;
+
+/** The value of an expression that has the same one in the whole run, by the explicit evaluator; null where it depends on
+ *  a state or on chance, cannot be evaluated, or takes too long. */
+export function constantValues(program: Program, limit = evaluations): (e: Expr) => Value | null {
+  const analysis = new Analysis(program);
+  const budget = new Budget(limit);
+  let evaluator: Evaluator | null = null;
+  const compute = (e: Expr): Value | null => {
+    if (budget.isSpent() || !analysis.isConstant(e) || analysis.isImpure(e)) return null;
+    evaluator ??= createEvaluator(program, { profiler: budget });
+    try {
+      return evaluator.constant(e);
+    } catch (error) {
+      if (error instanceof EvaluationError || error instanceof Spent) return null;
+      throw error;
+    }
+  };
+  return remember(compute, new WeakMap());
+}
+
+/** Thrown when a `Budget` runs out. */
+export class Spent extends Error {}
+
+/** Ends the evaluation after so many expressions. */
+export class Budget extends Profiler {
+  #left: number;
+
+  constructor(evaluations: number) {
+    super(() => 0);
+    this.#left = evaluations;
+  }
+
+  isSpent(): boolean {
+    return this.#left <= 0;
+  }
+
+  override enter(): Profiler["root"] {
+    if (--this.#left < 0) throw new Spent();
+    return this.root;
+  }
+
+  override leave(): void {}
+}

@@ -1,0 +1,69 @@
+import type { Expr } from "../../core/ir/ir.ts";
+import { FALSE, TRUE, type Term } from "../../solver/term/term-table.ts";
+import { alternativesOf } from "./alternatives.ts";
+import { forEachBinding, keyOf } from "./bindings.ts";
+import { type Context, type Failure, Unsupported, joinFailures } from "./context.ts";
+import { evaluate } from "./evaluate.ts";
+import { apply, functionOf } from "./functions.ts";
+import { isInfinite } from "./infinite.ts";
+import { partsOf } from "./parts.ts";
+import { meet, pointwise } from "./pointwise.ts";
+import { applyToKeys, insideOf, lazyFunction } from "./lazy-function.ts";
+import type { DeferredFailure, Sym } from "./sym.ts";
+
+/** f[x], see NOTE(applied). */
+export function evaluateSelect(cx: Context, e: Extract<Expr, { kind: "select" }>): Sym {
+  const { function: f, argument, span } = e;
+  const inside = cx.applied || e.isField === true ? cx : { ...cx, applied: true };
+  if (f.kind !== "function") return apply(cx, evaluate(inside, f), evaluate(cx, argument), span);
+  const x = evaluate(cx, argument);
+  if (e.isField === true || (x.kind !== "ground" && x.kind !== "choice" && x.kind !== "bool"))
+    return apply(cx, evaluate(inside, f), x, span);
+  const written = lazyFunction(inside, f);
+  return applyToKeys(cx, written, alternativesOf(cx, x, Infinity) ?? [], span, (there, key) =>
+    evaluate(insideOf(there, written, key, span), f.body),
+  );
+}
+
+/** [x \in S |-> e]: all values of it, unless its domain is infinite, or it is recursive, or some value is an error that is
+ *  met only where that value is asked for. */
+export function evaluateFunction(cx: Context, e: Extract<Expr, { kind: "function" }>): Sym {
+  if (e.self !== null) return pointwise(cx, lazyFunction(cx, e));
+  const domains = e.bindings.map((b) => (isListed(b.set) ? null : evaluate({ ...cx, failures: [] }, b.set)));
+  if (domains.some((s) => s !== null && isInfinite(s))) return pointwise(cx, lazyFunction(cx, e));
+  const { unmade } = cx.m;
+  const entries: { key: Sym; guard: Term; value: Sym }[] = [];
+  const late: DeferredFailure[] = [];
+  forEachBinding(cx, e.bindings, TRUE, (inside, when) => {
+    const failures: Failure[] = [];
+    const key = keyOf(inside, e.bindings);
+    entries.push({ key, guard: when, value: evaluate({ ...inside, failures }, e.body) });
+    if (failures.length > 0) late.push({ when, key, failures: joinFailures(cx.m.terms, failures) });
+  });
+  const f = functionOf(cx, entries, e.span);
+  const isWhole = cx.m.unmade === unmade;
+  if (late.length === 0 && isWhole) return f;
+  cx.m.unmade++;
+  if (cx.applied || isDomainOfRules(domains, e))
+    return isWhole ? cx.m.pointwise({ kind: "known", f, late }) : pointwise(cx, lazyFunction(cx, e));
+  for (const l of late) meet(cx, l, TRUE);
+  return f;
+}
+
+/** Is the set that `e` denotes surely neither infinite nor one that is named by how it is made? */
+const isListed = (e: Expr): boolean =>
+  e.kind === "set" || e.kind === "map" || e.kind === "variable" || (e.kind === "filter" && isListed(e.binding.set));
+
+/** Does TLC leave a function over these sets a rule wherever it stands, because it does not list SUBSET S and the like
+ *  for it? */
+function isDomainOfRules(domains: readonly (Sym | null)[], { span }: Expr): boolean {
+  const isRule = (s: Sym): boolean =>
+    s.kind === "lazy" && ["powerset", "functions", "records", "product"].includes(s.set.kind);
+  return domains.some((s) => {
+    const parts = s === null ? [] : partsOf(s).filter((p) => p.guard !== FALSE);
+    const rules = parts.filter((p) => isRule(p.value));
+    if (rules.length > 0 && rules.length < parts.length)
+      throw new Unsupported("a function some of whose values are errors, over one of several kinds of sets", span);
+    return rules.length > 0;
+  });
+}

@@ -1,0 +1,98 @@
+import type { Span } from "../../base/span.ts";
+import type { Argument, Definition, Expr } from "../../core/ir/ir.ts";
+import {
+  type Computed,
+  type Context,
+  type Failure,
+  fewUnfoldings,
+  isUnsupported,
+  serves,
+  unfoldingsIn,
+} from "./context.ts";
+import { bindArguments, bindValues, lookup } from "./environment.ts";
+import { evaluate } from "./evaluate.ts";
+import { compute, enter, used } from "./names.ts";
+import { emptyPath } from "./path.ts";
+import { reachesEnabled, readsRegisters } from "./static.ts";
+import type { Sym } from "./sym.ts";
+
+/** Applies an operator. NOTE(shared): it is evaluated once for the same arguments in one state, and under no condition, so
+ *  that all uses share one formula.
+ *  Precondition: the value depends only on the argument values and the current state. `isShareable` excludes primes,
+ *  TLCGet and parameters under ENABLED; `isRead` lists the allowed arguments. Anything else is evaluated per use. */
+export function applyDefinition(cx: Context, e: Extract<Expr, { kind: "apply" }>): Sym {
+  const definition = cx.machine.program.definitions[e.definition];
+  const computed = isShareable(cx, definition) ? sharedOrNull(cx, definition, e) : null;
+  if (computed !== null) return used(cx, computed);
+  const env = bindArguments(null, definition.parameters, e.arguments, cx.env, cx.path);
+  const inside = enter(cx, definition, env, e.span);
+  return inside === null ? cx.m.ground(false) : evaluate(inside, definition.body);
+}
+
+const isShareable = ({ machine, state }: Context, definition: Definition): boolean =>
+  definition.level <= (state === null ? 0 : 1) &&
+  (definition.parameters.length === 0 ? !definition.recursive : !reachesEnabled(machine.program, definition.body)) &&
+  !machine.unshared.has(definition) &&
+  !readsRegisters(machine.program, definition.body);
+
+/** The values of the arguments; null if one is not known yet, or if reading it can fail. */
+function valuesOf(cx: Context, args: readonly Argument[]): readonly Sym[] | null {
+  const values: Sym[] = [];
+  for (const a of args) {
+    if (a.kind === "lambda" || !isRead(cx, a)) return null;
+    const failures: Failure[] = [];
+    values.push(evaluate({ ...cx, failures }, a));
+    if (failures.length > 0) return null;
+  }
+  return values;
+}
+
+function isRead(cx: Context, e: Expr): boolean {
+  if (e.kind === "local") return lookup(cx.env, e.id, e.name).kind === "value";
+  if (e.kind === "select") return isRead(cx, e.function) && isRead(cx, e.argument);
+  // a constant operator ignores a variable that is passed to it
+  return e.kind === "literal" || (e.kind === "variable" && cx.state !== null);
+}
+
+/** The shared value; null if the operator needs the condition of its use. */
+function sharedOrNull(cx: Context, definition: Definition, e: Extract<Expr, { kind: "apply" }>): Computed | null {
+  try {
+    const values = valuesOf(cx, e.arguments);
+    return values === null ? null : shared(cx, definition, values, e.span);
+  } catch (error) {
+    if (e.arguments.length === 0 || !isUnsupported(error)) throw error;
+    cx.machine.unshared.add(definition);
+    return null;
+  }
+}
+
+function shared(cx: Context, definition: Definition, values: readonly Sym[], span: Span): Computed | null {
+  const { machine } = cx;
+  const state = definition.level === 0 ? null : cx.state;
+  const known = state === null ? machine.constants : machine.knownIn(state);
+  const key = [definition.id, ...values.map((v) => v.id)].join(" ");
+  const all = known.get(key) ?? [];
+  const before = all.find((c) => serves(cx, c));
+  if (before !== undefined) return before;
+
+  const nested = definition.recursive ? 1 : 0;
+  if (cx.unfoldings < nested) return null;
+  const isNamed = values.length === 0;
+  const inside = {
+    ...cx,
+    env: bindValues(null, definition.parameters, values),
+    state,
+    next: null,
+    path: emptyPath,
+    depth: cx.depth + 1,
+    caller: null,
+    unfoldings: isNamed ? unfoldingsIn(machine, state) : Math.min(cx.unfoldings, fewUnfoldings) - nested,
+  };
+  const computed = compute(inside, definition.body, span);
+  if (isNamed || computed.failures.every((f) => f.kind !== "endless")) known.set(key, [...all, computed]);
+  else if (cx.unfoldings >= fewUnfoldings) {
+    machine.unshared.add(definition);
+    return null;
+  }
+  return computed;
+}

@@ -1,0 +1,74 @@
+import { InternalError } from "../../base/invariant.ts";
+import type { Span } from "../../base/span.ts";
+import type { Binding as BoundIn, BoundVariable } from "../../core/ir/ir.ts";
+import { FALSE, TRUE, type Term, not } from "../../solver/term/term-table.ts";
+import { cellsOfFunction } from "./cells.ts";
+import { type Context, fail, under } from "./context.ts";
+import { bind, bindDefinitions, lookup } from "./environment.ts";
+import { elementsOf } from "./expand.ts";
+import { isFunction, keyValue, partsOf } from "./parts.ts";
+import { listed } from "./pointwise.ts";
+import type { Value } from "../../core/value/value.ts";
+import type { Sym } from "./sym.ts";
+import { evaluate } from "./evaluate.ts";
+
+/** Calls `visit` for each combination of elements, in the context where the variables are bound, with the guard of the
+ *  combination. */
+export function forEachBinding(
+  cx: Context,
+  bindings: readonly BoundIn[],
+  guard: Term,
+  visit: (cx: Context, guard: Term) => void,
+): void {
+  const sets = bindings.map((b) => elementsOf(cx, evaluate(cx, b.set), b.set.span));
+  const descend = (inside: Context, i: number, sofar: Term): void => {
+    if (i === bindings.length) return visit(inside, sofar);
+    for (const cell of sets[i]) {
+      const there = under(inside, cell.guard);
+      if (there === null) continue;
+      descend(
+        bindVariable(there, bindings[i].variable, cell.value, bindings[i].set.span),
+        i + 1,
+        cx.m.terms.and(sofar, cell.guard),
+      );
+    }
+  };
+  descend(cx, 0, guard);
+}
+
+/** Binds a variable, or the names of a tuple pattern, to an element. An element that is not a tuple of that size is a
+ *  failure. */
+export function bindVariable(cx: Context, variable: BoundVariable, value: Sym, span: Span): Context {
+  const env = bind(cx.env, variable.id, { kind: "value", value });
+  if (variable.tuple === null) return { ...cx, env };
+  const size = variable.tuple.length;
+  for (const p of partsOf(listed(cx, value, span))) {
+    if (!isFunction(p.value)) fail(cx, p.guard, "kind", span);
+    else {
+      const cells = cellsOfFunction(cx.m, p.value);
+      const fits = cx.m.terms.all([
+        cells.length < size ? FALSE : TRUE,
+        ...cells.map((c) => (inRange(keyValue(c), size) ? c.guard : not(c.guard))),
+      ]);
+      fail(cx, cx.m.terms.and(p.guard, not(fits)), "kind", span);
+    }
+  }
+  return { ...cx, env: bindDefinitions(env, variable.tuple, cx.path) };
+}
+
+const inRange = (key: Value | undefined, size: number): boolean => typeof key === "number" && key >= 1 && key <= size;
+
+/** The key of the current combination: the bound value, or the tuple of all of them. */
+export function keyOf(cx: Context, bindings: readonly BoundIn[]): Sym {
+  const values = bindings.map((b) => {
+    const found = lookup(cx.env, b.variable.id, b.variable.name);
+    if (found.kind !== "value") throw new InternalError(`'${b.variable.name}' is bound to a value`);
+    return found.value;
+  });
+  return values.length === 1
+    ? values[0]
+    : cx.m.function(
+        values.map((value, i) => ({ key: cx.m.ground(i + 1), guard: TRUE, value })),
+        true,
+      );
+}

@@ -1,0 +1,33 @@
+import type { Expr } from "../../core/ir/ir.ts";
+import { TRUE, type Term, not } from "../../solver/term/term-table.ts";
+import { type Context, fail } from "./context.ts";
+import { evaluateBool } from "./evaluate.ts";
+import { assume, type Path } from "./path.ts";
+
+/** Told of a branch: where it is taken, and the context inside of it. */
+export type VisitBranch = (taken: Term, inside: Context, body: Expr) => void;
+
+/** The one interpretation of IF and CASE. Visits the branches that may be taken in TLC's order: a condition is evaluated
+ *  after the branches before it. A CASE without OTHER fails where no guard holds. `at` gives the context on a path. */
+export function visitBranches(
+  cx: Context,
+  e: Extract<Expr, { kind: "if" | "case" }>,
+  visit: VisitBranch,
+  at: (path: Path) => Context = (path) => (path === cx.path ? cx : { ...cx, path }),
+): void {
+  const { terms } = cx.m;
+  const arms = e.kind === "if" ? [{ guard: e.condition, value: e.then }] : e.arms;
+  const other = e.kind === "if" ? e.else : e.other;
+  let path: Path | null = cx.path;
+  let none: Term = TRUE;
+  for (const { guard, value } of arms) {
+    const holds: Term = evaluateBool(at(path), guard);
+    const inside = assume(terms, path, holds);
+    if (inside !== null) visit(terms.and(none, holds), at(inside), value);
+    none = terms.and(none, not(holds));
+    path = assume(terms, path, not(holds));
+    if (path === null) return;
+  }
+  if (other === null) fail(at(path), TRUE, "case", e.span);
+  else visit(none, at(path), other);
+}

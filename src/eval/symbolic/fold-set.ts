@@ -1,0 +1,26 @@
+import type { Span } from "../../base/span.ts";
+import { FALSE } from "../../solver/term/term-table.ts";
+import { inOrder } from "./choose.ts";
+import { type Context, under } from "./context.ts";
+import { elementsOf } from "./expand.ts";
+import { refuseOrder } from "./first-choice.ts";
+import { merge } from "./merge.ts";
+import type { Sym } from "./sym.ts";
+
+/** The accumulator through the elements in ascending order. */
+export function foldSet(
+  cx: Context,
+  base: Sym,
+  set: Sym,
+  span: Span,
+  step: (cx: Context, x: Sym, accumulator: Sym) => Sym,
+): Sym {
+  const cells = elementsOf(cx, set, span);
+  refuseOrder(cx, cells);
+  let accumulator = base;
+  for (const cell of inOrder(cx, cells, span)) {
+    const inside = cell.guard === FALSE ? null : under(cx, cell.guard);
+    if (inside !== null) accumulator = merge(cx.m, cell.guard, step(inside, cell.value, accumulator), accumulator);
+  }
+  return accumulator;
+}

@@ -1,0 +1,119 @@
+import { children } from "../../core/ir/children.ts";
+import { freeLocals } from "../../core/ir/free-locals.ts";
+import type { Argument, Binding, Expr, LocalId, Program } from "../../core/ir/ir.ts";
+import { mentionsPrime } from "../../core/ir/mentions-prime.ts";
+import { perProgram } from "../../core/ir/per-program.ts";
+import { cellsOfSet } from "./cells.ts";
+import type { Context } from "./context.ts";
+import { isScalar, isSet } from "./parts.ts";
+import type { Sym } from "./sym.ts";
+
+const answers = perProgram(() => new Map<LocalId, boolean>());
+
+/** Are the elements of `set`, which the bound variable `id` stands for in the action `body`, numbers, strings and the
+ *  like that are only tested there and passed on? Then `body` is hardly larger for all of them together than for one. It
+ *  is much larger where the element decides which part of a function the next state changes. What variables of the state
+ *  take over from the element is not followed. */
+export function isOnlyData({ machine, m }: Context, set: Sym, id: LocalId, body: Expr): boolean {
+  if (set.kind === "union" || set.kind === "lazy" || !isSet(set)) return false;
+  const cells = cellsOfSet(m, set);
+  if (cells.length < 2 || !cells.every(({ value }) => value.kind !== "union" && isScalar(value))) return false;
+  const known = answers(machine.program);
+  const answer = known.get(id) ?? !new Search(machine.program).inAction(body, new Set([id]));
+  known.set(id, answer);
+  return answer;
+}
+
+type Locals = ReadonlySet<LocalId>;
+
+const mentions = (e: Argument, locals: Locals): boolean => [...freeLocals(e).keys()].some((id) => locals.has(id));
+
+/** Looks for places where the value of some locals decides which part of a function is meant. */
+class Search {
+  readonly #program: Program;
+  /** Definitions with the parameters that depend on the value, to look at each once. */
+  readonly #seen = new Set<string>();
+
+  constructor(program: Program) {
+    this.#program = program;
+  }
+
+  /** In what an action does with its values: what it only tests does not count. */
+  inAction(e: Argument, locals: Locals): boolean {
+    if (!mentions(e, locals) || !mentionsPrime(this.#program, e)) return false;
+    switch (e.kind) {
+      case "and":
+      case "or":
+      case "exists":
+      case "if":
+      case "let":
+        return this.#inParts(e, locals, (part, more) => this.inAction(part, more));
+      case "apply":
+        return this.#inDefinition(e, locals, (body, more) => this.inAction(body, more));
+      default:
+        return this.#inValue(e, locals);
+    }
+  }
+
+  #inValue(e: Argument, locals: Locals): boolean {
+    if (!mentions(e, locals)) return false;
+    switch (e.kind) {
+      case "select":
+        return mentions(e.argument, locals) || this.#inValue(e.function, locals);
+      case "except":
+        if (e.updates.some(({ path }) => path.some((p) => mentions(p, locals)))) return true;
+        break;
+      case "builtin":
+        if (placing.has(e.operator)) return true;
+        break;
+      case "apply-local":
+        return true;
+      case "apply":
+        if (this.#program.definitions[e.definition].recursive) return true;
+        return this.#inDefinition(e, locals, (body, more) => this.#inValue(body, more));
+      default:
+    }
+    return this.#inParts(e, locals, (part, more) => this.#inValue(part, more));
+  }
+
+  #inParts(e: Argument, locals: Locals, search: (part: Argument, locals: Locals) => boolean): boolean {
+    const more = new Set([...locals, ...takenFrom(e, locals)]);
+    return children(e).some((part) => search(part, more));
+  }
+
+  #inDefinition(
+    e: Extract<Expr, { kind: "apply" }>,
+    locals: Locals,
+    search: (body: Expr, locals: Locals) => boolean,
+  ): boolean {
+    const { parameters, body } = this.#program.definitions[e.definition];
+    const taken = parameters.filter((_, i) => mentions(e.arguments[i], locals)).map(({ id }) => id);
+    if (e.arguments.some((argument) => this.#inValue(argument, locals))) return true;
+    const key = `${e.definition} ${taken.join(" ")}`;
+    if (this.#seen.has(key)) return false;
+    this.#seen.add(key);
+    return search(body, new Set(taken));
+  }
+}
+
+/** Operators that make places of numbers, or keys. */
+const placing: ReadonlySet<string> = new Set(["..", "SubSeq", ":>"]);
+
+/** The locals that `e` binds to something that depends on the value. */
+function takenFrom(e: Argument, locals: Locals): readonly LocalId[] {
+  const inSets = (bindings: readonly Binding[]): readonly LocalId[] =>
+    bindings.filter(({ set }) => mentions(set, locals)).map(({ variable }) => variable.id);
+  switch (e.kind) {
+    case "let":
+      return e.definitions.filter(({ body }) => mentions(body, locals)).map(({ id }) => id);
+    case "forall":
+    case "exists":
+    case "map":
+    case "function":
+      return inSets(e.bindings);
+    case "filter":
+      return inSets([e.binding]);
+    default:
+      return [];
+  }
+}

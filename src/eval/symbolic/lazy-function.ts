@@ -1,0 +1,160 @@
+import type { Span } from "../../base/span.ts";
+import type { Expr } from "../../core/ir/ir.ts";
+import { FALSE, TRUE, type Term, not } from "../../solver/term/term-table.ts";
+import { alternativesOf } from "./alternatives.ts";
+import { cellsOfFunction } from "./cells.ts";
+import {
+  type Computed,
+  type Context,
+  type Failure,
+  Unsupported,
+  fail,
+  joinFailures,
+  serves,
+  under,
+} from "./context.ts";
+import { type LazyFunction, bind } from "./environment.ts";
+import { bindVariable, forEachBinding, keyOf } from "./bindings.ts";
+import { evaluate } from "./evaluate.ts";
+import { compute, used } from "./names.ts";
+import { apply, functionOf } from "./functions.ts";
+import { pointwise } from "./pointwise.ts";
+import { member } from "./member.ts";
+import { isInfinite } from "./infinite.ts";
+import { mergeAll } from "./merge.ts";
+import type { Ground, Guarded, KnownForm, DeferredFailure, Sym } from "./sym.ts";
+
+/** The function that `e` constructs, of which only the domain is evaluated. */
+export function lazyFunction(cx: Context, e: Extract<Expr, { kind: "function" }>): LazyFunction {
+  const made: LazyFunction = {
+    kind: "lazy-function",
+    expr: e,
+    env: cx.env,
+    path: cx.path,
+    domains: e.bindings.map((b) => evaluate(cx, b.set)),
+    memo: new Map(),
+    active: new Map(),
+  };
+  if (e.self !== null) made.env = bind(cx.env, e.self, made);
+  return made;
+}
+
+export const hasInfiniteDomain = (f: LazyFunction): boolean => f.domains.some(isInfinite);
+
+/** DOMAIN f */
+export function domainOfLazy(cx: Context, { domains }: LazyFunction): Sym {
+  return domains.length === 1 ? domains[0] : cx.m.lazy({ kind: "product", factors: domains });
+}
+
+/** f[x], computed for the keys that x may be. */
+export function applyLazy(cx: Context, f: LazyFunction, x: Sym, span: Span): Sym {
+  const keys = alternativesOf(cx, x, cx.machine.limits.enumeration);
+  return keys === null
+    ? applyToAny(cx, f, x, span)
+    : applyToKeys(cx, f, keys, span, (there, key) => valueAt(there, f, key, span));
+}
+
+/** What `valueOf` says for each key that is in the domain of `f`; others are a failure. */
+export function applyToKeys(
+  cx: Context,
+  f: LazyFunction,
+  keys: readonly Guarded<Ground>[],
+  span: Span,
+  valueOf: (there: Context, key: Ground) => Sym,
+): Sym {
+  const parts: Guarded<Sym>[] = [];
+  for (const key of keys) {
+    const inside = under(cx, key.guard);
+    if (inside === null) continue;
+    const isKey = inDomain(inside, f, key.value, span);
+    fail(inside, not(isKey), "apply", span);
+    const there = under(inside, isKey);
+    if (there !== null) parts.push({ guard: cx.m.terms.and(key.guard, isKey), value: valueOf(there, key.value) });
+  }
+  return parts.length === 0 ? cx.m.ground(false) : mergeAll(cx.m, parts);
+}
+
+/** f[x] for an x that may be too many values to compute them one by one. */
+function applyToAny(cx: Context, f: LazyFunction, x: Sym, span: Span): Sym {
+  if (f.expr.self !== null && !hasInfiniteDomain(f))
+    return apply(cx, cx.m.pointwise({ kind: "known", ...listFunction(cx, f) }), x, span);
+  if (f.expr.self !== null)
+    throw new Unsupported("a recursive function applied to a value with too many possibilities", span);
+  const isKey = member(cx, x, domainOfLazy(cx, f), span);
+  fail(cx, not(isKey), "apply", span);
+  let inside = under({ ...cx, env: f.env, depth: cx.depth + 1 }, isKey);
+  if (inside === null) return cx.m.ground(false);
+  for (const [i, b] of f.expr.bindings.entries()) {
+    inside = bindVariable(
+      inside,
+      b.variable,
+      f.expr.bindings.length === 1 ? x : apply(inside, x, cx.m.ground(i + 1), span),
+      span,
+    );
+  }
+  return evaluate(inside, f.expr.body);
+}
+
+/** All values of a function with a finite domain. */
+export function listFunction(cx: Context, f: LazyFunction): KnownForm {
+  const entries: { key: Sym; guard: Term; value: Sym }[] = [];
+  const late: DeferredFailure[] = [];
+  const { span, bindings } = f.expr;
+  forEachBinding({ ...cx, env: f.env }, bindings, TRUE, (inside, guard) => {
+    const keys = alternativesOf(cx, keyOf(inside, bindings), cx.machine.limits.enumeration);
+    if (keys === null) throw new Unsupported("a recursive function whose domain has too many possible elements", span);
+    for (const { value: key, guard: isKey } of keys) {
+      const when = cx.m.terms.and(guard, isKey);
+      if (when === FALSE) continue;
+      const failures: Failure[] = [];
+      entries.push({ key, guard: when, value: valueAt({ ...inside, failures }, f, key, span) });
+      if (failures.length > 0) late.push({ when, key, failures: joinFailures(cx.m.terms, failures) });
+    }
+  });
+  return { f: functionOf(cx, entries, span), late };
+}
+
+/** Is `key` an argument of `f`? */
+function inDomain(cx: Context, f: LazyFunction, key: Ground, span: Span): Term {
+  if (f.domains.length === 1) return member(cx, key, f.domains[0], span);
+  const components = componentsOf(cx, key, f.domains.length);
+  if (components === null) return FALSE;
+  return cx.m.terms.all(f.domains.map((domain, i) => member(cx, components[i], domain, span)));
+}
+
+function componentsOf(cx: Context, key: Ground, count: number): readonly Sym[] | null {
+  if (typeof key.value !== "object" || key.value.kind !== "tuple" || key.value.elements.length !== count) return null;
+  return cellsOfFunction(cx.m, key).map((c) => c.value);
+}
+
+/** The context in which the value of `f` at a key is computed. */
+export function insideOf(cx: Context, f: LazyFunction, key: Ground, span: Span): Context {
+  const components = f.expr.bindings.length === 1 ? [key] : (componentsOf(cx, key, f.expr.bindings.length) ?? []);
+  let inside: Context = { ...cx, env: f.env, depth: cx.depth + 1 };
+  f.expr.bindings.forEach((b, i) => {
+    inside = bindVariable(inside, b.variable, components[i], span);
+  });
+  return inside;
+}
+
+function valueAt(cx: Context, f: LazyFunction, key: Ground, span: Span): Sym {
+  const known = f.memo.get(key)?.find((c) => serves(cx, c));
+  if (known !== undefined) return used(cx, known);
+  const inside = { ...insideOf(cx, f, key, span), path: f.path, caller: { path: cx.path, caller: cx.caller } };
+  const active = f.active.get(key);
+  if (active !== undefined) return activeValue(inside, f, active, span);
+  f.active.set(key, { f: null });
+  const computed: Computed = compute(inside, f.expr.body, span);
+  f.active.delete(key);
+  f.memo.set(key, [...(f.memo.get(key) ?? []), computed]);
+  return used(cx, computed);
+}
+
+/** The value at a key while that very value is computed: if it is a function, it may use its own values. */
+function activeValue(inside: Context, f: LazyFunction, value: { f: Sym | null }, span: Span): Sym {
+  const { body } = f.expr;
+  if (body.kind !== "function" || body.self !== null)
+    throw new Unsupported("a function whose value at a point needs that same value", span);
+  value.f ??= pointwise(inside, lazyFunction(inside, body));
+  return value.f;
+}

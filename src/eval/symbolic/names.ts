@@ -1,0 +1,157 @@
+import { InternalError } from "../../base/invariant.ts";
+import type { Span } from "../../base/span.ts";
+import type { Argument, Definition, Expr } from "../../core/ir/ir.ts";
+import { FALSE, TRUE, type Term, not } from "../../solver/term/term-table.ts";
+import {
+  type Computed,
+  type Context,
+  type Failure,
+  fail,
+  joinFailures,
+  onlyWhere,
+  possible,
+  serves,
+  tooDeep,
+} from "./context.ts";
+import {
+  type Closure,
+  type Environment,
+  type Thunk,
+  type ThunkMemo,
+  bindArguments,
+  bindValues,
+  lookup,
+} from "./environment.ts";
+import { pointwise } from "./pointwise.ts";
+import { reachesRecursion, unknownPlace } from "./static.ts";
+import type { Sym } from "./sym.ts";
+import { evaluate } from "./evaluate.ts";
+
+/** A variable of an instance: in the state that ENABLED is building a value of its own, elsewhere what was
+ *  substituted. */
+export function readReplaced(cx: Context, e: Extract<Expr, { kind: "replaced" }>): Sym {
+  const place = unknownPlace(cx.machine.program, e);
+  if (cx.state === null || cx.state.length <= place) return evaluate(cx, e.current);
+  const value = cx.state[place];
+  if (value !== null) return value;
+  fail(cx, TRUE, "unassigned", e.span);
+  return cx.m.ground(false);
+}
+
+export function readVariable(cx: Context, e: Extract<Expr, { kind: "variable" }>): Sym {
+  if (cx.state === null) throw new InternalError("a variable is read in a state", e.span);
+  const value = cx.state[e.variable];
+  if (value !== null) return value;
+  fail(cx, TRUE, "unassigned", e.span);
+  return cx.m.ground(false);
+}
+
+export function readLocal(cx: Context, e: Extract<Expr, { kind: "local" }>): Sym {
+  const binding = lookup(cx.env, e.id, e.name);
+  switch (binding.kind) {
+    case "value":
+      return binding.value;
+    case "thunk":
+      return force(cx, binding, e.span);
+    case "closure":
+      return applyClosure(cx, binding, [], e.span);
+    case "lazy-function":
+      return pointwise(cx, binding);
+  }
+}
+
+/** The value of a thunk in the current state. It is computed under the path where it was made, so that it serves all
+ *  its uses; but what reaches a recursive operator is computed under the path of the use, which may be what ends the
+ *  recursion. TLC keeps what it has computed when it was first asked, see NOTE(applied): as the function of an
+ *  application it stays that. */
+function force(cx: Context, thunk: Thunk, span: Span): Sym {
+  const recursive = reachesRecursion(cx.machine.program, thunk.expr);
+  const path = recursive ? cx.path : thunk.path;
+  let known: ThunkMemo | null = null;
+  let first: ThunkMemo | null = null;
+  for (const memo of thunk.memo) {
+    if (memo.state !== cx.state || memo.next !== cx.next || (recursive && memo.path !== path)) continue;
+    if (serves(cx, memo.computed)) known = memo;
+    else if (!cx.applied) first = memo;
+  }
+  if (known === null) {
+    const caller = { path: cx.path, caller: cx.caller };
+    const inside = { ...cx, env: thunk.env, path, depth: cx.depth + 1, caller };
+    known = { state: cx.state, next: cx.next, path, computed: compute(inside, thunk.expr, span), applied: FALSE };
+    thunk.memo.push(known);
+  }
+  const { computed } = known;
+  if (cx.applied && !computed.anywhere) known.applied = cx.m.terms.or(known.applied, conditionOf(cx));
+  if (first === null) return used(cx, computed);
+  const before = cx.failures.length;
+  used(cx, computed);
+  onlyWhere(cx, before, not(first.applied));
+  return first.computed.value;
+}
+
+/** When `cx` is evaluated at all, with all that it is computed for. */
+function conditionOf(cx: Context): Term {
+  const conditions = [cx.path.term];
+  for (let c = cx.caller; c !== null; c = c.caller) conditions.push(c.path.term);
+  return cx.m.terms.all(conditions);
+}
+
+export function compute(cx: Context, e: Expr, span: Span): Computed {
+  const { applied } = cx;
+  if (!deepens(cx, span)) return { value: cx.m.ground(false), failures: [], anywhere: true, applied };
+  const failures: Failure[] = [];
+  const { unmade } = cx.m;
+  const value = evaluate({ ...cx, failures }, e);
+  return { value, failures: joinFailures(cx.m.terms, failures), anywhere: cx.m.unmade === unmade, applied };
+}
+
+/** Takes over what may fail in computing the value, where it is used. */
+export function used(cx: Context, computed: Computed): Sym {
+  if (!computed.anywhere) cx.m.unmade++;
+  for (const { guard, kind, span } of computed.failures) fail(cx, guard, kind, span);
+  return computed.value;
+}
+
+/** True if evaluation may go one application deeper. False where no behaviour gets there: then any value will do. Asked
+ *  in deep recursion only, which may go on forever where no behaviour goes: for a number that is never negative, say,
+ *  halved until it is zero. */
+function deepens(cx: Context, span: Span): boolean {
+  if (cx.depth > cx.machine.limits.recursion) throw tooDeep(cx, span);
+  return cx.depth < 32 || cx.depth % 8 !== 0 || possible(cx);
+}
+
+/** The context of an operator's body, with `env` for its parameters. Null if no behaviour gets there, or if the state
+ *  fails because no `Context.unfoldings` are left. Any value is right then. */
+export function enter(
+  cx: Context,
+  { recursive }: Pick<Definition, "recursive">,
+  env: Environment | null,
+  span: Span,
+): Context | null {
+  if (!deepens(cx, span)) return null;
+  const inside = { ...cx, env, depth: cx.depth + 1 };
+  if (!recursive) return inside;
+  if (!possible(cx)) return null;
+  if (cx.unfoldings > 0) return { ...inside, unfoldings: cx.unfoldings - 1 };
+  fail(cx, TRUE, "endless", span);
+  return null;
+}
+
+export function applyLocal(cx: Context, e: Extract<Expr, { kind: "apply-local" }>): Sym {
+  const binding = lookup(cx.env, e.id, e.name);
+  if (binding.kind !== "closure") throw new InternalError(`'${e.name}' is an operator`, e.span);
+  return applyClosure(cx, binding, e.arguments, e.span);
+}
+
+function applyClosure(cx: Context, closure: Closure, args: readonly Argument[], span: Span): Sym {
+  const env = bindArguments(closure.env, closure.parameters, args, cx.env, cx.path);
+  const inside = enter(cx, closure, env, span);
+  return inside === null ? cx.m.ground(false) : evaluate(inside, closure.body);
+}
+
+/** Calls an operator that was passed as an argument (a lambda after lowering) with values. */
+export function callOperator(cx: Context, operator: Argument, values: readonly Sym[]): Sym {
+  if (operator.kind !== "lambda") throw new InternalError("an operator was expected", operator.span);
+  const env = bindValues(cx.env, operator.parameters, values);
+  return evaluate({ ...cx, env, depth: cx.depth + 1 }, operator.body);
+}

@@ -1,0 +1,41 @@
+import { InternalError } from "../../base/invariant.ts";
+import type { Span } from "../../base/span.ts";
+import type { Argument, Expr } from "../../core/ir/ir.ts";
+import type { Context } from "./context.ts";
+import { evaluate } from "./evaluate.ts";
+import { callOperator } from "./names.ts";
+import type { Sym } from "./sym.ts";
+
+export type BuiltinExpr = Extract<Expr, { kind: "builtin" }>;
+
+/** How a built-in operator is evaluated where it stands. */
+export type Rule<R> = (cx: Context, e: BuiltinExpr) => R;
+
+export function operand(e: BuiltinExpr, i: number): Expr {
+  const argument: Argument = e.arguments[i];
+  if (argument.kind === "lambda")
+    throw new InternalError(`argument ${i + 1} of '${e.operator}' is an expression`, e.span);
+  return argument;
+}
+
+export const valueOf = (cx: Context, e: BuiltinExpr, i: number): Sym => evaluate(cx, operand(e, i));
+
+/** An argument that is an operator, as a function. */
+export const called =
+  (cx: Context, e: BuiltinExpr, i: number) =>
+  (inside: Context, ...values: Sym[]): Sym =>
+    callOperator({ ...inside, env: cx.env }, e.arguments[i], values);
+
+// Lifts a function of guarded values to a rule that evaluates the operands from left to right.
+
+export function unary<R>(apply: (cx: Context, a: Sym, span: Span) => R): Rule<R> {
+  return (cx, e) => apply(cx, valueOf(cx, e, 0), e.span);
+}
+
+export function binary<R>(apply: (cx: Context, a: Sym, b: Sym, span: Span) => R): Rule<R> {
+  return (cx, e) => apply(cx, valueOf(cx, e, 0), valueOf(cx, e, 1), e.span);
+}
+
+export function ternary<R>(apply: (cx: Context, a: Sym, b: Sym, c: Sym, span: Span) => R): Rule<R> {
+  return (cx, e) => apply(cx, valueOf(cx, e, 0), valueOf(cx, e, 1), valueOf(cx, e, 2), e.span);
+}

@@ -1,0 +1,183 @@
+import { atMostOne } from "../../../encodings/cardinality/index.ts";
+import type { Span } from "../../base/span.ts";
+import { TRUE, type Term } from "../../solver/term/term-table.ts";
+import type { Context } from "./context.ts";
+import { type Chosen, joinChosen } from "./first-choice.ts";
+import { isInfinite } from "./infinite.ts";
+import { mergeAll } from "./merge.ts";
+import { mostElements } from "./most-elements.ts";
+import { emptyPath, assume, type Path } from "./path.ts";
+import type { Guarded, Sym } from "./sym.ts";
+import type { SymTable } from "./sym-table.ts";
+
+/** The action that an outcome belongs to, with guarded arguments. */
+export interface LabelSym {
+  readonly name: string;
+  readonly arguments: readonly { readonly name: string; readonly value: Sym }[];
+  readonly span: Span;
+}
+
+/** One way through an action (or through Init): the condition for it, and what it has assigned so far, by
+ *  VariableId. */
+export interface Outcome {
+  readonly path: Path;
+  readonly values: readonly (Sym | null)[];
+  readonly labels: readonly Guarded<LabelSym | null>[];
+  /** Which way was taken at each branch so far; only where the order of evaluation matters (`enabled.ts`). */
+  readonly turns?: readonly number[];
+  /** What \E has chosen so far, in this step and before; see NOTE(precedence). */
+  readonly chosen?: Chosen | undefined;
+  /** How many shared inputs it has taken; see NOTE(shared inputs). */
+  readonly inputs?: number;
+}
+
+/** The outcome on the `i`-th way of a branch. */
+export function turn(o: Outcome, i: number): Outcome {
+  return o.turns === undefined ? o : { ...o, turns: [...o.turns, i] };
+}
+
+/** From which sets inputs choose; the others are listed. `subsets`: all subsets of a set that depends on the state, where
+ *  these may be many. */
+export type InputSets = "any" | "infinite" | "subsets";
+
+const mostListed = 256; // subsets
+
+/** Collects the free inputs of a step and what restricts them. Without inputs (null in `ActionContext`) every choice is
+ *  listed. */
+export class Inputs {
+  readonly #m: SymTable;
+  /** Conditions that inputs keep; satisfiable whatever the state is. */
+  readonly constraints: Term[] = [];
+  /** What was chosen by them, on all ways: where a state does not tell, a replay has to know. */
+  readonly chosen: Sym[] = [];
+  /** A choice left elements of its set out. */
+  cut = false;
+
+  /** All that `fresh` has made, in order. */
+  readonly made: Term[] = [];
+  /** Integers that were chosen besides. */
+  integers = 0;
+
+  readonly #from: InputSets;
+  readonly #shared: Term[] = [];
+  #next = 0; // of the shared ones
+  #isApart = false;
+
+  constructor(m: SymTable, from: InputSets = "any") {
+    this.#m = m;
+    this.#from = from;
+  }
+
+  /** Is as much as possible listed? */
+  get sparing(): boolean {
+    return this.#from !== "any";
+  }
+
+  /** Where they are sparing: whether they choose from this set. */
+  areFor(set: Sym): boolean {
+    if (this.#from === "infinite" || isInfinite(set)) return this.#from === "infinite" && isInfinite(set);
+    const isChanging = set.kind === "lazy" && set.set.kind === "powerset" && set.set.base.kind !== "ground";
+    return isChanging && mostElements(this.#m, set) > mostListed;
+  }
+
+  /** An input that nothing else has. */
+  fresh(name: string): Term {
+    const input = this.#m.terms.fresh(name);
+    this.made.push(input);
+    return input;
+  }
+
+  /** NOTE(shared inputs): a step takes one of its ways only, so the n-th choice of each way is made by the same inputs.
+   *  A value that is built from them is then the same on many ways, and stays one when these are merged. */
+  along<T>(o: Outcome, choose: () => T): readonly [T, Outcome] {
+    this.#next = o.inputs ?? 0;
+    const chosen = choose();
+    return [chosen, { ...o, inputs: this.#next }];
+  }
+
+  /** Did they choose from finite sets only, and from all of their elements? */
+  get areExact(): boolean {
+    return !this.cut && this.integers === 0;
+  }
+
+  /** The next input of the way that is walked. */
+  next(name: string): Term {
+    if (this.#isApart) return this.fresh(name);
+    const place = this.#next++;
+    this.#shared[place] ??= this.fresh(name);
+    return this.#shared[place];
+  }
+
+  /** Chooses by inputs that no other way has: `constrain` speaks about them wherever the step goes. */
+  apart<T>(choose: () => T): T {
+    const before = this.#isApart;
+    this.#isApart = true;
+    const chosen = choose();
+    this.#isApart = before;
+    return chosen;
+  }
+
+  constrain(t: Term): void {
+    if (t !== TRUE) this.constraints.push(t);
+  }
+}
+
+/** A fresh selector for each outcome, of which at most one is true, and only where its outcome's path holds. */
+export function selectors(m: SymTable, inputs: Inputs, outcomes: readonly Outcome[], name: string): readonly Term[] {
+  const chosen = outcomes.map((_, i) => inputs.fresh(`${name}${i}`));
+  chosen.forEach((s, i) => inputs.constrain(m.terms.implies(s, outcomes[i].path.term)));
+  inputs.constrain(atMostOne(m.terms, chosen));
+  return chosen;
+}
+
+/** One outcome in place of several that assign the same variables: which of them it is becomes an input. */
+export function joinOutcomes(cx: Context, inputs: Inputs, outcomes: readonly Outcome[]): readonly Outcome[] {
+  const groups = new Map<string, Outcome[]>();
+  for (const o of outcomes) {
+    const key = o.values.map((v) => (v === null ? "0" : "1")).join("");
+    const group = groups.get(key);
+    if (group === undefined) groups.set(key, [o]);
+    else group.push(o);
+  }
+  return [...groups.values()].map((group) => (group.length === 1 ? group[0] : joinGroup(cx, inputs, group)));
+}
+
+function joinGroup(cx: Context, inputs: Inputs, group: readonly Outcome[]): Outcome {
+  const { m } = cx;
+  const chosen = selectors(m, inputs, group, "way");
+  const path = assume(m.terms, emptyPath, m.terms.any(chosen)) ?? emptyPath;
+  const values = group[0].values.map((first, v) => {
+    if (first === null) return null;
+    return mergeAll(
+      m,
+      group.map((o, i) => ({ guard: chosen[i], value: o.values[v] ?? first })),
+    );
+  });
+  return {
+    path,
+    values,
+    inputs: Math.max(...group.map((o) => o.inputs ?? 0)),
+    chosen: joinChosen(
+      cx,
+      group.map((o, i) => ({ guard: chosen[i], value: o.chosen })),
+    ),
+    labels: joinLabels(
+      m,
+      group.map((o, i) => ({ guard: chosen[i], value: o.labels })),
+    ),
+  };
+}
+
+/** The labels of outcomes, each once: outcomes that are joined again and again have few labels, and many ways to each
+ *  one. */
+function joinLabels(m: SymTable, outcomes: readonly Guarded<Outcome["labels"]>[]): Outcome["labels"] {
+  const ways = new Map<LabelSym | null, Term[]>();
+  for (const o of outcomes) {
+    for (const { guard, value } of o.value) {
+      const known = ways.get(value) ?? [];
+      ways.set(value, known);
+      known.push(m.terms.and(o.guard, guard));
+    }
+  }
+  return [...ways].map(([value, guards]) => ({ guard: m.terms.any(guards), value }));
+}

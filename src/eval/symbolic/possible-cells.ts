@@ -1,0 +1,30 @@
+import { TRUE } from "../../solver/term/term-table.ts";
+import type { Context } from "./context.ts";
+import type { Guarded, Sym } from "./sym.ts";
+
+/** Smaller sets are not filtered. */
+const few = 8;
+
+/** Elements that none of so many known behaviours has count as possible. */
+const mostExamples = 3;
+
+/** The elements that may exist where `cx` is evaluated: those of an inner quantifier often exclude the element of the outer
+ *  one. Each question but the first covers all elements that no known behaviour has.
+ *  Precondition: the result is used only under `cx.path`. A cache must evaluate under a path that all its uses
+ *  imply. */
+export function possibleCells(cx: Context, cells: readonly Guarded<Sym>[]): readonly Guarded<Sym>[] {
+  if (cx.path.parent === null) return cells;
+  let unseen = cells.filter((c) => c.guard !== TRUE);
+  if (unseen.length < few) return cells;
+  for (let examples = 0; examples < mostExamples && unseen.length > 0; examples++) {
+    const asked = [cx.path.term, examples === 0 ? TRUE : cx.m.terms.any(unseen.map((c) => c.guard))];
+    if (!cx.machine.feasible(asked, true)) {
+      const impossible = new Set(unseen);
+      return cells.filter((c) => !impossible.has(c));
+    }
+    const holds = cx.machine.example(asked);
+    if (holds === null) return cells;
+    unseen = unseen.filter((c) => !holds(c.guard));
+  }
+  return cells;
+}

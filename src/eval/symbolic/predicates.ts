@@ -1,0 +1,120 @@
+import type { Span } from "../../base/span.ts";
+import type { PredicateName } from "../../core/ir/builtins.ts";
+import type { Expr } from "../../core/ir/ir.ts";
+import { FALSE, TRUE, type Term, not } from "../../solver/term/term-table.ts";
+import { bagIn, isBag, isSubBag } from "./bags.ts";
+import { bindVariable } from "./bindings.ts";
+import { composed } from "./compose.ts";
+import { comprehensionOf } from "./comprehension.ts";
+import { type Context, fail, isUnsupported, under } from "./context.ts";
+import { equal } from "./equal.ts";
+import { evaluate, evaluateBool, truth } from "./evaluate.ts";
+import { isInfinite } from "./infinite.ts";
+import { less, lessOrEqual } from "./integers.ts";
+import { member, subset } from "./member.ts";
+import { type BuiltinExpr, binary, operand, type Rule, unary, valueOf } from "./operands.ts";
+import { isSet, partsOf } from "./parts.ts";
+import type { Sym } from "./sym.ts";
+
+/** The condition under which each built-in predicate holds. */
+export const predicates: { readonly [N in PredicateName]: Rule<Term> } = {
+  "=": binary(equal),
+  "#": negated(binary(equal)),
+  "~": (cx, e) => not(evaluateBool(cx, operand(e, 0))),
+  "=>": (cx, e) => {
+    const premise = evaluateBool(cx, operand(e, 0));
+    const inside = under(cx, premise);
+    return inside === null ? TRUE : cx.m.terms.implies(premise, evaluateBool(inside, operand(e, 1)));
+  },
+  "<=>": (cx, e) => cx.m.terms.iff(evaluateBool(cx, operand(e, 0)), evaluateBool(cx, operand(e, 1))),
+  "\\in": isMember,
+  "\\notin": negated(isMember),
+  "\\subseteq": binary(subset),
+  "\\cdot": (cx, e) => composed(cx, operand(e, 0), operand(e, 1)),
+  "<": binary(less),
+  ">": binary((cx, a, b, span) => less(cx, b, a, span)),
+  "\\leq": binary(lessOrEqual),
+  "\\geq": binary((cx, a, b, span) => lessOrEqual(cx, b, a, span)),
+  IsFiniteSet: unary(isFiniteSet),
+  PrintT: unary(() => TRUE), // nothing is printed, but it may fail
+  Assert: (cx, e) => {
+    const holds = truth(cx, valueOf(cx, e, 0), e.span);
+    evaluateForErrors(cx, operand(e, 1));
+    fail(cx, not(holds), "assert", e.span);
+    return holds;
+  },
+  TLCSet: (cx, e) => {
+    for (const i of [0, 1]) evaluateForErrors(cx, operand(e, i));
+    return TRUE;
+  },
+  IsABag: unary(isBag),
+  BagIn: binary(bagIn),
+  "\\sqsubseteq": binary(isSubBag),
+};
+
+/** Records the failures of an operand whose value is not needed. An unsupported one, such as TLCGet(1) + 1, is skipped. */
+function evaluateForErrors(cx: Context, e: Expr): void {
+  try {
+    evaluate(cx, e);
+  } catch (error) {
+    if (!isUnsupported(error)) throw error;
+  }
+}
+
+function negated(rule: Rule<Term>): Rule<Term> {
+  return (cx, e) => not(rule(cx, e));
+}
+
+/** Membership in a set that is written out is a disjunction of equalities from left to right, as in TLC: all elements
+ *  have to have a value, and need not be comparable with each other. */
+function isMember(cx: Context, e: BuiltinExpr): Term {
+  const x = valueOf(cx, e, 0);
+  const set = operand(e, 1);
+  if (set.kind !== "set") return memberOfExpression(cx, x, set, e.span);
+  let found: Term = FALSE;
+  let inside: Context | null = cx;
+  for (const element of set.elements.map((y) => evaluate(cx, y))) {
+    const t: Term = equal(inside, x, element, e.span);
+    found = cx.m.terms.or(found, t);
+    inside = under(inside, not(t));
+    if (inside === null) break;
+  }
+  return found;
+}
+
+/** x \in {y \in S : P(y)} asks only whether x is in S and P(x), as in TLC, where S is a set like SUBSET T; P is asked
+ *  of all elements of a set that is listed. */
+function memberOfExpression(cx: Context, x: Sym, set: Expr, span: Span): Term {
+  const written = comprehensionOf(cx, set);
+  if (written === null || written.kind !== "filter") return member(cx, x, evaluate(cx, set), span);
+  const [{ variable, set: base }] = written.bindings;
+  if (isListed(evaluate(written.cx, base))) return member(cx, x, evaluate(cx, set), span);
+  const inBase = memberOfExpression(written.cx, x, base, span);
+  const inside = under(written.cx, inBase);
+  return inside === null
+    ? FALSE
+    : cx.m.terms.and(inBase, evaluateBool(bindVariable(inside, variable, x, span), written.body));
+}
+
+const isListed = (s: Sym): boolean =>
+  partsOf(s).every((p) => p.value.kind !== "lazy" || p.value.set.kind === "interval");
+
+function isFiniteSet(cx: Context, s: Sym, span: Span): Term {
+  const infinite: Term[] = [];
+  for (const p of partsOf(s)) {
+    if (!isSet(p.value)) fail(cx, p.guard, "kind", span);
+    else if (isInfinite(p.value)) {
+      infinite.push(p.guard);
+      if (mayBeFinite(p.value)) fail(cx, p.guard, "infinite", span);
+    }
+  }
+  return not(cx.m.terms.any(infinite));
+}
+
+/** A filter, intersection or difference of infinite sets; TLC does not say whether it is finite. */
+const mayBeFinite = (s: Sym): boolean =>
+  s.kind === "lazy" &&
+  (s.set.kind === "filter" ||
+    s.set.kind === "bounded" ||
+    s.set.kind === "intersection" ||
+    (s.set.kind === "difference" && isInfinite(s.set.right)));

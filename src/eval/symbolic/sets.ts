@@ -1,0 +1,107 @@
+import type { Span } from "../../base/span.ts";
+import { FALSE, TRUE, type Term, not } from "../../solver/term/term-table.ts";
+import { type Context, fail, under } from "./context.ts";
+import { elementsOf, setOfCells } from "./expand.ts";
+import { member } from "./member.ts";
+import { isInfinite } from "./infinite.ts";
+import { merge } from "./merge.ts";
+import { onParts } from "./on-parts.ts";
+import { isSet, partsOf } from "./parts.ts";
+import type { Guarded, Sym } from "./sym.ts";
+
+/** Is some part of `s` a set that must not be listed: infinite, or a set of functions or subsets? */
+const hasLazy = (s: Sym): boolean => partsOf(s).some((p) => p.value.kind === "lazy" && p.value.set.kind !== "interval");
+
+/** Fails where `s` is not a set. */
+export function requireSet(cx: Context, s: Sym, span: Span): void {
+  for (const p of partsOf(s)) if (!isSet(p.value)) fail(cx, p.guard, "kind", span);
+}
+
+/** a \union b: concatenation of cells; equal ground cells share a guard. */
+export function union(cx: Context, a: Sym, b: Sym, span: Span): Sym {
+  if (a === b) {
+    requireSet(cx, a, span);
+    return a;
+  }
+  return onParts(cx, [a, b], (inside, [left, right]) => unionOfTwo(inside, left, right, span));
+}
+
+function unionOfTwo(cx: Context, a: Sym, b: Sym, span: Span): Sym {
+  if (hasLazy(a) || hasLazy(b)) {
+    requireSet(cx, a, span);
+    requireSet(cx, b, span);
+    // as in TLC, what is listed is asked first
+    return cx.m.lazy(hasLazy(b) ? { kind: "union", left: a, right: b } : { kind: "union", left: b, right: a });
+  }
+  return setOfCells(cx, [...elementsOf(cx, a, span), ...elementsOf(cx, b, span)], span);
+}
+
+/** a \intersect b: the cells of one that are in the other. */
+export function intersection(cx: Context, a: Sym, b: Sym, span: Span): Sym {
+  return onParts(cx, [a, b], (inside, [left, right]) => intersectionOfTwo(inside, left, right, span));
+}
+
+function intersectionOfTwo(cx: Context, a: Sym, b: Sym, span: Span): Sym {
+  if (isInfinite(a) && isInfinite(b)) return cx.m.lazy({ kind: "intersection", left: a, right: b });
+  const [listed, other] = isInfinite(a) || (hasLazy(a) && !hasLazy(b)) ? [b, a] : [a, b];
+  requireSet(cx, other, span);
+  return keep(cx, listed, span, (inside, c) => member(inside, c.value, other, span));
+}
+
+/** a \ b */
+export function difference(cx: Context, a: Sym, b: Sym, span: Span): Sym {
+  return onParts(cx, [a, b], (inside, [left, right]) => differenceOfTwo(inside, left, right, span));
+}
+
+function differenceOfTwo(cx: Context, a: Sym, b: Sym, span: Span): Sym {
+  requireSet(cx, b, span);
+  if (hasLazy(a)) {
+    requireSet(cx, a, span);
+    return cx.m.lazy({ kind: "difference", left: a, right: b });
+  }
+  return keep(cx, a, span, (inside, c) => not(member(inside, c.value, b, span)));
+}
+
+function keep(cx: Context, a: Sym, span: Span, test: (cx: Context, cell: Guarded<Sym>) => Term): Sym {
+  const cells: Guarded<Sym>[] = [];
+  for (const c of elementsOf(cx, a, span)) {
+    const inside = under(cx, c.guard);
+    if (inside !== null) cells.push({ value: c.value, guard: cx.m.terms.and(c.guard, test(inside, c)) });
+  }
+  return cx.m.set(cells);
+}
+
+/** UNION s */
+export function unionOfSets(cx: Context, s: Sym, span: Span): Sym {
+  if (s.kind === "lazy" && s.set.kind === "powerset" && !isInfinite(s)) return s.set.base;
+  return unionOfCells(cx, elementsOf(cx, s, span), span);
+}
+
+/** UNION of the set that has these cells, which is not made: its elements are not compared. */
+export function unionOfCells(cx: Context, sets: readonly Guarded<Sym>[], span: Span): Sym {
+  const cells: Guarded<Sym>[] = [];
+  let lazy: Sym | null = null;
+  for (const outer of sets) {
+    const inside = under(cx, outer.guard);
+    if (inside === null) continue;
+    if ((outer.guard === TRUE && hasLazy(outer.value)) || partsOf(outer.value).some((p) => isInfinite(p.value))) {
+      const there = merge(cx.m, outer.guard, outer.value, cx.m.set([]));
+      lazy = lazy === null ? there : inTurn(cx, lazy, there);
+      continue;
+    }
+    for (const c of elementsOf(inside, outer.value, span))
+      cells.push({ value: c.value, guard: cx.m.terms.and(outer.guard, c.guard) });
+  }
+  if (lazy !== null && cells.length === 0) return lazy;
+  const listed = setOfCells(
+    cx,
+    cells.filter((c) => c.guard !== FALSE),
+    span,
+  );
+  return lazy === null ? listed : inTurn(cx, lazy, listed);
+}
+
+/** A union that is asked for an element in this order. */
+function inTurn(cx: Context, a: Sym, b: Sym): Sym {
+  return onParts(cx, [a, b], (_, [left, right]) => cx.m.lazy({ kind: "union", left, right }));
+}

@@ -1,0 +1,84 @@
+import { InternalError } from "../../base/invariant.ts";
+import { createLevelled, type Levelled, replay } from "../explicit/index.ts";
+import type { Problem } from "../../core/ir/ir.ts";
+import { perProgram } from "../../core/ir/per-program.ts";
+import type { Wrong } from "../../core/ir/wrong.ts";
+import type { Trace } from "../../core/trace/trace.ts";
+import type { Value } from "../../core/value/value.ts";
+import { errorVerdict } from "./error-verdict.ts";
+import { falseConjunct } from "../problem/false-conjunct.ts";
+import { statesText } from "./states-text.ts";
+import type { Verdict } from "./verdict.ts";
+import { kindOfProperty } from "./verdict-words.ts";
+
+/** A counterexample of an engine that the explicit evaluator refuses: one of the two is wrong. */
+export class ReplayRefused extends InternalError {
+  readonly trace: Trace;
+  constructor(message: string, trace: Trace) {
+    super(message);
+    this.name = "ReplayRefused";
+    this.trace = trace;
+  }
+}
+
+const evaluatorOf = perProgram((program) => createLevelled(program));
+
+/** The verdict for a counterexample that the explicit evaluator has replayed, state by state, to the claimed end;
+ *  `unknown` where it cannot tell. Throws `InternalError` where it refuses it (`chosen`: what \E has taken in each
+ *  step, which the states may not tell): two witnesses disagree, so one of them is wrong, and nothing may be reported
+ *  as found. `levelled`: the evaluator of the search, where the spec may read registers (TLCGet) that it has set. */
+export function confirm(
+  problem: Problem,
+  trace: Trace,
+  claim: Wrong,
+  chosen: readonly (readonly Value[])[] = [],
+  levelled: Levelled = evaluatorOf(problem.program),
+): Verdict {
+  const { evaluator, atLevel } = levelled;
+  const isDoubtful = claim.kind === "deadlock" && claim.doubtful === true;
+  const replayed = replay(problem, evaluator, trace, isDoubtful ? null : claim, atLevel, chosen);
+  if (!replayed.ok && replayed.undecided)
+    return {
+      kind: "unknown",
+      depth: trace.states.length - 2,
+      reason: "incomplete",
+      detail: `there is a counterexample that the explicit evaluator cannot confirm: ${replayed.reason}`,
+    };
+  if (!replayed.ok)
+    throw new ReplayRefused(
+      `a counterexample of the symbolic engine does not replay: ${replayed.reason}\n${statesText(trace)}`,
+      trace,
+    );
+  const depth = trace.states.length - 2;
+  switch (claim.kind) {
+    case "deadlock":
+      if (isDoubtful)
+        return {
+          kind: "unknown",
+          depth,
+          reason: "incomplete",
+          detail: "whether a state is a deadlock depends on a choice from an infinite or very large set",
+        };
+      return { kind: "deadlock", trace };
+    case "evaluation-error": {
+      const { diagnostic } = replayed;
+      if (diagnostic === null) throw new InternalError("an evaluation error that was replayed has a diagnostic");
+      return errorVerdict(claim.check, diagnostic, trace);
+    }
+    case "violated": {
+      const { check } = claim;
+      const [before, last] = [trace.states.at(-2) ?? trace.states[0], trace.states[trace.states.length - 1]];
+      const conjunct =
+        check.about === "step"
+          ? falseConjunct(evaluator, check, before.values, last.values)
+          : falseConjunct(evaluator, check, last.values, null);
+      return {
+        kind: "violated",
+        of: kindOfProperty(check),
+        property: check.name,
+        conjunct: conjunct?.name ?? null,
+        trace,
+      };
+    }
+  }
+}

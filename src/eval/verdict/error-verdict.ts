@@ -1,0 +1,26 @@
+import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
+import { isAssertion } from "../explicit/evaluation-error.ts";
+import type { Check } from "../../core/ir/ir.ts";
+import type { Trace } from "../../core/trace/trace.ts";
+import { limitVerdict } from "./limit-verdict.ts";
+import type { Verdict } from "./verdict.ts";
+import { placeOfError } from "./verdict-words.ts";
+
+/** The verdict for a check, or Init or Next (null), that cannot be evaluated at the end of a trace: an error, an Assert
+ *  that fails, or a limit of Talus. */
+export function errorVerdict(
+  check: Check | null,
+  diagnostic: Diagnostic,
+  trace: Trace,
+): Extract<Verdict, { readonly kind: "evaluation-error" | "assert" | "unknown" }> {
+  if (isAssertion({ diagnostic })) return { kind: "assert", diagnostic, trace };
+  return (
+    limitVerdict(diagnostic, trace.states.length - 2) ?? {
+      kind: "evaluation-error",
+      in: placeOfError(check),
+      property: check?.name ?? null,
+      diagnostic,
+      trace,
+    }
+  );
+}

@@ -1,0 +1,21 @@
+import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
+import { checksOf } from "../../core/ir/checks-of.ts";
+import type { Problem } from "../../core/ir/ir.ts";
+import { noSpan } from "../../base/span.ts";
+import { engineDiagnostic } from "./catalogue.ts";
+import { constraintsOf, restrictionText } from "./restriction.ts";
+
+/** W601 where a spec has no "initial" state, W602 where its constraints let no state be "expanded". */
+export function noStates(problem: Problem, missing: "initial" | "expanded"): Diagnostic {
+  const start = problem.init?.span ?? noSpan;
+  return missing === "initial"
+    ? engineDiagnostic("W601", {}, start)
+    : engineDiagnostic("W602", {}, checksOf(problem, "restriction", "state")[0]?.span ?? start);
+}
+
+/** W606: no behaviour is fair, so the properties `names` hold vacuously. `isCut`: a constraint has excluded steps. */
+export function nothingFair(problem: Problem, names: readonly string[], isCut = true): Diagnostic {
+  if (!isCut) return engineDiagnostic("W606", { names, within: null }, problem.fairness[0].span);
+  const [first] = checksOf(problem, "restriction");
+  return engineDiagnostic("W606", { names, within: restrictionText(constraintsOf(problem)) }, first.span);
+}

@@ -1,0 +1,85 @@
+import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
+import type { Span } from "../../base/span.ts";
+import type { Trace } from "../../core/trace/trace.ts";
+import type { Restriction } from "./restriction.ts";
+
+/** What an engine found. `depth` counts steps: a trace of 8 states has depth 7. `within`: what the run did not look
+ *  beyond, and may hide errors; absent where it is known to have hidden nothing. */
+export type Verdict =
+  | {
+      readonly kind: "holds";
+      readonly depth: number;
+      readonly complete: boolean;
+      readonly temporal?: readonly string[];
+      readonly except?: string;
+      /** The search was not exhaustive, because the spec depends on this: "random values". */
+      readonly sampled?: string;
+      /** Complete by a proof, so `depth` is not the diameter. */
+      readonly isProved?: true;
+      readonly within?: readonly Restriction[];
+      // complete: no state is left beyond the bound; temporal: properties of whole behaviours that hold; except: what was
+      // left out
+    }
+  /** `invariant`: the text of a module, or the name of the inductive invariant; `properties`: what follows from it, by
+   *  name; `temporal`: properties of whole behaviours that have proofs of their own; `anySize`: `properties` also hold for
+   *  other values of these constants. */
+  | {
+      readonly kind: "proved";
+      readonly invariant: string;
+      readonly properties: readonly string[];
+      readonly temporal?: readonly string[];
+      readonly anySize?: AnySize;
+      /** Present if the certificate was validated for smaller constants only: `anySize` carries it over to the model. */
+      readonly restsOn?: "first-order-encoding";
+      readonly within?: readonly Restriction[];
+    }
+  /** `property` is the name of an invariant or property; `conjunct` the text of the part that fails, when it has
+   *  several. `queue`: the states that waited when the search was done with the last one, where a property of whole
+   *  behaviours asks for them; then it is about the search, and false because of this state. */
+  | {
+      readonly kind: "violated";
+      readonly of: "invariant" | "action-property" | "initial-property" | "liveness";
+      readonly property: string;
+      readonly conjunct: string | null;
+      readonly trace: Trace;
+      readonly queue?: number;
+    }
+  | { readonly kind: "deadlock"; readonly trace: Trace }
+  | { readonly kind: "assumption"; readonly name: string; readonly diagnostic: Diagnostic }
+  | { readonly kind: "assert"; readonly diagnostic: Diagnostic; readonly trace: Trace }
+  | {
+      readonly kind: "evaluation-error";
+      readonly in: "next" | "invariant" | "property";
+      readonly property: string | null;
+      readonly diagnostic: Diagnostic;
+      readonly trace: Trace;
+    }
+  /** `otherwise`: apart from what `detail` names, there is no error in any reachable state, or in any up to `depth`. */
+  | {
+      readonly kind: "unknown";
+      readonly depth: number;
+      readonly reason: "timeout" | "memory" | "interrupted" | "incomplete";
+      readonly detail: string;
+      readonly span?: Span;
+      readonly otherwise?: "no error" | "no error up to depth";
+      readonly sampled?: string;
+      readonly within?: readonly Restriction[];
+    }
+  /** The input is wrong: a config that names nothing, an expression that cannot be evaluated at all. */
+  | { readonly kind: "error"; readonly diagnostics: readonly Diagnostic[] };
+
+/** The constants whose values do not matter to a proof. */
+export interface AnySize {
+  /** Sets that may have any number of elements, from one on. */
+  readonly sets: readonly string[];
+  /** Quorums: any subsets of these that have members in common as those of the configuration do. */
+  readonly quorums: readonly string[];
+}
+
+/** The verdicts that come with a counterexample. */
+export type Counterexample = Extract<Verdict, { readonly trace: Trace }>;
+
+/** Whether a verdict comes with a counterexample of at least one state. */
+export function isCounterexample(verdict: Verdict): verdict is Counterexample {
+  return "trace" in verdict && verdict.trace.states.length > 0;
+}

@@ -1,0 +1,51 @@
+import { noSpan } from "../../base/span.ts";
+import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
+import { checksOf } from "../../core/ir/checks-of.ts";
+import type { Problem } from "../../core/ir/ir.ts";
+import { reaches } from "../../core/ir/reaches.ts";
+import type { Lowered } from "../lower/lowered.ts";
+import { configDiagnostic } from "./catalogue.ts";
+import type { Config } from "./config.ts";
+import { nonBooleanKind } from "./non-boolean.ts";
+
+/** How the names of invariants end, by custom. */
+const customary = /(TypeOK|TypeOk|Inv|Invariant|Safety|Mutex|MutualExclusion|Agreement|Consistent|Consistency)$/;
+
+/** Most names to suggest. */
+const mostNames = 5;
+
+const asserts = reaches((e) => e.kind === "builtin" && e.operator === "Assert");
+
+/** W310 where a run looks for deadlocks and evaluation errors only, W311 where there is nothing to look at. */
+export function nothingToCheck(lowered: Lowered, config: Config | null, problem: Problem): readonly Diagnostic[] {
+  const { program, next, checkDeadlock, liveness, postcondition, periodic } = problem;
+  const place = config === null ? (program.variables[0]?.span ?? noSpan) : { file: config.file, start: 0, end: 0 };
+  const isChecked =
+    problem.checks.length > checksOf(problem, "restriction").length ||
+    liveness.length > 0 ||
+    postcondition !== null ||
+    periodic !== null ||
+    (next !== null && asserts(program, next));
+  if (isChecked) return [];
+  // `problem` may have variables in place of constants, and checks in place of assumptions
+  const { variables, assumptions } = lowered.program;
+  if (variables.length === 0)
+    return assumptions.length > 0 ? [] : [configDiagnostic("W311", { name: program.name }, place)];
+  return [configDiagnostic("W310", { checkDeadlock, names: candidates(lowered) }, place)];
+}
+
+/** Definitions of the spec that look like invariants: those that its theorems call so come first. */
+function candidates({ program, names, find, theorems }: Lowered): readonly string[] {
+  const isStatePredicate = (name: string): boolean => {
+    const definition = find(name);
+    return (
+      definition !== null &&
+      definition.level === 1 &&
+      definition.parameters.length === 0 &&
+      !definition.span.file.startsWith("<") && // a module of the library
+      nonBooleanKind(program, definition.body) === null
+    );
+  };
+  const all = new Set([...theorems, ...names.filter((name) => /^\w+$/.test(name) && customary.test(name))]);
+  return [...all].filter(isStatePredicate).slice(0, mostNames);
+}

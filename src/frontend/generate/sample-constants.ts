@@ -1,0 +1,29 @@
+import type { DefId, Program } from "../../core/ir/ir.ts";
+import { createSamples, type Samples } from "./sample-value.ts";
+import { Inference } from "./infer.ts";
+import type { Unknown } from "./shape.ts";
+
+/** A constant without a value, as the lowered spec has it. */
+interface Open {
+  readonly definition: DefId;
+  readonly name: string;
+  readonly arity: number;
+}
+
+/** Values that a constant may well have, the likeliest first; empty where its uses do not say enough, or where a
+ *  configuration could not hold them. `taken`: names that no model value gets. */
+export function sampleConstants(
+  program: Program,
+  constants: readonly Open[],
+  taken: ReadonlySet<string>,
+): ReadonlyMap<DefId, Samples> {
+  const plain = constants.filter((c) => c.arity === 0);
+  const ids = new Set(plain.map((c) => c.definition));
+  const inference = new Inference(program, () => false, ids);
+  for (const { expr } of program.assumptions) inference.look(expr);
+  for (const d of program.definitions)
+    if (d.parameters.length === 0 && !ids.has(d.id) && !d.span.file.startsWith("<")) inference.look(d.body);
+  const uses = new Map<string, Unknown>(plain.map((c) => [c.name, inference.constant(c.definition)]));
+  const samples = createSamples(uses, taken);
+  return new Map(plain.map((c) => [c.definition, samples(c.name)]));
+}

@@ -1,0 +1,82 @@
+import { makeInteger, makeSet, modelValue } from "../../core/value/construct.ts";
+import type { Value } from "../../core/value/value.ts";
+import type { Unknown } from "./shape.ts";
+
+export type Samples = readonly Value[];
+
+/** Elements of a set whose elements are not known otherwise: enough for a majority. */
+const elements = [1, 2, 3];
+const integers = [3, 2, 1, 0, 4, 5, 10];
+
+/** Constants that stand for the absence of a value of some other kind. */
+const absence = /^(?:\w*(?:[Nn]one|NONE|[Nn]ull|NULL|[Nn]il|NIL)|(?:Null|Nil|No[A-Z]|NO_)\w*|Bottom|Undefined)$/;
+
+/** Samples of constants by name; `uses` has what is known of all of them. */
+export function createSamples(
+  uses: ReadonlyMap<string, Unknown>,
+  taken: ReadonlySet<string>,
+): (name: string) => Samples {
+  const prefixes = new Map<string, string>();
+  /** The shortest beginning that no other constant has: `n` of `Node`. */
+  const prefixOf = (name: string): string => {
+    const known = prefixes.get(name);
+    if (known !== undefined) return known;
+    const isFree = (prefix: string): boolean =>
+      ![...prefixes.values()].includes(prefix) && elements.every((i) => !taken.has(`${prefix}${i}`));
+    const beginnings = [...name].map((_, i) => name.slice(0, i + 1).toLowerCase());
+    const prefix = beginnings.find(isFree) ?? `${name}_value`;
+    prefixes.set(name, prefix);
+    return prefix;
+  };
+  const setOwner = (element: Unknown): string | null =>
+    [...uses].find(([, use]) => use.shape?.kind === "set" && use.shape.element.is(element))?.[0] ?? null;
+
+  /** The elements of a set with such elements, null where nothing fits. */
+  const elementsOf = (element: Unknown, owner: string): Samples | null => {
+    const { shape } = element;
+    switch (shape?.kind) {
+      case undefined:
+      case "atom":
+        return elements.map((i) => modelValue(`${prefixOf(setOwner(element) ?? owner)}${i}`));
+      case "integer":
+        return elements;
+      case "boolean":
+        return [false, true];
+      case "set": {
+        const inner = elementsOf(shape.element, owner);
+        return inner === null || inner.length < 2 ? null : inner.map((e) => makeSet(inner.filter((o) => o !== e)));
+      }
+      default:
+        return null;
+    }
+  };
+
+  return (name) => {
+    const use = uses.get(name);
+    const shape = use?.shape ?? null;
+    if (use === undefined) return [];
+    if (absence.test(name)) return [modelValue(name), name.toLowerCase()];
+    if (shape === null || shape.kind === "atom") {
+      const isAbsence = (value: Value): boolean => typeof value === "string" && absence.test(value);
+      const seen = [...(shape?.seen.values() ?? [])].sort((a, b) => Number(isAbsence(b)) - Number(isAbsence(a)));
+      const absent = [...uses].filter(([other, same]) => other !== name && absence.test(other) && same.is(use));
+      const owner = setOwner(use);
+      const among = owner === null ? [] : (elementsOf(use, owner) ?? []).slice(0, 1);
+      const others = [...absent.map(([other]) => modelValue(other)), ...among, ...seen];
+      return [modelValue(name), ...others, name.toLowerCase()];
+    }
+    if (shape.kind === "integer") return integers.map(makeInteger);
+    if (shape.kind === "boolean") return [true, false];
+    if (shape.kind !== "set") return [];
+    const isPlain = shape.element.shape === null || shape.element.shape.kind === "atom";
+    const shared = elementsOf(shape.element, name);
+    // sets of one kind are seldom the same set
+    const all = isPlain ? elements.map((i) => modelValue(`${prefixOf(name)}${i}`)) : shared;
+    const { element } = shape;
+    const seen = element.shape?.kind === "atom" ? [...element.shape.seen.values()] : [];
+    if (all === null) return [];
+    const smaller = [...(shared === null ? [] : [makeSet(shared)]), ...[2, 1].map((n) => makeSet(all.slice(0, n)))];
+    const strings = makeSet(elements.map((i) => `${prefixOf(name)}${i}`));
+    return [makeSet(all), ...(seen.length === 0 ? [] : [makeSet(seen)]), ...smaller, strings];
+  };
+}

@@ -1,0 +1,132 @@
+import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
+import { withoutChecks } from "../../core/ir/checks-of.ts";
+import { boundLocals } from "../../core/ir/bound-locals.ts";
+import type { Argument, Check, Expr, LocalId, Problem, Program } from "../../core/ir/ir.ts";
+import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
+import { generateDiagnostic } from "./catalogue.ts";
+import { type Generator, type Replace, isGenerator, replaceGenerators } from "./generators.ts";
+import { Inference } from "./infer.ts";
+import { type Described, setOfShape } from "./set-of-shape.ts";
+
+/** What `Gen` stands for. */
+export interface Generated {
+  readonly problem: Problem;
+  /** The problem with fewer integers: those that the spec writes where the values of Gen have integers. It is the same one
+   *  if `ranges` hold in all initial states of `problem`. Null where there is no such difference. */
+  readonly near: { readonly problem: Problem; readonly ranges: readonly Check[] } | null;
+  readonly diagnostics: readonly Diagnostic[];
+}
+
+/** The problem in which every `Gen(n)` that is chosen from a known shape is a choice from the set of its values of up
+ *  to n elements, with a note for each that says so. Where no shape is found, evaluating `Gen` says why. */
+export function withGenerators(problem: Problem): Generated {
+  const { program } = problem;
+  if (!program.definitions.some((d) => isGenerator(program, d.id))) return { problem, near: null, diagnostics: [] };
+  const checked = checkedFormulas(problem);
+  const inferences = [inferFrom(program, checked), inferFrom(program, [...checked, ...otherDefinitions(program)])];
+  const fresh = freshLocals(program, checked);
+  const describe = (generator: Generator, how: { readonly near: boolean; readonly any?: true }): Described | string => {
+    const [size] = generator.arguments;
+    const text = size.kind === "literal" && typeof size.value === "number" ? String(size.value) : "n";
+    const limit = size.kind === "lambda" || how.any === true ? null : { expr: size, text };
+    const writing = { span: generator.span, size: limit, near: how.near, fresh };
+    const [found, other] = inferences.map((inference) => setOfShape(inference.generated(generator), writing));
+    return typeof found === "string" && typeof other !== "string" ? other : found;
+  };
+  const diagnostics = new Map<Generator, Diagnostic>();
+  const all = replaced(problem, (generator) => {
+    const set = describe(generator, { near: false });
+    if (typeof set === "string") return refusal(generator, set);
+    diagnostics.set(generator, generateDiagnostic("N341", { set: set.text }, generator.span));
+    return set.expr;
+  });
+  return { problem: all, near: nearProblem(problem, describe), diagnostics: [...diagnostics.values()] };
+}
+
+/** Only where Init makes variables equal to values of Gen, and nothing else generates: what holds of all initial states
+ *  then holds of all that is generated. */
+function nearProblem(
+  problem: Problem,
+  describe: (generator: Generator, how: { readonly near: boolean; readonly any?: true }) => Described | string,
+): Generated["near"] {
+  const { program, init, next, checks, liveness } = problem;
+  if (init === null || next === null) return null;
+  const within = (...list: readonly Expr[]): ReadonlySet<Argument> =>
+    new Set(list.flatMap((e) => [...reachable(e, (part) => evaluatedParts(part, program))]));
+  const ofInit = within(init);
+  const elsewhere = within(next, ...[...checks, ...liveness].map((named) => named.expr));
+  const ranges = new Map<string, Check>();
+  let isEqual = true;
+  const near = replaced(problem, (generator, equal) => {
+    const set = describe(generator, { near: true });
+    if (typeof set === "string") return refusal(generator, set);
+    if (!ofInit.has(generator) && !elsewhere.has(generator)) return set.expr;
+    const all = describe(generator, { near: false });
+    const any = describe(generator, { near: true, any: true });
+    if (typeof all === "string" || typeof any === "string" || all.text === set.text) return set.expr;
+    if (equal?.kind !== "variable" || elsewhere.has(generator)) isEqual = false;
+    else {
+      const { name } = program.variables[equal.variable];
+      const { span } = generator;
+      const expr: Expr = { kind: "builtin", operator: "\\in", arguments: [equal, any.expr], span };
+      ranges.set(`${name} \\in ${any.text}`, { name, expr, span, about: "state", role: "required" });
+    }
+    return set.expr;
+  });
+  return isEqual && ranges.size > 0 ? { problem: near, ranges: [...ranges.values()] } : null;
+}
+
+function replaced(problem: Problem, replace: Replace): Problem {
+  const { program, init, next } = problem;
+  const inside = (e: Expr): Expr => replaceGenerators(program, e, replace);
+  const definitions = program.definitions.map((d) => (isGenerator(program, d.id) ? d : { ...d, body: inside(d.body) }));
+  return {
+    ...problem,
+    program: { ...program, definitions },
+    init: init === null ? null : inside(init),
+    next: next === null ? null : inside(next),
+  };
+}
+
+function inferFrom(program: Program, formulas: readonly Expr[]): Inference {
+  const inference = new Inference(program, (id) => isGenerator(program, id));
+  for (const e of formulas) inference.look(e);
+  return inference;
+}
+
+/** What is checked. */
+function checkedFormulas(problem: Problem): readonly Expr[] {
+  const { init, next } = problem;
+  const named = withoutChecks(problem, "possible").checks;
+  return [...(init === null ? [] : [init]), ...(next === null ? [] : [next]), ...named.map((n) => n.expr)];
+}
+
+/** What the spec says of its variables besides: a type invariant that nobody checks, for one. */
+function otherDefinitions(program: Program): readonly Expr[] {
+  return program.definitions
+    .filter(
+      (d) =>
+        d.parameters.length === 0 && !d.recursive && d.level > 0 && d.level < 3 && !d.body.span.file.startsWith("<"),
+    )
+    .map((d) => d.body);
+}
+
+function refusal(generator: Generator, reason: string): Expr {
+  const value = `Gen, where ${reason} (write x \\in S with the set of them in place of x = Gen(n)),`;
+  return {
+    kind: "builtin",
+    operator: "NotSupported",
+    arguments: [{ kind: "literal", value, span: generator.span }],
+    span: generator.span,
+  };
+}
+
+/** Numbers of locals that the program does not use. */
+function freshLocals(program: Program, formulas: readonly Expr[]): () => LocalId {
+  let next = 0;
+  const use = (ids: readonly LocalId[]): void => void (next = Math.max(next, ...ids));
+  for (const d of program.definitions) use(d.parameters.map((p) => p.id));
+  for (const formula of [...program.definitions.map((d) => d.body), ...formulas])
+    for (const e of reachable(formula)) use(boundLocals(e));
+  return () => ++next as LocalId; // a number that no local has
+}

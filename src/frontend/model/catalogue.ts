@@ -1,0 +1,31 @@
+import { type Catalogue, diagnosticsOf } from "../../core/diagnostic/diagnostic.ts";
+
+/** Findings about the files of a model and the names that a request gives. */
+export const modelCatalogue = {
+  N701: {
+    severity: "note",
+    text: (p: { looked: readonly string[] }) => `there is no configuration: looked for ${p.looked.join(" and ")}`,
+  },
+  E701: { text: (p: { path: string; reason: string }) => `cannot read the configuration '${p.path}': ${p.reason}` },
+  E702: {
+    text: (p: { name: string; option: string }) => `--${p.option} names '${p.name}', which the spec does not define`,
+  },
+  E703: {
+    text: (p: { name: string; option: string }) => `--${p.option} names '${p.name}', which takes parameters`,
+    hint: "define an operator without parameters that applies it",
+  },
+  W711: {
+    severity: "warning",
+    text: (p: { names: readonly string[] }) =>
+      `${p.names.join(", ")}: ${p.names.length === 1 ? "it is" : "they are"} TRUE, and no file is written`,
+    hint: "files are read only; --out DIR and --json write what a run has found",
+  },
+  W713: {
+    severity: "warning",
+    text: (p: { names: readonly string[] }) =>
+      `${p.names.join(", ")}: no program is started and no file is written; the exit value is taken as 0`,
+    hint: "the answer is that for programs that succeed; one that depends on their output is 'unknown'",
+  },
+} as const satisfies Catalogue;
+
+export const modelDiagnostic = diagnosticsOf(modelCatalogue);

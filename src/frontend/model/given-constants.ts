@@ -1,0 +1,59 @@
+import { noSpan } from "../../base/span.ts";
+import type { Config } from "../config/config.ts";
+import { parseConfig } from "../config/parse-config.ts";
+import { type ParsedConstant, readConstant } from "../config/parse-constant.ts";
+import type { Diagnostic } from "../../core/diagnostic/index.ts";
+import { printValue } from "../../core/value/index.ts";
+import { type Given, type GivenEntry, placed } from "./given-expressions.ts";
+
+/** A configuration with the constants that a request gives. */
+export interface WithConstants {
+  /** Its `file` is empty where there is no other configuration. */
+  readonly config: Config | null;
+  /** The constants as written; those with a value that a configuration cannot hold, such as `1..3`, have an
+   *  expression. */
+  readonly given: Given;
+  readonly diagnostics: readonly Diagnostic[];
+}
+
+/** Puts constants, `N = 3` or `N <- Three`, in the place of those of the configuration that have the same name. Raises
+ *  E303 to E317. */
+export function withConstants(config: Config | null, texts: readonly string[]): WithConstants {
+  const diagnostics: Diagnostic[] = [];
+  const entries: GivenEntry[] = [];
+  let result = config;
+  const written: Given = { file: "--const", entries: texts.map((text) => ({ text, start: text.length })) };
+  for (const entry of placed(written)) {
+    const { text, before } = entry;
+    const read = readConstant(before + text, written.file);
+    const [, head = "", name = "", value = ""] = /^(\s*((?:\w+!)*\w+)\s*=\s*)(\S[^]*)$/.exec(text) ?? [];
+    const isExpression = read.constant === null && value !== "";
+    entries.push(isExpression ? { text, start: head.length } : entry);
+    if (isExpression) {
+      const replacement = { name: { text: name, span: noSpan }, module: null, target: { text: value, span: noSpan } };
+      result = withConstant(result, { kind: "replacement", replacement: { ...replacement, span: noSpan } });
+    } else if (read.constant !== null) result = withConstant(result, read.constant);
+    else diagnostics.push(...read.diagnostics);
+  }
+  return { config: result, given: { ...written, entries }, diagnostics };
+}
+
+function withConstant(config: Config | null, constant: ParsedConstant): Config {
+  const { constants, replacements, ...others } = config ?? parseConfig("", "").config;
+  const key = keyOf(constant.kind === "assignment" ? constant.assignment : constant.replacement);
+  const kept = {
+    constants: constants.filter((one) => keyOf(one) !== key),
+    replacements: replacements.filter((one) => keyOf(one) !== key),
+  };
+  return constant.kind === "assignment"
+    ? { ...others, ...kept, constants: [...kept.constants, constant.assignment] }
+    : { ...others, ...kept, replacements: [...kept.replacements, constant.replacement] };
+}
+
+type Entry = Config["constants"][number] | Config["replacements"][number];
+
+/** What an entry says the value of; one row of a table of values is something of its own. */
+function keyOf(entry: Entry): string {
+  const row = "arguments" in entry && entry.arguments !== null ? entry.arguments.map(printValue) : null;
+  return JSON.stringify([entry.module?.text ?? null, entry.name.text, row]);
+}

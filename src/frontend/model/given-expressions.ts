@@ -1,0 +1,69 @@
+import type { Diagnostic } from "../../core/diagnostic/index.ts";
+import type { LoadedModules } from "../module/loaded.ts";
+import { parseExpression } from "../syntax/parse.ts";
+import type { OperatorDefinition } from "../syntax/tree.ts";
+
+/** What a request gives for one purpose. `file`: how findings call the place, such as `--inv`. */
+export interface Given {
+  readonly file: string;
+  readonly entries: readonly GivenEntry[];
+}
+
+/** A text that ends with a name of the spec, or with an expression in the scope of its root module, from `start` on. */
+export interface GivenEntry {
+  readonly text: string;
+  readonly start: number;
+}
+
+/** The root module with the expressions of a request: each is a definition at its end that has its own text as name,
+ *  which no definition of a spec can have. So an expression can stand wherever a name can. */
+export interface WithExpressions {
+  readonly loaded: LoadedModules;
+  /** The names of these definitions. */
+  readonly expressions: readonly string[];
+  readonly diagnostics: readonly Diagnostic[];
+}
+
+/** Adds what is not a name among `given` to the root module. Raises E1xx. */
+export function withExpressions(loaded: LoadedModules, given: readonly Given[]): WithExpressions {
+  const definitions = new Map<string, OperatorDefinition>();
+  const diagnostics: Diagnostic[] = [];
+  for (const one of given) {
+    const { file } = one;
+    for (const { text, start, before } of placed(one)) {
+      const name = text.slice(start);
+      if (name === "" || isName(name) || definitions.has(name)) continue;
+      const parsed = parseExpression(before + " ".repeat(start) + name, file);
+      diagnostics.push(...parsed.diagnostics);
+      const span = { file, start: before.length + start, end: before.length + text.length };
+      // one with errors stands for TRUE, so that nothing else is said of it
+      const body = parsed.expression ?? { kind: "boolean", value: true, span };
+      definitions.set(name, { kind: "operator", local: false, name: { text: name, span }, parameters: [], body, span });
+    }
+  }
+  if (definitions.size === 0) return { loaded, expressions: [], diagnostics };
+  const root = { ...loaded.root, units: [...loaded.root.units, ...definitions.values()] };
+  const modules = new Map(loaded.modules).set(root.name.text, root);
+  return { loaded: { ...loaded, root, modules }, expressions: [...definitions.keys()], diagnostics };
+}
+
+/** All entries, one below the other, for code frames. */
+export function sourceOf({ entries }: Given): string {
+  return entries.map(({ text }) => text).join("\n");
+}
+
+/** Each entry with blanks and line breaks as long as all that stands above it in `sourceOf`. */
+export function placed(given: Given): readonly (GivenEntry & { readonly before: string })[] {
+  const blank = sourceOf(given).replaceAll(/[^\n]/g, " ");
+  let at = 0;
+  return given.entries.map((entry) => {
+    const before = blank.slice(0, at);
+    at += entry.text.length + 1;
+    return { ...entry, before };
+  });
+}
+
+/** Whether the text is a name or a path of names, `I!Inv`, and not another expression. */
+export function isName(text: string): boolean {
+  return /^(?:\w+!)*\w*[A-Za-z_]\w*$/.test(text) && !["TRUE", "FALSE", "BOOLEAN", "STRING"].includes(text);
+}

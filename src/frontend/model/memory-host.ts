@@ -1,0 +1,18 @@
+import { directoryOf, fileName } from "../../base/path.ts";
+import type { FileHost } from "../module/loaded.ts";
+
+/** A host of texts by their path: of an editor's unsaved buffers, of a page in a browser. Files that are not among them
+ *  are read from `others`, where it is given. */
+export function memoryHost(files: Readonly<Record<string, string>>, others?: FileHost): FileHost {
+  const own = new Map(Object.entries(files));
+  const { shared } = others ?? { shared: { texts: new Map<string, string>(), disk: false } };
+  return {
+    ...others,
+    shared: shared && { ...shared, texts: new Map([...shared.texts, ...own]) },
+    read: (path) => own.get(path) ?? others?.read(path) ?? null,
+    list: (directory) => {
+      const inside = [...own.keys()].filter((path) => directoryOf(path) === directory).map(fileName);
+      return [...new Set([...inside, ...(others?.list?.(directory) ?? [])])].sort();
+    },
+  };
+}

@@ -1,0 +1,62 @@
+import type { Config } from "../config/config.ts";
+import type { Diagnostic, Sources } from "../../core/diagnostic/index.ts";
+import type { Lowered } from "../lower/lowered.ts";
+import type { FileHost } from "../module/loaded.ts";
+import type { Algorithm } from "../../core/trace/index.ts";
+import type { ModelFiles } from "./find-model.ts";
+
+/** What a model is read from. Everything but `spec` may be left out; then the configuration decides. */
+export interface ModelRequest {
+  /** Path of the root module; `.tla` may be left out. Empty: there is no spec, only expressions over the standard
+   *  modules. */
+  readonly spec: string;
+  /** Path of the TLC configuration. Absent: `X.cfg` beside `X.tla`, else `MCX.tla` with `MCX.cfg`, else a CONFIG section
+   *  of the spec, else none. */
+  readonly config?: string;
+  /** Directories with more modules, searched after that of the spec. */
+  readonly libraries?: readonly string[];
+  /** Constants in place of those of the configuration: `N = 3`, `Node = {n1, n2}`, `N <- Three`. A value is one that a
+   *  configuration can hold, or else an expression in the scope of the root module. */
+  readonly constants?: readonly string[];
+  /** Names of the spec, or expressions in the scope of its root module, that replace INIT, NEXT, the invariants and the
+   *  PROPERTIES of the configuration. */
+  readonly init?: string;
+  readonly next?: string;
+  readonly invariants?: readonly string[];
+  readonly properties?: readonly string[];
+  /** A predicate, by name or as an expression, that fixes the constants that the configuration leaves open. */
+  readonly constantInit?: string;
+  /** False: a state without a successor is not an error. Absent: as the configuration says, else it is one. */
+  readonly deadlock?: boolean;
+  /** Only behaviours whose first steps are of these actions, one after the other: parts of Next, by the name of the
+   *  definition that they come from. Absent: all behaviours. */
+  readonly first?: readonly string[];
+}
+
+/** A spec with its configuration, as far as both are right. Every command takes one; a model with errors is answered
+ *  with these errors. */
+export interface Model {
+  readonly request: ModelRequest;
+  /** Name of the root module; the path as given where it could not be read. */
+  readonly name: string;
+  /** Where they were found. */
+  readonly files: ModelFiles;
+  readonly config: Config | null;
+  /** The root module and all that it reaches, each once; empty where one has errors. */
+  readonly modules: readonly { readonly name: string; readonly file: string }[];
+  /** Null where the spec has errors. */
+  readonly lowered: Lowered | null;
+  /** Texts of the request that are expressions, not names; `lowered` has a definition for each, with the text as its name. */
+  readonly expressions: readonly string[];
+  /** Texts of all files that were read, and of the expressions of the request, by the `file` of spans. */
+  readonly sources: Sources;
+  /** What PlusCal algorithms in these files say of states and steps. */
+  readonly algorithms: readonly Algorithm[];
+  /** Errors, warnings and notes about the spec and the configuration. */
+  readonly diagnostics: readonly Diagnostic[];
+  /** Where more files are read from, such as the data that a spec names. */
+  readonly host: FileHost;
+  /** Every file that was asked of the host so far; null for those that it does not have. Another thread reads the same
+   *  model from them. */
+  readonly texts: ReadonlyMap<string, string | null>;
+}

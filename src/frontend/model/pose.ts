@@ -1,0 +1,78 @@
+import { noSpan } from "../../base/span.ts";
+import { assemble } from "../config/assemble.ts";
+import { withFreeConstants } from "../config/free-constants.ts";
+import { type Diagnostic, hasErrors } from "../../core/diagnostic/index.ts";
+import { type Generated, withGenerators } from "../generate/index.ts";
+import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
+import type { Lowered } from "../lower/lowered.ts";
+import { modelDiagnostic } from "./catalogue.ts";
+import { missingConfig } from "./find-model.ts";
+import { startingWith } from "./first-steps.ts";
+import type { Model } from "./model.ts";
+import { ofMissingConfig, overridesOf } from "./overrides-of.ts";
+
+/** What a command knows to check besides states, steps and behaviours: invariants of traces, choices of `Gen`,
+ *  sections of the configuration. */
+export interface Abilities {
+  readonly traceInvariants?: boolean;
+  readonly generators?: boolean;
+  readonly checks?: readonly ("POSTCONDITION" | "_POSSIBLE")[];
+}
+
+/** The problem that a model poses to a command. */
+export interface Posed {
+  /** Null where the model has errors. */
+  readonly problem: Problem | null;
+  /** What holds in every state of the constants that the request leaves to a predicate. */
+  readonly constantInit: NamedExpr | null;
+  /** `Gen` stands for sets of small values, of the shapes that notes name. */
+  readonly generated: boolean;
+  /** The same problem with fewer integers to choose from, if `ranges` hold of what Init generates. */
+  readonly near: Generated["near"];
+  /** Those of the model, and what is said of its configuration. */
+  readonly diagnostics: readonly Diagnostic[];
+}
+
+/** Assembles what the configuration and the request name, as far as the command `can` check it. */
+export function pose(model: Model, can: Abilities = {}): Posed {
+  const { lowered, config, request, host, files } = model;
+  const nothing = { problem: null, constantInit: null, generated: false, near: null, diagnostics: model.diagnostics };
+  if (lowered === null || hasErrors(model.diagnostics)) return nothing;
+  const assembled = assemble(lowered, config, { ...overridesOf(request), ...can });
+  const unknown = resolve(lowered, "cinit", request.constantInit ?? null).diagnostics;
+  const diagnostics = [...model.diagnostics, ...assembled.diagnostics, ...unknown];
+  if (files.config === null && diagnostics.some((d) => ofMissingConfig.has(d.code)))
+    diagnostics.push(missingConfig(files.spec, host));
+  if (assembled.problem === null || hasErrors(diagnostics)) return { ...nothing, diagnostics };
+  const { problem, constantInit } = withFreeConstants(assembled.problem, lowered, request.constantInit);
+  const generated = can.generators === true ? withGenerators(problem) : { problem, near: null, diagnostics: [] };
+  const { near } = generated;
+  const starting = (p: Problem): Problem => startingWith(p, request.first ?? []);
+  return {
+    problem: starting(generated.problem),
+    constantInit,
+    generated: generated.diagnostics.length > 0,
+    near: near === null ? null : { ...near, problem: starting(near.problem) },
+    diagnostics: [...diagnostics, ...generated.diagnostics],
+  };
+}
+
+/** The expression that an option names: a variable, or a definition without parameters. E702, E703. */
+export function resolve(
+  lowered: Lowered,
+  option: string,
+  name: string | null,
+): { readonly expr: NamedExpr | null; readonly diagnostics: readonly Diagnostic[] } {
+  if (name === null) return { expr: null, diagnostics: [] };
+  const variable = lowered.program.variables.find((v) => v.name === name);
+  if (variable !== undefined)
+    return {
+      expr: { name, expr: { kind: "variable", variable: variable.id, span: variable.span }, span: variable.span },
+      diagnostics: [],
+    };
+  const definition = lowered.find(name);
+  if (definition === null) return { expr: null, diagnostics: [modelDiagnostic("E702", { name, option }, noSpan)] };
+  if (definition.parameters.length > 0)
+    return { expr: null, diagnostics: [modelDiagnostic("E703", { name, option }, definition.span)] };
+  return { expr: { name, expr: definition.body, span: definition.span }, diagnostics: [] };
+}

@@ -1,0 +1,119 @@
+import { assemble } from "../config/assemble.ts";
+import type { Config, Overrides } from "../config/config.ts";
+import { type Diagnostic, hasErrors, type Sources } from "../../core/diagnostic/index.ts";
+import { lower } from "../lower/lower.ts";
+import { load } from "../module/load.ts";
+import type { FileHost, LoadedModules, ParseFile } from "../module/loaded.ts";
+import { findModel } from "./find-model.ts";
+import { withConstants } from "./given-constants.ts";
+import { type Given, isName, sourceOf, withExpressions } from "./given-expressions.ts";
+import type { Model, ModelRequest } from "./model.ts";
+import { ofMissingConfig, overridesOf } from "./overrides-of.ts";
+import { readConfigFile } from "./read-config.ts";
+import { skippedEffects } from "./skipped-effects.ts";
+
+/** In place of a spec: all that expressions usually need. */
+const noSpec = {
+  file: "Expressions.tla",
+  text: `---- MODULE Expressions ----
+EXTENDS Integers, Sequences, FiniteSets, Bags, TLC, FiniteSetsExt, SequencesExt, Functions
+====`,
+};
+
+/** Reads a spec and its configuration through a host. Never throws for a wrong model: findings of the spec and of the
+ *  configuration are collected together in `diagnostics`, so that one call shows all that is wrong with both. `more`:
+ *  names and expressions that a command asks for besides the request; `parse`: see `ParseFile`. */
+export function readModel(
+  request: ModelRequest,
+  from: FileHost,
+  more: readonly Given[] = [],
+  parse?: ParseFile,
+): Model {
+  const texts = new Map<string, string | null>();
+  const host: FileHost = {
+    ...from,
+    read: (path) => {
+      const text = request.spec === "" && path === noSpec.file ? noSpec.text : from.read(path);
+      texts.set(path, text);
+      return text;
+    },
+  };
+  const files =
+    request.spec === "" ? { spec: noSpec.file, config: null } : findModel(request.spec, request.config ?? null, host);
+  const loading = load(files.spec, host, { libraryPaths: request.libraries ?? [], parse });
+  const reading = readConfigFile(files.config, host);
+  const constants = withConstants(reading.config, request.constants ?? []);
+  const { config } = constants;
+  const given = [constants.given, ...givenIn(request), ...more].filter(({ entries }) => entries.length > 0);
+  const sources: Sources = new Map([
+    ...loading.sources,
+    ...reading.sources,
+    ...given.map((one) => [one.file, sourceOf(one)] as const),
+  ]);
+  const extended = loading.loaded === null ? null : withExpressions(loading.loaded, given);
+  const lowering = extended === null ? null : lower(extended.loaded, config);
+  const lowered = lowering?.lowered ?? null;
+  const diagnostics = [
+    ...loading.diagnostics,
+    ...reading.diagnostics,
+    ...constants.diagnostics,
+    ...(extended?.diagnostics ?? []),
+    ...(lowering?.diagnostics ?? []),
+  ];
+  if (lowered !== null) diagnostics.push(...skippedEffects(lowered.program));
+  const specIsRight = diagnostics.every((d) => d.severity !== "error" || d.code.startsWith("E3"));
+  if (extended !== null && hasErrors(diagnostics) && specIsRight)
+    diagnostics.push(...misfits(extended.loaded, config, overridesOf(request)));
+  return {
+    request,
+    name: loading.loaded?.root.name.text ?? request.spec,
+    files,
+    config,
+    modules: loading.loaded === null ? [] : modulesOf(loading.loaded),
+    lowered,
+    expressions: extended?.expressions ?? [],
+    sources,
+    algorithms: loading.algorithms,
+    diagnostics,
+    host,
+    texts,
+  };
+}
+
+/** The model with the expressions of `more`: the same where there are only names. */
+export function including(model: Model, more: readonly Given[]): Model {
+  const texts = more.flatMap(({ entries }) => entries.map(({ text }) => text));
+  return texts.every((text) => isName(text) || model.expressions.includes(text))
+    ? model
+    : readModel(model.request, model.host, more);
+}
+
+/** Names and expressions that are given in one place, such as `--inv`. */
+export function givenFor(file: string, texts: readonly string[] = []): Given {
+  return { file, entries: texts.map((text) => ({ text, start: 0 })) };
+}
+
+function givenIn({ init, next, invariants, properties, constantInit }: ModelRequest): readonly Given[] {
+  const single = (text: string | undefined): readonly string[] => (text === undefined ? [] : [text]);
+  return [
+    givenFor("--init", single(init)),
+    givenFor("--next", single(next)),
+    givenFor("--inv", invariants),
+    givenFor("--temporal", properties),
+    givenFor("--cinit", single(constantInit)),
+  ];
+}
+
+function modulesOf({ root, modules }: LoadedModules): Model["modules"] {
+  const all = [root, ...modules.values()].map((m) => ({ name: m.name.text, file: m.span.file }));
+  return [...new Map(all.map((m) => [m.name, m])).values()];
+}
+
+/** What else of a configuration with errors does not fit the spec. */
+function misfits(loaded: LoadedModules, config: Config | null, overrides: Overrides): readonly Diagnostic[] {
+  const { lowered } = lower(loaded, null);
+  if (lowered === null || config === null) return [];
+  return assemble(lowered, config, overrides).diagnostics.filter(
+    (d) => d.severity === "error" && !ofMissingConfig.has(d.code),
+  );
+}

@@ -1,0 +1,34 @@
+import { noSpan } from "../../base/span.ts";
+import type { Diagnostic } from "../../core/diagnostic/index.ts";
+import type { Program } from "../../core/ir/ir.ts";
+import { modelDiagnostic } from "./catalogue.ts";
+
+/** Operators that write a file when TLC evaluates them, and are TRUE here. */
+const writing: ReadonlySet<string> = new Set([
+  "JsonSerialize",
+  "ndJsonSerialize",
+  "IOSerialize",
+  "CSVWrite",
+  "CSVWriteRecord",
+]);
+
+/** Operators that start a program or write a file in TLC, and only say here that it went well. */
+const acting: ReadonlySet<string> = new Set([
+  "IOExec",
+  "IOEnvExec",
+  "IOExecTemplate",
+  "IOEnvExecTemplate",
+  "Serialize",
+]);
+
+/** Findings about operators of library modules that the spec mentions and that would write files or start programs:
+ *  nothing is written or started. Empty when there are none. */
+export function skippedEffects(program: Program): readonly Diagnostic[] {
+  const mentioned = program.definitions
+    .filter((d) => d.span.file.startsWith("<"))
+    .map((d) => d.name.slice(d.name.lastIndexOf("!") + 1));
+  return (["W711", "W713"] as const).flatMap((code) => {
+    const names = mentioned.filter((name) => (code === "W711" ? writing : acting).has(name));
+    return names.length === 0 ? [] : [modelDiagnostic(code, { names: [...new Set(names)].sort() }, noSpan)];
+  });
+}

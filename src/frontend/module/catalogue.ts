@@ -1,0 +1,64 @@
+import { type Catalogue, diagnosticsOf } from "../../core/diagnostic/diagnostic.ts";
+
+/** Findings about whole modules: files, names of modules, EXTENDS and INSTANCE. */
+export const moduleCatalogue = {
+  E201: { text: (p: { path: string; reason: string }) => `cannot read '${p.path}': ${p.reason}` },
+  E202: {
+    text: (p: { name: string; near: string | null }) =>
+      `module '${p.name}' is not found${p.near === null ? "" : `; did you mean '${p.near}'?`}`,
+    repair: (p: { near: string | null }) => p.near,
+  },
+  E203: {
+    text: (p: { cycle: readonly string[] }) => `modules depend on themselves: ${p.cycle.join(" -> ")}`,
+    hint: "move what both need into a third module",
+  },
+  E204: {
+    text: (p: { module: string; file: string }) => `the file '${p.file}' does not contain module '${p.module}'`,
+    hint: "a module M belongs in the file M.tla",
+  },
+  E205: {
+    text: (p: { path: string }) => `'${p.path}' contains no module`,
+    hint: "a module starts with ---- MODULE Name ---- and ends with ====",
+  },
+  W206: {
+    severity: "warning",
+    text: () => "this PlusCal algorithm is not checked, because the module declares variables outside of it",
+    hint: "to check it, write the lines \\* BEGIN TRANSLATION and \\* END TRANSLATION after it",
+  },
+  W209: {
+    severity: "warning",
+    text: () => "this PlusCal algorithm is not checked, because it stands outside of the module",
+    hint: "move the comment between ---- MODULE Name ---- and ====",
+  },
+  W207: {
+    severity: "warning",
+    text: (p: { name: string }) =>
+      `the PlusCal algorithm '${p.name}' was changed after its translation was made; the algorithm is checked as it is now`,
+    hint: "talus translate writes the new translation into the file",
+  },
+  W208: {
+    severity: "warning",
+    text: (p: { name: string }) =>
+      `the translation of the PlusCal algorithm '${p.name}' was changed by hand; it is checked as it stands`,
+    hint: "change the algorithm instead; talus translate --force then replaces the translation",
+  },
+  W210: {
+    severity: "warning",
+    text: (p: { name: string; option: string }) =>
+      `the translation assumes the option ${p.option}, which the PlusCal algorithm '${p.name}' does not state; the translation is checked, and the result may not hold for the algorithm`,
+    hint: "if you removed 'fair' or an option, run talus translate; otherwise state the option: (* PlusCal options (...) *)",
+  },
+  W211: {
+    severity: "warning",
+    text: (p: { reason: string }) =>
+      `the PlusCal algorithm does not translate, so the translation in the file is checked instead: ${p.reason}`,
+  },
+  W212: {
+    severity: "warning",
+    text: (p: { name: string; path: string; placeholder: boolean }) =>
+      `Talus does not run the Java override of '${p.name}' in ${p.path}; ${p.placeholder ? "its TLA+ definition is a placeholder, so a result that needs it is 'unknown'" : "its TLA+ definition is used"}`,
+    hint: "define the operator in TLA+ as the Java code does, or replace it in the configuration: Op <- MyOp",
+  },
+} as const satisfies Catalogue;
+
+export const moduleDiagnostic = diagnosticsOf(moduleCatalogue);

@@ -1,0 +1,197 @@
+import { noSpan, type Span } from "../../base/span.ts";
+import { nearest } from "../../base/nearest.ts";
+import { directoryOf, fileName, inDirectory } from "../../base/path.ts";
+import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
+import type { Algorithm } from "../../core/trace/algorithm.ts";
+import type { ModuleNode, Name } from "../syntax/tree.ts";
+import { moduleDiagnostic } from "./catalogue.ts";
+import { instancedModules } from "./instanced-modules.ts";
+import { javaOverrides } from "./java-overrides.ts";
+import { libraryModules } from "./library/index.ts";
+import { type FileHost, isThere, type LoadResult, type ParseFile } from "./loaded.ts";
+import { outsideOf } from "./outside-of.ts";
+import { parseFile } from "./parse-file.ts";
+import { standardModules } from "./standard-modules.ts";
+
+/** Reads the module of `rootPath` and all that it reaches. A module is looked for among the modules nested around,
+ *  those of the same file, the files beside the root, those of `libraryPaths` in order, the standard modules, and the
+ *  library texts. `loaded` is null when there is an error; all files are read nevertheless, so that their syntax errors
+ *  come together. Raises E1xx and E201 to E205. */
+export function load(
+  rootPath: string,
+  host: FileHost,
+  options: { readonly libraryPaths?: readonly string[]; readonly parse?: ParseFile } = {},
+): LoadResult {
+  const { libraryPaths = [], parse = parseFile } = options;
+  const loader = new Loader(host, [directoryOf(rootPath), ...libraryPaths], parse);
+  const root = loader.loadRoot(rootPath);
+  const { sources, modules, diagnostics, algorithms } = loader;
+  const failed = diagnostics.some(({ severity }) => severity === "error");
+  const { placeholders, diagnostics: overridden } = javaOverrides(modules.values(), host);
+  const partial = root === null ? null : { root, modules, sources, placeholders, outside: outsideOf(rootPath, host) };
+  return {
+    loaded: failed ? null : partial,
+    partial,
+    sources,
+    algorithms,
+    diagnostics: [...diagnostics, ...overridden],
+  };
+}
+
+class Loader {
+  readonly modules = new Map<string, ModuleNode>();
+  readonly sources = new Map<string, string>();
+  readonly diagnostics: Diagnostic[] = [];
+  readonly algorithms: Algorithm[] = [];
+  readonly #host: FileHost;
+  readonly #searchPath: readonly string[];
+  readonly #byFile = new Map<string, readonly ModuleNode[]>();
+  readonly #loading: string[] = [];
+  readonly #missing = new Set<string>();
+  readonly #parseFile: ParseFile;
+
+  constructor(host: FileHost, searchPath: readonly string[], parse: ParseFile) {
+    this.#host = host;
+    this.#parseFile = parse;
+    this.#searchPath = [...new Set(searchPath)];
+  }
+
+  loadRoot(path: string): ModuleNode | null {
+    const text = this.#host.read(path);
+    if (text === null) {
+      this.#reportUnread(path, noSpan);
+      return null;
+    }
+    const found = this.#parse(path, text);
+    const root = found.find(({ name }) => name.text === baseName(path)) ?? found[0];
+    if (root === undefined) {
+      this.#reportEmpty(path);
+      return null;
+    }
+    if (root.name.text !== baseName(path))
+      this.diagnostics.push(moduleDiagnostic("E204", { module: baseName(path), file: path }, root.name.span));
+    this.#reach(root);
+    return root;
+  }
+
+  /** Registers a module and loads what it names, modules that it extends first. */
+  #reach(module: ModuleNode): void {
+    this.modules.set(module.name.text, module);
+    this.#loading.push(module.name.text);
+    this.#reachNamed(module, new Set());
+    this.#loading.pop();
+  }
+
+  #reachNamed(module: ModuleNode, outer: ReadonlySet<string>): void {
+    const nested = new Set(outer);
+    for (const unit of module.units) if (unit.kind === "module") nested.add(unit.name.text);
+    for (const name of module.extends) {
+      if (nested.has(name.text)) continue;
+      this.#request(name, module);
+      for (const inherited of this.#nestedOf(name.text, new Set())) nested.add(inherited);
+    }
+    // most files have none, which costs less to see than to walk over their trees
+    const instances = this.sources.get(module.span.file)?.includes("INSTANCE") === true;
+    for (const name of instances ? instancedModules(module) : [])
+      if (!nested.has(name.text)) this.#request(name, module);
+    for (const unit of module.units) if (unit.kind === "module") this.#reachNamed(unit, nested);
+  }
+
+  /** The nested modules that come with EXTENDS `name`. */
+  #nestedOf(name: string, seen: Set<string>): readonly string[] {
+    const module = this.modules.get(name);
+    if (module === undefined || seen.has(name)) return [];
+    seen.add(name);
+    return [
+      ...module.units.flatMap((unit) => (unit.kind === "module" ? [unit.name.text] : [])),
+      ...module.extends.flatMap((base) => this.#nestedOf(base.text, seen)),
+    ];
+  }
+
+  #request(name: Name, from: ModuleNode): void {
+    const { text } = name;
+    if (this.#loading.includes(text)) {
+      const cycle = [...this.#loading.slice(this.#loading.indexOf(text)), text];
+      this.diagnostics.push(moduleDiagnostic("E203", { cycle }, name.span));
+      return;
+    }
+    if (this.modules.has(text) || this.#missing.has(text)) return;
+    const module = this.#ofFile(from, text) ?? this.#find(name);
+    if (module !== null) this.#reach(module);
+  }
+
+  #ofFile(from: ModuleNode, name: string): ModuleNode | null {
+    return this.#byFile.get(from.span.file)?.find((module) => module.name.text === name) ?? null;
+  }
+
+  #find(name: Name): ModuleNode | null {
+    for (const directory of this.#searchPath) {
+      const path = inDirectory(directory, `${name.text}.tla`);
+      const text = this.#host.read(path);
+      if (text !== null) return this.#ofText(path, text, name);
+      if (!isThere(path, this.#host)) continue;
+      this.#missing.add(name.text);
+      this.#reportUnread(path, name.span);
+      return null;
+    }
+    if (standardModules.has(name.text)) return null;
+    const library = libraryModules.get(name.text);
+    if (library !== undefined) return this.#ofText(`<${name.text}>`, library, name);
+    this.#missing.add(name.text);
+    const places = this.#searchPath
+      .map((directory) => (directory === "" ? "the current directory" : directory))
+      .join(", ");
+    const near = nearest(name.text, [...standardModules.keys(), ...libraryModules.keys()])[0] ?? null;
+    this.diagnostics.push({
+      ...moduleDiagnostic("E202", { name: name.text, near }, name.span),
+      hint: `looked for ${name.text}.tla in ${places}, and among the built-in modules`,
+    });
+    return null;
+  }
+
+  #ofText(path: string, text: string, name: Name): ModuleNode | null {
+    const found = this.#parse(path, text);
+    const module = found.find((candidate) => candidate.name.text === name.text) ?? null;
+    if (module !== null) return module;
+    this.#missing.add(name.text);
+    if (found.length === 0) this.#reportEmpty(path);
+    else this.diagnostics.push(moduleDiagnostic("E204", { module: name.text, file: path }, name.span));
+    return null;
+  }
+
+  #parse(path: string, text: string): readonly ModuleNode[] {
+    const known = this.#byFile.get(path);
+    if (known !== undefined) return known;
+    this.sources.set(path, text);
+    const { modules, diagnostics, translated } = this.#parseFile(text, path);
+    if (translated !== undefined) {
+      this.sources.set(translated.file, translated.text);
+      this.algorithms.push(translated.algorithm);
+    }
+    this.diagnostics.push(...diagnostics);
+    this.#byFile.set(path, modules);
+    return modules;
+  }
+
+  #reportUnread(path: string, span: Span): void {
+    const reason = this.#host.why?.(path) ?? null;
+    const finding = moduleDiagnostic("E201", { path, reason: reason ?? "there is no such file" }, span);
+    this.diagnostics.push(
+      reason === null ? { ...finding, hint: "check the path; the specification is a file that ends in .tla" } : finding,
+    );
+  }
+
+  #reportEmpty(path: string): void {
+    if (!this.diagnostics.some(({ severity, span }) => severity === "error" && span.file === path)) {
+      this.diagnostics.push(moduleDiagnostic("E205", { path }, startOf(path)));
+    }
+  }
+}
+
+function startOf(file: string): Span {
+  return { file, start: 0, end: 0 };
+}
+
+function baseName(path: string): string {
+  return fileName(path).replace(/\.tla$/, "");
+}

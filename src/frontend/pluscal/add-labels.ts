@@ -1,0 +1,146 @@
+import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
+import { plusCalDiagnostic } from "./catalogue.ts";
+import { Refusal } from "./reader.ts";
+import { type Algorithm, allStatements, mapParts, type Statement } from "./tree.ts";
+
+/** Gives a label to every statement that has to begin a step (section "Labels" of the PlusCal manuals): the first of a
+ *  body, `while`, what follows `call`, `return`, `goto` and statements with labels inside, and a second assignment to a
+ *  variable. `missing` has a finding for each. Throws a `Refusal` for a step that would end inside of `with`. */
+export function addLabels(
+  algorithm: Algorithm,
+  root: string,
+): { readonly algorithm: Algorithm; readonly missing: readonly Diagnostic[] } {
+  const { procedures, processes, body } = algorithm;
+  const bodies = [body, ...procedures.map((p) => p.body), ...(processes ?? []).map((p) => p.body)];
+  const used = bodies.flatMap(allStatements).flatMap(({ label }) => (label === null ? [] : [label.name]));
+  const labeller = new Labeller(root, new Set(used), procedures);
+  // in the order of the translator, which numbers the labels that it adds
+  const ofProcesses = processes?.map((p) => ({ ...p, body: labeller.label(p.body, null) })) ?? null;
+  const ofProcedures = procedures.map((p) => ({ ...p, body: labeller.label(p.body, p.name.text) }));
+  return {
+    algorithm: { ...algorithm, procedures: ofProcedures, processes: ofProcesses, body: labeller.label(body, null) },
+    missing: labeller.missing,
+  };
+}
+
+/** What a list of statements does to the step that it begins in. */
+interface Labelled {
+  readonly statements: readonly Statement[];
+  /** Why the statement after the list has to begin a step; null if it need not. */
+  readonly next: string | null;
+  /** Variables assigned since the last label. */
+  readonly assigned: ReadonlySet<string>;
+}
+
+const none: ReadonlySet<string> = new Set();
+const afterLabels = "statements with labels come before it";
+
+class Labeller {
+  readonly missing: Diagnostic[] = [];
+  readonly #root: string;
+  readonly #used: ReadonlySet<string>;
+  readonly #locals: readonly string[]; // of all procedures
+  #procedure: string | null = null;
+  #number = 1;
+
+  constructor(root: string, used: ReadonlySet<string>, procedures: Algorithm["procedures"]) {
+    this.#root = root;
+    this.#used = used;
+    this.#locals = procedures.flatMap((p) => [...p.parameters, ...p.variables].map(({ name }) => name.text));
+  }
+
+  /** The body of a procedure, a process or the algorithm. */
+  label(body: readonly Statement[], procedure: string | null): readonly Statement[] {
+    this.#procedure = procedure;
+    return this.#list(body, "a body begins with it", false, none).statements;
+  }
+
+  #list(list: readonly Statement[], first: string | null, inWith: boolean, before: ReadonlySet<string>): Labelled {
+    let assigned = before;
+    let reason = first;
+    let labelled = false;
+    const statements = list.map((statement) => {
+      let own = statement;
+      if (own.label !== null && inWith) throw refusal("a label", own);
+      if (reason !== null && inWith) throw refusal(`a statement that needs a label (${reason})`, own);
+      if (reason !== null) own = this.#needs(own, reason);
+      if (own.label !== null) assigned = none;
+      const done = this.#statement(own, inWith, before, assigned);
+      labelled ||= done.statement.label !== null;
+      ({ assigned, next: reason } = done);
+      return done.statement;
+    });
+    return { statements, next: labelled ? (reason ?? afterLabels) : reason, assigned };
+  }
+
+  /** `before`: what was assigned before the list of the statement; `assigned`: before the statement. */
+  #statement(
+    statement: Statement,
+    inWith: boolean,
+    before: ReadonlySet<string>,
+    assigned: ReadonlySet<string>,
+  ): Omit<Labelled, "statements"> & { readonly statement: Statement } {
+    switch (statement.kind) {
+      case "if":
+      case "either": {
+        const parts: Labelled[] = [];
+        const inner = mapParts(statement, (part) => {
+          parts.push(this.#list(part, null, inWith, assigned));
+          return parts[parts.length - 1].statements;
+        });
+        const next = parts.find((part) => part.next !== null)?.next ?? null;
+        return { statement: inner, next, assigned: new Set(parts.flatMap((part) => [...part.assigned])) };
+      }
+      case "while": {
+        if (inWith) throw refusal("'while'", statement);
+        const own = this.#needs(statement, "each round of a loop begins a step");
+        return {
+          statement: mapParts(own, (part) => this.#list(part, null, false, none).statements),
+          next: null,
+          assigned: none,
+        };
+      }
+      case "with": {
+        const { statements, next, assigned: inside } = this.#list(statement.body, null, true, inWith ? before : none);
+        const own = { ...statement, body: statements };
+        const twice = inWith ? undefined : [...inside].find((name) => before.has(name));
+        if (twice === undefined) return { statement: own, next, assigned: inside };
+        return { statement: this.#needs(own, assignedTwice(twice)), next, assigned: none };
+      }
+      default: {
+        const names = this.#assignedBy(statement);
+        const next = ["call", "return", "goto"].includes(statement.kind) ? `it follows '${statement.kind}'` : null;
+        const twice = names.find((name) => assigned.has(name));
+        if (twice === undefined) return { statement, next, assigned: new Set([...assigned, ...names]) };
+        if (inWith) throw refusal(`a second assignment to '${twice}'`, statement);
+        return { statement: this.#needs(statement, assignedTwice(twice)), next, assigned: new Set(names) };
+      }
+    }
+  }
+
+  #assignedBy(statement: Statement): readonly string[] {
+    if (statement.kind === "assign") return [...new Set(statement.assignments.map(({ variable }) => variable.text))];
+    if (statement.kind === "return") return ["stack", ...this.#locals];
+    if (statement.kind !== "call") return [];
+    const ofThis = statement.procedure === this.#procedure || statement.after.kind === "return";
+    return ["stack", ...(ofThis ? this.#locals : [])];
+  }
+
+  #needs(statement: Statement, reason: string): Statement {
+    if (statement.label !== null) return statement;
+    const { span } = statement.calledAt ?? statement.at;
+    this.missing.push(plusCalDiagnostic("E148", { reason }, span));
+    let name: string;
+    do name = `${this.#root}${this.#number++}`;
+    while (this.#used.has(name));
+    return { ...statement, label: { name, fairness: "", span } };
+  }
+}
+
+function assignedTwice(name: string): string {
+  return `'${name}' was assigned in this step before`;
+}
+
+function refusal(what: string, statement: Statement): Refusal {
+  return new Refusal(plusCalDiagnostic("E149", { what }, (statement.calledAt ?? statement.at).span));
+}

@@ -1,0 +1,122 @@
+import type { Span } from "../../base/span.ts";
+
+/** A piece of text at its place in a block. "own" marks the `pc` and `stack` of the process that takes the step. */
+export interface Token {
+  readonly kind: "word" | "string" | "sign" | "own";
+  readonly text: string; // strings with their quotes
+  readonly row: number; // rows and columns from 0
+  readonly column: number;
+  /** The part of the algorithm that it stands for. */
+  readonly span: Span;
+}
+
+/** Text in rows, because the columns of bullets carry meaning in TLA+. Tokens are in the order of reading; there is at
+ *  least one, but for the empty block. */
+export type Block = readonly Token[];
+
+/** A block of one token. */
+export function word(text: string, span: Span, kind: Token["kind"] = "sign"): Block {
+  return [{ kind, text, row: 0, column: 0, span }];
+}
+
+/** The tokens moved so that the block begins in row 0, and its leftmost row in column 0. */
+export function normalized(tokens: Block): Block {
+  if (tokens.length === 0) return tokens;
+  const left = Math.min(...tokens.filter((t, i) => t.row !== tokens[i - 1]?.row).map(({ column }) => column));
+  return moved(tokens, -tokens[0].row, -left);
+}
+
+function moved(block: Block, rows: number, columns: number): Block {
+  if (rows === 0 && columns === 0) return block;
+  return block.map(({ kind, text, row, column, span }) => ({
+    kind,
+    text,
+    row: row + rows,
+    column: column + columns,
+    span,
+  }));
+}
+
+/** Each block begins where the one before ends. */
+export function beside(...blocks: readonly Block[]): Block {
+  return inOneRow(blocks, 0);
+}
+
+/** Each block begins one column after the one before. */
+export function spaced(...blocks: readonly Block[]): Block {
+  return inOneRow(blocks, 1);
+}
+
+function inOneRow(blocks: readonly Block[], gap: number): Block {
+  const all: Token[] = [];
+  for (const block of blocks) {
+    const last = all[all.length - 1];
+    for (const token of last === undefined ? block : moved(block, last.row, endOf(last) + gap)) all.push(token);
+  }
+  return all;
+}
+
+/** Each block begins in a new row, in column 0. */
+export function below(...blocks: readonly Block[]): Block {
+  const all: Token[] = [];
+  for (const block of blocks) {
+    const last = all[all.length - 1];
+    for (const token of last === undefined ? block : moved(block, last.row + 1, 0)) all.push(token);
+  }
+  return all;
+}
+
+function endOf(token: Token): number {
+  return token.column + token.text.length;
+}
+
+/** Puts other blocks in place of some tokens; null keeps one. What follows in the same row moves along, and so does each
+ *  row that begins below or right of a token that has moved: bullets stay aligned. */
+export function rewrite(block: Block, change: (token: Token, index: number) => Block | null): Block {
+  const result: Token[] = [];
+  const shifts: number[] = []; // of each token of `block`, in columns
+  block.forEach((token, i) => {
+    const before = block[i - 1];
+    const last = result[result.length - 1];
+    const fresh = before === undefined || before.row !== token.row;
+    const anchor = fresh ? anchorOf(block, i) : -1;
+    const column = !fresh
+      ? endOf(last) + token.column - endOf(before)
+      : token.column + (anchor < 0 ? 0 : shifts[anchor]);
+    const row = before === undefined ? 0 : last.row + token.row - before.row;
+    shifts.push(column - token.column);
+    result.push(...moved(change(token, i) ?? [{ ...token, row: 0, column: 0 }], row, column));
+  });
+  return result;
+}
+
+/** The token that the row beginning at `index` is aligned with: the last one at or left of its column in the nearest row
+ *  above that begins there; -1 for none. */
+function anchorOf(block: Block, index: number): number {
+  const { column } = block[index];
+  for (let start = index; start > 0; ) {
+    const end = start;
+    while (start > 0 && block[start - 1].row === block[end - 1].row) start--;
+    if (block[start].column > column) continue;
+    let anchor = start;
+    while (anchor + 1 < end && block[anchor + 1].column <= column) anchor++;
+    return anchor;
+  }
+  return -1;
+}
+
+/** Whether the token names a field of a record (`r.x`, `[x |-> 1]`, `[x : S]`), which is not a variable. */
+export function isField(block: Block, index: number): boolean {
+  const before = block[index - 1]?.text;
+  const after = block[index + 1]?.text;
+  return before === "." || ((before === "[" || before === ",") && (after === ":" || after === "|->" || after === "↦"));
+}
+
+/** The block with expressions in place of the names in `values`, in parentheses where more than one token meets more. */
+export function substitute(block: Block, values: ReadonlyMap<string, Block>): Block {
+  return rewrite(block, (token, i) => {
+    const value = token.kind === "word" && !isField(block, i) ? values.get(token.text) : undefined;
+    if (value === undefined || value.length === 1 || block.length === 1) return value ?? null;
+    return beside(word("(", token.span), value, word(")", token.span));
+  });
+}

@@ -1,0 +1,97 @@
+import { type Catalogue, diagnosticsOf } from "../../core/diagnostic/diagnostic.ts";
+
+/** Everything that can be wrong with a PlusCal algorithm, but for its expressions, which are read as TLA+. */
+export const plusCalCatalogue = {
+  E140: {
+    text: (p: { expected: string; found: string }) => `expected ${p.expected} in this algorithm, found ${p.found}`,
+  },
+  E141: {
+    text: (p: { found: string }) => `expected ';' before ${p.found}`,
+    hint: "a ';' stands between two statements",
+  },
+  E142: { text: (p: { after: string; found: string }) => `expected an expression after ${p.after}, found ${p.found}` },
+  E143: {
+    text: (p: { name: string }) => `the label '${p.name}' is in a macro`,
+    hint: "a macro is part of a step; use a procedure for several steps",
+  },
+  E144: { text: (p: { name: string }) => `'${p.name}' cannot be a label`, hint: "PlusCal uses this name itself" },
+  E145: {
+    text: () => "this 'either' has only one branch",
+    hint: "write either ... or ...",
+  },
+  E146: {
+    text: (p: { kind: string; name: string; near: string | null }) =>
+      `there is no ${p.kind} '${p.name}'${p.near === null ? "" : `; did you mean '${p.near}'?`}`,
+    repair: (p: { near: string | null }) => p.near,
+    hint: "macros and procedures are defined before the processes, and a macro before the macros that use it",
+  },
+  E147: {
+    text: (p: { kind: string; name: string; wanted: number; given: number }) =>
+      `the ${p.kind} '${p.name}' has ${p.wanted} parameter${p.wanted === 1 ? "" : "s"}, but is given ${p.given}`,
+  },
+  E148: {
+    text: (p: { reason: string }) => `this statement needs a label: ${p.reason}`,
+    hint: "write Name: before it; or (* PlusCal options (-label) *) in the file to have labels added",
+  },
+  E149: {
+    text: (p: { what: string }) => `${p.what} inside of 'with'`,
+    hint: "all of a 'with' is one step; put what follows after it",
+  },
+  E150: {
+    text: (p: { kind: string; name: string }) => `the ${p.kind} '${p.name}' is declared twice`,
+  },
+  E151: {
+    text: () => "'return' outside of a procedure",
+    hint: "write goto Done to end a process",
+  },
+  E152: {
+    text: (p: { name: string; near: string | null }) =>
+      `there is no label '${p.name}' here${p.near === null ? "" : `; did you mean '${p.near}'?`}`,
+    repair: (p: { near: string | null }) => p.near,
+    hint: "goto reaches labels of the same process or procedure, and Done",
+  },
+  E153: {
+    text: (p: { name: string; near: string | null }) =>
+      `'${p.name}' is assigned but not declared${p.near === null ? "" : `; did you mean '${p.near}'?`}`,
+    repair: (p: { near: string | null }) => p.near,
+    hint: "declare it under 'variables'; a name that 'with' binds cannot be assigned",
+  },
+  E154: {
+    text: (p: { name: string }) => `'${p.name}' is assigned twice in one step`,
+    hint: "write a label before the second assignment, or join both with ||",
+  },
+  E155: {
+    text: (p: { name: string; value: string }) =>
+      `the macro assigns to '${p.name}', for which this call has ${p.value}`,
+    hint: "pass a variable",
+  },
+  W140: {
+    severity: "warning",
+    text: (p: { option: string }) => `'${p.option}' is not an option of PlusCal`,
+    hint: "the options are -wf, -sf, -wfNext, -nof, -termination, -noDoneDisjunct, -label, -labelRoot and -lineWidth",
+  },
+  W141: {
+    severity: "warning",
+    text: (p: { name: string }) =>
+      `this tail call does not restore the parameters of the recursive procedure '${p.name}': an outer call continues with the values of the inner one`,
+    hint: "the standard PlusCal translator does the same; put a label before 'return'",
+  },
+  W142: {
+    severity: "warning",
+    text: (p: { name: string; other: string }) =>
+      `every process chooses '${p.name}' using the '${p.other}' of one fixed process, so initial states may be missing`,
+    hint: "the standard PlusCal translator does the same; choose the value in a first step, using 'with'",
+  },
+  E156: { text: (p: { opening: string }) => `this '${p.opening}' is not closed before the expression ends` },
+  E158: { text: () => "'=' compares; an assignment is written ':='" },
+  E159: {
+    text: (p: { name: string }) => `'${p.name}' belongs to a procedure, so it cannot be initialized with \\in`,
+    hint: "choose the value in the procedure's first step, using 'with'",
+  },
+  E157: {
+    text: () => "the algorithm has no variables",
+    hint: "declare at least one under 'variables'",
+  },
+} as const satisfies Catalogue;
+
+export const plusCalDiagnostic = diagnosticsOf(plusCalCatalogue);

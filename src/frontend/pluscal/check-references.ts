@@ -1,0 +1,73 @@
+import { nearest } from "../../base/nearest.ts";
+import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
+import { plusCalDiagnostic } from "./catalogue.ts";
+import { type Algorithm, allStatements, type Statement, type Variable } from "./tree.ts";
+
+/** What the statements of an algorithm name and no declaration gives: labels, procedures, variables. Macros are expanded. */
+export function checkReferences(algorithm: Algorithm): readonly Diagnostic[] {
+  const { procedures, processes, body, variables } = algorithm;
+  const shared = ["pc", ...(procedures.length > 0 ? ["stack"] : []), ...namesOf(variables)];
+  // the translator takes any variable of the algorithm for declared, wherever it is
+  const declared = [
+    ...shared,
+    ...procedures.flatMap((p) => [...namesOf(p.parameters), ...namesOf(p.variables)]),
+    ...(processes ?? []).flatMap((p) => namesOf(p.variables)),
+  ];
+  const check = (statements: readonly Statement[], inProcedure: boolean): readonly Diagnostic[] => {
+    const all = allStatements(statements);
+    const labels = all.flatMap(({ label }) => (label === null ? [] : [label.name]));
+    return all.flatMap((statement) => findingsOf(statement, { labels, declared, procedures, inProcedure }));
+  };
+  return [
+    ...procedures.flatMap((p) => check(p.body, true)),
+    ...(processes ?? []).flatMap((p) => check(p.body, false)),
+    ...check(body, false),
+  ];
+}
+
+interface Scope {
+  readonly labels: readonly string[];
+  readonly declared: readonly string[];
+  readonly procedures: Algorithm["procedures"];
+  readonly inProcedure: boolean;
+}
+
+function findingsOf(statement: Statement, scope: Scope): readonly Diagnostic[] {
+  const findings: Diagnostic[] = [];
+  const near = (name: string, names: readonly string[]): string | null => nearest(name, names)[0] ?? null;
+  const after = statement.kind === "call" ? statement.after : statement;
+  if (after.kind === "return" && !scope.inProcedure)
+    findings.push(plusCalDiagnostic("E151", undefined, (statement.calledAt ?? statement.at).span));
+  if (after.kind === "goto") {
+    const { text: name, span } = after.target;
+    if (name !== "Done" && !scope.labels.includes(name))
+      findings.push(plusCalDiagnostic("E152", { name, near: near(name, scope.labels) }, span));
+  }
+  if (statement.kind === "call") findings.push(...findingsOfCall(statement, scope.procedures));
+  if (statement.kind !== "assign") return findings;
+  for (const { variable } of statement.assignments) {
+    const { text: name, span } = variable;
+    if (!scope.declared.includes(name))
+      findings.push(plusCalDiagnostic("E153", { name, near: near(name, scope.declared) }, span));
+  }
+  return findings;
+}
+
+function findingsOfCall(
+  call: Extract<Statement, { kind: "call" }>,
+  procedures: Algorithm["procedures"],
+): readonly Diagnostic[] {
+  const kind = "procedure";
+  const name = call.procedure;
+  const procedure = procedures.find((one) => one.name.text === name);
+  if (procedure === undefined) {
+    const names = procedures.map((one) => one.name.text);
+    return [plusCalDiagnostic("E146", { kind, name, near: nearest(name, names)[0] ?? null }, call.span)];
+  }
+  const [wanted, given] = [procedure.parameters.length, call.arguments.length];
+  return wanted === given ? [] : [plusCalDiagnostic("E147", { kind, name, wanted, given }, call.span)];
+}
+
+function namesOf(variables: readonly Variable[]): readonly string[] {
+  return variables.map(({ name }) => name.text);
+}

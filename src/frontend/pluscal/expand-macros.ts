@@ -1,0 +1,88 @@
+import { nearest } from "../../base/nearest.ts";
+import { beside, type Block, substitute, type Token } from "./block.ts";
+import { plusCalDiagnostic } from "./catalogue.ts";
+import { Refusal } from "./reader.ts";
+import {
+  type Algorithm,
+  type Assignment,
+  type Macro,
+  mapExpressions,
+  mapParts,
+  type Procedure,
+  type Process,
+  type Statement,
+} from "./tree.ts";
+
+/** The algorithm with the bodies of macros in place of their calls. A macro may call those before it. */
+export function expandMacros(algorithm: Algorithm): Algorithm {
+  const macros = new Map<string, Macro>();
+  for (const macro of algorithm.macros) {
+    const { text: name, span } = macro.name;
+    if (macros.has(name)) throw new Refusal(plusCalDiagnostic("E150", { kind: "macro", name }, span));
+    macros.set(name, { ...macro, body: expand(macro.body, macros) });
+  }
+  const expanded = <P extends Procedure | Process>(part: P): P => ({ ...part, body: expand(part.body, macros) });
+  return {
+    ...algorithm,
+    macros: [],
+    procedures: algorithm.procedures.map(expanded),
+    processes: algorithm.processes?.map(expanded) ?? null,
+    body: expand(algorithm.body, macros),
+  };
+}
+
+function expand(statements: readonly Statement[], macros: ReadonlyMap<string, Macro>): readonly Statement[] {
+  return statements.flatMap((statement) =>
+    statement.kind === "macro" ? inlined(statement, macros) : mapParts(statement, (part) => expand(part, macros)),
+  );
+}
+
+function inlined(
+  call: Extract<Statement, { kind: "macro" }>,
+  macros: ReadonlyMap<string, Macro>,
+): readonly Statement[] {
+  const { text: name, span } = call.macro;
+  const macro = macros.get(name);
+  if (macro === undefined) {
+    const near = nearest(name, [...macros.keys()])[0] ?? null;
+    throw new Refusal(plusCalDiagnostic("E146", { kind: "macro", name, near }, span));
+  }
+  const [wanted, given] = [macro.parameters.length, call.arguments.length];
+  if (wanted !== given) throw new Refusal(plusCalDiagnostic("E147", { kind: "macro", name, wanted, given }, call.span));
+  const values = new Map(macro.parameters.map(({ text }, i) => [text, call.arguments[i]]));
+  return macro.body.map((statement, i) => {
+    const inner = instantiate(statement, values, call.at);
+    return i === 0 ? { ...inner, label: call.label } : inner;
+  });
+}
+
+function instantiate(statement: Statement, values: ReadonlyMap<string, Block>, calledAt: Token): Statement {
+  const own = mapExpressions(
+    { ...statement, calledAt },
+    (expression) => substitute(expression, values),
+    (assignment) => assigned(assignment, values),
+  );
+  return mapParts(own, (part) => part.map((inner) => instantiate(inner, values, calledAt)));
+}
+
+/** The left side of an assignment to a parameter: `x[i]` given for `p` makes `x[i][j]` of `p[j]`. */
+function assigned({ variable, part, value }: Assignment, values: ReadonlyMap<string, Block>): Assignment {
+  const given = values.get(variable.text);
+  const inner = part.length === 0 ? part : substitute(part, values);
+  if (given === undefined) return { variable, part: inner, value };
+  const [first, ...rest] = given;
+  if (first.kind !== "word" || /^[0-9]/.test(first.text))
+    throw new Refusal(
+      plusCalDiagnostic(
+        "E155",
+        { name: variable.text, value: `'${given.map(({ text }) => text).join(" ")}'` },
+        first.span,
+      ),
+    );
+  return { variable: first, part: beside(startingAtZero(rest), inner), value };
+}
+
+function startingAtZero(block: Block): Block {
+  const left = block[0]?.column ?? 0;
+  return block.map((token) => ({ ...token, column: token.column - left }));
+}

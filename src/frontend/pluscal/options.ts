@@ -1,0 +1,58 @@
+import type { Span } from "../../base/span.ts";
+import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
+import { plusCalDiagnostic } from "./catalogue.ts";
+
+/** What `PlusCal options (...)` asks for, anywhere in the file. */
+export interface Options {
+  /** Fairness of processes that say nothing themselves; "next" is that of the whole next-state relation. */
+  readonly fairness: "" | "none" | "weak" | "strong" | "next";
+  /** Missing labels are added, not reported. */
+  readonly addLabels: boolean;
+  readonly labelRoot: string;
+  /** Whether the end of the algorithm is a step that repeats itself, and so no deadlock. */
+  readonly stutterWhenDone: boolean;
+  /** Whether `fair` may stand before the body of an algorithm without processes, as in PlusCal 1.5. */
+  readonly fairBody: boolean;
+}
+
+const fairness: ReadonlyMap<string, Options["fairness"]> = new Map([
+  ["wf", "weak"],
+  ["sf", "strong"],
+  ["wfNext", "next"],
+  ["nof", "none"],
+]);
+
+/** Options that change how a translation looks, or what the translator of TLA+ writes besides. */
+const ofNoMeaning: ReadonlySet<string> = new Set(["noold", "nocfg"]);
+const withValue: ReadonlySet<string> = new Set(["lineWidth", "spec", "myspec"]);
+
+/** Reads the options of a file. An unknown one is a warning (W140). */
+export function readOptions(
+  text: string,
+  file: string,
+): { readonly options: Options; readonly diagnostics: readonly Diagnostic[] } {
+  const found = /(?<!\S)PlusCal\s+options\s*\(([^)]*)\)/d.exec(text);
+  const [start] = found?.indices?.[1] ?? [0];
+  const words = [...(found?.[1] ?? "").matchAll(/[^\s,]+/g)];
+  const diagnostics: Diagnostic[] = [];
+  let given: Options["fairness"] = "";
+  let termination = false;
+  const options = { addLabels: false, labelRoot: "Lbl_", stutterWhenDone: true, fairBody: false };
+  for (let i = 0; i < words.length; i++) {
+    const { 0: word, index } = words[i];
+    const name = word.replace(/^-/, "");
+    const fair = fairness.get(name);
+    if (fair !== undefined) given = fair;
+    else if (name === "termination") termination = true;
+    else if (name === "noDoneDisjunct") options.stutterWhenDone = false;
+    else if (name === "label" || name === "reportLabels") options.addLabels = true;
+    else if (name === "labelRoot") options.labelRoot = words[++i]?.[0] ?? options.labelRoot;
+    else if (name === "version") options.fairBody = words[++i]?.[0] === "1.5";
+    else if (withValue.has(name)) i++;
+    else if (!ofNoMeaning.has(name)) {
+      const span: Span = { file, start: start + index, end: start + index + word.length };
+      diagnostics.push(plusCalDiagnostic("W140", { option: word }, span));
+    }
+  }
+  return { options: { ...options, fairness: given === "" && termination ? "weak" : given }, diagnostics };
+}

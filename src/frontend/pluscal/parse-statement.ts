@@ -1,0 +1,217 @@
+import type { Span } from "../../base/span.ts";
+import { plusCalDiagnostic } from "./catalogue.ts";
+import type { Block, Token } from "./block.ts";
+import { Refusal, type TokenReader } from "./reader.ts";
+import type { Action, Assignment, Label, Statement } from "./tree.ts";
+
+/** The syntax of an algorithm, which its first lines decide, and where in it we are. */
+export interface Syntax {
+  readonly reader: TokenReader;
+  /** `{ }` in place of `begin` and `end`. */
+  readonly braces: boolean;
+  readonly inMacro?: boolean;
+}
+
+const statementWords: ReadonlySet<string> = new Set(
+  "while if assert print else elsif either or end with when await skip call return goto".split(" "),
+);
+
+/** Statements up to what ends their list: `}`, or `end`, `else`, `elsif`, `or`. */
+export function parseStatements(syntax: Syntax): readonly Statement[] {
+  const { reader, braces } = syntax;
+  const ends = braces ? ["}"] : ["end", "else", "elsif", "or"];
+  const statements: Statement[] = [];
+  while (!ends.includes(reader.peek())) statements.push(...parseStatement(syntax));
+  if (braces && statements.length === 0) reader.refuse("a statement");
+  return statements;
+}
+
+/** One statement, or with braces the statements of a `{ }`. */
+function parseStatement(syntax: Syntax): readonly Statement[] {
+  const { reader, braces } = syntax;
+  const label = parseLabel(syntax);
+  if (!braces || !reader.skip("{")) {
+    const at = reader.next("a statement");
+    const action = parseAction(syntax, at);
+    const span = reader.spanFrom(at);
+    // `if`, `either`, `while` and `with` end with what ends the last statement inside
+    if (!braces || !["if", "either", "while", "with"].includes(action.kind)) reader.semicolon();
+    return [{ label, at, calledAt: null, span, ...action }];
+  }
+  const statements = parseStatements(syntax);
+  reader.take("}");
+  reader.semicolon();
+  if (label === null) return statements;
+  if (statements[0].label !== null) throw twice("label", statements[0].label);
+  return [{ ...statements[0], label }, ...statements.slice(1)];
+}
+
+function twice(kind: string, { name, span }: { readonly name: string; readonly span: Span }): Refusal {
+  return new Refusal(plusCalDiagnostic("E150", { kind, name }, span));
+}
+
+function parseLabel({ reader, inMacro }: Syntax): Label | null {
+  if (statementWords.has(reader.peek()) || reader.peek(1) !== ":") return null;
+  const { text: name, span } = reader.name("a label");
+  if (inMacro === true) throw new Refusal(plusCalDiagnostic("E143", { name }, span));
+  if (name === "Done" || name === "Error") throw new Refusal(plusCalDiagnostic("E144", { name }, span));
+  reader.take(":");
+  return { name, span, fairness: reader.skip("+") ? "+" : reader.skip("-") ? "-" : "" };
+}
+
+/** The statement that begins with `first`, which is read, up to the ';' after it. */
+function parseAction(syntax: Syntax, first: Token): Action {
+  const { reader } = syntax;
+  switch (first.text) {
+    case "if":
+      return parseIf(syntax);
+    case "either":
+      return parseEither(syntax, first);
+    case "while":
+      return { kind: "while", test: condition(syntax), body: block(syntax, "do", "while") };
+    case "with":
+      if (syntax.braces) reader.take("(");
+      return parseWith(syntax);
+    case "await":
+    case "when":
+      return { kind: "await", value: reader.expression() };
+    case "print":
+    case "assert":
+      return { kind: first.text, value: reader.expression() };
+    case "skip":
+    case "return":
+      return { kind: first.text };
+    case "goto":
+      return { kind: "goto", target: parseTarget(reader) };
+    case "call":
+      return parseCall(syntax);
+    default:
+      if (reader.peek() === "(") return { kind: "macro", macro: first, arguments: parseArguments(reader) };
+      return { kind: "assign", assignments: parseAssignments(reader, first) };
+  }
+}
+
+function condition({ reader, braces }: Syntax): Block {
+  if (braces) reader.take("(");
+  const test = reader.expression();
+  if (braces) reader.take(")");
+  return test;
+}
+
+/** `do ... end while`, or one statement or `{ }` with braces. */
+function block(syntax: Syntax, begin: string, end: string): readonly Statement[] {
+  const { reader, braces } = syntax;
+  if (braces) return parseStatement(syntax);
+  reader.take(begin);
+  const statements = parseStatements(syntax);
+  if (statements.length === 0) reader.refuse("a statement");
+  reader.take("end");
+  reader.take(end);
+  return statements;
+}
+
+/** After `if` or `elsif`. */
+function parseIf(syntax: Syntax): Action {
+  const { reader, braces } = syntax;
+  const test = condition(syntax);
+  if (braces) {
+    const then = parseStatement(syntax);
+    return { kind: "if", test, then, else: reader.skip("else") ? parseStatement(syntax) : [] };
+  }
+  reader.take("then");
+  const then = parseStatements(syntax);
+  if (reader.peek() === "elsif") {
+    const at = reader.next("");
+    const inner = parseIf(syntax); // reads the 'end if' of both
+    return { kind: "if", test, then, else: [{ label: null, at, calledAt: null, span: reader.spanFrom(at), ...inner }] };
+  }
+  const otherwise = reader.skip("else") ? parseStatements(syntax) : [];
+  reader.take("end");
+  reader.take("if");
+  return { kind: "if", test, then, else: otherwise };
+}
+
+function parseEither(syntax: Syntax, first: Token): Action {
+  const { reader, braces } = syntax;
+  const branches: (readonly Statement[])[] = [];
+  do {
+    const branch = braces ? parseStatement(syntax) : parseStatements(syntax);
+    if (branch.length === 0) reader.refuse("a statement");
+    branches.push(branch);
+  } while (reader.skip("or"));
+  if (!braces) {
+    reader.take("end");
+    reader.take("either");
+  }
+  if (branches.length === 1) throw new Refusal(plusCalDiagnostic("E145", undefined, first.span));
+  return { kind: "either", branches };
+}
+
+/** The bindings of `with` one in the other. */
+function parseWith(syntax: Syntax): Action {
+  const { reader, braces } = syntax;
+  const variable = reader.name("a name to bind");
+  const relation = parseRelation(reader);
+  const value = reader.expression();
+  if (!braces || reader.peek() !== ")") {
+    if (reader.peek() !== "do") reader.separator();
+  }
+  const last = reader.peek() === (braces ? ")" : "do");
+  if (last && braces) reader.take(")");
+  if (last) return { kind: "with", variable: variable.text, relation, value, body: block(syntax, "do", "with") };
+  const at = variable;
+  const inner = parseWith(syntax);
+  const body = [{ label: null, at, calledAt: null, span: reader.spanFrom(at), ...inner }];
+  return { kind: "with", variable: variable.text, relation, value, body };
+}
+
+/** `=` or `\in` */
+export function parseRelation(reader: TokenReader): "=" | "\\in" {
+  return reader.take("=", "\\in", "∈").text === "=" ? "=" : "\\in";
+}
+
+function parseArguments(reader: TokenReader): readonly Block[] {
+  reader.take("(");
+  const values: Block[] = [];
+  if (reader.skip(")")) return values;
+  do values.push(reader.expression());
+  while (reader.skip(","));
+  reader.take(")");
+  return values;
+}
+
+/** After `call`. A `return` or `goto` that follows at once belongs to the same step. */
+function parseCall({ reader }: Syntax): Action {
+  const procedure = reader.name("a procedure").text;
+  const call = { kind: "call", procedure, arguments: parseArguments(reader) } as const;
+  const follows = reader.peek() === ";" ? reader.peek(1) : "";
+  if (follows !== "return" && follows !== "goto") return { ...call, after: { kind: "next" } };
+  reader.take(";");
+  reader.take(follows);
+  return {
+    ...call,
+    after: follows === "return" ? { kind: "return" } : { kind: "goto", target: parseTarget(reader) },
+  };
+}
+
+/** A label, which may stand in quotes. */
+function parseTarget(reader: TokenReader): Token {
+  const quoted = /^"(\w+)"$/.exec(reader.peek());
+  return quoted === null ? reader.name("a label") : { ...reader.next("a label"), text: quoted[1] };
+}
+
+function parseAssignments(reader: TokenReader, first: Token): readonly Assignment[] {
+  const assignments: Assignment[] = [];
+  for (let variable = first; ; variable = reader.name("a variable")) {
+    const part = reader.expression(true);
+    let depth = 0; // an index may compare
+    const equals = part.find(({ text }) => {
+      depth += text === "[" ? 1 : text === "]" ? -1 : 0;
+      return text === "=" && depth === 0;
+    });
+    if (equals !== undefined) throw new Refusal(plusCalDiagnostic("E158", undefined, equals.span));
+    reader.take(":=", "≔");
+    assignments.push({ variable, part, value: reader.expression() });
+    if (!reader.skip("||") && !reader.skip("‖")) return assignments;
+  }
+}

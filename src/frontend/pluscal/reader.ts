@@ -1,0 +1,130 @@
+import type { Span } from "../../base/span.ts";
+import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
+import { type Block, normalized, type Token } from "./block.ts";
+import { plusCalDiagnostic } from "./catalogue.ts";
+
+/** Ends the reading of an algorithm; caught in `translate`. */
+export class Refusal extends Error {
+  readonly diagnostic: Diagnostic;
+  constructor(diagnostic: Diagnostic) {
+    super(diagnostic.message);
+    this.diagnostic = diagnostic;
+  }
+}
+
+/** Words and signs that end an expression. */
+const delimiters: ReadonlySet<string> = new Set(
+  `; := ≔ || ‖ do then begin variable variables end else elsif if either or while with call return goto print assert skip
+  procedure define process fair`.split(/\s+/),
+);
+
+/** What may follow a statement without a ';'. */
+const closers: ReadonlySet<string> = new Set(
+  "end begin else elsif or do macro procedure process fair define { }".split(" "),
+);
+
+const opening: ReadonlySet<string> = new Set(["(", "[", "{", "<<", "⟨"]);
+const closing: ReadonlySet<string> = new Set([")", "]", "}", ">>", "⟩", "]_", ">>_", "⟩_"]);
+
+/** Reads tokens one after the other. Every method that finds another token than it needs throws a `Refusal`. */
+export class TokenReader {
+  readonly #tokens: readonly Token[];
+  readonly #end: Span;
+  #at = 0;
+
+  /** `end` is the place of what follows the last token. */
+  constructor(tokens: readonly Token[], end: Span) {
+    this.#tokens = tokens;
+    this.#end = end;
+  }
+
+  /** The text of a token to come; empty after the end. */
+  peek(ahead = 0): string {
+    return this.#tokens[this.#at + ahead]?.text ?? "";
+  }
+
+  /** From the first character of `first` to the end of the token read last. */
+  spanFrom(first: Token): Span {
+    const last = this.#tokens[this.#at - 1] ?? first;
+    return { file: first.span.file, start: first.span.start, end: Math.max(first.span.end, last.span.end) };
+  }
+
+  next(expected: string): Token {
+    const token = this.#tokens[this.#at];
+    if (token === undefined) return this.refuse(expected);
+    this.#at += 1;
+    return token;
+  }
+
+  /** The next token, which has to be one of `texts`. */
+  take(...texts: readonly string[]): Token {
+    return texts.includes(this.peek())
+      ? this.next("")
+      : this.refuse(texts.flatMap((text) => (/^[\u0000-\u007f]+$/.test(text) ? [`'${text}'`] : [])).join(" or "));
+  }
+
+  /** Whether the next token was `text`, which is then read. */
+  skip(text: string): boolean {
+    if (this.peek() !== text) return false;
+    this.#at += 1;
+    return true;
+  }
+
+  name(expected: string): Token {
+    return /^\w*[A-Za-z]/.test(this.peek()) ? this.next(expected) : this.refuse(expected);
+  }
+
+  /** The ';' after a statement, which may be missing before a word that ends a list of statements. */
+  semicolon(): void {
+    if (closers.has(this.peek()) || this.skip(";")) return;
+    throw new Refusal(plusCalDiagnostic("E141", { found: this.#found() }, this.#place()));
+  }
+
+  separator(): void {
+    if (!this.skip(",")) this.semicolon();
+  }
+
+  /** The tokens up to a word or sign that no expression contains; at least one, unless `mayBeEmpty`. */
+  expression(mayBeEmpty = false): Block {
+    const start = this.#at;
+    const open: Token[] = [];
+    let quantified = false; // a comma in the bounds of a quantifier belongs to it
+    for (let token = this.#tokens[this.#at]; token !== undefined; token = this.#tokens[this.#at]) {
+      const { text } = token;
+      const last = open[open.length - 1];
+      if (this.#isDelimiter(token, start)) {
+        if (last !== undefined) throw new Refusal(plusCalDiagnostic("E156", { opening: last.text }, last.span));
+        break;
+      }
+      if (last === undefined && (closing.has(text) || (text === "," && !quantified))) break;
+      if (opening.has(text)) open.push(token);
+      else if (closing.has(text)) open.pop();
+      else if (last === undefined && /^(?:\\A|\\E|∀|∃)$/.test(text)) quantified = true;
+      else if (last === undefined && text === ":") quantified = false;
+      this.#at += 1;
+    }
+    if (this.#at === start && !mayBeEmpty) {
+      const after = this.#tokens[start - 1]?.text ?? "";
+      throw new Refusal(plusCalDiagnostic("E142", { after: `'${after}'`, found: this.#found() }, this.#place()));
+    }
+    return normalized(this.#tokens.slice(start, this.#at));
+  }
+
+  /** A word after '.', '[' or ',' may be a field of a record. */
+  #isDelimiter({ kind, text }: Token, start: number): boolean {
+    const before = this.#at === start ? "" : (this.#tokens[this.#at - 1]?.text ?? "");
+    return delimiters.has(text) && !(kind === "word" && [".", "[", ","].includes(before));
+  }
+
+  refuse(expected: string): never {
+    throw new Refusal(plusCalDiagnostic("E140", { expected, found: this.#found() }, this.#place()));
+  }
+
+  #found(): string {
+    return this.peek() === "" ? "the end of the comment" : `'${this.peek()}'`;
+  }
+
+  #place(): Span {
+    return this.#tokens[this.#at]?.span ?? this.#end;
+  }
+}

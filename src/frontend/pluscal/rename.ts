@@ -1,0 +1,199 @@
+import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
+import { type Block, isField, rewrite, type Token, word } from "./block.ts";
+import { plusCalDiagnostic } from "./catalogue.ts";
+import {
+  type Algorithm,
+  allStatements,
+  mapExpressions,
+  mapParts,
+  type Procedure,
+  type Process,
+  type Statement,
+  type Variable,
+} from "./tree.ts";
+
+/** In the order in which names are kept: of two equal names, the one of the later kind changes. */
+const kinds = [
+  "Global variable",
+  "Label",
+  "Procedure",
+  "Process",
+  "Process variable",
+  "Procedure variable",
+  "Parameter",
+] as const;
+
+interface Entry {
+  readonly kind: (typeof kinds)[number];
+  readonly id: string;
+  /** The name of the procedure or process that declares it; empty for the algorithm. */
+  readonly scope: string;
+  readonly at: Token | null;
+  name: string; // in the translation
+}
+
+/** The algorithm with one name for one thing, since all names share one module in TLA+. `report` has a comment for each
+ *  name that changed. Two declarations of one name in one place are errors (E150). With `asNoted`, the label in
+ *  `call P(); goto L` keeps its name: the translator of TLA+ forgets it, and its checksums depend on that. */
+export function rename(
+  algorithm: Algorithm,
+  asNoted = false,
+): {
+  readonly algorithm: Algorithm;
+  readonly report: readonly string[];
+  readonly diagnostics: readonly Diagnostic[];
+} {
+  const table = new NameTable(asNoted);
+  const { procedures, processes, variables } = algorithm;
+  table.add("Global variable", "pc", "", null);
+  if (procedures.length > 0) table.add("Global variable", "stack", "", null);
+  table.addVariables("Global variable", variables, "");
+  for (const { at, name, parameters, variables: own, body } of procedures) {
+    table.add("Procedure", name.text, "", at);
+    table.addVariables("Procedure variable", own, name.text);
+    table.addVariables("Parameter", parameters, name.text);
+    table.addLabels(body, name.text);
+  }
+  for (const { at, name, variables: own, body } of processes ?? []) {
+    table.add("Process", name.text, "", at);
+    table.addVariables("Process variable", own, name.text);
+    table.addLabels(body, name.text);
+  }
+  table.addLabels(algorithm.body, "");
+  const report = table.separate(new Set(procedures.map(({ name }) => name.text)));
+  const renamed = {
+    ...algorithm,
+    variables: table.variables(variables, ""),
+    procedures: procedures.map((p) => ({
+      ...table.part(p),
+      name: table.token("Procedure", p.name, ""),
+      parameters: table.variables(p.parameters, p.name.text),
+    })),
+    processes: processes?.map((p) => ({ ...table.part(p), name: table.token("Process", p.name, "") })) ?? null,
+    body: table.statements(algorithm.body, ""),
+  };
+  return { algorithm: renamed, report, diagnostics: table.diagnostics };
+}
+
+class NameTable {
+  readonly diagnostics: Diagnostic[] = [];
+  readonly #entries: Entry[] = [];
+  readonly #asNoted: boolean;
+  #changed: readonly Entry[] = []; // those with another name now
+
+  constructor(asNoted: boolean) {
+    this.#asNoted = asNoted;
+  }
+
+  add(kind: Entry["kind"], id: string, scope: string, at: Token | null): void {
+    const local = kind === "Process variable" || kind === "Procedure variable" || kind === "Parameter";
+    const clash = this.#entries.some(
+      (entry) =>
+        entry.id === id &&
+        (local
+          ? entry.scope === scope || entry.kind === "Global variable"
+          : entry.scope === scope && entry.kind === kind),
+    );
+    if (clash && at !== null)
+      this.diagnostics.push(plusCalDiagnostic("E150", { kind: kind.toLowerCase(), name: id }, at.span));
+    this.#entries.push({ kind, id, scope, at, name: id });
+  }
+
+  addVariables(kind: Entry["kind"], variables: readonly Variable[], scope: string): void {
+    for (const { name } of variables) this.add(kind, name.text, scope, name);
+  }
+
+  addLabels(body: readonly Statement[], scope: string): void {
+    for (const { label, at } of allStatements(body)) if (label !== null) this.add("Label", label.name, scope, at);
+  }
+
+  /** Gives names of their own to all entries, as the translator does: '_' and letters of the scope are added one by one. */
+  separate(procedures: ReadonlySet<string>): readonly string[] {
+    const uses = new Map<string, number>();
+    const count = (name: string, by: number): void => void uses.set(name, (uses.get(name) ?? 0) + by);
+    for (const { name } of this.#entries) count(name, 1);
+    const report: string[] = [];
+    kinds.forEach((kind, rank) => {
+      for (const entry of this.#entries) {
+        if (entry.kind !== kind || rank === 0) continue;
+        for (let added = 0; (uses.get(entry.name) ?? 0) > 1; added++) {
+          count(entry.name, -1);
+          entry.name += added === 0 ? "_" : (entry.scope[added - 1] ?? String(rank));
+          count(entry.name, 1);
+        }
+        if (entry.name === entry.id || entry.at === null) continue;
+        const owner =
+          entry.scope === "" ? "" : ` of ${procedures.has(entry.scope) ? "procedure" : "process"} ${entry.scope}`;
+        const { row, column } = entry.at;
+        report.push(`\\* ${kind} ${entry.id}${owner} at line ${row + 1} col ${column + 1} changed to ${entry.name}`);
+      }
+    });
+    this.#changed = this.#entries.filter(({ id, name }) => name !== id);
+    return report;
+  }
+
+  #nameOf(id: string, scope: string, ...of: readonly Entry["kind"][]): string {
+    return this.#changed.find((e) => e.id === id && e.scope === scope && of.includes(e.kind))?.name ?? id;
+  }
+
+  token(kind: Entry["kind"], token: Token, scope: string): Token {
+    return { ...token, text: this.#nameOf(token.text, scope, kind) };
+  }
+
+  #variable(token: Token, scope: string): Token {
+    const kindsOfVariables = ["Process variable", "Procedure variable", "Parameter"] as const;
+    return { ...token, text: this.#nameOf(token.text, scope, ...kindsOfVariables) };
+  }
+
+  #expression(block: Block, scope: string): Block {
+    return rewrite(block, (token, i) => {
+      if (token.kind !== "word" || isField(block, i)) return null;
+      const { text } = this.#variable(token, scope);
+      return text === token.text ? null : word(text, token.span, "word");
+    });
+  }
+
+  variables(variables: readonly Variable[], scope: string): readonly Variable[] {
+    return variables.map(({ name, relation, value }) => ({
+      name: this.#variable(name, scope),
+      relation,
+      value: value === null ? null : this.#expression(value, scope),
+    }));
+  }
+
+  part<P extends Procedure | Process>(part: P): P {
+    const scope = part.name.text;
+    return {
+      ...part,
+      variables: this.variables(part.variables, scope),
+      body: this.statements(part.body, scope),
+      calls: part.calls.map((name) => this.#nameOf(name, "", "Procedure")),
+    };
+  }
+
+  statements(statements: readonly Statement[], scope: string): readonly Statement[] {
+    const label = (name: string): string => this.#nameOf(name, scope, "Label");
+    const goto = (target: Token): Token => ({ ...target, text: label(target.text) });
+    return statements.map((statement) => {
+      const own = mapParts(
+        mapExpressions(
+          statement,
+          (expression) => this.#expression(expression, scope),
+          ({ variable, part, value }) => ({
+            variable: this.#variable(variable, scope),
+            part: this.#expression(part, scope),
+            value,
+          }),
+        ),
+        (inner) => this.statements(inner, scope),
+      );
+      const named = own.label === null ? own : { ...own, label: { ...own.label, name: label(own.label.name) } };
+      if (named.kind === "goto") return { ...named, target: goto(named.target) };
+      if (named.kind !== "call") return named;
+      const { after } = named;
+      const procedure = this.#nameOf(named.procedure, "", "Procedure");
+      if (after.kind !== "goto" || this.#asNoted) return { ...named, procedure };
+      return { ...named, procedure, after: { ...after, target: goto(after.target) } };
+    });
+  }
+}

@@ -1,0 +1,250 @@
+import { noSpan, type Span } from "../../base/span.ts";
+import { invariant } from "../../base/invariant.ts";
+import { below, beside, type Block, spaced, word } from "./block.ts";
+import {
+  type Action,
+  type Algorithm,
+  allStatements,
+  type Assignment,
+  type Label,
+  mapParts,
+  partsOf,
+  type Procedure,
+  type Statement,
+  type Variable,
+} from "./tree.ts";
+
+/** One atomic step: what happens from a label to the next. Its statements no longer jump, call, return or loop; they
+ *  assign `pc` and `stack` instead. */
+export interface Step {
+  readonly label: Label;
+  readonly statements: readonly Statement[];
+  /** From the label to the end of the last statement. */
+  readonly span: Span;
+}
+
+/** Statements without jumps, and the steps that begin inside of them. `falls`: the end can be reached without `pc`
+ *  having been assigned. */
+interface Flow {
+  readonly statements: readonly Statement[];
+  readonly falls: boolean;
+  readonly later: readonly Step[];
+}
+
+/** Statements from one label up to the next. */
+export interface Group {
+  readonly label: Label;
+  readonly statements: readonly Statement[];
+}
+
+/** Whether a step begins inside of the statement. */
+export function hasLabels(statement: Statement): boolean {
+  return partsOf(statement).some((part) => allStatements(part).some(({ label }) => label !== null));
+}
+
+/** The statements before the first label, and the groups that labels begin. */
+export function groups(statements: readonly Statement[]): {
+  readonly head: readonly Statement[];
+  readonly tail: readonly Group[];
+} {
+  const head: Statement[] = [];
+  const tail: { label: Label; statements: Statement[] }[] = [];
+  for (const statement of statements) {
+    if (statement.label !== null) tail.push({ label: statement.label, statements: [statement] });
+    else (tail[tail.length - 1]?.statements ?? head).push(statement);
+  }
+  return { head, tail };
+}
+
+/** Splits the body of `caller`, of a process or of the algorithm. Without `pc` there is a single step, which repeats. */
+export class Splitter {
+  readonly #procedures: Algorithm["procedures"];
+  readonly #withPc: boolean;
+  readonly #caller: Procedure | null;
+
+  constructor(procedures: Algorithm["procedures"], withPc: boolean, caller: Procedure | null) {
+    this.#procedures = procedures;
+    this.#withPc = withPc;
+    this.#caller = caller;
+  }
+
+  /** `next` is the label after the last group. */
+  steps(list: readonly Group[], next: string): readonly Step[] {
+    return list.flatMap((group, i) => this.#step(group, list[i + 1]?.label.name ?? next));
+  }
+
+  #step({ label, statements }: Group, next: string): readonly Step[] {
+    const [first, ...rest] = statements;
+    const last = statements[statements.length - 1];
+    const span = { ...label.span, end: Math.max(label.span.end, last.calledAt === null ? last.span.end : 0) };
+    const here = spaced(word("pc", noSpan, "own"), word("=", noSpan), quoted(label.name, noSpan));
+    const check = this.#withPc ? [made(noSpan, { kind: "await", value: here })] : [];
+    if (first.kind !== "while") {
+      const flow = this.closed(statements, next, span);
+      return [{ label, statements: [...check, ...flow.statements], span }, ...flow.later];
+    }
+    const { head, tail } = groups(first.body);
+    const round = this.closed(head, tail[0]?.label.name ?? label.name, span);
+    const inside = this.steps(tail, label.name);
+    if (isTrue(first.test))
+      return [{ label, statements: [...check, ...round.statements], span }, ...inside, ...round.later];
+    const after = this.closed(rest, next, span);
+    const test = made(first.span, { kind: "if", test: first.test, then: round.statements, else: after.statements });
+    return [{ label, statements: [...check, test], span }, ...inside, ...round.later, ...after.later];
+  }
+
+  /** A list without labels in a step that ends at `next`: `pc` is assigned on each way through. */
+  closed(statements: readonly Statement[], next: string, at: Span): Flow {
+    const flow = this.flow(statements, next, at);
+    return flow.falls ? { ...flow, statements: [...flow.statements, setPc(next, at)], falls: false } : flow;
+  }
+
+  /** A list without labels. Only its last statement can leave it. */
+  flow(list: readonly Statement[], next: string, at: Span): Flow {
+    const last = list[list.length - 1];
+    const flow = last === undefined ? null : this.#last(last, next, at);
+    if (flow === null) return { statements: list, falls: this.#withPc, later: [] };
+    return { ...flow, statements: [...list.slice(0, -1), ...flow.statements] };
+  }
+
+  #last(last: Statement, next: string, at: Span): Flow | null {
+    const jump = (statements: readonly Statement[]): Flow => ({ statements, falls: false, later: [] });
+    switch (last.kind) {
+      case "goto":
+        return jump([setPc(last.target.text, last.span)]);
+      case "call":
+        return jump(this.#call(last, next));
+      case "return":
+        return jump(this.#return(last.span));
+      case "with":
+      case "if":
+      case "either":
+        return hasLabels(last) ? this.#broken(last, next, at) : this.#whole(last, next, at);
+      default:
+        return null;
+    }
+  }
+
+  /** A statement without labels: `pc` is assigned after it where all of its branches reach the end. */
+  #whole(last: Statement, next: string, at: Span): Flow {
+    const flows = partsOf(last).map((part) => this.flow(part, next, at));
+    const falls = flows.every((flow) => flow.falls);
+    let i = 0;
+    const statement = mapParts(last, () => {
+      const flow = flows[i++];
+      return falls || !flow.falls ? flow.statements : [...flow.statements, setPc(next, at)];
+    });
+    return { statements: [statement], falls, later: [] };
+  }
+
+  #broken(last: Statement, next: string, at: Span): Flow {
+    const parts = partsOf(last).map((part) => {
+      const { head, tail } = groups(part);
+      return { ...this.closed(head, tail[0]?.label.name ?? next, at), inside: this.steps(tail, next) };
+    });
+    let i = 0;
+    const statement = mapParts(last, () => parts[i++].statements);
+    // the order in which the translator writes the steps
+    const later =
+      last.kind === "if"
+        ? [...parts.flatMap((part) => part.inside), ...parts.flatMap((part) => part.later)]
+        : parts.flatMap((part) => [...part.later, ...part.inside]);
+    return { statements: [statement], falls: false, later };
+  }
+
+  #call(call: Extract<Statement, { kind: "call" }>, next: string): readonly Statement[] {
+    const { after, span } = call;
+    const target = this.#procedures.find(({ name }) => name.text === call.procedure);
+    const first = target?.body[0]?.label;
+    invariant(target !== undefined && first != null, "calls name procedures of the algorithm", span);
+    const saved: Assignment[] = [];
+    const stack = word("stack", span, "own");
+    if (after.kind !== "return") {
+      const back = quoted(after.kind === "goto" ? after.target.text : next, span);
+      saved.push(assignment("stack", below(frame(target, back, span), spaced(word("\\o", span), stack)), span));
+    } else if (this.#caller !== null && this.#caller.name.text !== call.procedure) {
+      // the frame of the caller goes, and the new one returns to where it would have
+      saved.push(...this.#caller.variables.map(({ name }) => restored(name.text, span)));
+      const rest = spaced(word("\\o", span), applied("Tail", stack));
+      saved.push(assignment("stack", below(frame(target, fromFrame("pc", span), span), rest), span));
+    }
+    const given = target.parameters.map(({ name }, i) => assignment(name.text, call.arguments[i], span));
+    return [
+      made(span, { kind: "assign", assignments: [...saved, ...given] }),
+      ...target.variables.map((variable) => assign(assignment(variable.name.text, initialValue(variable), span))),
+      setPc(first.name, span),
+    ];
+  }
+
+  #return(span: Span): readonly Statement[] {
+    invariant(this.#caller !== null, "'return' stands in a procedure", span);
+    const { variables, parameters } = this.#caller;
+    const rest = applied("Tail", word("stack", span, "own"));
+    return [
+      ...["pc", ...[...variables, ...parameters].map(({ name }) => name.text)].map((name) =>
+        assign(restored(name, span)),
+      ),
+      assign(assignment("stack", rest, span)),
+    ];
+  }
+}
+
+/** `while TRUE`, which the translation need not leave. */
+export function isForever(statement: Statement): boolean {
+  return statement.kind === "while" && statement.test.length === 1 && isTrue(statement.test);
+}
+
+function isTrue(test: Block): boolean {
+  return /^(?:TRUE|\(TRUE\))$/.test(test.map(({ text }) => text).join(""));
+}
+
+/** The value that a variable has at first. */
+export function initialValue({ name, value }: Variable): Block {
+  return value ?? word("defaultInitValue", name.span);
+}
+
+function made(span: Span, action: Action): Statement {
+  return { label: null, at: word("", span)[0], calledAt: null, span, ...action };
+}
+
+function assign(one: Assignment): Statement {
+  return made(one.variable.span, { kind: "assign", assignments: [one] });
+}
+
+function assignment(name: string, value: Block, span: Span): Assignment {
+  return { variable: word(name, span, "word")[0], part: [], value };
+}
+
+function setPc(label: string, span: Span): Statement {
+  return assign(assignment("pc", quoted(label, span), span));
+}
+
+function quoted(text: string, span: Span): Block {
+  return word(`"${text}"`, span, "string");
+}
+
+function applied(operator: string, argument: Block): Block {
+  const { span } = argument[0];
+  return beside(word(operator, span, "word"), word("(", span), argument, word(")", span));
+}
+
+/** `Head(stack).name` */
+function fromFrame(name: string, span: Span): Block {
+  return beside(applied("Head", word("stack", span, "own")), word(".", span), word(name, span, "word"));
+}
+
+function restored(name: string, span: Span): Assignment {
+  return assignment(name, fromFrame(name, span), span);
+}
+
+/** What a call puts on the stack: where to return to, and the values that its variables have now. */
+function frame({ name, variables, parameters }: Procedure, back: Block, span: Span): Block {
+  const field = (key: string, value: Block): Block => spaced(word(key, span, "word"), word("|->", span), value);
+  const fields = [
+    field("procedure", quoted(name.text, span)),
+    field("pc", back),
+    ...[...variables, ...parameters].map(({ name: { text } }) => field(text, word(text, span, "word"))),
+  ];
+  const rows = fields.map((one, i) => (i < fields.length - 1 ? beside(one, word(",", span)) : one));
+  return spaced(word("<<", span), word("[", span), below(...rows), word("]", span), word(">>", span));
+}

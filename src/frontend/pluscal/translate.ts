@@ -1,0 +1,131 @@
+import type { Span } from "../../base/span.ts";
+import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
+import type { Algorithm as Owners } from "../../core/trace/algorithm.ts";
+import { addLabels } from "./add-labels.ts";
+import type { Block } from "./block.ts";
+import { checkReferences } from "./check-references.ts";
+import { checksumOfAlgorithm } from "./checksum-of-algorithm.ts";
+import { expandMacros } from "./expand-macros.ts";
+import type { Found } from "./find-algorithm.ts";
+import { knownTraps } from "./known-traps.ts";
+import { type Options, readOptions } from "./options.ts";
+import { parseAlgorithm } from "./parse-algorithm.ts";
+import { Refusal } from "./reader.ts";
+import { rename } from "./rename.ts";
+import { scan } from "./scan.ts";
+import { type Algorithm, allStatements, expressionsOf, type Variable } from "./tree.ts";
+import { formOf, writeAlgorithm } from "./write-algorithm.ts";
+
+/** What an algorithm means in TLA+. */
+export interface Translation {
+  /** The name of the algorithm. */
+  readonly name: { readonly text: string; readonly span: Span };
+  /** Comments about names that had to change; they precede the definitions. */
+  readonly report: readonly string[];
+  readonly definitions: Block;
+  /** Whose the variables are, by the names that they have in the translation. */
+  readonly owners: Pick<Owners, "ofAll" | "processes">;
+  /** The expressions of the algorithm as written, and the text of `define`. */
+  readonly expressions: readonly Block[];
+  readonly define: Block;
+  /** Whether the algorithm or its options say anything about fairness. */
+  readonly statesFairness: boolean;
+  /** Whether Next is the algorithm's only step, and not a disjunction of named steps. */
+  readonly nextIsStep: boolean;
+  /** What the translator of TLA+ notes as `chksum(pcal)`, where it is called with this fairness; that of the options if left
+   *  out. Cost: half of the translation. */
+  readonly checksum: (fairness?: Options["fairness"]) => string;
+}
+
+/** Translates the algorithm of a file. `commandLine` counts before the options in the file. `translation` is null where it has errors (E14x, E15x); warnings are W14x.
+ *  The state graph is that of the translation by TLA+'s own translator, including the faults that `knownTraps` reports.
+ *  Precondition, as there: process identifiers are distinct. Cost: linear in the length of the algorithm. */
+export function translate(
+  text: string,
+  file: string,
+  found: Found,
+  commandLine: Partial<Options> = {},
+): { readonly translation: Translation | null; readonly diagnostics: readonly Diagnostic[] } {
+  const { options: written, diagnostics: warnings } = readOptions(text, file);
+  const options = { ...written, ...commandLine };
+  const failed = (errors: readonly Diagnostic[]): ReturnType<typeof translate> => ({
+    translation: null,
+    diagnostics: [...warnings, ...errors],
+  });
+  try {
+    const parsed = parsedAlgorithm(text, file, found, options);
+    const { algorithm, missing } = addLabels(expandMacros(parsed), options.labelRoot);
+    const mayAdd = options.addLabels || (parsed.processes === null && !hasLabels(parsed));
+    const renamed = rename(algorithm);
+    const errors = [...(mayAdd ? [] : missing), ...checkReferences(algorithm), ...renamed.diagnostics];
+    if (errors.length > 0) return failed(errors);
+    const form = formOf(parsed, algorithm);
+    return {
+      translation: {
+        name: parsed.name,
+        report: renamed.report,
+        expressions: expressionsOf(parsed),
+        define: parsed.definitions,
+        statesFairness:
+          parsed.fair ||
+          parsed.fairBody ||
+          options.fairness !== "" ||
+          (parsed.processes ?? []).some(({ fairness }) => fairness !== "none"),
+        nextIsStep: !form.withPc && parsed.processes === null,
+        owners: ownersIn(renamed.algorithm, form.withPc),
+        definitions: writeAlgorithm(withFairness(renamed.algorithm, options.fairness), form, options),
+        checksum: (fairness = options.fairness) =>
+          checksumOfAlgorithm(withFairness(rename(algorithm, true).algorithm, fairness), form.withPc),
+      },
+      diagnostics: [...warnings, ...knownTraps(algorithm)],
+    };
+  } catch (error) {
+    if (error instanceof Refusal) return failed([error.diagnostic]);
+    throw error;
+  }
+}
+
+/** The algorithm of a file as written; null where it has mistakes. */
+export function readAlgorithm(text: string, file: string, found: Found): Algorithm | null {
+  try {
+    return parsedAlgorithm(text, file, found, readOptions(text, file).options);
+  } catch (error) {
+    if (error instanceof Refusal) return null;
+    throw error;
+  }
+}
+
+function parsedAlgorithm(text: string, file: string, found: Found, { fairBody }: Partial<Options>): Algorithm {
+  const end = { file, start: Math.max(found.start, found.end - 2), end: found.end };
+  return parseAlgorithm(scan(text, file, found.start), found.fair, end, fairBody);
+}
+
+/** Options speak for the processes that do not say `fair` themselves. */
+function withFairness(algorithm: Algorithm, fairness: Options["fairness"]): Algorithm {
+  if (fairness !== "weak" && fairness !== "strong") return algorithm;
+  const processes = algorithm.processes?.map((one) => (one.fairness === "none" ? { ...one, fairness } : one)) ?? null;
+  return { ...algorithm, processes };
+}
+
+function hasLabels({ body, procedures }: Algorithm): boolean {
+  return [body, ...procedures.map((p) => p.body)].some((part) =>
+    allStatements(part).some(({ label }) => label !== null),
+  );
+}
+
+function ownersIn({ procedures, processes }: Algorithm, withPc: boolean): Translation["owners"] {
+  const names = (variables: readonly Variable[]): readonly string[] => variables.map(({ name }) => name.text);
+  return {
+    ofAll: [
+      ...(withPc && processes !== null ? ["pc"] : []),
+      ...(procedures.length > 0 ? ["stack"] : []),
+      ...procedures.flatMap(({ parameters, variables }) => names([...parameters, ...variables])),
+    ],
+    processes: (processes ?? []).map(({ name, relation, variables, body }) => ({
+      name: name.text,
+      isSingle: relation === "=",
+      labels: new Set(allStatements(body).flatMap(({ label }) => (label === null ? [] : [label.name]))),
+      variables: names(variables),
+    })),
+  };
+}

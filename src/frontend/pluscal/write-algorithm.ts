@@ -1,0 +1,295 @@
+import { noSpan } from "../../base/span.ts";
+import { below, beside, type Block, spaced, type Token, word } from "./block.ts";
+import { plusCalDiagnostic } from "./catalogue.ts";
+import type { Options } from "./options.ts";
+import { Refusal } from "./reader.ts";
+import { groups, initialValue, isForever, Splitter, type Step } from "./steps.ts";
+import { type Algorithm, allStatements, type Procedure, type Process, type Statement, type Variable } from "./tree.ts";
+import { writeFairness } from "./write-fairness.ts";
+import { bullets, type StepContext, inParentheses, inStep, wrapped, writeStep } from "./write-step.ts";
+
+/** What the form of a whole algorithm decides about its translation. */
+export interface Form {
+  /** Without `pc`, each process is one step that repeats forever. */
+  readonly withPc: boolean;
+  /** Whether all processes can come to an end, after which the algorithm does nothing forever. */
+  readonly ends: boolean;
+}
+
+/** Macros count as they are written, used or not. */
+export function formOf(written: Algorithm, labelled: Algorithm): Form {
+  const { procedures, processes, body } = labelled;
+  const bodies = processes?.map((process) => process.body) ?? [body];
+  const all = [...written.macros, ...procedures, ...(processes ?? []), { body }].flatMap((p) => allStatements(p.body));
+  const jumps = all.flatMap((statement) => {
+    const jump = statement.kind === "call" ? statement.after : statement;
+    return jump.kind === "goto" ? [jump.target.text] : [];
+  });
+  const forever = bodies.map((list) => list.length === 1 && isForever(list[0]));
+  const withPc =
+    procedures.length > 0 ||
+    jumps.length > 0 ||
+    all.some(({ label }) => label !== null && label.fairness !== "") ||
+    forever.includes(false) ||
+    bodies.some((list) => allStatements(list).filter(({ label }) => label !== null).length > 1);
+  return { withPc, ends: jumps.includes("Done") || !forever.includes(true) };
+}
+
+/** The translation of an algorithm without macros, with all labels, and with one name for one thing. */
+export function writeAlgorithm(algorithm: Algorithm, form: Form, options: Options): Block {
+  return new Writer(algorithm, form, options).write();
+}
+
+/** One definition after the other, with an empty line between them. */
+class Writer {
+  readonly #algorithm: Algorithm;
+  readonly #form: Form;
+  readonly #options: Options;
+  readonly #at = noSpan; // of what no part of the algorithm says
+  readonly #shared: readonly Token[];
+  readonly #ofProcesses: readonly Token[];
+  readonly #local: ReadonlySet<string>;
+
+  constructor(algorithm: Algorithm, form: Form, options: Options) {
+    const { procedures, processes, variables } = algorithm;
+    this.#algorithm = algorithm;
+    this.#form = form;
+    this.#options = options;
+    const own = (name: string): readonly Token[] => word(name, this.#at);
+    this.#shared = [
+      ...(form.withPc ? own("pc") : []),
+      ...variables.map(({ name }) => name),
+      ...(procedures.length > 0 ? own("stack") : []),
+    ];
+    const ofProcedures = procedures.flatMap((p) => [...p.parameters, ...p.variables].map(({ name }) => name));
+    const inSets = (processes ?? []).filter(({ relation }) => relation === "\\in");
+    this.#ofProcesses = [
+      ...ofProcedures,
+      ...(processes ?? []).flatMap((process) => process.variables.map(({ name }) => name)),
+    ];
+    this.#local = new Set(
+      [...ofProcedures, ...inSets.flatMap((process) => process.variables.map(({ name }) => name))].map((t) => t.text),
+    );
+  }
+
+  write(): Block {
+    const { processes, procedures, body } = this.#algorithm;
+    const { withPc, ends } = this.#form;
+    const definitions = [
+      this.#declarations(),
+      ...(processes === null ? [] : [this.#define("ProcSet", this.#processSet(processes))]),
+      this.#define("Init", this.#init()),
+      ...procedures.flatMap((procedure) => this.#procedure(procedure)),
+      ...(processes ?? []).flatMap((process) => this.#process(process)),
+      ...this.#steps(body, "Done", null, this.#context(null), "Next"),
+      ...(ends && this.#options.stutterWhenDone ? [this.#terminating()] : []),
+      ...(withPc || processes !== null ? [this.#next()] : []),
+      this.#define("Spec", writeFairness(this.#algorithm, this.#options)),
+      ...(ends && withPc ? [this.#define("Termination", this.#text(`<>(${this.#allDone()})`))] : []),
+    ];
+    return below(...definitions.flatMap((one, i) => (i === 0 ? [one] : [this.#text(""), one])));
+  }
+
+  #text(text: string): Block {
+    return word(text, this.#at);
+  }
+
+  #define(name: string, body: Block, span = this.#at): Block {
+    return spaced(word(name, span), word("==", span), body);
+  }
+
+  #context(self: Block | null): StepContext {
+    const variables = [...this.#shared, ...this.#ofProcesses].map(({ text }) => text);
+    return { variables, local: this.#local, self };
+  }
+
+  #declarations(): Block {
+    const { definitions, procedures, processes, variables } = this.#algorithm;
+    const all = [...this.#shared, ...this.#ofProcesses];
+    if (all.length === 0) throw new Refusal(plusCalDiagnostic("E157", undefined, this.#algorithm.name.span));
+    const spans = new Map(all.map(({ text, span }) => [text, span]));
+    const names = (tokens: readonly Token[], width: number): Block =>
+      wrapped(
+        tokens.map(({ text }) => text),
+        width,
+        (name) => spans.get(name) ?? this.#at,
+      );
+    const declare = (tokens: readonly Token[]): readonly Block[] =>
+      tokens.length === 0
+        ? []
+        : [spaced(this.#text(tokens.length === 1 ? "VARIABLE" : "VARIABLES"), names(tokens, 66))];
+    const valueless = [
+      ...variables,
+      ...procedures.flatMap((p) => [...p.parameters, ...p.variables]),
+      ...(processes ?? []).flatMap((p) => p.variables),
+    ].some(({ value }) => value === null);
+    return below(
+      ...(valueless ? [this.#text("CONSTANT defaultInitValue")] : []),
+      ...(definitions.length === 0
+        ? declare(all)
+        : [
+            ...declare(this.#shared),
+            this.#text(""),
+            this.#text("(* define statement *)"),
+            definitions,
+            this.#text(""),
+            ...declare(this.#ofProcesses),
+          ]),
+      this.#text(""),
+      spaced(this.#text("vars == <<"), names(all, 64), this.#text(">>")),
+    );
+  }
+
+  #processSet(processes: readonly Process[]): Block {
+    const sets = processes.map(({ relation, id }) =>
+      relation === "=" ? beside(this.#text("{"), id, this.#text("}")) : beside(this.#text("("), id, this.#text(")")),
+    );
+    return sets.reduce((all, one) => spaced(all, this.#text("\\cup"), one));
+  }
+
+  #init(): Block {
+    const { variables, procedures, processes, body } = this.#algorithm;
+    const rows: Block[] = [];
+    const add = (title: string, conjuncts: readonly Block[]): void => {
+      if (conjuncts.length > 0) rows.push(this.#text(`(* ${title} *)`), bullets("/\\", conjuncts, this.#at));
+    };
+    const plain = (variable: Variable): Block =>
+      spaced([first(variable)], this.#text(variable.relation), inParentheses(initialValue(variable)));
+    add("Global variables", variables.map(plain));
+    for (const { name, parameters, variables: own } of procedures)
+      add(
+        `Procedure ${name.text}`,
+        [...parameters, ...own].map((variable) =>
+          processes === null ? plain(variable) : this.#function(variable, this.#text("ProcSet")),
+        ),
+      );
+    for (const process of processes ?? [])
+      add(
+        `Process ${process.name.text}`,
+        process.variables.map((variable) =>
+          process.relation === "=" ? plain(variable) : this.#function(variable, process.id),
+        ),
+      );
+    const each = (value: string): string => (processes === null ? value : `[self \\in ProcSet |-> ${value}]`);
+    if (procedures.length > 0) rows.push(this.#text(`/\\ stack = ${each("<< >>")}`));
+    if (!this.#form.withPc) return below(...rows);
+    const start = (list: readonly Statement[]): string => `"${list[0]?.label?.name ?? "Done"}"`;
+    if (processes === null) return below(...rows, this.#text(`/\\ pc = ${start(body)}`));
+    if (processes.length === 1) return below(...rows, this.#text(`/\\ pc = ${each(start(processes[0].body))}`));
+    const cases = processes.map(({ relation, id, body: own }, i) =>
+      spaced(this.#text(`${i === 0 ? "CASE" : "  []"} self ${relation}`), id, this.#text(`-> ${start(own)}`)),
+    );
+    return below(...rows, beside(this.#text("/\\ pc = [self \\in ProcSet |-> "), below(...cases), this.#text("]")));
+  }
+
+  /** The first values of a variable that each process of a set has for itself. */
+  #function(variable: Variable, set: Block): Block {
+    const { relation } = variable;
+    const one =
+      relation === "=" ? this.#text("self") : beside(this.#text("CHOOSE self \\in "), set, this.#text(" : TRUE"));
+    const value = inStep(initialValue(variable), new Set(), this.#context(one));
+    const name = [first(variable)];
+    return relation === "="
+      ? beside(spaced(name, this.#text("= [self \\in"), set, this.#text("|->"), value), this.#text("]"))
+      : beside(
+          spaced(name, this.#text("\\in"), beside(this.#text("["), set), this.#text("->"), value),
+          this.#text("]"),
+        );
+  }
+
+  /** The definitions of the steps of a body; `alone` names the only one of an algorithm without `pc`. */
+  #steps(
+    body: readonly Statement[],
+    next: string,
+    caller: Procedure | null,
+    context: StepContext,
+    alone: string,
+  ): readonly Block[] {
+    const { withPc } = this.#form;
+    const parameter =
+      context.self !== null && context.self.length === 1 && context.self[0].text === "self" ? "(self)" : "";
+    return this.#split(body, next, caller).map((step) =>
+      this.#define(`${withPc ? step.label.name : alone}${parameter}`, writeStep(step, context), step.span),
+    );
+  }
+
+  #split(body: readonly Statement[], next: string, caller: Procedure | null): readonly Step[] {
+    return new Splitter(this.#algorithm.procedures, this.#form.withPc, caller).steps(groups(body).tail, next);
+  }
+
+  #procedure(procedure: Procedure): readonly Block[] {
+    const { name, body } = procedure;
+    const self = this.#algorithm.processes === null ? null : this.#text("self");
+    const steps = this.#steps(body, "Error", procedure, this.#context(self), "");
+    return [...steps, this.#oneOf(name, this.#split(body, "Error", procedure), self === null ? "" : "(self)")];
+  }
+
+  #process({ name, relation, id, body }: Process): readonly Block[] {
+    const self = relation === "=" ? id : this.#text("self");
+    const steps = this.#steps(body, "Done", null, this.#context(self), name.text);
+    const parameter = relation === "=" ? "" : "(self)";
+    return this.#form.withPc ? [...steps, this.#oneOf(name, this.#split(body, "Done", null), parameter)] : steps;
+  }
+
+  #oneOf(name: Token, steps: readonly Step[], parameter: string): Block {
+    const actions = steps.map(({ label }) => beside(word(label.name, label.span), this.#text(parameter)));
+    return this.#define(`${name.text}${parameter}`, this.#disjunction(actions), name.span);
+  }
+
+  /** In rows of about 60 columns that do not begin in the column of the first, so that this is not a list with bullets. */
+  #disjunction(actions: readonly Block[]): Block {
+    const rows: Block[] = [];
+    for (const action of actions) {
+      const row = rows[rows.length - 1] ?? [];
+      const width = [...row, ...action].reduce((sum, { text }) => sum + text.length, 0);
+      if (row.length > 0 && width < 60 && action.every(({ row }) => row === 0))
+        rows[rows.length - 1] = spaced(row, this.#or(), action);
+      else rows.push(row.length === 0 ? action : beside(this.#text("   "), spaced(this.#or(), action)));
+    }
+    return below(...rows);
+  }
+
+  #or(): Block {
+    return this.#text("\\/");
+  }
+
+  #allDone(): string {
+    return this.#algorithm.processes === null ? 'pc = "Done"' : '\\A self \\in ProcSet: pc[self] = "Done"';
+  }
+
+  #terminating(): Block {
+    const note = this.#text("(* Allow infinite stuttering to prevent deadlock on termination. *)");
+    const conjuncts = [this.#text(this.#allDone()), this.#text("UNCHANGED vars")];
+    const both =
+      this.#algorithm.processes === null
+        ? spaced(conjuncts[0], this.#text("/\\"), conjuncts[1])
+        : bullets("/\\", conjuncts, this.#at);
+    return below(note, this.#define("Terminating", both));
+  }
+
+  #next(): Block {
+    const { procedures, processes, body } = this.#algorithm;
+    const named = (names: readonly Token[], parameter = ""): readonly Block[] =>
+      names.map(({ text, span }) => beside(word(text, span), this.#text(parameter)));
+    const some = (set: Block, actions: readonly Block[]): Block =>
+      beside(this.#text("(\\E self \\in "), set, this.#text(": "), this.#disjunction(actions), this.#text(")"));
+    const names = procedures.map(({ name }) => name);
+    const steps = this.#split(body, "Done", null).map(({ label }) => word(label.name, label.span));
+    const all =
+      processes === null
+        ? [...named(names), ...steps]
+        : [
+            ...named(processes.filter(({ relation }) => relation === "=").map(({ name }) => name)),
+            ...(names.length === 0 ? [] : [some(this.#text("ProcSet"), named(names, "(self)"))]),
+            ...processes
+              .filter(({ relation }) => relation === "\\in")
+              .map(({ name, id }) => some(id, named([name], "(self)"))),
+          ];
+    const terminating = this.#form.ends && this.#options.stutterWhenDone ? [this.#text("Terminating")] : [];
+    return this.#define("Next", this.#disjunction([...all, ...terminating]));
+  }
+}
+
+function first({ name }: Variable): Token {
+  return { ...name, row: 0, column: 0 };
+}

@@ -1,0 +1,69 @@
+import { noSpan } from "../../base/span.ts";
+import { below, beside, type Block, spaced, word } from "./block.ts";
+import type { Options } from "./options.ts";
+import { type Algorithm, allStatements, type Procedure, type Process } from "./tree.ts";
+import { bullets } from "./write-step.ts";
+
+/** The formula `Spec`: Init, Next, and the fairness that the algorithm, its processes, labels and options ask for. */
+export function writeFairness(algorithm: Algorithm, options: Options): Block {
+  const { fair, fairBody, processes } = algorithm;
+  const text = (words: string): Block => word(words, noSpan);
+  const safety = text("Init /\\ [][Next]_vars");
+  const fairness = fairBody ? "weak" : options.fairness;
+  if (fairness === "none" && !(fair && processes === null)) return safety;
+  const whole = fair || fairness === "next" || (processes === null && fairness !== "");
+  const ofProcesses = (processes ?? []).flatMap((process) =>
+    process.fairness === "none" ? [] : [ofProcess(process, process.fairness, algorithm.procedures)],
+  );
+  const conjuncts = [safety, ...(whole ? [text("WF_vars(Next)")] : []), ...ofProcesses];
+  return conjuncts.length === 1 ? safety : bullets("/\\", conjuncts, noSpan);
+}
+
+/** Fairness of a process, and of the procedures that it may call. Labels with '-' are left out; those with '+' are strongly
+ *  fair. */
+function ofProcess(process: Process, strength: "weak" | "strong", procedures: readonly Procedure[]): Block {
+  const { relation, id } = process;
+  const text = (words: string): Block => word(words, noSpan);
+  const inSet = relation === "\\in";
+  const named = !inSet && id.some(({ row }) => row > 0); // as the standard translator does
+  const self = inSet || named ? text("self") : id;
+  const formulas = (part: Process | Procedure, parameter: Block): readonly Block[] => {
+    const labels = allStatements(part.body).flatMap(({ label }) => (label === null ? [] : [label]));
+    const without = labels.filter((label) => label.fairness === "-").map((label) => `"${label.name}"`);
+    const unfair =
+      without.length === 0
+        ? []
+        : beside(
+            text("(pc["),
+            self,
+            text(without.length === 1 ? `] # ${without[0]}) /\\ ` : `] \\notin {${without.join(", ")}}) /\\ `),
+          );
+    const action = beside(
+      text(strength === "weak" ? "WF_vars(" : "SF_vars("),
+      unfair,
+      text(part.name.text),
+      parameter,
+      text(")"),
+    );
+    const strong = strength === "weak" ? labels.filter((label) => label.fairness === "+") : [];
+    return [action, ...strong.map((label) => beside(text(`SF_vars(${label.name}`), parameter, text(")")))];
+  };
+  const called = calledBy(process, procedures);
+  const all = [
+    ...formulas(process, inSet ? text("(self)") : []),
+    ...called.flatMap((procedure) => formulas(procedure, beside(text("("), self, text(")")))),
+  ];
+  const row = all.reduce((before, one) => spaced(before, text("/\\"), one));
+  const width = [...(inSet ? id : []), ...row].reduce((sum, token) => sum + token.text.length, 0);
+  const body = width <= 60 ? row : bullets("/\\", all, noSpan);
+  if (named) return below(spaced(text("LET self =="), id), spaced(text("IN"), body));
+  return inSet ? spaced(text("\\A self \\in"), id, text(":"), body) : body;
+}
+
+/** The procedures that a process calls in its own text, and those that they call, and so on. */
+function calledBy({ calls }: Process, procedures: readonly Procedure[]): readonly Procedure[] {
+  const reached = new Set(calls);
+  for (const name of reached)
+    for (const next of procedures.find((procedure) => procedure.name.text === name)?.calls ?? []) reached.add(next);
+  return [...reached].flatMap((name) => procedures.filter((procedure) => procedure.name.text === name));
+}

@@ -1,0 +1,213 @@
+import { invariant } from "../../base/invariant.ts";
+import { noSpan, type Span } from "../../base/span.ts";
+import { below, beside, type Block, isField, rewrite, spaced, type Token, word } from "./block.ts";
+import { plusCalDiagnostic } from "./catalogue.ts";
+import { Refusal } from "./reader.ts";
+import type { Step } from "./steps.ts";
+import type { Assignment, Statement } from "./tree.ts";
+
+/** What the statements of one process or procedure mean in TLA+. */
+export interface StepContext {
+  /** All variables, in the order of their declaration. */
+  readonly variables: readonly string[];
+  /** Those that are functions of the process. */
+  readonly local: ReadonlySet<string>;
+  /** The process that takes the step, as an expression; null for an algorithm without processes. */
+  readonly self: Block | null;
+}
+
+/** Variables that the step has assigned so far, so that what follows reads their primes. */
+type Assigned = ReadonlySet<string>;
+
+interface Written {
+  readonly conjuncts: readonly Block[];
+  readonly assigned: Assigned;
+}
+
+/** The action of a step: a list of conjuncts.
+ *  Throws a `Refusal` for a variable that is assigned twice (E154). */
+export function writeStep({ statements, span }: Step, context: StepContext): Block {
+  const { conjuncts, assigned } = writeList(statements, new Set(), context);
+  const rest = unchanged(context.variables.filter((name) => !assigned.has(name)));
+  return conjunction([...conjuncts, ...rest], span);
+}
+
+/** A single conjunct has no bullet. */
+function conjunction(conjuncts: readonly Block[], span: Span): Block {
+  return conjuncts.length === 1 ? conjuncts[0] : bullets("/\\", conjuncts, span);
+}
+
+export function bullets(symbol: string, items: readonly Block[], span: Span): Block {
+  return below(...items.map((item) => spaced(word(symbol, item[0].span === noSpan ? span : item[0].span), item)));
+}
+
+function writeList(statements: readonly Statement[], before: Assigned, context: StepContext): Written {
+  let assigned = before;
+  const conjuncts = statements.map((statement) => {
+    const [conjunct, after] = write(statement, assigned, context);
+    assigned = after;
+    return conjunct;
+  });
+  // a procedure without variables that calls itself at its end assigns nothing but pc
+  return { conjuncts: conjuncts.filter((conjunct) => conjunct.length > 0), assigned };
+}
+
+function write(statement: Statement, before: Assigned, context: StepContext): readonly [Block, Assigned] {
+  const { span } = statement;
+  const here = (expression: Block): Block => inStep(expression, before, context);
+  const sign = (text: string): Block => word(text, statement.at.span);
+  switch (statement.kind) {
+    case "assign":
+      return writeAssignments(statement.assignments, before, context, span);
+    case "await":
+      return [here(statement.value), before];
+    case "skip":
+      return [sign("TRUE"), before];
+    case "print":
+      return [beside(sign("PrintT("), here(statement.value), sign(")")), before];
+    case "assert":
+      return [
+        beside(sign("Assert("), here(statement.value), sign(`, "Failure of assertion at ${placeOf(statement)}.")`)),
+        before,
+      ];
+    case "with": {
+      const { conjuncts, assigned } = writeList(statement.body, before, context);
+      const [first, last] = statement.relation === "=" ? ["LET", " IN"] : ["\\E", ":"];
+      const relation = sign(statement.relation === "=" ? "==" : "\\in");
+      const head = beside(spaced(sign(first), sign(statement.variable), relation, here(statement.value)), sign(last));
+      return [below(head, beside(sign("  "), conjunction(conjuncts, span))), assigned];
+    }
+    case "if":
+    case "either":
+      return writeBranches(statement, before, context);
+    default:
+      invariant(false, "a step has no jumps, loops and calls", span);
+  }
+}
+
+/** Each branch leaves unchanged what others assign. */
+function writeBranches(
+  statement: Extract<Statement, { kind: "if" | "either" }>,
+  before: Assigned,
+  context: StepContext,
+): readonly [Block, Assigned] {
+  const { span } = statement.at;
+  const parts = statement.kind === "if" ? [statement.then, statement.else] : statement.branches;
+  const branches = parts.map((part) => writeList(part, before, context));
+  const assigned = new Set(branches.flatMap((branch) => [...branch.assigned]));
+  const whole = branches.map((branch) => {
+    const conjuncts = branch.conjuncts.length === 0 ? [word("TRUE", span)] : branch.conjuncts;
+    const kept = context.variables.filter((name) => assigned.has(name) && !branch.assigned.has(name));
+    return bullets("/\\", [...conjuncts, ...unchanged(kept)], span);
+  });
+  if (statement.kind === "either") return [bullets("\\/", whole, span), assigned];
+  const test = inStep(statement.test, before, context);
+  const sign = (text: string): Block => word(text, span);
+  const arms = below(spaced(sign("THEN"), whole[0]), spaced(sign("ELSE"), whole[1]));
+  return [below(spaced(sign("IF"), test), beside(sign("   "), arms)), assigned];
+}
+
+/** `x' = x`, `UNCHANGED name`, `UNCHANGED << a, b >>`, or nothing. */
+function unchanged(names: readonly string[], span = noSpan): readonly Block[] {
+  const [name] = names;
+  if (names.length > 1)
+    return [spaced(word("UNCHANGED", span), word("<<", span), wrapped(names, 50, span), word(">>", span))];
+  if (name === undefined) return [];
+  return [word(name.length > 5 ? `UNCHANGED ${name}` : `${name}' = ${name}`, span)];
+}
+
+/** Names with commas between them, in rows of about `width` columns. */
+export function wrapped(names: readonly string[], width: number, span: Span | ((name: string) => Span)): Block {
+  const rows: Block[][] = [[]];
+  let used = 0;
+  names.forEach((name, i) => {
+    if (used > 0 && used + name.length > width) {
+      rows.push([]);
+      used = 0;
+    }
+    used += name.length + 2;
+    const at = typeof span === "function" ? span(name) : span;
+    rows[rows.length - 1].push(i < names.length - 1 ? beside(word(name, at), word(",", at)) : word(name, at));
+  });
+  return below(...rows.map((row) => spaced(...row)));
+}
+
+/** An expression of the algorithm as it reads in a step: variables with primes once they are assigned, and those of a
+ *  process with its name. */
+export function inStep(expression: Block, assigned: Assigned, { local, self }: StepContext): Block {
+  return rewrite(expression, (token, i) => {
+    const own = token.kind === "own";
+    if (!own && (token.kind !== "word" || isField(expression, i))) return null;
+    const prime = !own && assigned.has(token.text);
+    const index = self !== null && (own || local.has(token.text)) ? indexed(self, token.span) : [];
+    if (!prime && index.length === 0) return null;
+    return beside(word(token.text, token.span, "word"), prime ? word("'", token.span) : [], index);
+  });
+}
+
+function indexed(index: Block, span: Span): Block {
+  return beside(
+    word("[", span),
+    index.map((token): Token => ({ ...token, span })),
+    word("]", span),
+  );
+}
+
+/** Assignments that happen at once: their right sides read the values from before all of them. */
+function writeAssignments(
+  assignments: readonly Assignment[],
+  before: Assigned,
+  context: StepContext,
+  span: Span,
+): readonly [Block, Assigned] {
+  const byName = new Map<string, Assignment[]>();
+  for (const one of sortedByName(assignments))
+    byName.set(one.variable.text, [...(byName.get(one.variable.text) ?? []), one]);
+  const conjuncts = [...byName].map(([name, parts]) => {
+    if (before.has(name) || (parts.length > 1 && parts.some(({ part }) => part.length === 0)))
+      throw new Refusal(plusCalDiagnostic("E154", { name }, parts[parts.length - 1].variable.span));
+    return writeAssignment(parts, before, context);
+  });
+  return [conjunction(conjuncts, span), new Set([...before, ...byName.keys()])];
+}
+
+export function sortedByName(assignments: readonly Assignment[]): readonly Assignment[] {
+  const name = (one: Assignment): string => one.variable.text;
+  return [...assignments].sort((a, b) => (name(a) < name(b) ? -1 : name(a) > name(b) ? 1 : 0));
+}
+
+/** `x' = e`, or `x' = [x EXCEPT ![i] = e, ![j] = f]`. */
+function writeAssignment(parts: readonly Assignment[], before: Assigned, context: StepContext): Block {
+  const { text: name, span } = parts[0].variable;
+  const sign = (text: string): Block => word(text, span);
+  const { self, local } = context;
+  const index = self !== null && (local.has(name) || name === "pc" || name === "stack") ? indexed(self, span) : [];
+  const value = (one: Assignment): Block => inStep(one.value, before, context);
+  if (index.length === 0 && parts[0].part.length === 0)
+    return spaced(sign(`${name}'`), sign("="), inParentheses(value(parts[0])));
+  const updates = parts.map((one, i) => {
+    const path = beside(sign("!"), index, inStep(one.part, before, context));
+    return beside(spaced(path, sign("="), value(one)), sign(i < parts.length - 1 ? "," : "]"));
+  });
+  return spaced(sign(`${name}' = [${name} EXCEPT`), below(...updates));
+}
+
+/** The expression in parentheses if it has an operator outside of all brackets that may bind weaker than '='. */
+export function inParentheses(expression: Block): Block {
+  let depth = 0;
+  const weak = expression.some(({ kind, text }) => {
+    if (kind === "string") return false;
+    if (/^(?:[([{⟨]|<<)$/.test(text)) depth += 1;
+    else if (/^(?:[)\]}⟩]_?|>>_?)$/.test(text)) depth -= 1;
+    else if (depth === 0) return /[=#<>]|\|-|-\||\/\\|\\[^oX]/.test(text) || /[^\u0000-\u007f]/.test(text);
+    return false;
+  });
+  const { span } = expression[0];
+  return weak ? beside(word("(", span), expression, word(")", span)) : expression;
+}
+
+/** Where the statement is, in the words of the translator; the message of an assertion has it. */
+function placeOf({ at, calledAt }: Statement): string {
+  const place = ({ row, column }: Token): string => `line ${row + 1}, column ${column + 1}`;
+  return calledAt === null ? place(at) : `${place(at)} of macro called at ${place(calledAt)}`;
+}

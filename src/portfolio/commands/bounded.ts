@@ -1,0 +1,168 @@
+import type { Checked, Details } from "../../answer/index.ts";
+import { historyVariable } from "../../frontend/config/trace-invariants.ts";
+import type { Diagnostic } from "../../core/diagnostic/index.ts";
+import { checkBounded } from "../../engines/bmc/check-bounded.ts";
+import type { CheckOptions, CheckReport } from "../../eval/verdict/report.ts";
+import { isCounterexample } from "../../eval/verdict/verdict.ts";
+import { withoutChecks } from "../../core/ir/checks-of.ts";
+import type { Problem } from "../../core/ir/ir.ts";
+import { type Model, type Posed, pose, resolve } from "../../frontend/model/index.ts";
+import type { Trace } from "../../core/trace/index.ts";
+import { unusableSolver } from "../run/catalogue.ts";
+import { checked } from "../run/checked.ts";
+import { explainVerdict } from "./explain-verdict.ts";
+import { judge, refusalsOf } from "../run/judge.ts";
+import { begin, defaultLength, type ProfileOptions, type Run, type RunOptions } from "../run/options.ts";
+import { refused } from "../run/refused.ts";
+import { withinRanges } from "./within-ranges.ts";
+
+/** How a model is searched up to a bound. */
+export interface SearchOptions extends RunOptions {
+  /** Greatest number of steps; 0 checks the initial states only. Default 10. */
+  readonly length?: number;
+  /** Counterexamples to look for, each different from the others. Default 1. */
+  readonly maxErrors?: number;
+  /** Counterexamples are different when this expression is, by name or as text, in some state. Default: the VIEW of the
+   *  configuration, else the whole state. */
+  readonly view?: string;
+  /** One of `solverNames`. Default "auto": the embedded ones. */
+  readonly solver?: string;
+  /** How integers become formulas: "auto", "mixed", "bits" or "integers". Default "auto". */
+  readonly encoding?: string;
+  /** Seed of everything random. Default 1. */
+  readonly seed?: number;
+}
+
+export interface BoundedOptions extends SearchOptions, ProfileOptions {
+  /** Look for signs that the check could not have found anything, and warn of them. Default true. */
+  readonly findVacuous?: boolean;
+  /** Other engines run beside this one, and one of them has the POSTCONDITION. Default false. */
+  readonly besideOthers?: boolean;
+  /** Explain the first counterexample, too. Default false. */
+  readonly explain?: boolean;
+  /** Takes the answer as it is before something that may take long and is only good to have; the run ends after so many
+   *  milliseconds more. */
+  readonly onDraft?: (answer: Checked, milliseconds: number) => void;
+}
+
+/** The engine of `check` that goes step by step: looks for a violation in all behaviours of up to `length` steps: an invariant or a property that fails, a deadlock, a
+ *  failing Assert, an expression without a value. A counterexample is a shortest one. */
+export async function bounded(given: Model, options: BoundedOptions = {}): Promise<Checked> {
+  const model = await withView(given, options);
+  const run = begin(options);
+  const posed = pose(model, { traceInvariants: true, generators: true, checks: ["_POSSIBLE"] });
+  const { problem } = posed;
+  if (problem === null) return refused("check", model, posed.diagnostics, run);
+  const report = await search(model, posed, problem, options, run);
+  if ("code" in report) return refused("check", model, [...posed.diagnostics, report], run);
+  const answer = checked("check", model, problem, report, posed.diagnostics, run);
+  return options.explain === true ? withExplanation(answer, problem, options, run) : answer;
+}
+
+/** The answer, with an explanation where it has a counterexample. */
+export async function withExplanation(
+  answer: Checked,
+  problem: Problem,
+  options: BoundedOptions,
+  run: Run,
+): Promise<Checked> {
+  const { verdict, details } = answer;
+  if (!isCounterexample(verdict)) return answer;
+  const explainedBy = (explanation: Details["explanation"]): Checked => ({
+    ...answer,
+    details: { ...details, explanation },
+  });
+  // A trace invariant is about a variable that the trace does not show.
+  if (verdict.trace.variables.length < problem.program.variables.length)
+    return explainedBy({ refused: "the model has invariants over all states so far" });
+  return explainVerdict(problem, verdict, answer.model, options, run, explainedBy);
+}
+
+/** The model, in which the `view` of the options can be resolved. The parser is loaded only for one. */
+export async function withView(model: Model, { view }: SearchOptions): Promise<Model> {
+  if (view === undefined) return model;
+  const { givenFor, including } = await import("../../frontend/model/read-model.ts");
+  return including(model, [givenFor("--view", [view])]);
+}
+
+/** Runs the engine and judges what it reports; E702, E703 for a wrong `view`, E705 where the chosen solver is not
+ *  installed. */
+export async function search(
+  model: Model,
+  posed: Posed,
+  problem: Problem,
+  options: BoundedOptions,
+  run: Run,
+): Promise<CheckReport | Diagnostic> {
+  const { solver = "auto", view } = options;
+  const viewed = model.lowered === null ? null : resolve(model.lowered, "view", view ?? null);
+  if (viewed !== null && viewed.diagnostics.length > 0) return viewed.diagnostics[0];
+  // With the history that trace invariants need as a variable no state comes twice, so no behaviour would repeat
+  // itself.
+  const remembers = problem.program.variables.some((v) => v.name === historyVariable);
+  try {
+    const report = await run.engine(problem.program, async (common) => {
+      const asked: CheckOptions = {
+        ...common,
+        length: options.length ?? defaultLength,
+        maxErrors: options.maxErrors ?? 1,
+        view: viewed?.expr ?? problem.view,
+        seed: options.seed ?? 1,
+        crossCheck: run.crossCheck,
+        findVacuous: options.findVacuous ?? true,
+        solver,
+        encoding: options.encoding ?? "auto",
+      };
+      const own = remembers ? { ...problem, liveness: [] } : problem;
+      const chosen = await withinRanges(own, posed, asked, run.reporter);
+      const onFound = (partial: CheckReport): void =>
+        options.onDraft?.(
+          checked("check", model, problem, withoutHistory(partial), posed.diagnostics, run),
+          (run.left() ?? Infinity) * 1000,
+        );
+      const found = await checkBounded(
+        chosen.problem,
+        { ...asked, ...(asked.maxErrors > 1 ? { onFound } : {}), timeoutSeconds: run.left() },
+        run.reporter,
+      );
+      return posed.generated ? withException(found, chosen.isAll) : found;
+    });
+    return judge(
+      withoutHistory(report),
+      refusalsOf({
+        ...withoutChecks(problem, "possible"),
+        ...(remembers ? {} : { liveness: [] }),
+        ...(options.besideOthers === true ? { postcondition: null } : {}),
+      }),
+    );
+  } catch (error) {
+    return unusableSolver(solver, error);
+  }
+}
+
+/** What holds is said of the values of Gen that were chosen from. */
+function withException(report: CheckReport, hasAllIntegers: boolean): CheckReport {
+  const except = hasAllIntegers
+    ? "values of Gen that are larger, or of another shape"
+    : "values of Gen that are larger, of another shape, or have integers that the spec does not write there";
+  return { ...report, verdicts: report.verdicts.map((v) => (v.kind === "holds" ? { ...v, except } : v)) };
+}
+
+/** The report without the variable that trace invariants add to the spec. */
+function withoutHistory(report: CheckReport): CheckReport {
+  return {
+    ...report,
+    verdicts: report.verdicts.map((verdict) =>
+      "trace" in verdict && verdict.trace !== null ? { ...verdict, trace: ownVariables(verdict.trace) } : verdict,
+    ),
+  };
+}
+
+function ownVariables(trace: Trace): Trace {
+  const own = (_: unknown, i: number): boolean => trace.variables[i] !== historyVariable;
+  return {
+    ...trace,
+    variables: trace.variables.filter(own),
+    states: trace.states.map((state) => ({ ...state, values: state.values.filter(own) })),
+  };
+}

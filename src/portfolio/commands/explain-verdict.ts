@@ -1,0 +1,44 @@
+import { tuning, workwatch } from "../../runtime/index.ts";
+import { isEncodingName } from "../../../encodings/index.ts";
+import type { Checked, Details } from "../../answer/index.ts";
+import { type ChoicesResult, explainCounterexample } from "../../analysis/explain/index.ts";
+import { choicesOf } from "../../analysis/explain/choices.ts";
+import type { Counterexample } from "../../eval/verdict/verdict.ts";
+import type { Problem } from "../../core/ir/ir.ts";
+import type { Model } from "../../frontend/model/index.ts";
+import { isSolverName, SolverUnavailable } from "../../solver/index.ts";
+import { timeLimitOf } from "../../solver/solver.ts";
+import type { BoundedOptions } from "./bounded.ts";
+import type { Run } from "../run/options.ts";
+
+/** The answer with an explanation of its counterexample. The choices that force it may take long to find, so
+ *  `options.onDraft` is told the rest before. */
+export async function explainVerdict(
+  problem: Problem,
+  verdict: Counterexample,
+  model: Model,
+  options: BoundedOptions & { readonly trace?: string },
+  run: Run,
+  answer: (explanation: NonNullable<Details["explanation"]>) => Checked,
+): Promise<Checked> {
+  const explained = explainCounterexample(problem, verdict, model.sources);
+  const from = options.trace === undefined ? { length: options.length ?? 10 } : { trace: options.trace };
+  const unknown = (reason: string): Checked => answer({ explained, choices: { kind: "unknown", reason }, from });
+  if (explained.why.kind === "fair") return unknown("they are not looked for where a whole behaviour is wrong");
+  options.onDraft?.(unknown("there was not enough time"), (run.left() ?? Infinity) * 1000);
+  const worked = workwatch();
+  const budget = run.left() === null ? tuning.budgets.choices : Infinity;
+  const { solver = "auto", encoding = "mixed" } = options;
+  let choices: ChoicesResult;
+  try {
+    choices = await choicesOf(problem, verdict, explained.flow, {
+      solver: isSolverName(solver) ? solver : "auto",
+      encoding: isEncodingName(encoding) ? encoding : "mixed",
+      limits: () => ({ ...timeLimitOf(run), workSeconds: budget - worked(), signal: run.signal }),
+    });
+  } catch (error) {
+    if (error instanceof SolverUnavailable) return unknown(error.message);
+    throw error;
+  }
+  return answer({ explained, choices, from });
+}

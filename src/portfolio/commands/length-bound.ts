@@ -1,0 +1,86 @@
+import { type Checked, headline } from "../../answer/index.ts";
+import { allUnchecked } from "../../answer/obligation.ts";
+import { noSpan } from "../../base/span.ts";
+import { type Counterexample, isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
+import { isUnlistable } from "../../eval/explicit/index.ts";
+import { runDiagnostic } from "../run/catalogue.ts";
+import type { EngineOptions } from "./engines.ts";
+import { requireObligations } from "../obligations/require-obligations.ts";
+import { begin } from "../run/options.ts";
+
+type Ask = (options: EngineOptions) => Promise<Checked>;
+
+/** Runs an engine so that its verdict is about behaviours of up to `options.bound` steps. `limited` stops at the bound.
+ *  `unlimited` runs first if the engine `looksBeyond`, since it may find a complete answer. A longer violation says
+ *  nothing about the bound: it goes to `details.beyond`, and `limited` decides. */
+export async function withinBound(options: EngineOptions, unlimited: Ask, limited: Ask): Promise<Checked> {
+  const { bound, looksBeyond = false } = options;
+  if (bound === undefined) return unlimited(options);
+  // a graph of limited depth can still have a longer lasso
+  const withoutLongLasso = (answer: Checked): Checked =>
+    answer.verdict.kind === "violated" ? setAside(answer, bound) : answer;
+  if (!looksBeyond) return withoutLongLasso(await limited(options));
+  const run = begin(options);
+  const passed: Checked[] = [];
+  const onBound = (answer: Checked): void => {
+    passed.push(run.isPartial ? answer : requireObligations(answer));
+    options.onBound?.(answer);
+  };
+  const found = await unlimited({ ...options, onBound });
+  const aside = setAside(found, bound);
+  if (aside === found) return found.verdict.kind === "unknown" ? (passed.at(0) ?? found) : found;
+  options.onBound?.(aside);
+  const again = { ...options, timeoutSeconds: run.left() ?? undefined, onNote: undefined };
+  const decided = passed.at(0) ?? withoutLongLasso(await limited(again));
+  return { ...decided, details: { ...decided.details, ...aside.details } };
+}
+
+/** The least bound with which the bounded search is sure to find this error. It does not expand the states at the bound,
+ *  so a deadlock or a failure in Next takes one step more than its trace, as does the step that closes a loop. */
+function boundFor(verdict: Counterexample): number {
+  const steps = verdict.trace.states.length - 1;
+  if (verdict.kind !== "violated") return steps + 1;
+  return (verdict.trace.loop ?? steps) === steps ? steps : steps + 1;
+}
+
+/** Turns an error that may lie beyond the bound into `unknown`; returns any other answer itself. */
+function setAside(answer: Checked, bound: number): Checked {
+  const { verdict, obligations = [] } = answer;
+  if (!isCounterexample(verdict) || boundFor(verdict) <= bound) return answer;
+  const detail = "the search stopped at an error beyond the bound";
+  const isOwnLimit = verdict.kind === "evaluation-error" && isUnlistable(verdict.diagnostic);
+  return {
+    ...answer,
+    verdict: { kind: "unknown", depth: -1, reason: "incomplete", detail },
+    others: [],
+    depth: -1,
+    obligations: allUnchecked(obligations, detail),
+    details: isOwnLimit ? {} : { beyond: verdict },
+  };
+}
+
+/** The final answer of a run with a bound. A success is `holds` whichever engine was first: complete, or at exactly the
+ *  bound. A longer violation becomes W731. */
+export function reportBound(answer: Checked, bound: number | undefined): Checked {
+  if (bound === undefined) return answer;
+  const { verdict } = answer;
+  const { beyond, ...details } = answer.details;
+  if (isCounterexample(verdict)) return { ...answer, details };
+  if (verdict.kind === "proved" && beyond === undefined) {
+    const { temporal, within } = verdict;
+    const holds: Verdict = { kind: "holds", depth: bound, complete: true, isProved: true, temporal, within };
+    return { ...answer, verdict: holds, others: [verdict, ...answer.others], depth: bound };
+  }
+  const isBounded = verdict.kind === "holds" && !verdict.complete && verdict.sampled === undefined;
+  const atBound = isBounded && verdict.depth >= bound ? cutAt(answer, verdict, bound) : answer;
+  if (beyond === undefined) return atBound;
+  const warning = runDiagnostic("W731", { bound, error: headline(beyond).replace(/\.$/, "") }, noSpan);
+  return { ...atBound, warnings: [...answer.warnings, warning] };
+}
+
+function cutAt(answer: Checked, verdict: Extract<Verdict, { kind: "holds" }>, depth: number): Checked {
+  const obligations = answer.obligations?.map((one) =>
+    one.result.status === "holds" && one.result.depth > depth ? { ...one, result: { ...one.result, depth } } : one,
+  );
+  return { ...answer, verdict: { ...verdict, depth }, depth, obligations };
+}

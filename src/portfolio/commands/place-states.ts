@@ -1,0 +1,65 @@
+import type { GraphEdge, GraphPlaces, StateGraph } from "../../answer/index.ts";
+import { shorten } from "../../core/trace/index.ts";
+
+/** States and steps that a person can still look at. */
+const mostStates = 100;
+const mostEdges = 400;
+
+const mostLines = 8;
+const mostCharacters = 34;
+
+/** Where the states of a small graph are drawn, layer by layer; undefined for one that nobody could read. Units: pixels,
+ *  for a font of 12. */
+export async function placeStates({ states, edges }: StateGraph): Promise<GraphPlaces | undefined> {
+  if (states.states.length > mostStates || edges.length > mostEdges) return undefined;
+  const { graphlib, layout } = await import("@dagrejs/dagre");
+  const graph = new graphlib.Graph();
+  graph.setGraph({ nodesep: 24, ranksep: 48, marginx: 16, marginy: 16 });
+  graph.setDefaultEdgeLabel(() => ({}));
+  const texts = states.states.map(({ values }, i) =>
+    values.length > mostLines
+      ? [String(i + 1)]
+      : values.map((value, v) => `${states.variables[v]} = ${shorten(value, mostCharacters)}`),
+  );
+  texts.forEach((lines, i) => {
+    const width = 16 + 7.3 * Math.max(...lines.map((line) => line.length));
+    graph.setNode(String(i), { width, height: 12 + 16 * lines.length });
+  });
+  const lines = joined(edges);
+  for (const { from, to, label } of lines)
+    graph.setEdge(String(from), String(to), { width: 6.6 * label.length, height: 14, labelpos: "c" });
+  layout(graph);
+  const { width = 0, height = 0 } = graph.graph();
+  return {
+    width,
+    height,
+    states: texts.map((lines, i) => ({ ...rectangle(graph.node(String(i))), lines })),
+    edges: lines.map((edge) => {
+      const { points, x = 0, y = 0 } = graph.edge(String(edge.from), String(edge.to));
+      return {
+        ...edge,
+        x,
+        y,
+        points: points.map((p: { x: number; y: number }) => [Math.round(p.x), Math.round(p.y)] as const),
+      };
+    }),
+  };
+}
+
+/** All steps from one state to another as one line. */
+function joined(edges: readonly GraphEdge[]): readonly GraphEdge[] {
+  const lines = new Map<string, GraphEdge>();
+  for (const edge of edges) {
+    const key = `${edge.from} ${edge.to}`;
+    const known = lines.get(key);
+    lines.set(key, known === undefined ? edge : { ...edge, label: `${known.label}, ${edge.label}` });
+  }
+  return [...lines.values()].map((edge) => ({ ...edge, label: cut(edge.label) }));
+}
+
+const cut = (label: string): string => (label.length <= mostCharacters ? label : `${label.slice(0, mostCharacters)}…`);
+
+/** The center and the size. */
+function rectangle({ x, y, width, height }: { x: number; y: number; width: number; height: number }) {
+  return { x: Math.round(x), y: Math.round(y), width: Math.round(width), height: Math.round(height) };
+}

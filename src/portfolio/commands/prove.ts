@@ -1,0 +1,88 @@
+import type { Checked } from "../../answer/index.ts";
+import type { Problem } from "../../core/ir/ir.ts";
+import { type Model, pose } from "../../frontend/model/index.ts";
+import { certificateText } from "../../certificate/validate/certificate-text.ts";
+import { theoremOfCertificate } from "../proof/theorem-of.ts";
+import { checked } from "../run/checked.ts";
+import { crossChecked } from "../proof/cross-checked.ts";
+import type { Certificate } from "../../certificate/invariant/certificate-module.ts";
+import type { ProveReport } from "../proof/prove-options.ts";
+import { judge, type Refusals, refusalsOf } from "../run/judge.ts";
+import { begin, type ProfileOptions, type RunOptions } from "../run/options.ts";
+import { withBehaviours, type WithBehaviours } from "../proof/prove-behaviours.ts";
+import { proveModel } from "../proof/prove-model.ts";
+import { refused } from "../run/refused.ts";
+import { workersFor } from "../run/workers.ts";
+import type { ProofEngineName } from "../../answer/engine-names.ts";
+
+export interface ProveOptions extends RunOptions, ProfileOptions {
+  /** Strategies to run in parallel. Default: all that apply. */
+  readonly strategies?: readonly ProofEngineName[];
+  /** How integers become formulas. Default "auto". */
+  readonly encoding?: string;
+  /** Seed of everything random. Default 1. */
+  readonly seed?: number;
+  /** Threads that look for a proof. Default: one at first, then one for each processor. */
+  readonly workers?: number;
+  /** Other engines run beside this one: one of them has the POSTCONDITION, and all answer the same question. Default
+   *  false. */
+  readonly besideOthers?: boolean;
+  /** Takes what is proved before each property of whole behaviours, for a run that is cut short there. It ends after so
+   *  many milliseconds more. */
+  readonly onDraft?: (answer: Checked, milliseconds: number) => void;
+}
+
+/** Proves that nothing bad can happen in any number of steps, or finds a counterexample. The inductive invariant is in
+ *  `details.certificate`; it counts only after its text was parsed again and validated. */
+export async function prove(model: Model, options: ProveOptions = {}): Promise<Checked> {
+  const run = begin(options);
+  const { problem: posed, diagnostics } = pose(model);
+  if (posed === null || model.lowered === null) return refused("prove", model, diagnostics, run);
+  const problem = options.besideOthers === true ? posed : asked(model, posed);
+  const workers = options.profile === true ? 1 : workersFor(options.workers);
+  const refusals = ({ verdicts }: ProveReport): Refusals => {
+    // without a proof, liveness was not checked
+    const liveness = verdicts[0].kind === "holds" ? problem.liveness : [];
+    const { postcondition } = options.besideOthers === true ? { postcondition: null } : problem;
+    return { ...refusalsOf({ ...problem, liveness, postcondition }), diagnostics: [] };
+  };
+  const answer = (whole: WithBehaviours, details: Checked["details"]): Checked =>
+    checked(
+      "prove",
+      model,
+      problem,
+      judge(crossChecked(problem, whole.report, run), refusals(whole.report)),
+      diagnostics,
+      run,
+      {
+        ...details,
+        ...(whole.certificates.length === 0 ? {} : { liveness: whole.certificates }),
+      },
+    );
+  const detailsOf = (certificate: Certificate): Checked["details"] => ({
+    certificate: { ...certificate, config: certificateText(certificate, problem, model).config },
+  });
+  const draft = (known: ProveReport): void => {
+    const { certificate } = known;
+    if (certificate !== null && problem.liveness.length > 0) return; // `withBehaviours` reports them
+    const whole = answer({ report: known, certificates: [] }, certificate === null ? {} : detailsOf(certificate));
+    options.onDraft?.(whole, (run.left() ?? Infinity) * 1000);
+  };
+  const report = await proveModel(model, problem, options, run, { workers, onKnown: draft });
+  const { certificate } = report;
+  if (certificate === null || !report.verdicts.some((v) => v.kind === "proved"))
+    return answer({ report, certificates: [] }, {});
+  const theorem = await theoremOfCertificate(certificate, problem, model, report);
+  const details = { ...detailsOf(certificate), ...(theorem === null ? {} : { theorem }) };
+  if (problem.liveness.length === 0) return answer({ report, certificates: [] }, details);
+  run.reporter.note("No error in any reachable state (proved without a bound).");
+  const whole = await withBehaviours(report, { model, problem, options, run, workers }, (known) =>
+    options.onDraft?.(answer(known, details), (run.left() ?? Infinity) * 1000),
+  );
+  return answer(whole, details);
+}
+
+/** Whoever names invariants asks about them, and not about how the behaviours of the configuration go on. */
+function asked({ request }: Model, problem: Problem): Problem {
+  return request.invariants === undefined || request.properties !== undefined ? problem : { ...problem, liveness: [] };
+}

@@ -1,0 +1,21 @@
+import type { Checked } from "../../answer/index.ts";
+import { unmet } from "../../answer/obligation.ts";
+import type { Verdict } from "../../eval/verdict/verdict.ts";
+
+/** The gate before exit code 0: a success with a required obligation that is not met becomes `unknown`, and says what is
+ *  known otherwise. Every final answer passes it; the answer of one engine among several does not. */
+export function requireObligations(answer: Checked): Checked {
+  const { verdict, others } = answer;
+  const names = [...new Set(unmet(answer.obligations).map(({ name }) => name))];
+  if (names.length === 0 || (verdict.kind !== "holds" && verdict.kind !== "proved")) return answer;
+  const unknown: Verdict = {
+    kind: "unknown",
+    depth: answer.depth,
+    reason: "incomplete",
+    detail: `${names.join(", ")} ${names.length === 1 ? "was" : "were"} not checked`,
+    otherwise: verdict.kind === "proved" || verdict.complete ? "no error" : "no error up to depth",
+    ...(verdict.within === undefined ? {} : { within: verdict.within }),
+    ...(verdict.kind === "holds" && verdict.sampled !== undefined ? { sampled: verdict.sampled } : {}),
+  };
+  return { ...answer, verdict: unknown, others: [verdict, ...others] };
+}

@@ -1,0 +1,34 @@
+import { freeSets } from "../../eval/first-order/free-sets.ts";
+import { assumptionsHold, sampleBehaviours, sampleOf, testClaim } from "../../certificate/cross-check/index.ts";
+import type { CheckReport } from "../../eval/verdict/report.ts";
+import type { Problem } from "../../core/ir/ir.ts";
+import { makeSet, modelValue } from "../../core/value/index.ts";
+import type { Run } from "../run/options.ts";
+
+/** Returns the report after its proof or complete search, if any, passed the cross-check on the configured model;
+ *  throws `Disagreement` otherwise. `claimed`: the same model with only the checks that the proof covers. */
+export function crossChecked<R extends CheckReport>(problem: Problem, report: R, run: Run, claimed = problem): R {
+  const proof = report.verdicts.find((v) => v.kind === "proved" || (v.kind === "holds" && v.complete));
+  if ((proof?.kind !== "proved" && proof?.kind !== "holds") || !run.crossCheck) return report;
+  const sample = sampleOf(problem);
+  testClaim(claimed, sample, { temporal: proof.temporal, untaken: report.untaken });
+  const larger = enlarged(claimed, proof.kind === "proved" ? (proof.anySize?.sets ?? []) : []);
+  if (larger !== null) testClaim(larger, sampleBehaviours(larger), {});
+  return { ...report, stats: { ...report.stats, crossCheckedStates: sample.states } };
+}
+
+/** The problem with one more element in each of these sets, to test a proof for any size. Null if there are none, or
+ *  if the assumptions are not known to allow that size. */
+function enlarged(problem: Problem, names: readonly string[]): Problem | null {
+  if (names.length === 0) return null;
+  const definitions = problem.program.definitions.slice();
+  for (const { name, definition, elements } of freeSets(problem.program)) {
+    if (!names.includes(name)) continue;
+    const added = `another ${name}`; // not an identifier, so no configuration has it
+    const value = makeSet([...elements, typeof elements[0] === "string" ? added : modelValue(added)]);
+    const { span } = definitions[definition].body;
+    definitions[definition] = { ...definitions[definition], body: { kind: "literal", value, span } };
+  }
+  const larger = { ...problem, program: { ...problem.program, definitions }, checkDeadlock: false };
+  return assumptionsHold(larger) ? larger : null;
+}

@@ -1,0 +1,17 @@
+import type { Certificate } from "../../certificate/invariant/certificate-module.ts";
+import { type Model, pose } from "../../frontend/model/index.ts";
+import { begin, type RunOptions } from "../run/options.ts";
+import { recheckInModel } from "../../certificate/validate/recheck-in-model.ts";
+import { sampleOf, testClaim } from "../../certificate/cross-check/index.ts";
+
+/** Whether the certificate of an earlier proof still proves the same model: its text is checked, and nothing is
+ *  searched for. False also where a limit comes first. */
+export async function proveAgain(model: Model, certificate: Certificate, options: RunOptions = {}): Promise<boolean> {
+  const run = begin(options);
+  const { problem } = pose(model);
+  if (problem === null) return false;
+  const limits = { crossCheck: run.crossCheck, signal: run.signal, timeoutSeconds: run.left() };
+  const { proved } = await recheckInModel(certificate, problem, model, limits, run.reporter);
+  if (proved && run.crossCheck) testClaim(problem, sampleOf(problem), {});
+  return proved;
+}

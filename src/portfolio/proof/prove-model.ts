@@ -1,0 +1,132 @@
+import type { ProveReport } from "./prove-options.ts";
+import { silentReporter } from "../../eval/verdict/report.ts";
+import type { Problem } from "../../core/ir/ir.ts";
+import type { Model } from "../../frontend/model/index.ts";
+import { certificateText } from "../../certificate/validate/certificate-text.ts";
+import type { Run } from "../run/options.ts";
+import type { ProveOptions } from "../commands/prove.ts";
+import { generalCertificate } from "./general-certificate.ts";
+import { proveWithGuards, quietly } from "./prove-one-way.ts";
+import { type ProvedSizes, provedSizes } from "./proved-sizes.ts";
+import { recheckInModel } from "../../certificate/validate/recheck-in-model.ts";
+import { proofEngineNames } from "../../answer/engine-names.ts";
+import { type ProofPortfolioOptions, runProofPortfolio } from "../proof-portfolio.ts";
+import { proofStrategies } from "../strategies.ts";
+import { budgetOf, tuning, workwatch } from "../../runtime/index.ts";
+import { largeConstants } from "./large-constants.ts";
+
+interface ProveModelOptions {
+  /** Threads that it may use. */
+  readonly workers: number;
+  /** The model stands in for a larger one, so only a proof for any size is of use. */
+  readonly isForAll?: boolean;
+  /** Called with the report of a complete search and with the first proof, before the search for a better answer. */
+  readonly onKnown?: (report: ProveReport) => void;
+}
+
+/** Runs the proof strategies on the model, and finds out for which other sizes of constants the proof holds. */
+export async function proveModel(
+  model: Model,
+  problem: Problem,
+  options: ProveOptions,
+  run: Run,
+  { workers, isForAll = false, onKnown }: ProveModelOptions,
+): Promise<ProveReport> {
+  const worked = workwatch();
+  const report = await runProofPortfolio({ model, problem, run }, { ...planOf(problem, options, workers), onKnown });
+  const hasSizes = report.verdicts.some((v) => v.kind === "proved" && v.anySize !== undefined);
+  if (options.besideOthers === true || hasSizes) return report; // `check` does not wait for other sizes
+  const { minGeneralizing, maxGeneralizing, generalizingSmaller } = tuning.prove;
+  const effort = Math.min(maxGeneralizing, Math.max(minGeneralizing, worked()));
+  const generalizing = workwatch();
+  return forAnySize(model, problem, report, run, effort, async () => {
+    if (options.profile === true || (generalizing() > 1.5 * effort && !isForAll)) return null;
+    const { signal } = budgetOf(run.signal, isForAll ? generalizingSmaller : effort);
+    return proveWithGuards(model, problem, options, { ...quietly(run, workers), signal });
+  });
+}
+
+/** The strategies that apply, with the threads of each. A second thread goes to the smaller model if there is one, and
+ *  otherwise to IC3; a third to the guards. */
+function planOf(problem: Problem, options: ProveOptions, workers: number): ProofPortfolioOptions {
+  const { encoding, seed, crossCheck, besideOthers, profile = false } = options;
+  const hasSmaller = !profile && largeConstants(problem.program).length > 0;
+  const names = options.strategies ?? proofEngineNames.filter((name) => name !== "smaller" || hasSmaller);
+  const apart = names.includes("smaller") ? Math.floor(workers / 2) : names.includes("guards") && workers > 2 ? 1 : 0;
+  const inWorker = apart === 0 ? undefined : names.includes("smaller") ? "smaller" : "guards";
+  const threadsOf = (name: string): number => (name === inWorker ? apart : name === "ic3" ? workers - apart : 1);
+  const requests = proofStrategies
+    .filter(({ name }) => names.includes(name))
+    .map((strategy) => ({
+      strategy,
+      options: { encoding, seed, crossCheck, besideOthers, workers: threadsOf(strategy.name) },
+    }));
+  return { requests, inWorker };
+}
+
+/** Finds out for which other constants a proof holds. Where another invariant may say more, one is made from this one, or
+ *  `again` looks for one. */
+async function forAnySize(
+  model: Model,
+  problem: Problem,
+  report: ProveReport,
+  run: Run,
+  seconds: number,
+  again: () => Promise<ProveReport | null>,
+): Promise<ProveReport> {
+  const sizes = await sizesOf(model, problem, report, seconds, run);
+  if (sizes === null) return report;
+  const known = withSize(report, sizes);
+  if (sizes.possible.length === sizes.anySize.sets.length) return known;
+  run.reporter.note(`Proved. Looking for an invariant for any number of elements in ${sizes.possible.join(" and ")}.`);
+  const general = (): Promise<ProveReport | null> =>
+    proveGenerally(model, problem, report, sizes.possible, seconds, run);
+  for (const other of sizes.isOpen ? [general, again] : [general]) {
+    const found = await other();
+    const more = found === null ? null : await sizesOf(model, problem, found, seconds, run);
+    if (found !== null && more !== null && more.anySize.sets.length > sizes.anySize.sets.length)
+      return withSize(found, more);
+  }
+  return known;
+}
+
+/** The proof with an invariant that holds for any size of these sets; null where none can be made from that of `report`. */
+async function proveGenerally(
+  model: Model,
+  problem: Problem,
+  report: ProveReport,
+  sets: readonly string[],
+  seconds: number,
+  run: Run,
+): Promise<ProveReport | null> {
+  const { certificate } = report;
+  const general =
+    certificate === null ? null : await generalCertificate(model, problem, certificate, sets, seconds, run);
+  if (general === null) return null;
+  const limits = { signal: run.signal, timeoutSeconds: run.left(), crossCheck: run.crossCheck };
+  if (!(await recheckInModel(general, problem, model, limits, silentReporter)).proved) return null;
+  const verdicts = report.verdicts.map((v) => (v.kind === "proved" ? { ...v, invariant: general.text } : v));
+  return { ...report, verdicts, certificate: general, stats: { ...report.stats, clauses: general.clauses } };
+}
+
+/** Adds the sets that may have any size to the proof in a report. */
+export const withSize = (report: ProveReport, { anySize }: ProvedSizes): ProveReport => ({
+  ...report,
+  verdicts: report.verdicts.map((v) => (v.kind === "proved" ? { ...v, anySize } : v)),
+});
+
+/** Null where there is no proof by an invariant that is inductive in one step. */
+export async function sizesOf(
+  model: Model,
+  problem: Problem,
+  report: ProveReport,
+  patience: number,
+  run: Run,
+): Promise<ProvedSizes | null> {
+  const { certificate } = report;
+  if (certificate?.length !== 1 || !report.verdicts.some((v) => v.kind === "proved")) return null;
+  const { readCertificate } = await import("../../certificate/validate/recheck-certificate.ts"); // with the parser
+  const { again, candidate, claims } = readCertificate(certificateText(certificate, problem, model), model.host);
+  const named = certificate.constants.map(({ value }) => value.name);
+  return provedSizes(again, candidate, run, { types: claims[0], named, patience });
+}

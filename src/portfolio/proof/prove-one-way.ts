@@ -1,0 +1,72 @@
+import type { ProveReport, ProveOptions as EngineProveOptions } from "./prove-options.ts";
+import { prove } from "./prove.ts";
+import { type Reporter, silentReporter } from "../../eval/verdict/report.ts";
+import type { Problem } from "../../core/ir/ir.ts";
+import { type Model, writtenExpressions } from "../../frontend/model/index.ts";
+import { type Guarded, guardPredicates } from "../../transforms/predicates/guard-predicates.ts";
+import type { EngineOptions, Run } from "../run/options.ts";
+import type { ProveOptions } from "../commands/prove.ts";
+import { recheckInModel } from "../../certificate/validate/recheck-in-model.ts";
+
+export interface OneWayOptions extends EngineOptions {
+  readonly reporter: Reporter;
+  /** Threads for the search. */
+  readonly searching: number;
+  /** Threads for the check of the certificate. */
+  readonly workers: number;
+  readonly onSeen?: EngineProveOptions["onSeen"];
+}
+
+/** Returns the options of a search that reports no progress and is not profiled. */
+export function quietly({ signal, now, left }: Run, workers = 1): OneWayOptions {
+  return { signal, now, timeoutSeconds: left(), poll: () => {}, reporter: silentReporter, searching: workers, workers };
+}
+
+/** One search for a proof of the model as it is. `guarded`: what its clauses may speak of besides the variables. */
+export function proveOneWay(
+  model: Model,
+  problem: Problem,
+  options: ProveOptions,
+  guarded: Guarded | null,
+  own: OneWayOptions,
+): Promise<ProveReport> {
+  return prove(
+    { ...(guarded?.problem ?? problem), liveness: [] },
+    { ...engineOptions(model, problem, options, own), predicates: guarded?.predicates, lemmas: guarded?.lemmas },
+    own.reporter,
+  );
+}
+
+/** What every engine of proofs is told of the model. */
+export function engineOptions(
+  model: Model,
+  problem: Problem,
+  options: ProveOptions,
+  { reporter, searching, workers, ...common }: OneWayOptions,
+): EngineProveOptions {
+  return {
+    ...common,
+    crossCheck: options.crossCheck,
+    workers: searching,
+    view: problem.view,
+    seed: options.seed ?? 1,
+    solver: "auto",
+    encoding: options.encoding ?? "auto",
+    names: model.lowered?.names ?? [],
+    expressions: writtenExpressions(model),
+    recheck: (certificate, limits) =>
+      recheckInModel(certificate, problem, model, { ...limits, workers, crossCheck: options.crossCheck }, reporter),
+  };
+}
+
+/** The search that speaks of guards, and relies on `lemmas`; null where there is neither. */
+export async function proveWithGuards(
+  model: Model,
+  problem: Problem,
+  options: ProveOptions,
+  own: OneWayOptions,
+  lemmas: readonly string[] = [],
+): Promise<ProveReport | null> {
+  const guarded = await guardPredicates(model, problem, lemmas);
+  return guarded === null || own.signal.aborted ? null : proveOneWay(model, problem, options, guarded, own);
+}

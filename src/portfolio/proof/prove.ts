@@ -1,0 +1,483 @@
+import { checkpoint, type Deadline, deadlineIn, every, stopwatch, tuning, workwatch } from "../../runtime/index.ts";
+import { InternalError, invariant } from "../../base/invariant.ts";
+import { checksOf } from "../../core/ir/checks-of.ts";
+import type { Problem } from "../../core/ir/ir.ts";
+import { type Machine, endless, fewUnfoldings, isUnsupported, predicate } from "../../eval/symbolic/index.ts";
+import { type Held, holdCounters, mayHideDeadlock } from "../../core/ir/hold-counters.ts";
+import {
+  type BuildResult,
+  type Growth,
+  buildSystem,
+  defaultSystemLimits,
+  growsWithoutEnd,
+} from "../../transforms/finite-domains/build-system.ts";
+import { openSystem } from "../../transforms/finite-domains/open-system.ts";
+import { sameShape } from "../../transforms/finite-domains/shape.ts";
+import type { TransitionSystem } from "../../transforms/finite-domains/transition-system.ts";
+import { TRUE, type Term, not } from "../../solver/term/term-table.ts";
+import { checkBounded } from "../../engines/bmc/check-bounded.ts";
+import type { Reporter } from "../../eval/verdict/report.ts";
+import { constraintsOf, restricted } from "../../eval/verdict/restriction.ts";
+import { type Untaken, untakenFindings } from "../../eval/verdict/untaken.ts";
+import type { Verdict } from "../../eval/verdict/verdict.ts";
+import { certificate } from "../../certificate/invariant/certificate.ts";
+import {
+  type Certificate,
+  type CertificateContent,
+  type Conjuncts,
+  certificateModule,
+} from "../../certificate/invariant/certificate-module.ts";
+import { type BitLiteral, type Cube, bitOf, isPositive } from "../../transforms/finite-domains/cube.ts";
+import type { Ic3Result } from "../../engines/ic3/ic3.ts";
+import { kInduction } from "../../engines/k-induction/k-induction.ts";
+import { hasLengths } from "../../certificate/invariant/needed-modules.ts";
+import { defaultTurns, type ProveOptions, type ProveReport } from "./prove-options.ts";
+import { proofMachine } from "./proof-machine.ts";
+import { provedNames } from "../../certificate/invariant/proved-names.ts";
+import { searchTogether } from "../../engines/ic3/search-together.ts";
+import { shapesNearby } from "./shapes-nearby.ts";
+import { settledAtFirst } from "./settled-at-first.ts";
+import { untakenActions } from "../../engines/ic3/untaken-actions.ts";
+import { mostWidenings, type Widening } from "./widening.ts";
+import { withPredicates, type WithPredicates } from "../../transforms/predicates/with-predicates.ts";
+import { findMixture } from "../../certificate/invariant/writable.ts";
+import { type Symmetry, noSymmetry, symmetryOf } from "../../transforms/symmetry/symmetry-of.ts";
+
+/** Proves that nothing bad is reachable in any number of steps, or finds a shortest counterexample: IC3 on the finite
+ *  transition system. `proved` is said only after the certificate's text was checked again by `recheck`; so neither the
+ *  system nor IC3 nor symmetry has to be trusted. */
+export async function prove(problem: Problem, options: ProveOptions, reporter: Reporter): Promise<ProveReport> {
+  const clocks = { elapsed: stopwatch(), worked: workwatch(), deadline: deadlineIn(options.timeoutSeconds) };
+  const initial = await settledAtFirst(problem, options, reporter);
+  if (initial !== null) return { ...initial, certificate: null };
+  let seen: ProveReport | null = null;
+  const onSeen = (report: ProveReport): void => {
+    seen = report;
+    options.onSeen?.(report);
+  };
+  const atLeast = (report: ProveReport): ProveReport =>
+    report.verdicts[0].kind === "unknown" ? (seen ?? report) : report;
+  const proof = new Proof(problem, { ...options, onSeen }, reporter, clocks, Infinity);
+  const report = await proof.run();
+  const [verdict] = report.verdicts;
+  if (!proof.isTooDeep || verdict.kind !== "unknown" || verdict.reason !== "incomplete") return atLeast(report);
+  reporter.note("Recursion may not end in some states: looking for a proof that these are not reachable.");
+  return atLeast(await new Proof(problem, { ...options, onSeen }, reporter, clocks, fewUnfoldings).run());
+}
+
+/** All three run from the start of a proof. */
+interface Clocks {
+  readonly elapsed: () => number;
+  readonly worked: () => number;
+  readonly deadline: Deadline;
+}
+
+interface Decided {
+  readonly kind: "decided";
+  readonly report: ProveReport;
+}
+
+/** A step out of the system's shapes is reachable. */
+interface Escape {
+  readonly kind: "escape";
+  readonly excluded: readonly Cube[];
+}
+
+/** Before IC3 the invariants may prove themselves, in one step: docs/adr/0010. */
+const conflictsOfInduction = 2000;
+
+const termOf = (system: TransitionSystem, l: BitLiteral): Term =>
+  isPositive(l) ? system.bits[bitOf(l)].term : not(system.bits[bitOf(l)].term);
+
+/** What all parts of one proof share. */
+class Proof {
+  readonly #given: Problem;
+  /** The same with counters that do not count: the invariant says that these are integers. */
+  readonly #problem: Problem;
+  readonly #counters: Held["counters"];
+  readonly #options: ProveOptions;
+  readonly #reporter: Reporter;
+  readonly #clocks: Clocks;
+  readonly #machine: Machine;
+  /** What clauses speak of. */
+  #spoken: Omit<WithPredicates, "system">;
+  readonly #isCheckpointDue = every();
+  #queries = 0;
+  #stateBits: number | null = null;
+  #seconds = 0;
+  #engine = "ic3";
+  /** What failed in the last text that was refused, and the text. */
+  #refused = "";
+
+  constructor(problem: Problem, options: ProveOptions, reporter: Reporter, clocks: Clocks, unfoldings: number) {
+    const isWritable = hasLengths(new Set(options.names));
+    const held = isWritable ? holdCounters(problem) : { problem, counters: new Map() };
+    this.#given = problem;
+    this.#problem = held.problem;
+    this.#counters = held.counters;
+    this.#options = options;
+    this.#reporter = reporter;
+    this.#clocks = clocks;
+    this.#spoken = { program: this.#problem.program, definitions: [] };
+    this.#machine = proofMachine(this.#problem.program, options, unfoldings);
+  }
+
+  /** Whether operators are nested too deep in some state that was looked at. */
+  get isTooDeep(): boolean {
+    return this.#machine.isTooDeep;
+  }
+
+  async run(): Promise<ProveReport> {
+    this.#step(0, "shapes of the variables");
+    let growth: Growth | null = null;
+    let widening: Widening | null = null;
+    let goesOn = true;
+    for (const turn of this.#options.turns ?? defaultTurns) {
+      if (goesOn) {
+        const built: BuildResult = await buildSystem(
+          this.#machine,
+          this.#problem,
+          (round) => this.#grows(round),
+          turn.limits,
+          growth,
+        );
+        if (built.kind === "stopped") return this.#stopped();
+        if (built.kind === "system") return this.#closed(built.system);
+        if (built.growth === null) return this.#unknown(built.reason);
+        ({ growth, goesOn } = built);
+        const { initial, start } = built.growth;
+        if (widening === null) {
+          const limits = { ...this.#options, timeoutSeconds: this.#clocks.deadline.left() };
+          const { found, ...nearby } = await shapesNearby(this.#machine.m, this.#problem, start, limits);
+          if (found?.verdicts[0].kind === "holds") this.#searchedAll(found);
+          else if (found !== null)
+            return this.#counters.size === 0 ? { ...found, certificate: null } : this.#counterexample(found.depth + 1);
+          widening = { initial, ...nearby, count: 0, reason: built.reason, goesOn: true };
+        }
+      }
+      const report = widening === null ? null : await this.#bound(widening, turn.queries);
+      if (report !== null) return report;
+    }
+    invariant(widening !== null, "shapes that have no end are looked at both ways");
+    return this.#unknown(widening.reason);
+  }
+
+  /** Reports a complete search. With held counters it is of an abstraction, so its depth is not the spec's diameter. */
+  #searchedAll(found: Omit<ProveReport, "certificate">): void {
+    if (mayHideDeadlock(this.#given, this.#counters)) return;
+    const proved = (v: Verdict): Verdict =>
+      v.kind === "holds" && this.#counters.size > 0 ? { ...v, isProved: true } : v;
+    this.#options.onSeen?.({ ...found, verdicts: found.verdicts.map(proved), certificate: null });
+    this.#reporter.note("No reachable state has an error. Looking for an inductive invariant.");
+  }
+
+  #grows(round: number): Promise<boolean> {
+    this.#step(0, `shapes of the variables, round ${round}`);
+    return this.#isOver();
+  }
+
+  /** Whether the search has to end. Others work in between. */
+  async #isOver(): Promise<boolean> {
+    if (this.#isCheckpointDue()) await checkpoint(this.#options.signal);
+    return this.#expired();
+  }
+
+  async #closed(system: TransitionSystem): Promise<ProveReport> {
+    this.#reporter.note(`Finite transition system: ${system.bits.length} state bits.`);
+    const { predicates = [] } = this.#options;
+    const { system: whole, ...spoken } = await withPredicates(
+      this.#machine,
+      this.#problem.program,
+      system,
+      predicates,
+      this.#taken(),
+    );
+    this.#spoken = spoken;
+    const found = await this.#decide(whole);
+    if (found.kind === "escape") throw new InternalError("no step leads out of shapes that do not grow");
+    return found.report;
+  }
+
+  /** Looks for bounds of the variables in what is reachable, where Next by itself has none: that no step leads out of
+   *  the shapes is proved together with the properties, and shapes that such a step is reachable in grow by what is
+   *  near. Null: there are none after so many queries. */
+  async #bound(widening: Widening, queries: number): Promise<ProveReport | null> {
+    if (widening.count === 0)
+      this.#reporter.note("Next alone does not bound the variables: looking for bounds of what is reachable.");
+    try {
+      while (widening.goesOn && this.#queries < queries) {
+        if (await this.#isOver()) return this.#stopped();
+        const { initial, shapes, isComplete } = widening;
+        const { system, widen } = openSystem(this.#machine, this.#problem, initial, shapes, isComplete);
+        widening.goesOn = system.bits.length <= defaultSystemLimits.bits && ++widening.count < mostWidenings;
+        if (system.bits.length > defaultSystemLimits.bits) break;
+        const found = await this.#decide(system);
+        if (found.kind === "decided") return found.report;
+        if (isComplete) {
+          widening.reason = "a variable has values that cannot be listed";
+          widening.goesOn = false;
+          break;
+        }
+        const reachable = found.excluded.map((cube) => not(system.table.all(cube.map((l) => termOf(system, l)))));
+        const wider = await widen([...reachable, ...this.#known(system)]);
+        const growing = wider.findIndex((shape, v) => !sameShape(shape, system.shapes[v]));
+        invariant(growing >= 0, "shapes that a step leads out of grow");
+        widening.reason = growsWithoutEnd(this.#problem.program.variables[growing].name);
+        widening.shapes = wider;
+      }
+    } catch (error) {
+      if (!isUnsupported(error)) throw error;
+      widening.reason = error.message;
+      widening.goesOn = false;
+    }
+    return null;
+  }
+
+  /** Runs IC3, first with symmetry; comes back with a verdict, or with the cubes that hold no reachable state where a
+   *  step out of the shapes is reachable. */
+  async #decide(given: TransitionSystem): Promise<Decided | Escape> {
+    const system = { ...given, wellFormed: [...given.wellFormed, ...this.#known(given)] };
+    const decided = (report: ProveReport): Decided => ({ kind: "decided", report });
+    this.#stateBits = system.bits.length;
+    this.#step(0, `${system.bits.length} state bits`);
+    const mixture = findMixture(this.#problem.program, system);
+    if (mixture !== null) return decided(this.#unknown(mixture));
+    const early = await this.#induct(system);
+    if (early !== null) return decided(early);
+    const symmetry = symmetryOf(this.#spoken.program, system);
+    for (const attempt of symmetry.groups.length === 0 ? [noSymmetry] : [symmetry, noSymmetry]) {
+      const result = await this.#search(system, attempt);
+      if (result.kind === "stopped") return decided(this.#stopped());
+      if (result.kind === "asymmetric") continue;
+      if (result.kind === "reachable") {
+        const { wrong } = result.bad;
+        if (wrong === "escape" || wrong === "impossible") return { kind: "escape", excluded: result.excluded };
+        if (wrong === "endless") return decided(this.#unknown(endless));
+        return decided(await this.#counterexample(result.depth));
+      }
+      const symmetric = result.isSymmetric ? attempt : { ...attempt, images: noSymmetry.images };
+      const report = await this.#write(system, result.cubes, symmetric);
+      if (report !== null) return decided(report);
+      if (attempt !== noSymmetry) this.#reporter.note("Constants are not interchangeable: searching without symmetry.");
+    }
+    return decided(this.#contradicted(`the text of an inductive invariant is inductive: ${this.#refused}`));
+  }
+
+  /** Has the clauses checked as text: first as a person reads them best, then as they were found. Null: refused. Half of
+   *  the time that is left is for the check. */
+  async #write(system: TransitionSystem, cubes: readonly Cube[], symmetry: Symmetry): Promise<ProveReport | null> {
+    const left = this.#clocks.deadline.left();
+    const hasTime = (): boolean => left === null || (this.#clocks.deadline.left() ?? 0) > left / 2;
+    for (const isReadable of [true, false]) {
+      this.#step(0, "certificate");
+      const { program, definitions: named } = this.#spoken;
+      const cert = certificate({ ...this.#content(system), program, named, cubes, symmetry, isReadable, hasTime });
+      const report = cert === null ? null : await this.#certify(system, cert);
+      if (report !== null) return report;
+    }
+    return null;
+  }
+
+  /** The fields that all certificates of this proof share. */
+  #content(
+    system: TransitionSystem,
+  ): Omit<CertificateContent, "program" | "named" | "excluded" | "length" | "conjuncts"> {
+    return {
+      system,
+      variables: this.#problem.program.variables,
+      counters: this.#counters,
+      definitions: this.#expressions().definitions,
+      lemmas: (this.#options.lemmas ?? []).map(({ name }) => name),
+      taken: this.#taken(),
+      properties: provedNames(this.#problem),
+      within: constraintsOf(this.#problem),
+      about: this.#options.about,
+    };
+  }
+
+  /** Do the invariants prove themselves, by induction over a few steps? Null: that is not so, or not known. */
+  async #induct(system: TransitionSystem): Promise<ProveReport | null> {
+    const { program } = this.#problem;
+    const invariants = checksOf(this.#problem, "required", "state");
+    if (this.#options.induction === 0) return null;
+    const { nameOf } = this.#expressions();
+    // a certificate can only name what is defined
+    const nameable = (name: string): boolean =>
+      /^\w+$/.test(nameOf(name)) &&
+      program.definitions.some((d) => d.name === name && d.parameters.length === 0 && d.level <= 1);
+    if (!invariants.every((p) => nameable(p.name))) return null;
+    const elapsed = stopwatch();
+    const result = kInduction(system, invariants, {
+      length: this.#options.induction ?? 1,
+      conflicts: conflictsOfInduction,
+    });
+    this.#seconds += elapsed();
+    if (result.kind === "open") return null;
+    if (result.kind === "reachable") return this.#counterexample(result.depth);
+    this.#engine = "k-induction";
+    const conjuncts = (): Conjuncts => ({
+      shapes: system.shapes,
+      lines: result.invariants.map((p) => [`  /\\ ${nameOf(p.name)}`]),
+    });
+    const cert = certificateModule({
+      ...this.#content(system),
+      program,
+      named: [],
+      excluded: [],
+      length: result.length,
+      conjuncts,
+    });
+    const report = cert === null ? null : await this.#certify(system, cert);
+    if (report === null) this.#engine = "ic3";
+    return report;
+  }
+
+  #expressions(): NonNullable<ProveOptions["expressions"]> {
+    return this.#options.expressions ?? { definitions: [], nameOf: (text) => text };
+  }
+
+  /** What the lemmas say, over state bits. */
+  #known({ states }: TransitionSystem): readonly Term[] {
+    return (this.#options.lemmas ?? []).flatMap(({ expr }) => {
+      const { holds, fails } = predicate(this.#machine, expr, states.current, null);
+      return [holds, not(fails)].filter((t) => t !== TRUE);
+    });
+  }
+
+  #taken(): ReadonlySet<string> {
+    return new Set([...this.#options.names, ...this.#spoken.program.variables.map((v) => v.name)]);
+  }
+
+  /** The verdict that the re-check of the certificate allows; null where it refuses the text. */
+  async #certify(system: TransitionSystem, cert: Certificate): Promise<ProveReport | null> {
+    const properties = provedNames(this.#problem);
+    this.#reporter.note(
+      `Inductive invariant found: ${system.bits.length} state bits, ${cert.clauses} clauses. Checking its text.`,
+    );
+    const { signal } = this.#options;
+    const { obligations, proved, stats } = await this.#options.recheck(cert, {
+      signal,
+      timeoutSeconds: this.#clocks.deadline.left(),
+    });
+    this.#seconds += stats.solverSeconds;
+    const counts = { clauses: cert.clauses };
+    if (proved) {
+      const untaken = await this.#untaken(system);
+      const report = this.#report({ kind: "proved", invariant: cert.text, properties }, cert, counts);
+      return { ...report, warnings: untakenFindings(untaken), untaken };
+    }
+    const failed = obligations.find((o) => o.answer === "fails");
+    if (failed === undefined) {
+      if (this.#expired()) return { ...this.#stopped(), certificate: cert };
+      const why = obligations.find((o) => o.answer === "unknown");
+      return this.#report(
+        {
+          kind: "unknown",
+          depth: 0,
+          reason: "incomplete",
+          detail: `an inductive invariant was found, but the check of its text did not finish: ${why?.reason ?? ""}`,
+        },
+        cert,
+        counts,
+      );
+    }
+    const what = `${failed.kind} of ${failed.conjunct.name}${failed.action === null ? "" : ` under ${failed.action}`}`;
+    this.#reporter.note(`The text was rejected: ${what} fails.`);
+    this.#refused = `${what} fails\n${cert.text}`;
+    return null;
+  }
+
+  /** Actions that the proof speaks of and no behaviour takes. */
+  #untaken(system: TransitionSystem): Promise<readonly Untaken[]> {
+    const most = Math.max(tuning.vacuity.min, this.#clocks.worked() * tuning.vacuity.share);
+    this.#step(0, "actions that are never taken");
+    return untakenActions(this.#problem, system, most, () => this.#isOver());
+  }
+
+  async #search(system: TransitionSystem, symmetry: Symmetry): Promise<Ic3Result> {
+    const elapsed = stopwatch();
+    const isReportDue = every(tuning.progress);
+    const own = this.#problem.program.variables.length;
+    const { result, queries } = await searchTogether(system, symmetry, {
+      workers: this.#options.workers ?? 1,
+      secondsAlone: Math.max(tuning.ic3.minAlone, tuning.secondsAlone - this.#clocks.worked()),
+      note: (text) => this.#reporter.note(text),
+      preferred: (bit) => system.bits[bit].variable >= own,
+      stop: (progress) => {
+        if (isReportDue()) this.#step(progress.frames, `${progress.clauses} clauses, ${progress.queries} queries`);
+        return this.#isOver();
+      },
+    });
+    this.#queries += queries;
+    this.#seconds += elapsed();
+    return result;
+  }
+
+  /** IC3 says that something bad is near: bounded search finds a shortest behaviour and has it replayed. */
+  async #counterexample(depth: number): Promise<ProveReport> {
+    this.#reporter.note(`Something bad is reachable in up to ${depth + 1} steps: looking for a shortest behaviour.`);
+    const report = await checkBounded(
+      this.#given,
+      {
+        ...this.#options,
+        length: depth + 1,
+        maxErrors: 1,
+        crossCheck: false,
+        timeoutSeconds: this.#clocks.deadline.left(),
+      },
+      this.#reporter,
+    );
+    if (report.verdicts[0].kind === "holds")
+      return this.#contradicted(`bounded search finds what IC3 says is reachable in up to ${depth + 1} steps`);
+    return { ...report, certificate: null };
+  }
+
+  /** The spec contradicts the system. Only counters that do not count can give that more behaviours: where a
+   *  step gives one two values. */
+  #contradicted(expected: string): ProveReport {
+    if (this.#counters.size === 0) throw new InternalError(expected);
+    return this.#unknown("a step may give a counter two values");
+  }
+
+  #expired(): boolean {
+    return this.#options.signal.aborted || this.#clocks.deadline.expired();
+  }
+
+  #step(depth: number, phase: string): void {
+    this.#reporter.step({
+      depth,
+      unit: "frame",
+      seconds: this.#clocks.elapsed(),
+      terms: this.#machine.m.terms.size,
+      phase,
+      solver: "talus-sat",
+    });
+  }
+
+  #unknown(detail: string): ProveReport {
+    return this.#report({ kind: "unknown", depth: 0, reason: "incomplete", detail }, null);
+  }
+
+  #stopped(): ProveReport {
+    const reason = this.#options.signal.aborted ? "interrupted" : "timeout";
+    return this.#report({ kind: "unknown", depth: 0, reason, detail: "the proof was not finished" }, null);
+  }
+
+  #report(verdict: Verdict, cert: Certificate | null, more: Readonly<Record<string, number>> = {}): ProveReport {
+    return {
+      verdicts: [restricted(verdict, constraintsOf(this.#problem))],
+      warnings: [],
+      depth: 0,
+      engine: this.#engine,
+      solver: "talus-sat",
+      certificate: cert,
+      stats: {
+        solverSeconds: this.#seconds,
+        terms: this.#machine.m.terms.size,
+        queries: this.#queries,
+        ...(this.#stateBits === null ? {} : { stateBits: this.#stateBits }),
+        ...more,
+      },
+    };
+  }
+}

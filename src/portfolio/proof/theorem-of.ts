@@ -1,0 +1,37 @@
+import type { Certificate } from "../../certificate/invariant/certificate-module.ts";
+import type { ProveReport } from "./prove-options.ts";
+import { type TheoremModule, theoremModule } from "../../certificate/tlaps/theorem-module.ts";
+import type { AnySize } from "../../eval/verdict/verdict.ts";
+import { createEvaluator } from "../../eval/explicit/index.ts";
+import { checksOf } from "../../core/ir/checks-of.ts";
+import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
+import type { Model } from "../../frontend/model/index.ts";
+import { certificateText } from "../../certificate/validate/certificate-text.ts";
+
+/** The proof for TLAPS that an invariant of the model is inductive and implies others; null where that is so for the sizes
+ *  of the configuration only, or cannot be written down. */
+export function theoremOf(
+  model: Model,
+  { program, init, next }: Problem,
+  invariant: string,
+  implied: readonly NamedExpr[],
+  { sets }: AnySize,
+): TheoremModule | null {
+  if (init === null || next === null || sets.length === 0) return null;
+  const names = implied.flatMap(({ name }) => (name === invariant ? [] : [name]));
+  return theoremModule(model, { init, next, invariant, implied: names, sets }, createEvaluator(program));
+}
+
+/** The same of a certificate that `prove` found. */
+export async function theoremOfCertificate(
+  certificate: Certificate,
+  problem: Problem,
+  model: Model,
+  { verdicts }: ProveReport,
+): Promise<TheoremModule | null> {
+  const anySize = verdicts.flatMap((v) => (v.kind === "proved" ? (v.anySize ?? []) : []))[0];
+  if (anySize === undefined || anySize.sets.length === 0) return null;
+  const { readCertificate } = await import("../../certificate/validate/recheck-certificate.ts"); // with the parser
+  const { again, model: proof } = readCertificate(certificateText(certificate, problem, model), model.host);
+  return theoremOf(proof, again, certificate.invariant, checksOf(again, "required", "state"), anySize);
+}

@@ -1,0 +1,96 @@
+import { noSpan } from "../../base/span.ts";
+import { type Catalogue, type Diagnostic, diagnosticsOf } from "../../core/diagnostic/diagnostic.ts";
+import { SolverUnavailable } from "../../solver/solver-unavailable.ts";
+
+/** Findings about what a command is asked to do. */
+export const runCatalogue = {
+  E601: {
+    text: (p: { name: string; whole: boolean }) =>
+      `${p.whole ? `the property '${p.name}'` : `a part of the property '${p.name}'`} is about liveness, which this command does not check`,
+    hint: "everything else is checked; `talus check`, `talus explore` and `talus prove` check liveness",
+  },
+  E705: {
+    text: (p: { solver: string; reason: string }) => `the solver '${p.solver}' cannot be used: ${p.reason}`,
+    hint: "leave --solver out: the embedded solvers need nothing installed",
+  },
+  E706: {
+    text: () => "there is no initial predicate and no next-state relation to start from",
+    hint: "give --init and --next, or a config with SPECIFICATION",
+  },
+  E707: {
+    text: (p: { path: string; reason: string }) => `cannot read the trace '${p.path}': ${p.reason}`,
+    hint: "talus replay TRACE.itf.json SPEC.tla",
+  },
+  E708: {
+    text: (p: { path: string; problem: string }) =>
+      `'${p.path}' is not a trace in the Informal Trace Format: the trace ${p.problem}`,
+  },
+  E709: {
+    text: (p: { path: string; names: string }) => `the trace '${p.path}' has no values for ${p.names}`,
+    hint: "every variable of the spec needs a value in every state",
+  },
+  E712: {
+    text: () => "the expression depends on the state: talus eval knows constants only",
+    hint: "talus check --inv EXPR evaluates it in every state",
+  },
+  E713: {
+    text: (p: { path: string }) => `the spec has a configuration already: '${p.path}'`,
+    hint: "--force writes a new one over it",
+  },
+  E715: {
+    text: (p: { path: string; reason: string }) => `cannot read the log '${p.path}': ${p.reason}`,
+    hint: "talus trace SPEC.tla LOG.ndjson",
+  },
+  E716: {
+    text: (p: { path: string; line: number; problem: string }) =>
+      p.line === 0 ? `'${p.path}': ${p.problem}` : `line ${p.line} of '${p.path}' ${p.problem}`,
+    hint: "each line is a JSON object with an action, its arguments, the process, and values of variables; an operator FromLog(line) of the spec can make one of anything else",
+  },
+  E718: {
+    text: (p: { path: string }) => `there is no PlusCal algorithm in '${p.path}'`,
+    hint: "an algorithm stands in a comment and begins with --algorithm Name",
+  },
+  E719: {
+    text: (p: { path: string }) => `the translation in '${p.path}' was changed by hand`,
+    hint: "--force writes a new one over it",
+  },
+  E730: {
+    text: (p: { name: string; option: string }) =>
+      `'${p.name}' is not a state predicate, which ${p.option} of talus induct needs`,
+    hint: "`talus check` and `talus prove` take an action with --inv",
+  },
+  W731: {
+    severity: "warning",
+    text: (p: { bound: number; error: string }) => `the spec has an error beyond --length ${p.bound}: ${p.error}`,
+    hint: "--beyond-length makes it the verdict and shows the trace; --json has the trace under 'beyond'",
+  },
+  W714: {
+    severity: "warning",
+    text: (p: { names: readonly string[] }) => `no sample is known for ${p.names.join(", ")}`,
+    hint: "complete the configuration before you use it",
+  },
+  W720: {
+    severity: "warning",
+    text: () => "the sample values of the constants do not satisfy this ASSUME",
+    hint: "change them in the configuration before you use it",
+  },
+  W710: {
+    severity: "warning",
+    text: (p: { path: string; names: string }) =>
+      `the trace '${p.path}' has values for ${p.names}, which the spec does not declare; they are ignored`,
+  },
+  W712: {
+    severity: "warning",
+    text: (p: { engine: string; message: string }) =>
+      `the engine '${p.engine}' stopped with an internal error: ${p.message}`,
+    hint: "the verdict rests on the other engines; please report this with the spec",
+  },
+} as const satisfies Catalogue;
+
+export const runDiagnostic = diagnosticsOf(runCatalogue);
+
+/** E705 for an error that says that the chosen solver cannot be used. Throws all others again. */
+export function unusableSolver(solver: string, error: unknown): Diagnostic {
+  if (!(error instanceof SolverUnavailable)) throw error;
+  return runDiagnostic("E705", { solver, reason: error.message }, noSpan);
+}

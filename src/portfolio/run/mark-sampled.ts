@@ -1,0 +1,35 @@
+import { hiddenInput } from "../../search/hidden-input.ts";
+import type { Verdict } from "../../eval/verdict/verdict.ts";
+import type { Problem } from "../../core/ir/ir.ts";
+import type { Result } from "../result.ts";
+
+/** The engines that enumerate states. The symbolic ones model the level exactly, and reject other hidden inputs. */
+const enumerating: readonly (string | null)[] = ["explicit", "depth-first", "random-walks"];
+
+/** Withdraws every claim of completeness from an enumeration that was only a sample, see `hiddenInput`. Counterexamples
+ *  stay. A search still succeeds, as in TLC; a proof does not. */
+export function markSampled<A extends Result>(answer: A, problem: Problem): A {
+  if (!enumerating.includes(answer.engine)) return answer;
+  const { generated, distinct } = answer.stats;
+  const sampled = hiddenInput(problem, generated !== undefined && generated === distinct);
+  if (sampled === null) return answer;
+  const unknown = (detail: string): Verdict => ({ kind: "unknown", depth: -1, reason: "incomplete", detail });
+  const mark = (verdict: Verdict): Verdict => {
+    if (verdict.kind === "assumption" && verdict.diagnostic.code === "E538")
+      return unknown(`no visited state or step makes ${verdict.name} true, but the spec depends on ${sampled}`);
+    if (verdict.kind === "unknown")
+      return { ...verdict, sampled, ...(verdict.otherwise === undefined ? {} : { otherwise: "no error up to depth" }) };
+    if (verdict.kind !== "holds") return verdict;
+    return answer.command === "prove"
+      ? unknown(`the spec depends on ${sampled}`)
+      : { ...verdict, complete: false, sampled };
+  };
+  const { untaken: _, ...details } = answer.details;
+  return {
+    ...answer,
+    verdict: mark(answer.verdict),
+    others: answer.others.map(mark),
+    warnings: answer.warnings.filter(({ code }) => code !== "W603"),
+    details,
+  };
+}

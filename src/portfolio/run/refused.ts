@@ -1,0 +1,23 @@
+import type { Checked, CommandName } from "../../answer/index.ts";
+import type { Diagnostic } from "../../core/diagnostic/index.ts";
+import type { Model } from "../../frontend/model/index.ts";
+import type { Run } from "./options.ts";
+
+/** The answer for a model with errors. */
+export function refused(command: CommandName, model: Model, diagnostics: readonly Diagnostic[], run: Run): Checked {
+  return {
+    kind: "checked",
+    command,
+    model,
+    problem: null,
+    verdict: { kind: "error", diagnostics },
+    others: [],
+    depth: 0,
+    engine: null,
+    solver: null,
+    warnings: diagnostics,
+    stats: run.measured({ solverSeconds: 0, terms: 0 }),
+    shown: (trace) => trace,
+    details: {},
+  };
+}

@@ -1,0 +1,259 @@
+import { spend, ticks } from "../runtime/index.ts";
+import { EvaluationError, Judge, type Tell } from "../eval/explicit/index.ts";
+import { checksOf } from "../core/ir/checks-of.ts";
+import type { Check, Expr } from "../core/ir/ir.ts";
+import type { Value } from "../core/value/value.ts";
+import { asksForBehaviour } from "./facts.ts";
+import type { ActionCount, Counts } from "./counters.ts";
+import type { Claim } from "./finding.ts";
+import type { SearchTools } from "./search-tools.ts";
+
+export type State = readonly Value[];
+
+/** What a search does with the states that are found for it. Their values are overwritten afterwards: copy what is
+ *  kept. */
+export interface Visitor {
+  /** Whether the state is one that `enter` has taken. May say no where finding out costs more than its constraints. */
+  knows(state: State): boolean;
+  /** Takes a state within the constraints; true if it is new, so that it has to be judged. */
+  enter(state: State): boolean;
+  /** Told a new state in which nothing is wrong. */
+  keep(state: State): void;
+  /** Called with a state outside the constraints, each time it is found. */
+  leaveOut?(state: State): void;
+  /** The states up to the one that is expanded. */
+  way(): readonly State[];
+}
+
+/** Ends a search through the evaluator with what is wrong. */
+class Found {
+  readonly claim: Claim;
+  constructor(claim: Claim) {
+    this.claim = claim;
+  }
+}
+
+/** Finds initial states and successors, and judges them as TLC does, for all searches. An initial state is judged when
+ *  it is new: CONSTRAINT decides whether it is kept, then come invariants and initial properties. A successor counts as
+ *  generated; CONSTRAINT and ACTION_CONSTRAINT decide whether it is kept; if it is new, or not kept, invariants are
+ *  judged, and in any case the step by action properties. */
+export class Expander {
+  readonly #tools: SearchTools;
+  readonly #visitor: Visitor;
+  readonly #thread: number;
+  readonly #look: () => void;
+  readonly #judge: Judge;
+  readonly #invariants: readonly Expr[];
+  readonly #constrained: boolean;
+  /** No constraint, and nothing that is counted. */
+  readonly #plain: boolean;
+  readonly #asked: boolean;
+  readonly #possible: readonly Check[];
+  readonly #timesTrue: (number | null)[];
+  readonly #taken: number[] = [];
+  readonly #found: number[] = [];
+  readonly #degrees: number[] = [];
+  #generated = 0;
+  #distinct = 0;
+  #cut = false;
+  #level = 0;
+  #state: State = [];
+  /** The state that is judged, if the behaviour so far is asked for. */
+  #judged: State = [];
+
+  /** `look` is called now and then while states are listed, and may throw to end that. */
+  constructor(tools: SearchTools, visitor: Visitor, look: () => void, thread = 0) {
+    const { problem, evaluator } = tools;
+    this.#tools = tools;
+    this.#visitor = visitor;
+    this.#thread = thread;
+    this.#look = look;
+    this.#judge = new Judge(problem, evaluator);
+    this.#invariants = checksOf(problem, "required", "state").map((check) => check.expr);
+    this.#possible = checksOf(problem, "possible");
+    this.#timesTrue = this.#possible.map(() => null);
+    this.#constrained = checksOf(problem, "restriction").length > 0;
+    this.#plain = !this.#constrained && this.#possible.length === 0;
+    this.#asked = asksForBehaviour(problem);
+  }
+
+  get generated(): number {
+    return this.#generated;
+  }
+
+  get counts(): Counts {
+    const actions: ActionCount[] = this.#tools.evaluator.labels.map((label, i) => ({
+      name: label.name,
+      span: label.defined,
+      taken: this.#taken[i] ?? 0,
+      found: this.#found[i] ?? 0,
+    }));
+    return {
+      generated: this.#generated,
+      distinct: this.#distinct,
+      cut: this.#cut,
+      degrees: Array.from(this.#degrees, (n) => n ?? 0),
+      actions,
+      possible: [...this.#timesTrue],
+    };
+  }
+
+  /** Finds the initial states; comes back with what is wrong with one, or with Init. */
+  start(): Claim | null {
+    const { problem, evaluator } = this.#tools;
+    const { init } = problem;
+    return init === null ? null : this.#search(0, () => evaluator.visitInitial(init, this.#initial));
+  }
+
+  /** Finds the successors of a state; comes back with what is wrong with one, with the step to it, or with Next. */
+  expand(state: State, level: number): Claim | null {
+    spend(ticks.state + state.length * ticks.variable);
+    const { problem, evaluator } = this.#tools;
+    const { next } = problem;
+    if (next === null) return null;
+    this.#state = state;
+    const { between } = evaluator;
+    const before = this.#generated;
+    const distinct = this.#distinct;
+    const wrong = this.#search(level, () => evaluator.visitSuccessors(next, state, this.#successor));
+    const isDead = this.#generated === before;
+    this.#countBetween(evaluator.between - between);
+    if (wrong !== null) return wrong;
+    const degree = this.#distinct - distinct;
+    this.#degrees[degree] = (this.#degrees[degree] ?? 0) + 1;
+    return problem.checkDeadlock && isDead ? { kind: "deadlock" } : null;
+  }
+
+  #search(level: number, search: () => void): Claim | null {
+    const { facts } = this.#tools;
+    this.#level = level;
+    facts.level = level;
+    if (this.#asked) facts.behaviour = this.#behaviour;
+    try {
+      search();
+      return null;
+    } catch (thrown) {
+      if (thrown instanceof Found) return thrown.claim;
+      if (!(thrown instanceof EvaluationError)) throw thrown;
+      // a state without all its values counts as generated in TLC
+      if (thrown.diagnostic.code === "E520") this.#generated++;
+      return { kind: "evaluation-error", check: null };
+    }
+  }
+
+  readonly #initial = (state: State, label: number): void => {
+    const { facts } = this.#tools;
+    this.#count(state, label);
+    facts.level = 1;
+    const isKept = this.#judge.allowsState(state, this.#wrong);
+    if (isKept) this.#tally("state", state, null);
+    else this.#leaveOut(state);
+    const isNew = isKept && this.#enter(state, label);
+    if (isNew || !isKept) {
+      this.#judge.state(state, this.#wrong);
+      this.#judge.initialState(state, this.#wrong);
+    }
+    if (isNew) this.#visitor.keep(state);
+    facts.level = 0;
+  };
+
+  readonly #successor = (state: State, label: number): void => {
+    const { facts } = this.#tools;
+    this.#count(state, label);
+    facts.level = this.#level + 1;
+    const isKept = this.#plain || this.#isKept(state);
+    if (!isKept) this.#leaveOut(state);
+    const isNew = isKept && this.#enter(state, label);
+    if (isNew || !isKept) this.#judgeInvariants(state);
+    facts.level = this.#level; // of a step: that of the state before
+    this.#judge.step(this.#state, state, this.#wrong);
+    if (isNew) this.#visitor.keep(state);
+  };
+
+  #leaveOut(state: State): void {
+    this.#cut = true;
+    this.#visitor.leaveOut?.(state);
+  }
+
+  /** Whether state and step are within the constraints; both are counted for _POSSIBLE where they are. A state that is
+   *  known was kept before, so its constraints need no evaluation. */
+  #isKept(state: State): boolean {
+    const { facts } = this.#tools;
+    if (this.#constrained && !this.#isKnown(state) && !this.#judge.allowsState(state, this.#wrong)) return false;
+    this.#tally("state", state, null);
+    facts.level = this.#level;
+    const isKept = this.#judge.allowsStep(this.#state, state, this.#wrong);
+    if (isKept) this.#tally("step", this.#state, state);
+    facts.level = this.#level + 1;
+    return isKept;
+  }
+
+  #tally(about: "state" | "step", state: State, next: State | null): void {
+    const counts = this.#timesTrue;
+    this.#possible.forEach((check, i) => {
+      if (check.about === about)
+        counts[i] = (counts[i] ?? 0) + (this.#judge.holds(check, state, next, this.#wrong) ? 1 : 0);
+    });
+  }
+
+  #count(state: State, label: number): void {
+    spend(ticks.state + state.length * ticks.variable);
+    if (this.#asked) this.#judged = state.slice();
+    this.#generated++;
+    if ((this.#generated & 1023) === 0) this.#look();
+    this.#taken[label] = (this.#taken[label] ?? 0) + 1;
+    this.#tools.facts.shared.countGenerated(this.#thread);
+  }
+
+  /** TLC counts the states between two actions of a composition as generated too. */
+  #countBetween(count: number): void {
+    this.#generated += count;
+    for (let i = 0; i < count; i++) this.#tools.facts.shared.countGenerated(this.#thread);
+  }
+
+  #isKnown(state: State): boolean {
+    try {
+      return this.#visitor.knows(state);
+    } catch (error) {
+      throw ofView(error);
+    }
+  }
+
+  #enter(state: State, label: number): boolean {
+    try {
+      if (!this.#visitor.enter(state)) return false;
+    } catch (error) {
+      throw ofView(error);
+    }
+    this.#distinct++;
+    this.#found[label] = (this.#found[label] ?? 0) + 1;
+    return true;
+  }
+
+  #judgeInvariants(state: State): void {
+    if (this.#invariants.length === 0) return;
+    try {
+      if (this.#tools.evaluator.firstFalse(this.#invariants, state) < 0) return;
+    } catch (error) {
+      if (!(error instanceof EvaluationError)) throw error;
+    }
+    this.#judge.state(state, this.#wrong);
+  }
+
+  /** Ends the search with the first check that is not true. */
+  readonly #wrong: Tell = (check, error) => {
+    const kind = error === null ? "violated" : "evaluation-error";
+    throw new Found({ kind, check: this.#tools.problem.checks.indexOf(check) });
+  };
+
+  /** The states up to the one that is expanded or, one level further, judged. */
+  readonly #behaviour = (): readonly State[] => {
+    const way = this.#visitor.way();
+    return this.#tools.facts.level > this.#level ? [...way, this.#judged] : way;
+  };
+}
+
+/** Visitors look at states through VIEW, which may have no value. */
+function ofView(error: unknown): unknown {
+  return error instanceof EvaluationError ? new Found({ kind: "view" }) : error;
+}

@@ -1,0 +1,20 @@
+import type { Span } from "../base/span.ts";
+import type { Wrong } from "../core/ir/wrong.ts";
+
+/** What is wrong with a state or step that a search has come by. Plain data, so that it can be told to another thread;
+ *  the trace is made by running the spec again. */
+export interface Finding {
+  /** The last state that was expanded, or that the step began in: its number; -1 while initial states are computed. */
+  readonly parent: number;
+  readonly claim: Claim | Apart;
+}
+
+/** Something tells values apart that SYMMETRY exchanges, so that the search says nothing. */
+export interface Apart {
+  readonly kind: "asymmetry";
+  readonly construct: string;
+  readonly span: Span;
+}
+
+/** Checks by their number in the Problem; or VIEW has no value. */
+export type Claim = Wrong<number> | { readonly kind: "view" };

@@ -1,0 +1,71 @@
+import { behaviourName, builtin, compositionProperty } from "../core/ir/builtins.ts";
+import type { Argument, Check, Expr, Problem, Program } from "../core/ir/ir.ts";
+import { evaluatedParts } from "../core/ir/reachable.ts";
+import { reaches } from "../core/ir/reaches.ts";
+import { levelOf } from "../frontend/lower/levels.ts";
+import { levelOfFirstSteps } from "../frontend/model/first-steps.ts";
+import { searchedExpressions } from "./aspect.ts";
+
+/** An explicit search evaluates each state once, so it is exhaustive only if Init, Next and the checks depend on nothing
+ *  but the state. Returns what else they read, as a noun phrase; null if there is nothing. An operator with an effect
+ *  counts unless it is allowed here. `isTree`: no state was reached twice, so each has one level and one history. */
+export function hiddenInput(problem: Problem, isTree = false): string | null {
+  const { program, checks, fairness, liveness } = problem;
+  const ofStates = searchedExpressions({ ...problem, checks: checks.filter((check) => !limitsLevel(program, check)) });
+  const all = [...ofStates, ...fairness, ...liveness.map(({ expr }) => expr)];
+  const uses = (test: typeof isRandom, list: readonly Expr[] = all): boolean => list.some((e) => test(program, e));
+  if (uses(isRandom)) return "random values";
+  if (!isTree && uses(readsPath)) return 'TLCGet("level") or Trace';
+  // a register that only assumptions write is a constant
+  const assumptions = program.assumptions.map(({ expr }) => expr);
+  if (uses(readsRegister) && (uses(writesRegister) || uses(drawsAnywhere, assumptions))) return "TLCGet registers";
+  // a temporal property that reads the queue is about the search itself
+  return uses(readsOther) || uses(readsQueue, ofStates) ? "the clock or the statistics of the search" : null;
+}
+
+type Input = "random" | "path" | "register" | "queue" | "other";
+
+function inputOf(e: Argument): Input | null {
+  if (e.kind !== "builtin" || e === levelOfFirstSteps) return null;
+  const { effect } = builtin(e.operator);
+  if (effect === undefined || ["Print", "PrintT", "Assert", "TLCSet"].includes(e.operator)) return null;
+  if (effect === "random") return "random";
+  if (e.operator !== "TLCGet" && e.operator !== "TLCGetOrDefault") return "other";
+  const [key] = e.arguments;
+  if (key.kind !== "literal") return "other";
+  if (key.value === "config" || key.value === compositionProperty) return null;
+  if (key.value === "level" || key.value === behaviourName) return "path";
+  if (key.value === "queue") return "queue";
+  return typeof key.value !== "string" || key.value.startsWith("s:") ? "register" : "other";
+}
+
+/** Values that are only printed or stored do not influence the result. */
+function influencingParts(e: Argument, program: Program): readonly Argument[] {
+  if (e.kind === "builtin" && (e.operator === "PrintT" || e.operator === "TLCSet")) return [];
+  return e.kind === "builtin" && e.operator === "Print" ? e.arguments.slice(1) : evaluatedParts(e, program);
+}
+
+const reads = (input: Input): ReturnType<typeof reaches> => reaches((e) => inputOf(e) === input, influencingParts);
+const isRandom = reads("random");
+const readsPath = reads("path");
+const readsRegister = reads("register");
+const readsQueue = reads("queue");
+const readsOther = reads("other");
+const drawsAnywhere = reaches((e) => inputOf(e) === "random");
+const readsAnything = reaches((e) => inputOf(e) !== null);
+const writesRegister = reaches((e) => e.kind === "builtin" && e.operator === "TLCSet");
+
+/** `CONSTRAINT TLCGet("level") < N` hides nothing within itself: the searches expand each state at its least level. */
+function limitsLevel(program: Program, { role, expr }: Check): boolean {
+  let e = expr;
+  while (e.kind === "apply" && e.arguments.length === 0 && !program.definitions[e.definition].recursive)
+    e = program.definitions[e.definition].body;
+  if (role !== "restriction" || e.kind !== "builtin" || (e.operator !== "<" && e.operator !== "\\leq")) return false;
+  const [level, limit] = e.arguments;
+  return (
+    inputOf(level) === "path" &&
+    limit.kind !== "lambda" &&
+    !readsAnything(program, limit) &&
+    levelOf(program, limit) === 0
+  );
+}

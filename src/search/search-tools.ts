@@ -1,0 +1,48 @@
+import { createEvaluator, type Evaluator, type EvaluatorOptions } from "../eval/explicit/index.ts";
+import type { Problem } from "../core/ir/ir.ts";
+import { type Facts, factValue, newFacts } from "./facts.ts";
+import { interchangeOf } from "../transforms/symmetry/group-interchange.ts";
+import type { SharedSearch } from "./shared-search.ts";
+import { StateIdentity } from "./state-identity.ts";
+import type { Permutation } from "../transforms/symmetry/symmetry.ts";
+
+/** What each search through concrete states works with. `facts.level` is kept right, whatever is evaluated. */
+export interface SearchTools {
+  readonly problem: Problem;
+  readonly evaluator: Evaluator;
+  readonly identity: StateIdentity;
+  readonly facts: Facts;
+  /** Evaluates something a second time, without repeating its Print output. */
+  readonly muted: <T>(evaluate: () => T) => T;
+}
+
+export interface ToolSettings extends Pick<EvaluatorOptions, "print" | "warn" | "salt" | "now" | "profiler"> {
+  readonly mode: Facts["mode"];
+  readonly seed: number;
+  readonly shared: SharedSearch;
+  /** Permutations that states are the same up to, without the identity. */
+  readonly symmetry?: readonly Permutation[];
+}
+
+export function searchTools(problem: Problem, settings: ToolSettings): SearchTools {
+  const { mode, shared, symmetry = [], ...surroundings } = settings;
+  const facts = newFacts(problem, { mode, shared, seed: settings.seed });
+  let mutes = 0;
+  const muted = <T>(evaluate: () => T): T => {
+    mutes++;
+    try {
+      return evaluate();
+    } finally {
+      mutes--;
+    }
+  };
+  const evaluator = createEvaluator(problem.program, {
+    ...surroundings,
+    print: (text) => {
+      if (mutes === 0) settings.print?.(text);
+    },
+    interchange: interchangeOf(symmetry),
+    statistic: (name, registers) => factValue(facts, name, registers),
+  });
+  return { problem, evaluator, facts, muted, identity: new StateIdentity(evaluator, problem.view, symmetry) };
+}

@@ -1,0 +1,37 @@
+import type { Diagnostic } from "../core/diagnostic/diagnostic.ts";
+import type { Problem } from "../core/ir/ir.ts";
+import { namedActions } from "../eval/problem/named-actions.ts";
+import { noStates } from "../eval/verdict/no-states.ts";
+import { type Untaken, untakenFindings } from "../eval/verdict/untaken.ts";
+import type { Verdict } from "../eval/verdict/verdict.ts";
+import type { ActionCount, SearchStatistics } from "./counters.ts";
+
+/** Signs that a search that found nothing wrong could not have found anything, by its counts. With a VIEW it is not
+ *  known which actions the states that were left out would take. */
+export function vacuityOf(
+  problem: Problem,
+  { depth, complete }: Extract<Verdict, { kind: "holds" }>,
+  { generated, distinct, actions }: Pick<SearchStatistics, "generated" | "distinct" | "actions">,
+): { readonly findings: readonly Diagnostic[]; readonly untaken: readonly Untaken[] | undefined } {
+  if (distinct === 0)
+    return { findings: [noStates(problem, generated === 0 ? "initial" : "expanded")], untaken: undefined };
+  if (problem.view !== null) return { findings: [], untaken: undefined };
+  const untaken = untakenBy(problem, actions, complete ? null : depth);
+  return { findings: untakenFindings(untaken), untaken };
+}
+
+/** The named actions of Next that were not counted as taken. */
+export function untakenBy(
+  { program, next }: Problem,
+  counts: readonly Pick<ActionCount, "name" | "span" | "taken">[],
+  steps: Untaken["steps"],
+): readonly Untaken[] {
+  if (next === null) return [];
+  const taken = counts.filter((count) => count.taken > 0);
+  return namedActions(program, next)
+    .filter(
+      ({ name, defined: { file, start } }) =>
+        !taken.some((count) => count.name === name && count.span.file === file && count.span.start === start),
+    )
+    .map(({ name, span }) => ({ name, span, steps }));
+}

@@ -1,0 +1,52 @@
+import { close, type Frame, type Part, unfold } from "../../frontend/config/part.ts";
+import type { Evaluator } from "../../eval/explicit/index.ts";
+import { freeLocals } from "../../core/ir/free-locals.ts";
+import type { Binding, Expr, Program } from "../../core/ir/ir.ts";
+import { levelOf } from "../../frontend/lower/levels.ts";
+
+/** A formula for all values of some variables, which are free in it. */
+export interface Quantified {
+  /** Their sets are constant and non-empty, and do not depend on each other. */
+  readonly bindings: readonly Binding[];
+  readonly expr: Expr;
+}
+
+/** The conjuncts of a temporal formula, seen through names, LET and `\A`. Their conjunction is equivalent to it. A
+ *  conjunct drops the bindings that it does not use, which requires non-empty sets: `\A` over an empty set is TRUE and
+ *  yields no conjunct. Throws EvaluationError where a set cannot be evaluated. */
+export function conjunctsOf(program: Program, formula: Expr, evaluator: Evaluator): readonly Quantified[] {
+  const found: Quantified[] = [];
+  const split = (part: Part, bindings: readonly Binding[]): void => {
+    const { expr, frames } = part;
+    const inner = (next: Expr): Part => ({ expr: next, frames });
+    if (levelOf(program, close(part)) === 3) {
+      if (expr.kind === "and") return expr.items.forEach((item) => split(inner(item), bindings));
+      if (expr.kind === "forall") {
+        const own = expr.bindings.map((b) => ({ ...b, set: close({ expr: b.set, frames }) }));
+        // an operator that is applied inside its own argument binds the same variable twice
+        const isNew = (b: Binding): boolean => bindings.every((outer) => outer.variable.id !== b.variable.id);
+        if (own.every((b) => isPlain(program, b) && isNew(b))) {
+          if (own.some((b) => isEmpty(evaluator, b.set))) return;
+          return split(inner(expr.body), [...bindings, ...own]);
+        }
+      }
+      const next = unfold(program, part);
+      if (next !== null) return split(next, bindings);
+    }
+    const closed = close(part);
+    const free = freeLocals(closed);
+    found.push({ bindings: bindings.filter((b) => free.has(b.variable.id)), expr: closed });
+  };
+  const noFrames: readonly Frame[] = [];
+  split({ expr: formula, frames: noFrames }, []);
+  return found;
+}
+
+function isEmpty(evaluator: Evaluator, set: Expr): boolean {
+  const { span } = set;
+  const empty: Expr = { kind: "set", elements: [], span };
+  return evaluator.constant({ kind: "builtin", operator: "=", arguments: [set, empty], span }) === true;
+}
+
+const isPlain = (program: Program, { variable, set }: Binding): boolean =>
+  variable.tuple === null && freeLocals(set).size === 0 && levelOf(program, set) === 0;

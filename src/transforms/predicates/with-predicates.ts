@@ -1,0 +1,108 @@
+import type { Expr, Program, Variable, VariableId } from "../../core/ir/ir.ts";
+import { evaluate, isUnsupported, type Machine, rootContext } from "../../eval/symbolic/index.ts";
+import type { Sym } from "../../eval/symbolic/sym.ts";
+import { emptyShape, grow, type Shape } from "../finite-domains/shape.ts";
+import { extractBits, genericValue } from "../finite-domains/state-bits.ts";
+import type { TransitionSystem } from "../finite-domains/transition-system.ts";
+import { sortOf } from "../../eval/symbolic/parts.ts";
+import { FALSE, nodeKind, not, TRUE, type Term, type TermTable } from "../../solver/term/term-table.ts";
+import { NameSupply } from "../text/name-supply.ts";
+
+/** A state predicate, or a function of them, that clauses may name. */
+export interface Predicate {
+  /** A name for it, if that is not taken. */
+  readonly wish: string;
+  readonly expr: Expr;
+  readonly text: string;
+}
+
+/** Lines that define a name. */
+export interface NamedDefinition {
+  readonly name: string;
+  readonly lines: readonly string[];
+}
+
+export interface WithPredicates {
+  readonly system: TransitionSystem;
+  /** The program with a variable for each predicate, so that clauses can be written as for any other. */
+  readonly program: Program;
+  readonly definitions: readonly NamedDefinition[];
+}
+
+/** More state bits than this, or than the system has, make each question harder than they help. */
+const leastBits = 60;
+
+/** The same system with further state bits that say in each state what a predicate says there. Left out are predicates
+ *  that cannot be evaluated in every state of the shapes, and those that a few literals say as well. */
+export async function withPredicates(
+  machine: Machine,
+  program: Program,
+  system: TransitionSystem,
+  predicates: readonly Predicate[],
+  taken: ReadonlySet<string>,
+): Promise<WithPredicates> {
+  const { m } = machine;
+  const variables: Variable[] = [...program.variables];
+  const definitions: NamedDefinition[] = [];
+  const supply = new NameSupply(taken);
+  let result = system;
+  for (const { wish, expr, text } of predicates) {
+    const values = valuesOf(machine, system, expr);
+    if (values === null) continue;
+    const shape = await grow(m, emptyShape, values.current, TRUE, () => Promise.resolve(true));
+    const id = variables.length as VariableId; // the next one
+    const generic = genericValue(m, id, wish, shape);
+    const current = extractBits(m, shape, values.current);
+    const added = result.bits.length - system.bits.length + generic.bits.length;
+    const isSaid = current.every((t) => isCube(m.terms, t)) || !hasPlainKeys(shape);
+    if (isSaid || added > Math.max(leastBits, system.bits.length)) continue;
+    const name = supply.global(wish);
+    variables.push({ id, name, span: expr.span });
+    definitions.push({ name, lines: [`${name} ==`, ...text.split("\n").map((line) => `  ${line}`)] });
+    result = {
+      ...result,
+      // in front, where unsatisfiable cores look first
+      bits: [...generic.bits, ...result.bits],
+      initial: { ...result.initial, values: [...extractBits(m, shape, values.initial), ...result.initial.values] },
+      next: [...extractBits(m, shape, values.next), ...result.next],
+      wellFormed: [...result.wellFormed, ...generic.bits.map((bit, i) => m.terms.iff(bit.term, current[i]))],
+      shapes: [...result.shapes, shape],
+    };
+  }
+  return { system: result, program: { ...program, variables }, definitions };
+}
+
+/** Values of the predicate in an initial state, in any state, and after a step; null where it may fail. */
+function valuesOf(
+  machine: Machine,
+  { states }: TransitionSystem,
+  expr: Expr,
+): Readonly<Record<"initial" | "current" | "next", Sym>> | null {
+  const valueIn = (state: TransitionSystem["states"]["current"]): Sym | null => {
+    const cx = rootContext(machine, state, null);
+    const value = evaluate(cx, expr);
+    return cx.failures.some((f) => f.guard !== FALSE) ? null : value;
+  };
+  try {
+    const [current, initial, next] = [valueIn(states.current), valueIn(states.initial), valueIn(states.next)];
+    return current === null || initial === null || next === null ? null : { initial, current, next };
+  } catch (error) {
+    if (isUnsupported(error)) return null;
+    throw error;
+  }
+}
+
+/** Is it about single values? What is said of a quorum by itself helps no proof. */
+const hasPlainKeys = (shape: Shape): boolean =>
+  shape.function?.cells.every(({ key }) => sortOf(key.value) !== "set") ?? true;
+
+/** A conjunction of literals, or its negation. */
+function isCube(table: TermTable, t: Term): boolean {
+  const isConjunction = (u: Term): boolean => {
+    const node = u >> 1;
+    const kind = table.kind(node);
+    if (kind !== nodeKind.and) return kind === nodeKind.variable || kind === nodeKind.constant;
+    return (u & 1) === 0 && isConjunction(table.first(node)) && isConjunction(table.second(node));
+  };
+  return isConjunction(t) || isConjunction(not(t));
+}

@@ -1,0 +1,72 @@
+import { noSpan } from "../../base/span.ts";
+import { Asymmetry, createEvaluator, EvaluationError, type Interchange } from "../../eval/explicit/index.ts";
+import type { Problem } from "../../core/ir/ir.ts";
+import type { Exchange } from "../../eval/symbolic/index.ts";
+import { equalValues } from "../../core/value/compare.ts";
+import type { ModelValue, Value } from "../../core/value/value.ts";
+import { asymmetricConstant } from "./asymmetric-constant.ts";
+import { interchangeOf } from "./group-interchange.ts";
+import { type Permutation, permute } from "./symmetry.ts";
+import { interchangeable } from "./symmetry-of.ts";
+import { NotCheckable, Translator } from "../../eval/temporal/translate.ts";
+
+/** The groups of model values whose symmetry the bounded search may break. Precondition: the problem is invariant under
+ *  all permutations of each group. This checks the static part; the search must also refute every `Doubt` before it
+ *  reports a depth as free of errors. A declared SYMMETRY is neither needed nor trusted. */
+export function exchangesOf(problem: Problem): readonly Exchange[] {
+  const evaluator = createEvaluator(problem.program);
+  const areAlike = (a: ModelValue, b: ModelValue): boolean =>
+    asymmetricConstant(problem, evaluator, [swap(a, b)]) === null;
+  return interchangeable(problem.program)
+    .filter((values) => values.length <= mostValues)
+    .flatMap((values) => classesOf(values, areAlike))
+    .flatMap((values) => {
+      const [first, ...others] = values;
+      const swaps = others.map((v) => swap(first, v));
+      const interchange = interchangeOf(swaps);
+      if (interchange === undefined || !expandsSymmetrically(problem, interchange)) return [];
+      const changes = (value: Value): boolean => swaps.some((s) => !equalValues(permute(value, s), value));
+      return [{ values, moves: (value) => interchange.moves(value), changes }];
+    });
+}
+
+/** The explicit evaluator expands the quantifiers and constants of temporal formulas, so they raise no `Doubt`. This
+ *  runs the expansion under that evaluator's guards, assuming that a permutation can produce any order. */
+function expandsSymmetrically({ program, liveness, fairness }: Problem, group: Interchange): boolean {
+  if (liveness.length === 0) return true;
+  const interchange: Interchange = {
+    moves: (value) => group.moves(value),
+    firsts: (values) => values,
+    orders: () => {
+      throw new Asymmetry("the fold over a set", noSpan);
+    },
+  };
+  const translator = new Translator(program, createEvaluator(program, { interchange }));
+  try {
+    for (const formula of [...fairness, ...liveness.map(({ expr }) => expr)]) translator.translate(formula, true);
+    return true;
+  } catch (error) {
+    if (error instanceof Asymmetry || error instanceof NotCheckable || error instanceof EvaluationError) return false;
+    throw error;
+  }
+}
+
+/** Of larger sets, not all pairs are compared. */
+const mostValues = 20;
+
+const swap = (a: ModelValue, b: ModelValue): Permutation =>
+  new Map([
+    [a, b],
+    [b, a],
+  ]);
+
+/** The classes of an equivalence. */
+function classesOf<T>(values: readonly T[], areAlike: (a: T, b: T) => boolean): readonly (readonly T[])[] {
+  const classes: T[][] = [];
+  for (const value of values) {
+    const own = classes.find(([first]) => areAlike(first, value));
+    if (own === undefined) classes.push([value]);
+    else own.push(value);
+  }
+  return classes;
+}

@@ -1,0 +1,134 @@
+import type { Program } from "../../core/ir/ir.ts";
+import type { TransitionSystem } from "../finite-domains/transition-system.ts";
+import type { ModelValue, Value } from "../../core/value/value.ts";
+import { type BitLiteral, bitLiteral, bitOf, type Cube, negated, sortCube } from "../finite-domains/cube.ts";
+import { stringSets } from "../../eval/problem/string-sets.ts";
+import { Renamer } from "./rename.ts";
+import type { Role } from "../text/value-text.ts";
+
+/** Values that the spec may treat alike. */
+export type Group = readonly Value[];
+
+export interface Symmetry {
+  readonly groups: readonly Group[];
+  readonly exchanges: Exchanges;
+  /** The images of a cube under all permutations of the groups; the cube itself comes first. Null: too many. */
+  readonly images: (cube: Cube) => readonly Cube[] | null;
+}
+
+/** The symmetries of the state bits as plain data. */
+export interface Exchanges {
+  /** For each exchange of two neighbours of a group, the literal that each literal becomes. */
+  readonly swaps: readonly (readonly BitLiteral[])[];
+  /** The elements of each group that a bit mentions, by bit and group. */
+  readonly mentioned: readonly (readonly (readonly number[])[])[];
+  /** How many elements each group has. */
+  readonly sizes: readonly number[];
+}
+
+export const noSymmetry: Symmetry = {
+  groups: [],
+  exchanges: { swaps: [], mentioned: [], sizes: [] },
+  images: (cube) => [cube],
+};
+
+export const everywhere: ReadonlySet<Role> = new Set<Role>(["key", "element", "scalar"]);
+
+/** All images are kept in the solver and compared with what is learned. Where there are more, each clause is asked
+ *  about by itself. A limit of 500 took 1.5 times the queries of one of 150 for a commit protocol of 7 participants,
+ *  and a twentieth for a server of 3 nodes with a database; the time of both changed by a fifth. */
+const mostImages = 150;
+
+/** The disjoint sets of at least two model values that constants of the program are. That they are interchangeable is a
+ *  guess (CHOOSE can tell them apart): what is learned by it is checked again with the whole certificate. */
+export function interchangeable(program: Program): readonly (readonly ModelValue[])[] {
+  const groups: (readonly ModelValue[])[] = [];
+  const taken = new Set<Value>();
+  for (const { body } of program.definitions) {
+    if (body.kind !== "literal" || typeof body.value !== "object" || body.value.kind !== "set") continue;
+    const models = body.value.elements.filter((v): v is ModelValue => typeof v === "object" && v.kind === "model");
+    if (models.length < 2 || models.length < body.value.elements.length || models.some((v) => taken.has(v))) continue;
+    models.forEach((v) => taken.add(v));
+    groups.push(models);
+  }
+  return groups;
+}
+
+/** The groups whose permutations map every state bit to a literal of another. `most`: more images are too many.
+ *  Precondition: none. IC3 uses the groups only to guess clauses, and the certificate is validated without symmetry. A
+ *  search that skips behaviours needs `asymmetricConstant` instead. */
+export function symmetryOf(program: Program, system: TransitionSystem, most = mostImages): Symmetry {
+  const renamer = new Renamer(system);
+  const alike = [...interchangeable(program), ...stringSets(program).map(({ elements }) => elements)];
+  const symmetric = alike.flatMap((group) => {
+    const swaps = group.slice(1).map((v, i) => swapOf(renamer, system.bits.length, group[i], v));
+    return swaps.every((swap) => swap !== null) ? [{ group, swaps }] : [];
+  });
+  if (symmetric.length === 0) return noSymmetry;
+  const groups = symmetric.map(({ group }) => group);
+  const exchanges: Exchanges = {
+    swaps: symmetric.flatMap(({ swaps }) => swaps),
+    mentioned: system.bits.map((_, bit) =>
+      groups.map((group) => {
+        const used = new Set(renamer.mentioned([bitLiteral(bit, true)], group, everywhere));
+        return group.flatMap((v, i) => (used.has(v) ? [i] : []));
+      }),
+    ),
+    sizes: groups.map((group) => group.length),
+  };
+  return { groups, exchanges, images: (cube) => imagesOf(exchanges, cube, most) };
+}
+
+/** Null where there is no bit for what a literal says of the other value. */
+function swapOf(renamer: Renamer, bits: number, a: Value, b: Value): readonly BitLiteral[] | null {
+  const values = new Map([
+    [a, b],
+    [b, a],
+  ]);
+  const literals: BitLiteral[] = [];
+  for (let bit = 0; bit < bits; bit++) {
+    const literal = renamer.literal(bitLiteral(bit, true), { values, roles: everywhere });
+    if (literal === null) return null;
+    literals.push(literal, negated(literal));
+  }
+  return literals;
+}
+
+/** The images of a cube, itself first; null where the values that it mentions can be exchanged in more than `most`
+ *  ways. */
+export function imagesOf(
+  { swaps, mentioned, sizes }: Exchanges,
+  cube: Cube,
+  most = mostImages,
+): readonly Cube[] | null {
+  const ways = sizes.reduce((n, size, g) => {
+    const used = new Set(cube.flatMap((l) => mentioned[bitOf(l)][g]));
+    return [...used].reduce((m, _, i) => m * (size - i), n);
+  }, 1);
+  if (ways > most) return null;
+  const found = new Map<string, Cube>([[cube.join(), cube]]);
+  for (const known of found.values()) {
+    for (const swap of swaps) {
+      const image = sortCube(known.map((l) => swap[l]));
+      const key = image.join();
+      if (!found.has(key)) found.set(key, image);
+    }
+  }
+  return [...found.values()];
+}
+
+/** All ways to give each list of values different values of its group. */
+export function assignments(
+  used: readonly (readonly Value[])[],
+  groups: readonly (readonly Value[])[],
+): readonly ReadonlyMap<Value, Value>[] {
+  let maps: readonly ReadonlyMap<Value, Value>[] = [new Map()];
+  used.forEach((list, g) => {
+    for (const v of list) {
+      maps = maps.flatMap((map) =>
+        groups[g].filter((w) => !list.some((u) => map.get(u) === w)).map((w) => new Map([...map, [v, w]])),
+      );
+    }
+  });
+  return maps;
+}
