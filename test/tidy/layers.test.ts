@@ -7,7 +7,7 @@ import { sourceFiles } from "./sources.ts";
  *  in. */
 const layers: readonly (string | readonly string[])[] = [
   "src/base",
-  "src/runtime",
+  "src/runtime", // below the core, since operations on values count their work
   "src/core/diagnostic",
   "src/core/value",
   "src/core/outside",
@@ -23,23 +23,48 @@ const layers: readonly (string | readonly string[])[] = [
   "src/frontend/config",
   "src/frontend/generate",
   "src/frontend/model",
-  "src/eval/explicit",
   ["src/solver/term", "encodings/integer-encoding.ts"], // the port of the encodings, which terms mention for ranges and models
   "encodings",
   "src/solver/sat",
   "src/solver",
+  "src/eval/explicit",
   "src/eval/symbolic",
+  "src/eval/problem",
+  "src/eval/verdict",
+  "src/eval/unrolling",
+  "src/eval/temporal",
+  "src/eval/lasso",
+  "src/eval/replay",
+  "src/eval/first-order",
+  "src/transforms/text",
   "src/transforms/finite-domains",
-  "src/analysis/tlc",
+  "src/transforms/symmetry",
+  "src/transforms/predicates",
+  "src/transforms/liveness-to-safety",
+  "src/certificate/cross-check",
+  "src/certificate/induction", // below the engines, since Houdini and certificate validation both use it
+  "src/certificate/invariant",
+  "src/certificate/validate",
+  "src/certificate/tlaps",
+  "src/search",
   "src/engines",
+  "src/analysis/profile",
+  "src/analysis/export",
+  "src/analysis/tlc",
+  "src/analysis/compare",
+  "src/analysis/explain",
+  "src/analysis/trace-validation",
+  "src/analysis/test-generation",
+  "src/answer", // above the analyses, whose results an answer contains
+  "src/portfolio",
   "src/api/report",
-  ["src/api", "src/portfolio"],
+  "src/api",
   "src/apps/suite",
   "src/apps/language",
   "src/apps/cluster",
   ["src/index.ts", "src/browser.ts"],
   "src/apps/web",
-  "src/apps/cli",
+  ["src/apps/cli", "src/apps/lsp", "src/apps/mcp"],
 ];
 
 /** Folders that must not know each other, whatever their layers: the two evaluators share no evaluation code, so that
@@ -78,6 +103,14 @@ test("every file belongs to a layer", () => {
 
 test("imports go down", () => {
   const wrong = imports.filter(({ from, to }) => to !== "package.json" && layerOf(to) > layerOf(from));
+  expect(wrong.map(({ from, to }) => `${from} imports ${to}`)).toEqual([]);
+});
+
+test("no engine imports another", () => {
+  const engineOf = (path: string): string | undefined => /^src\/engines\/([^/]+)/.exec(path)?.[1];
+  const inside = imports.filter(({ from, to }) => engineOf(from) !== undefined && engineOf(to) !== undefined);
+  expect(inside).not.toEqual([]);
+  const wrong = inside.filter(({ from, to }) => engineOf(from) !== engineOf(to));
   expect(wrong.map(({ from, to }) => `${from} imports ${to}`)).toEqual([]);
 });
 

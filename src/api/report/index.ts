@@ -1,6 +1,5 @@
-// answer: what a command found out about a model, as values, and the forms in which it is written down. Input: an
-// `Answer`. Output: `toJson` for programs, `toText` for people, `filesOf` for disks, `exitCodeOf` for shells.
-// Invariant: a form adds nothing that the values do not say. Start reading at `answer.ts`.
+// report: the output formats. Input: an `Answer`. Output: JSON (`toJson`), text (`toText`) and files (`filesOf`).
+// Invariant: a format adds no information to the answer. Start reading at `to-json.ts`.
 export { commandLine, type GivenOption, optionsOfRequest } from "./command-line.ts";
 export { filesOf, type OutFile, profileFiles } from "./files.ts";
 export { pageFiles } from "./page-files.ts";
