@@ -1,6 +1,6 @@
 // The cross-check notices a wrongly TRUE invariant or a lost error only if a walk reaches it, and random expressions
 // rarely pair a value with a set that it almost belongs to. So these operators get all pairs of symbolic operands.
-// Kinds are not mixed: for a tuple in a record set and the like, one evaluator returns FALSE and the other an error.
+// Some kinds are not mixed: for a tuple in a record set and the like, one evaluator returns FALSE and the other an error.
 import { expect, test } from "vitest";
 import { disagreement } from "./agreement.ts";
 
@@ -22,7 +22,7 @@ const pairs = (template: string, lefts: readonly string[], rights: readonly stri
 test.each([
   ...pairs("$L \\in $R", integers, integerSets),
   ...pairs("$L \\in $R", sets, powersets),
-  ...pairs("$L \\in $R", functions, functionSets),
+  ...pairs("$L \\in $R", [...functions, ...records], functionSets),
   ...pairs("$L \\in $R", sequences, sequenceSets),
   ...pairs("$L \\in $R", records, recordSets),
   ...pairs("$L \\subseteq $R", sets, integerSets),

@@ -8,7 +8,6 @@ import {
   setOfSorted,
 } from "../../../core/value/construct.ts";
 import { domainList, rangeList } from "../../../core/value/apply.ts";
-import { equalValues } from "../../../core/value/compare.ts";
 import type { SetValue, Value } from "../../../core/value/value.ts";
 import { evaluationDiagnostic } from "../catalogue.ts";
 import { strictCompare, strictEqual } from "../../../core/value/strict.ts";
@@ -229,7 +228,7 @@ export class FunctionSet extends LazySet {
     if (
       domain === null ||
       domain.length !== keys.length ||
-      !(domain === keys || domain.every((key, i) => equalValues(key, keys[i])))
+      !(domain === keys || comparing(site, () => domain.every((key, i) => strictEqual(key, keys[i]))))
     )
       return false;
     for (const element of rangeList(value)) if (!memberOf(element, this.range, site)) return false;
