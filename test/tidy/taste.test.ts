@@ -15,19 +15,21 @@ function find(pattern: RegExp): readonly string[] {
   );
 }
 
-test("no pass reads the clock, chance or the process", () => {
-  const allowed =
-    /^src\/(apps\/(cli|lsp|mcp|suite)|api(?!\/report)|portfolio|runtime|solver(?!\/sat\/|\/term\/)|frontend\/model\/disk-host)/;
-  const impure = /\bMath\.random\b|\bDate\.now\b|\bnew Date\b|\bprocess\.(?:env|argv|exit|std)/;
-  const stopwatch = /\bperformance\.now\b/; // engines measure their limits
+test("no pass reads the date, chance or the process", () => {
+  const allowed = /^src\/(apps\/(cli|lsp|mcp|suite)|runtime|solver\/[\w.-]+:|frontend\/model\/disk-host)/;
+  const impure = /\bMath\.random\b|\bnew Date\b|\bprocess\.(?:env|argv|exit|std)/;
   expect(find(impure).filter((line) => !allowed.test(line))).toEqual([]);
-  expect(
-    find(stopwatch).filter(
-      (line) =>
-        !allowed.test(line) &&
-        !/^src\/(eval|transforms|certificate|search|engines|analysis|portfolio\/proof)\//.test(line),
-    ),
-  ).toEqual([]);
+});
+
+test.each([
+  ["starts workers", /\bnew Worker\(|\bfork\(|\bspawn\(process\.execPath/],
+  ["reads the clock", /\b(performance|Date)\.now\b|\bhrtime\b/],
+  ["sets timers", /\bset(Timeout|Interval)\b|\bAbortSignal\.timeout\b/],
+])("only the runtime %s", (what, pattern) => {
+  // a view may delay its rendering
+  const found = find(pattern).filter((line) => what !== "sets timers" || !/^\S+\.tsx:/.test(line));
+  expect(found).not.toEqual([]);
+  expect(found.filter((line) => !line.startsWith("src/runtime/"))).toEqual([]);
 });
 
 test("no module waits while it is loaded", async () => {
