@@ -20,6 +20,9 @@ export function modelValue(name: string): ModelValue {
   return made;
 }
 
+/** Returns the names of all model values of this thread, in ascending order. */
+export const modelValueOrder = (): readonly string[] => [...models.keys()];
+
 /** The type of a typed model value: its first letter, when an underscore follows that ("A_x1"); null for untyped
  *  ones. */
 export function modelType(value: ModelValue): string | null {

@@ -2,6 +2,7 @@ import type { DefId, Expr, Program } from "../../core/ir/ir.ts";
 import { reachable } from "../../core/ir/reachable.ts";
 import type { Lowered } from "../lower/lowered.ts";
 import type { Model } from "./model.ts";
+import { modelValueOrder } from "../../core/value/construct.ts";
 
 type Literal = Extract<Expr, { kind: "literal" }>;
 
@@ -18,6 +19,8 @@ export interface ModelCopy {
 
 interface LoweredCopy extends Omit<Lowered, "program" | "find"> {
   readonly program: Omit<Program, "outside">;
+  /** CHOOSE depends on the order of model values, so the other thread makes them in this order before any other. */
+  readonly order: readonly string[];
   /** What `find` knows. */
   readonly definitions: ReadonlyMap<string, DefId>;
   /** The literals of the program whose values a copy loses the class of. */
@@ -46,5 +49,5 @@ function copyOfLowered({ program: { outside, ...program }, find, ...lowered }: L
   const composite = bodies.flatMap((body) =>
     [...reachable(body)].filter((e): e is Literal => e.kind === "literal" && typeof e.value === "object"),
   );
-  return { ...lowered, program, definitions: new Map(definitions), composite };
+  return { ...lowered, program, definitions: new Map(definitions), composite, order: modelValueOrder() };
 }

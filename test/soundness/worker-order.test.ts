@@ -1,0 +1,22 @@
+import { expect, test } from "vitest";
+import { check, memoryHost, readModel } from "../../src/index.ts";
+
+// The module declares Last first, and the configuration names it last. TLC reports the violation.
+const files = {
+  "Order.tla": `---- MODULE Order ----
+CONSTANTS Last, S
+VARIABLE x
+Init == x = Last
+Next == x' = CHOOSE s \\in S : TRUE
+Inv == x = Last
+====`,
+  "Order.cfg": "CONSTANTS S = {former, latter} Last = latter INIT Init NEXT Next INVARIANT Inv",
+};
+
+test.each(["explore", "bounded"] as const)(
+  "%s in a worker orders model values as the configuration does",
+  async (engine) => {
+    const model = await readModel({ spec: "Order.tla" }, memoryHost(files));
+    expect((await check(model, { engines: [engine, "proof"] })).verdict.kind).toBe("violated");
+  },
+);
