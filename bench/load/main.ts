@@ -105,9 +105,9 @@ async function shortestTraces(run: Run): Promise<boolean> {
 
 async function compareTimes(chosen: readonly LoadModel[], run: Run, baseline: string | undefined): Promise<void> {
   const ratios: Record<string, number[]> = { check: [], prove: [] };
-  console.log("| model | baseline | this build |\n|---|---|---|");
+  console.log("| model | baseline | this build, without the cross-check |\n|---|---|---|");
   for (const model of chosen) {
-    const both = [await run(model, [], baseline), await run(model, [])];
+    const both = [await run(model, [], baseline), await run(model, ["--no-cross-check"])];
     console.log(
       `| ${nameOf(model)} | ${both.map((one) => `${one.outcome}, ${one.seconds.toFixed(2)} s`).join(" | ")} |`,
     );

@@ -31,7 +31,7 @@ export async function supervise<Event, Result>(
   options: Supervision<Event>,
 ): Promise<Ending<Result>> {
   if (options.soon.aborted) return { kind: "cut", reason: "interrupted" };
-  const { child, pipe } = await startChild();
+  const { child, pipe } = await takeChild();
   const leftovers = new Leftovers();
   let last: Ending<Result> | Crash | undefined;
   let errors = "";
@@ -62,7 +62,27 @@ export async function supervise<Event, Result>(
 /** Enough for V8's last words with their native stack. */
 const maxErrorCharacters = 100_000;
 
-async function startChild(): Promise<{ readonly child: ChildProcess; readonly pipe: number }> {
+interface Child {
+  readonly child: ChildProcess;
+  /** The file descriptor on which it streams its results. */
+  readonly pipe: number;
+}
+
+let spare: Promise<Child | null> | null = null;
+
+/** Starts the child of the next `supervise` now, so that it boots while this process loads its own code. */
+export function prestartChild(): void {
+  spare = startChild().catch(() => null); // `supervise` tries again, and reports the cause
+}
+
+async function takeChild(): Promise<Child> {
+  const taken = spare;
+  spare = null;
+  const ready = await taken;
+  return ready !== null && ready.child.exitCode === null && ready.child.signalCode === null ? ready : startChild();
+}
+
+async function startChild(): Promise<Child> {
   const named = namedDescriptors();
   const pipe = Math.max(2, ...named) + 1;
   const before = Array.from({ length: pipe }, (_, fd) => (fd === 2 ? "pipe" : named.includes(fd) ? fd : "ignore"));
