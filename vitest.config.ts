@@ -2,7 +2,11 @@ import { defineConfig } from "vitest/config";
 import { readFileSync } from "node:fs";
 
 /** Tests that start processes, browsers or servers, or that search for long. */
-const integration = ["test/{api,cli,editors,fuzz,jobs,lsp,mcp,page,specs,suite}/**/*.test.ts"];
+const integration = [
+  "test/{api,cli,editors,fuzz,jobs,lsp,mcp,page,specs,suite}/**/*.test.ts",
+  "test/engines/*/{command,random,random-liveness}.test.ts",
+  "test/run/prove-{sizes,by-progress}.test.ts",
+];
 
 const all = ["test/**/*.test.ts"];
 
@@ -23,7 +27,7 @@ export default defineConfig(({ mode }) => ({
   test: {
     ...(modes[mode] ?? { include: all }),
     globalSetup: "test/build-talus.ts",
-    setupFiles: ["test/random-seed.ts", "test/clean-up.ts"],
+    setupFiles: ["test/random-seed.ts", "test/model-order.ts", "test/clean-up.ts"],
     testTimeout: 600_000, // only ends a test that hangs, also on a busy machine
     hookTimeout: 600_000,
     maxWorkers: 2,

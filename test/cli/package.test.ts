@@ -42,8 +42,14 @@ test("the package is small, installs into an empty project, and runs the first p
   expect(statSync(file).size).toBeLessThan(1_550_000);
 
   writeFileSync(join(project, "package.json"), "{}");
-  const needed = ["z3-solver", "async-mutex", "tslib"].map((name) => `${root}node_modules/${name}`);
-  npm(project, "install", "--offline", "--install-links", "--no-audit", "--no-fund", file, ...needed);
+  const needed = ["z3-solver", "async-mutex", "tslib"].map((name) => {
+    // copied, because npm cannot install from a path with a space
+    const copy = join(project, "packages", name);
+    cpSync(`${root}node_modules/${name}`, copy, { recursive: true });
+    return copy;
+  });
+  cpSync(file, join(project, "talus.tgz"));
+  npm(project, "install", "--offline", "--install-links", "--no-audit", "--no-fund", "./talus.tgz", ...needed);
   expect(readdirSync(join(project, "node_modules")).filter((name) => !name.startsWith("."))).toHaveLength(4);
 
   const page = readFileSync(`${root}docs/guide/first-ten-minutes.md`, "utf8");

@@ -62,6 +62,7 @@ export async function check(name: string, args: readonly string[], files: Files,
   expect(run.code, shown).toBe(code);
   const timeless = shown
     .replace(/^[\d.]+ s \([^)]*\), .*$/gm, "(statistics)")
+    .replace(/^[\d.]+ s, \d+ MB$/gm, "(statistics)")
     .replace(/ · [\d.]+ s · [\d,]+ terms? · .*$/gm, " · (statistics)")
     .replace(/^[\d.]+ s, [\d,]+ distinct states .*$/gm, "(statistics)")
     .replace(/\([\d,]+\/s\) (.*) · [\d.]+ s$/gm, "(rate) $1 · (time)")
