@@ -1,8 +1,9 @@
 import { spawn } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { BenchCase, Report, Run } from "./case.ts";
+import { processUsage } from "./process-usage.js";
 
 /** Runs a case in a process group of its own, and ends that at its limit. Memory and processor time are those of the
  *  kernel's books where it has them (Linux), else what the command says of itself. Never rejects. */
@@ -28,7 +29,7 @@ function runCommand(command: readonly string[], root: string, limitSeconds: numb
     let ended: Run["ended"] = "by itself";
     let books: Books = { megabytes: null, cpuSeconds: null };
     const look = setInterval(() => {
-      books = booksOf(child.pid) ?? books;
+      books = processUsage(child.pid) ?? books;
     }, 50);
     const limit = setTimeout(() => {
       ended = "by the limit";
@@ -59,24 +60,6 @@ function runCommand(command: readonly string[], root: string, limitSeconds: numb
 interface Books {
   readonly megabytes: number | null;
   readonly cpuSeconds: number | null;
-}
-
-const ticksASecond = 100; // what Linux tells programs, whatever its own clock is
-
-function booksOf(pid: number | undefined): Books | null {
-  if (pid === undefined) return null;
-  try {
-    const high = /VmHWM:\s+(\d+) kB/.exec(readFileSync(`/proc/${pid}/status`, "utf8"))?.[1];
-    const fields = readFileSync(`/proc/${pid}/stat`, "utf8")
-      .replace(/^.*\) /s, "")
-      .split(" ");
-    return {
-      megabytes: high === undefined ? null : Math.round(Number(high) / 1024),
-      cpuSeconds: (Number(fields[11]) + Number(fields[12])) / ticksASecond,
-    };
-  } catch {
-    return null;
-  }
 }
 
 function killGroup(pid: number | undefined): void {

@@ -1,7 +1,7 @@
 import { type ChildProcess, spawn } from "node:child_process";
-import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import type { Case } from "./case.ts";
+import { processUsage } from "../process-usage.js";
 
 export interface Limits {
   /** Path of the command's script. */
@@ -22,7 +22,7 @@ export interface Ran {
   readonly stdout: string;
   readonly stderr: string;
   readonly seconds: number;
-  /** Processor time of the process and its threads, to a tenth of a second; 0 where the system does not tell. */
+  /** Processor time of the process and its children, to a tenth of a second; 0 where the system does not tell. */
   readonly processorSeconds: number;
   readonly megabytes: number;
   readonly command: string;
@@ -56,8 +56,9 @@ export function runCase(
     let processorSeconds = 0;
     const texts = { stdout: "", stderr: "" };
     const watch = setInterval(() => {
-      megabytes = Math.max(megabytes, residentMegabytes(child));
-      processorSeconds = Math.max(processorSeconds, processorTime(child));
+      const usage = processUsage(child.pid);
+      megabytes = Math.max(megabytes, usage?.megabytes ?? 0);
+      processorSeconds = Math.max(processorSeconds, usage?.cpuSeconds ?? 0);
       if (megabytes > limits.megabytes) killed ??= "memory";
       if (performance.now() - begin > (limits.seconds + graceSeconds) * 1000) killed ??= "time";
       if (killed !== null) end(child);
@@ -84,28 +85,6 @@ export function runCase(
     child.once("error", () => finish(null, "not started"));
     child.once("close", finish);
   });
-}
-
-/** The most resident memory so far, where the system tells (Linux); otherwise 0. */
-function residentMegabytes(child: ChildProcess): number {
-  try {
-    const status = readFileSync(`/proc/${child.pid ?? 0}/status`, "utf8");
-    return Math.round(Number(/VmHWM:\s*(\d+)/.exec(status)?.[1] ?? "0") / 1024);
-  } catch {
-    return 0;
-  }
-}
-
-/** User and system time so far, where the system tells (Linux, a hundred ticks a second); otherwise 0. */
-function processorTime(child: ChildProcess): number {
-  try {
-    const fields = readFileSync(`/proc/${child.pid ?? 0}/stat`, "utf8")
-      .replace(/^.*\) /, "")
-      .split(" ");
-    return (Number(fields[11]) + Number(fields[12])) / 100;
-  } catch {
-    return 0;
-  }
 }
 
 function end(child: ChildProcess): void {

@@ -6,6 +6,7 @@ import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { processUsage } from "../process-usage.js";
 
 const here = fileURLToPath(new URL(".", import.meta.url));
 const specs = join(here, "../../specs/cluster-membership");
@@ -21,7 +22,7 @@ function run(program, args, cwd) {
     let text = "";
     let cpuSeconds = null;
     const look = setInterval(() => {
-      cpuSeconds = booked(child.pid) ?? cpuSeconds;
+      cpuSeconds = processUsage(child.pid)?.cpuSeconds ?? cpuSeconds;
     }, 50);
     child.stdout.setEncoding("utf8").on("data", (part) => {
       text += part;
@@ -32,17 +33,6 @@ function run(program, args, cwd) {
       done({ text, seconds: (performance.now() - begin) / 1000, cpuSeconds });
     });
   });
-}
-
-function booked(pid) {
-  try {
-    const fields = readFileSync(`/proc/${pid}/stat`, "utf8")
-      .replace(/^.*\) /s, "")
-      .split(" ");
-    return (Number(fields[11]) + Number(fields[12])) / 100;
-  } catch {
-    return null;
-  }
 }
 
 const counted = (text) =>

@@ -1,0 +1,3 @@
+export function processUsage(
+  pid: number | undefined,
+): { readonly cpuSeconds: number; readonly megabytes: number } | null;
