@@ -44,7 +44,7 @@ export const models: readonly LoadModel[] = [
     "check Elevator.tla --config Elevator_Buggy.cfg",
     "check Hourglasses.tla",
     "check Philosophers.tla --config Philosophers_Deadlock.cfg",
-    "prove MergeRuns.tla",
+    "check MergeRuns.tla",
     "prove Elevator.tla",
   ),
   ...inFolder(

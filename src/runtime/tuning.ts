@@ -210,7 +210,7 @@ export const tuning = {
     /** For Houdini to find any lemma after all others have given up: Z3 may never end on nonlinear arithmetic. */
     houdiniAlone: 60,
     /** Each attempt at a proof for any size gets the effort of the first proof, within these. */
-    minGeneralizing: 4,
+    minGeneralizing: 6,
     maxGeneralizing: 10,
     /** On a smaller model only a proof for any size is of use, so that search gets much more. */
     generalizingSmaller: 60,
