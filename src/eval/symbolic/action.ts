@@ -60,9 +60,11 @@ export function explore(ax: ActionContext, e: Expr, start: Outcome): readonly Ou
 }
 
 function walk(ax: ActionContext, e: Expr, start: Outcome): readonly Outcome[] {
+  // without variables even a test is a whole action, and needs its label
+  const needsLabel = start.values.length === 0 && ax.label !== undefined && !ax.init;
   // whether the ways part is asked last: it evaluates all of `e`
   if (!mayAssign(ax, e)) {
-    if (!branchOrderMatters(ax, e, start)) return guard(ax, e, start);
+    if (!needsLabel && !branchOrderMatters(ax, e, start)) return guard(ax, e, start);
   } else if (isComplete(start) && !branchOrderMatters(ax, e, start)) {
     const test = testOfAssigned(at(ax, start), e);
     if (test !== null) return passing(ax, start, test);
@@ -95,7 +97,7 @@ function walk(ax: ActionContext, e: Expr, start: Outcome): readonly Outcome[] {
     case "box-action":
       return [...explore(ax, e.action, turn(start, 0)), ...unchanged(ax, e.subscript, turn(start, 1), e.span)];
     case "angle-action":
-      return explore(ax, e.action, start).flatMap((o) =>
+      return explore({ ...ax, label: undefined }, e.action, named(ax, start)).flatMap((o) =>
         guard(
           ax,
           {
