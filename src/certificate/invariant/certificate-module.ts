@@ -118,7 +118,7 @@ export function certificateModule(content: CertificateContent): Certificate | nu
     return numbers === undefined ? shapeConjuncts(program, shown, v.id, shapeNames) : [`${v.name} \\in ${numbers}`];
   });
   const body = [
-    `${shapeName} ==`,
+    `${shapeName} ==${shape.length === 0 ? " TRUE" : ""}`,
     ...shape.flatMap((c) => wrappedLines(`  /\\ ${c}`)),
     "",
     `${own.invariant} ==`,
