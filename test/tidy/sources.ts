@@ -19,7 +19,7 @@ export function sourceFiles(places: readonly string[], endings: readonly string[
         ),
   );
   return paths
-    .filter((path) => endings.some((ending) => path.endsWith(ending)))
+    .filter((path) => endings.some((ending) => path.endsWith(ending)) && !path.startsWith("bench/results/"))
     .sort()
     .map((path) => ({ path, text: readFileSync(`${root}${path}`, "utf8") }));
 }

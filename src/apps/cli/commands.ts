@@ -43,8 +43,8 @@ export const commands: Readonly<Record<CommandName, Command>> = {
       "Unrolls Next step by step and asks a solver whether a bad state can be reached: a violated invariant or",
       "property, a deadlock, a failing Assert, an expression that cannot be evaluated. The explicit evaluator replays",
       "the solver's counterexamples. The engines of `talus explore`, `talus simulate` and `talus prove` run beside this",
-      "bounded search, and the strongest answer counts. Without --timeout, they have as long again as the bounded search",
-      "took, at least 5 seconds and at most 60. A trace is a shortest one unless the answer says otherwise. With --length,",
+      "bounded search, and the strongest answer counts. Without --timeout, they get as much work again as the bounded search",
+      "took, worth 5 to 60 idle seconds. A trace is a shortest one unless the answer says otherwise. With --length,",
       "only an error within that bound is the verdict, and a longer one is a warning; without it, any error is the verdict.",
     ],
     examples: [
