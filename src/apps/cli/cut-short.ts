@@ -99,7 +99,7 @@ function outcomeOfDraft(reason: LimitReason, draft: Outcome, { color, width, sta
     messages: `${draft.messages}${renderDiagnostics([warning], new Map(), { color, width })}\n\n`,
     json: {
       ...json,
-      reason: json.verdict === "unknown" ? reason : json.reason,
+      reason: json.verdict === "unknown" ? (json.reason ?? "").replace(/^\w*/, reason) : json.reason,
       warnings: [...json.warnings, diagnosticToJson(warning, new Map())],
       stats: { ...json.stats, wallSeconds },
     },
