@@ -1,6 +1,6 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -22,6 +22,7 @@ export const isInstalled = command !== null && browser !== null;
 const calm = {
   "chat.disableAIFeatures": true,
   "security.workspace.trust.enabled": false,
+  "telemetry.telemetryLevel": "off",
   "workbench.secondarySideBar.defaultVisibility": "hidden",
   "workbench.startupEditor": "none",
 };
@@ -42,13 +43,14 @@ export async function showInEditor(
   const extensions = mkdtempSync(join(cache, "vscode-")); // esbuild writes inside of the project only
   await stage(join(extensions, "talus"));
   const home = mkdtempSync(join(tmpdir(), "talus-vscode-"));
-  const [folder, data] = ["specs", "data"].map((name) => join(home, name));
+  const [folder, data, linked] = ["specs", "data", "extensions"].map((name) => join(home, name));
+  symlinkSync(extensions, linked); // code-server finds no extension in a path with a space
   for (const path of [folder, join(data, "User")]) mkdirSync(path, { recursive: true });
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
   writeFileSync(join(data, "User/settings.json"), JSON.stringify({ ...calm, ...settings }));
 
   const words = ["--auth=none", "--bind-addr=127.0.0.1:0", "--disable-telemetry", "--disable-update-check"];
-  const server = spawn(command ?? "", [...words, `--user-data-dir=${data}`, `--extensions-dir=${extensions}`, folder], {
+  const server = spawn(command ?? "", [...words, `--user-data-dir=${data}`, `--extensions-dir=${linked}`, folder], {
     // it needs the Node that it comes with
     env: { ...process.env, HOME: home, PATH: `${dirname(command ?? "")}${delimiter}${process.env.PATH}` },
     stdio: ["ignore", "pipe", "ignore"],
