@@ -30,10 +30,8 @@ export async function runProofPortfolio(subject: Subject, options: ProofPortfoli
   };
   const policy: Policy<string> = {
     endsAt: ({ attempts }) => endOfProof(attempts),
-    weight: ({ attempts, seconds }, { name, weight }) => {
-      if (name === "guards" && seconds > tuning.prove.guardsFade.after) return tuning.prove.guardsFade.weight;
-      return attempts.some((a) => a.engine === name && a.answer !== null) ? Math.min(1, weight) : weight;
-    },
+    weight: ({ attempts }, { name, weight }) =>
+      attempts.some((a) => a.engine === name && a.answer !== null) ? Math.min(1, weight) : weight,
     react: (portfolio, attempt, event) => {
       if (event.kind === "note") return run.reporter.note(event.text);
       if (event.kind === "progress") return run.reporter.step(event.progress);

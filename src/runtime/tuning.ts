@@ -201,8 +201,6 @@ export const tuning = {
   prove: {
     /** A longer invariant is hard to read, and worth a wait for another strategy. */
     readableClauses: 7,
-    /** Guards mostly help early. Later their turns only hold up IC3, and with it its other threads. */
-    guardsFade: { after: 20, weight: 0.05 },
     /** Guards do not shorten an invariant of this size. */
     hopelessClauses: 100,
     /** That wait is twice the effort so far, within these; a proof for any size is worth more than a shorter one. */
