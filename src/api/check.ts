@@ -105,7 +105,7 @@ async function executorFor(
   return (request, listener) => (request === explore && replay !== null ? replay(listener) : local(request, listener));
 }
 
-/** What each engine is told. Walks go on for as long as the run. */
+/** Returns the options of each engine. Walks go on for as long as the run. */
 export function ordersFor(options: CheckOptions): Readonly<Record<EngineName, PlainOptions>> {
   const { length, view, solver, encoding, seed, findVacuous, workers = processors() } = options;
   const bound = boundOf(options);

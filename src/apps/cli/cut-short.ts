@@ -28,7 +28,7 @@ export interface KnownSoFar {
   readonly profile: ProfileForms | null;
 }
 
-/** What is known when a run is cut short, as its command would say it, with what `--profile` has measured. */
+/** Returns the outcome of a run that was cut short, with its profile so far. */
 export function outcomeOfCutShort(reason: LimitReason, known: KnownSoFar, order: RunOrder): Outcome {
   if (known.draft !== undefined) return outcomeOfDraft(reason, withoutEarlySuccess(reason, known.draft), order);
   const detail = {

@@ -5,7 +5,7 @@ import type { Outcome } from "./outcome.ts";
 import type { ProfileForms } from "./profile-forms.ts";
 import type { Scope } from "./scope-of.ts";
 
-/** What the checking thread is started with. */
+/** The input of the supervised worker. */
 export interface RunOrder {
   readonly command: CommandName;
   readonly options: Settings;
