@@ -10,6 +10,7 @@ import { failureWarnings, isRefuted } from "./failures.ts";
 import { type Policy, Portfolio } from "./portfolio.ts";
 import { strengthOf } from "./rank.ts";
 import { bareResult, proofOfResult } from "./result.ts";
+import type { Strategy } from "./strategy.ts";
 
 export interface ProofPortfolioOptions {
   /** The first is the main strategy: where nothing is decided, its reason or its failure is that of the run. */
@@ -30,8 +31,7 @@ export async function runProofPortfolio(subject: Subject, options: ProofPortfoli
   };
   const policy: Policy<string> = {
     endsAt: ({ attempts }) => endOfProof(attempts),
-    weight: ({ attempts }, { name, weight }) =>
-      attempts.some((a) => a.engine === name && a.answer !== null) ? Math.min(1, weight) : weight,
+    weight: ({ attempts }, strategy) => weightOf(strategy, attempts),
     react: (portfolio, attempt, event) => {
       if (event.kind === "note") return run.reporter.note(event.text);
       if (event.kind === "progress") return run.reporter.step(event.progress);
@@ -44,6 +44,11 @@ export async function runProofPortfolio(subject: Subject, options: ProofPortfoli
   const portfolio = new Portfolio(executor, policy, inWorker === undefined ? 1 : 2, run);
   for (const request of requests) portfolio.add(request);
   return bestProof(await portfolio.run(), subject);
+}
+
+function weightOf({ name, weight }: Strategy<string>, attempts: readonly Attempt<string>[]): number {
+  if (name === "guards" && attempts[0].progress?.hasOpenDomains === true) return tuning.prove.idleGuards;
+  return attempts.some((a) => a.engine === name && a.answer !== null) ? Math.min(1, weight) : weight;
 }
 
 /** A complete search is an answer, but `prove` goes on for an invariant. */

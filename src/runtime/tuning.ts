@@ -199,6 +199,8 @@ export const tuning = {
   },
 
   prove: {
+    /** The weight of `guards` while IC3's domains are open: guards are not used there, so it would repeat IC3's work. */
+    idleGuards: 0.01,
     /** A longer invariant is hard to read, and worth a wait for another strategy. */
     readableClauses: 7,
     /** Guards do not shorten an invariant of this size. */

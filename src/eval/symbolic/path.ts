@@ -6,9 +6,14 @@ export interface Path {
   readonly parent: Path | null;
   /** What the last conjunct adds, taken apart. */
   readonly literals: ReadonlySet<Term>;
+  readonly length: number;
+  /** The last `stride` conjuncts as one, built on demand: a CHOOSE over a large set makes paths very long. */
+  summary: Path | null;
 }
 
-export const emptyPath: Path = { term: TRUE, parent: null, literals: new Set() };
+const stride = 32;
+
+export const emptyPath: Path = { term: TRUE, parent: null, literals: new Set(), length: 0, summary: null };
 
 /** True or false where `path` decides `t` (by looking at its conjuncts only), else null. */
 export function decided(path: Path, t: Term): boolean | null {
@@ -16,10 +21,19 @@ export function decided(path: Path, t: Term): boolean | null {
   if (t === FALSE) return false;
   const negated = not(t);
   for (let p: Path | null = path; p !== null; p = p.parent) {
+    if (p.length > 0 && p.length % stride === 0 && path.length - p.length >= stride / 4) p = p.summary ??= summarize(p);
     if (p.literals.has(t)) return true;
     if (p.literals.has(negated)) return false;
   }
   return null;
+}
+
+function summarize(path: Path): Path {
+  const literals = new Set<Term>();
+  let parent: Path | null = path;
+  for (; parent !== null && parent.length > path.length - stride; parent = parent.parent)
+    for (const literal of parent.literals) literals.add(literal);
+  return { ...path, parent, literals };
 }
 
 /** The path with one more conjunct; null if it is then surely contradictory. The test is syntactic: null is a proof, a
@@ -32,7 +46,7 @@ export function assume(terms: TermTable, path: Path, t: Term): Path | null {
   takeApart(terms, t, literals, 64);
   for (const l of literals) if (decided(path, l) === false) return null;
   const term = terms.and(path.term, t);
-  return term === FALSE ? null : { term, parent: path, literals };
+  return term === FALSE ? null : { term, parent: path, literals, length: path.length + 1, summary: null };
 }
 
 function takeApart(terms: TermTable, t: Term, into: Set<Term>, limit: number): void {

@@ -50,6 +50,8 @@ export interface StepProgress {
   readonly states?: StateProgress;
   /** True when the step is finished: no violation up to and including `depth`. */
   readonly done?: boolean;
+  /** Of a proof: Next alone has not bounded the variables so far. */
+  readonly hasOpenDomains?: boolean;
   /** In a portfolio: the engine that reports. */
   readonly engine?: string;
   /** In a portfolio: this engine has stopped, and reports no more. */

@@ -106,6 +106,7 @@ class Proof {
   #stateBits: number | null = null;
   #seconds = 0;
   #engine = "ic3";
+  #hasOpenDomains = false;
   /** What failed in the last text that was refused, and the text. */
   #refused = "";
 
@@ -142,11 +143,13 @@ class Proof {
           growth,
         );
         if (built.kind === "stopped") return this.#stopped();
+        this.#hasOpenDomains = built.kind !== "system";
         if (built.kind === "system") return this.#closed(built.system);
         if (built.growth === null) return this.#unknown(built.reason);
         ({ growth, goesOn } = built);
         const { initial, start } = built.growth;
         if (widening === null) {
+          this.#step(0, "sampling reachable states");
           const limits = { ...this.#options, timeoutSeconds: this.#clocks.deadline.left() };
           const { found, ...nearby } = await shapesNearby(this.#machine.m, this.#problem, start, limits);
           if (found?.verdicts[0].kind === "holds") this.#searchedAll(found);
@@ -450,6 +453,7 @@ class Proof {
       seconds: this.#clocks.elapsed(),
       terms: this.#machine.m.terms.size,
       phase,
+      hasOpenDomains: this.#hasOpenDomains,
       solver: "talus-sat",
     });
   }
