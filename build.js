@@ -37,6 +37,7 @@ export async function bundle(outdir, compact = false) {
     },
     logLevel: "warning",
   });
+  for (const file of Object.keys(metafile.outputs)) if (file.endsWith(".js")) dropBareImports(resolve(root, file));
   await build({
     absWorkingDir: root,
     entryPoints: { browser: "src/apps/web/engine.ts" },
@@ -53,6 +54,16 @@ export async function bundle(outdir, compact = false) {
   });
   await writeTracePage(resolve(root, outdir));
   writeFileSync(resolve(root, outdir, "licenses.txt"), licensesOf(Object.keys(metafile.inputs)));
+}
+
+/** esbuild imports every reachable chunk into each entry, and resolving thousands of imports slows the start. No module is
+ *  imported for its side effects (`sideEffects` in package.json). Blanks keep the source map valid. */
+function dropBareImports(file) {
+  const text = readFileSync(file, "utf8");
+  writeFileSync(
+    file,
+    text.replace(/import ?"\.\/chunk-\w+\.js";/g, (statement) => " ".repeat(statement.length)),
+  );
 }
 
 /** Writes trace-page.html: the page of a trace, which lacks the trace and the engine (`src/api/report/page-files.ts`). */

@@ -47,7 +47,13 @@ export async function supervise<Event, Result>(
   child.stderr?.on("data", (chunk: Buffer) => {
     errors = `${errors}${chunk}`.slice(-maxErrorCharacters);
   });
-  send(child, { kind: "start", name, megabytes: options.megabytes ?? defaultMegabytes(), data: { request, pipe } });
+  send(child, {
+    kind: "start",
+    name,
+    extraCertificates: process.env.NODE_EXTRA_CA_CERTS,
+    megabytes: options.megabytes ?? defaultMegabytes(),
+    data: { request, pipe },
+  });
   const release = enforceLimits(child, options, (reason) => receive({ kind: "cut", reason }));
   await new Promise((resolve) => child.once("close", resolve));
   release();
@@ -70,9 +76,10 @@ interface Child {
 
 let spare: Promise<Child | null> | null = null;
 
-/** Starts the child of the next `supervise` now, so that it boots while this process loads its own code. */
+/** Starts the child of the next `supervise` now, so that it boots while this process loads its own code. The work
+ *  must not use TLS: the child skips any extra CA certificates, which take Node longer to load than all the rest. */
 export function prestartChild(): void {
-  spare = startChild().catch(() => null); // `supervise` tries again, and reports the cause
+  spare = startChild({ NODE_EXTRA_CA_CERTS: undefined }).catch(() => null); // `supervise` tries again, and reports the cause
 }
 
 async function takeChild(): Promise<Child> {
@@ -82,14 +89,14 @@ async function takeChild(): Promise<Child> {
   return ready !== null && ready.child.exitCode === null && ready.child.signalCode === null ? ready : startChild();
 }
 
-async function startChild(): Promise<Child> {
+async function startChild(overrides: NodeJS.ProcessEnv = {}): Promise<Child> {
   const named = namedDescriptors();
   const pipe = Math.max(2, ...named) + 1;
   const before = Array.from({ length: pipe }, (_, fd) => (fd === 2 ? "pipe" : named.includes(fd) ? fd : "ignore"));
   // these options would override the heap limit of every worker
   const NODE_OPTIONS = process.env.NODE_OPTIONS?.replace(/--max[-_](old|semi)[-_]space[-_]size\S*/g, "");
   const child = spawn(process.execPath, [fileURLToPath(workerFile("watchdog-worker"))], {
-    env: { ...process.env, NODE_OPTIONS },
+    env: { ...process.env, NODE_OPTIONS, ...overrides },
     stdio: [...before, "pipe", "ipc"],
     serialization: "advanced",
     windowsHide: true,

@@ -36,5 +36,11 @@ export interface WorkerStart<Request> {
 
 /** From the parent process to the watchdog. */
 export type ParentMessage =
-  | { readonly kind: "start"; readonly name: string; readonly megabytes: number; readonly data: WorkerStart<unknown> }
+  | {
+      readonly kind: "start";
+      readonly extraCertificates: string | undefined;
+      readonly name: string;
+      readonly megabytes: number;
+      readonly data: WorkerStart<unknown>;
+    }
   | { readonly kind: "interrupt" };

@@ -19,6 +19,8 @@ process.on("uncaughtException", fail);
 process.on("message", (message: ParentMessage) => {
   if (!process.connected) return die();
   if (message.kind === "interrupt") return worker?.postMessage(message);
+  // left out at the start, but specs and external solvers see the user's environment
+  if (message.extraCertificates !== undefined) process.env.NODE_EXTRA_CA_CERTS = message.extraCertificates;
   watchMemory(residentLimit(message.megabytes));
   worker = startWorker(message.name, message.data, { megabytes: heapOfWorker(message.megabytes, 1) })
     .on("message", (noted: LeftoverMessage) => leftovers.note(noted))

@@ -26,7 +26,8 @@ export async function main(argv: readonly string[]): Promise<void> {
 
 async function run(argv: readonly string[], terminal: Terminal, signals: Signals): Promise<number> {
   if (argv.length === 1 && (argv[0] === "--version" || argv[0] === "-V")) return tellVersion(terminal);
-  if (["check", "prove", "induct", "explore", "explain"].includes(argv[0]))
+  const isLocal = !argv.some((word) => word.startsWith("--cluster"));
+  if (isLocal && ["check", "prove", "induct", "explore", "explain"].includes(argv[0]))
     (await import("../../runtime/supervise.node.ts")).prestartChild();
   const [{ readArguments }, { commands }, { readOptions }] = await Promise.all([
     import("./arguments.ts"),
