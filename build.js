@@ -3,6 +3,7 @@
 // with `--types` it writes the declarations into types/, too. `npm ci` runs that as `preprepare`: npm warns of a `prepare`
 // where the package is installed.
 import { execFileSync } from "node:child_process";
+import { createHash } from "node:crypto";
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -30,6 +31,7 @@ export async function bundle(outdir, compact = false) {
     minifyWhitespace: compact,
     minifySyntax: compact,
     metafile: true,
+    define: { TALUS_BUILD: JSON.stringify(buildId()) },
     external: ["z3-solver", "@modelcontextprotocol/server", "bullmq", "ioredis"],
     loader: { ".tla": "text" },
     banner: {
@@ -64,6 +66,18 @@ function dropBareImports(file) {
     file,
     text.replace(/import ?"\.\/chunk-\w+\.js";/g, (statement) => " ".repeat(statement.length)),
   );
+}
+
+/** Returns the version with a hash of the sources and the pinned dependencies, whatever the checkout's line ends. */
+function buildId() {
+  const read = (path) => readFileSync(join(root, path), "utf8").replaceAll("\r\n", "\n");
+  const sources = ["src", "encodings"]
+    .flatMap((folder) => readdirSync(join(root, folder), { recursive: true }).map((path) => `${folder}/${path}`))
+    .map((path) => path.replaceAll("\\", "/"))
+    .filter((path) => /\/\w[^/]*\.(ts|tla)$/.test(path));
+  const hash = createHash("sha256");
+  for (const path of ["package.json", ...sources.sort()]) hash.update(`${path}\0${read(path)}\0`);
+  return `${JSON.parse(read("package.json")).version}+${hash.digest("hex").slice(0, 12)}`;
 }
 
 /** Writes trace-page.html: the page of a trace, which lacks the trace and the engine (`src/api/report/page-files.ts`). */

@@ -18,13 +18,16 @@ export interface OutFile {
   readonly text: string;
   /** "latin1": `text` holds bytes, one a character. Default: UTF-8. */
   readonly encoding?: "latin1";
+  /** The user maintains this file: keep its encoding and line ends, and follow a symbolic link. */
+  readonly isUserFile?: true;
 }
 
 /** Everything of an answer that is worth a file: counterexamples in all formats and as pages, certificates, explanations,
  *  exported systems, profiles, and what several checkers said. `started` and `finished`: of the run, for TLC's format. */
 export function filesOf(answer: Answer, started: Date, finished: Date): readonly OutFile[] {
   if (answer.kind === "compared") return comparisonFiles(answer);
-  if (answer.kind === "written") return isNew(answer) ? [{ name: fileName(answer.path), text: answer.text ?? "" }] : [];
+  if (answer.kind === "written")
+    return isNew(answer) ? [{ name: fileName(answer.path), text: answer.text ?? "", isUserFile: true }] : [];
   if (answer.kind === "covered") return testFiles(answer);
   if (answer.kind !== "checked") return pageFiles(answer);
   const { details, model } = answer;

@@ -5,6 +5,7 @@ import { fillPage } from "./fill-page.ts";
 import { type PackedTrace, packTrace } from "../../core/trace/index.ts";
 import { printValue } from "../../core/value/index.ts";
 import { version } from "./version.ts";
+import { escapeDot } from "../../base/escape.ts";
 
 /** Everything that the page of a graph shows, as JSON. */
 export interface GraphPage extends Omit<StateGraph, "states" | "places"> {
@@ -37,7 +38,7 @@ export function graphFiles({ model, verdict, details: { graph } }: Checked): rea
 
 /** The graph in the language of Graphviz: initial states are bold, the way to the error is red. */
 export function toDot(name: string, { states: { variables, states }, initial, edges, path }: StateGraph): string {
-  const quoted = (text: string): string => `"${text.replace(/["\\]/g, "\\$&").replaceAll("\n", "\\l")}"`;
+  const quoted = (text: string): string => `"${escapeDot(text)}"`;
   const steps = new Set(path.slice(1).map((to, i) => `${path[i]} ${to}`));
   const nodes = states.map(({ values }, i) => {
     const lines = variables.map((variable, v) => `${variable} = ${printValue(values[v])}\n`).join("");

@@ -87,7 +87,7 @@ function refuse(suite: Suite, { json }: Settings, terminal: Terminal): number {
 /** What CI reads. Comes back with what could not be written. */
 function writeReports(suite: Suite, { junit, json }: Settings, terminal: Terminal): readonly Diagnostic[] {
   const { GITHUB_ACTIONS, GITHUB_STEP_SUMMARY } = process.env;
-  if (GITHUB_ACTIONS === "true" && !json) terminal.print(githubAnnotations(suite));
+  if (GITHUB_ACTIONS === "true" && !json) terminal.printCommands(githubAnnotations(suite));
   if (GITHUB_STEP_SUMMARY !== undefined && GITHUB_STEP_SUMMARY !== "")
     append(GITHUB_STEP_SUMMARY, markdownSummary(suite));
   if (junit === null) return [];
@@ -120,7 +120,9 @@ function record(suite: Suite): {
   return {
     suite: { ...suite, models },
     text: lines.length === 0 ? "Nothing to write: all is as expected.\n" : lines.join(""),
-    errors: files.flatMap(({ path, text }) => writeTo(dirname(path), basename(path), text)),
+    errors: files.flatMap(
+      ({ path, text }) => writeInto(dirname(path), [{ name: basename(path), text, isUserFile: true }]) ?? [],
+    ),
   };
 }
 

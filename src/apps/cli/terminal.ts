@@ -1,9 +1,12 @@
 import { terminalText } from "../../core/diagnostic/terminal-text.ts";
+import { escapeGithubLog } from "../../base/escape.ts";
 
 /** The streams of the process and what they can show. */
 export interface Terminal {
   /** Results: stdout. Colours and control characters: see NOTE(marks). */
   print(text: string): void;
+  /** Workflow commands for GitHub Actions: stdout. All other output is escaped there. */
+  printCommands(text: string): void;
   /** Diagnostics and progress: stderr. */
   tell(text: string): void;
   /** Writes over the last line of stderr, which has no line break yet. */
@@ -41,9 +44,11 @@ export function processTerminal(): Terminal {
   };
   const [out, errors] = [quietly(process.stdout), quietly(process.stderr)];
   const [color, errorColor] = [wantsColor(process.stdout), wantsColor(process.stderr)];
+  const escaped: (text: string) => string = process.env.GITHUB_ACTIONS === "true" ? escapeGithubLog : String;
   return {
-    print: (text) => out(terminalText(text, color)),
-    tell: (text) => errors(terminalText(text, errorColor)),
+    print: (text) => out(escaped(terminalText(text, color))),
+    printCommands: (text) => out(terminalText(text, false)),
+    tell: (text) => errors(escaped(terminalText(text, errorColor))),
     overwrite: (text) => errors(`\r\u001b[K${terminalText(text, errorColor)}`),
     color,
     errorColor,

@@ -1,21 +1,10 @@
-import {
-  accessSync,
-  closeSync,
-  constants,
-  existsSync,
-  fsyncSync,
-  mkdirSync,
-  openSync,
-  renameSync,
-  rmSync,
-  statSync,
-  writeSync,
-} from "node:fs";
+import { accessSync, constants, existsSync, mkdirSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import type { OutFile } from "../../api/report/index.ts";
 import { noSpan } from "../../base/span.ts";
 import { type Diagnostic, visible } from "../../core/diagnostic/index.ts";
 import { cliDiagnostic } from "./catalogue.ts";
+import { editTextFile, writeAtomically, writeFailure } from "../../base/write-file.node.ts";
 
 /** Where Talus keeps results that nobody has named a place for. */
 export const resultsFolder = ".talus";
@@ -39,7 +28,7 @@ export function prepareDirectory(directory: string): Diagnostic | null {
     accessSync(directory, constants.W_OK | constants.X_OK);
     return null;
   } catch (error) {
-    return cliDiagnostic("E704", { path: directory, reason: reasonOf(error) }, noSpan);
+    return cliDiagnostic("E704", { path: directory, reason: writeFailure(error) }, noSpan);
   }
 }
 
@@ -57,13 +46,11 @@ function makeDirectory(path: string): void {
 export function writeFiles(directory: string, files: readonly OutFile[]): Diagnostic | null {
   for (const file of files) {
     const path = join(directory, file.name);
-    const temporary = join(directory, `.${file.name}.${process.pid}.tmp`);
     try {
-      writeWhole(temporary, bytesOf(file));
-      renameSync(temporary, path);
+      if (file.isUserFile) editTextFile(path, file.text);
+      else writeAtomically(path, bytesOf(file));
     } catch (error) {
-      rmSync(temporary, { force: true });
-      return cliDiagnostic("E704", { path, reason: reasonOf(error) }, noSpan);
+      return cliDiagnostic("E704", { path, reason: writeFailure(error) }, noSpan);
     }
   }
   return null;
@@ -73,35 +60,4 @@ export function writeFiles(directory: string, files: readonly OutFile[]): Diagno
  *  files spell it out. */
 function bytesOf({ name, text, encoding }: OutFile): Buffer {
   return Buffer.from(encoding !== undefined || /\.(tla|cfg)$/.test(name) ? text : visible(text), encoding ?? "utf8");
-}
-
-function writeWhole(path: string, bytes: Buffer): void {
-  const file = openSync(path, "w");
-  try {
-    let written = 0;
-    while (written < bytes.length) written += writeSync(file, bytes, written);
-    fsyncSync(file);
-  } finally {
-    closeSync(file);
-  }
-}
-
-const reasons: Readonly<Record<string, string>> = {
-  ENOSPC: "the disk is full",
-  EDQUOT: "the disk quota is used up",
-  EACCES: "permission denied",
-  EPERM: "permission denied",
-  EROFS: "the file system is read-only",
-  ENOTDIR: "a part of the path is not a directory",
-  ENOENT: "there is no such directory",
-  EINVAL: "the file system does not allow it",
-  EIO: "the disk reports an error",
-  EEXIST: "it is not a directory",
-  EISDIR: "it is a directory",
-  EFBIG: "the file is too large",
-};
-
-function reasonOf(error: unknown): string {
-  const code = error instanceof Error && "code" in error && typeof error.code === "string" ? error.code : "";
-  return reasons[code] ?? (code === "" ? String(error) : code);
 }

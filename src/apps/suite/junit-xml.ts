@@ -1,5 +1,6 @@
 import { version } from "../../api/report/index.ts";
 import type { Suite, Tested } from "./suite.ts";
+import { escapeXml } from "../../base/escape.ts";
 
 /** The suite as JUnit XML: a test suite for each folder, a test case for each model. */
 export function junitXml({ models }: Suite): string {
@@ -11,7 +12,7 @@ export function junitXml({ models }: Suite): string {
   };
   const suites = folders.flatMap((folder) => {
     const own = models.filter((model) => folderName(model) === folder);
-    return [`  <testsuite name="${xml(folder)}" ${counts(own)}>`, ...own.map(testCase), "  </testsuite>"];
+    return [`  <testsuite name="${escapeXml(folder)}" ${counts(own)}>`, ...own.map(testCase), "  </testsuite>"];
   });
   return [
     '<?xml version="1.0" encoding="UTF-8"?>',
@@ -27,23 +28,17 @@ const folderName = ({ config }: Tested): string => config.replace(/\/?[^/]*$/, "
 function testCase(model: Tested): string {
   const { config, status, found, differences, seconds } = model;
   const name = config.replace(/^.*\//, "");
-  const head = `    <testcase classname="${xml(folderName(model))}" name="${xml(name)}" file="${xml(config)}" time="${seconds.toFixed(3)}"`;
+  const head = `    <testcase classname="${escapeXml(folderName(model))}" name="${escapeXml(name)}" file="${escapeXml(config)}" time="${seconds.toFixed(3)}"`;
   const messages = differences.map(({ message }) => message);
-  const body = xml([...messages, found.text].filter((text) => text !== "").join("\n"));
+  const body = escapeXml([...messages, found.text].filter((text) => text !== "").join("\n"));
   switch (status) {
     case "passed":
       return `${head}/>`;
     case "skipped":
-      return `${head}><skipped message="${xml(found.headline)}"/></testcase>`;
+      return `${head}><skipped message="${escapeXml(found.headline)}"/></testcase>`;
     case "failed":
-      return `${head}><failure message="${xml(messages[0] ?? "")}">${body}</failure></testcase>`;
+      return `${head}><failure message="${escapeXml(messages[0] ?? "")}">${body}</failure></testcase>`;
     case "unknown":
-      return `${head}><error message="${xml(messages[0] ?? "")}">${body}</error></testcase>`;
+      return `${head}><error message="${escapeXml(messages[0] ?? "")}">${body}</error></testcase>`;
   }
-}
-
-/** Text for an element or an attribute of XML 1.0, which has no control characters. */
-function xml(text: string): string {
-  const names: Readonly<Record<string, string>> = { "&": "&amp;", "<": "&lt;", ">": "&gt;", '"': "&quot;" };
-  return text.replace(/[\u0000-\u0008\u000B\u000C\u000E-\u001F]/g, "?").replace(/[&<>"]/g, (c) => names[c]);
 }

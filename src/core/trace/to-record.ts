@@ -1,3 +1,5 @@
+import { escapeMarkdown, markdownBlock, markdownCode } from "../../base/escape.ts";
+
 /** What a record says of a counterexample; all text is plain. */
 export interface CounterexampleRecord {
   readonly number: number;
@@ -22,32 +24,36 @@ export function toRecord(record: CounterexampleRecord): string {
     `## Record #${record.number} - ${record.date}`,
     "",
     "### Counterexample Summary",
-    record.finding,
+    escapeMarkdown(record.finding),
     "",
     "Execution path (what each step changes):",
     ...record.path.flatMap(({ title, changes }, i) => [
-      `${i + 1}. State ${i + 1}: ${i === 0 ? title : code(title)}`,
-      ...changes.map((c) => `   - ${code(c)}`),
+      `${i + 1}. State ${i + 1}: ${i === 0 ? escapeMarkdown(title) : markdownCode(title)}`,
+      ...changes.map((c) => `   - ${markdownCode(c)}`),
     ]),
     "",
     "### Analysis Conclusion",
     "- **Type**: A: Invariant Too Strong / B: Spec Modeling Issue",
-    `- **Violated Property**: ${record.property}`,
+    `- **Violated Property**: ${escapeMarkdown(record.property)}`,
     "- **Root Cause**: ",
     "",
-    ...record.explanation.flatMap(({ title, lines }) => [`${title}:`, ...fenced(lines), ""]),
+    ...record.explanation.flatMap(({ title, lines }) => [
+      `${escapeMarkdown(title)}:`,
+      markdownBlock(lines.join("\n")),
+      "",
+    ]),
     "### Evidence from Implementation",
     "- ",
     "",
     "### Modifications Made",
-    `- **File**: ${record.file}`,
+    `- **File**: ${escapeMarkdown(record.file)}`,
     "- **Before**:",
-    ...fenced([""], "tla"),
+    markdownBlock("", "tla"),
     "- **After**:",
-    ...fenced([""], "tla"),
+    markdownBlock("", "tla"),
     "",
     "### How to Reproduce",
-    ...fenced([record.command]),
+    markdownBlock(record.command),
     "",
     "### User Confirmation",
     "- Confirmation Time: ",
@@ -55,20 +61,4 @@ export function toRecord(record: CounterexampleRecord): string {
     "",
   ];
   return lines.join("\n");
-}
-
-/** Inline code; longer fences where the text has backticks itself. */
-function code(text: string): string {
-  const fence = "`".repeat(longestRun(text) + 1);
-  const pad = text.startsWith("`") || text.endsWith("`") ? " " : "";
-  return `${fence}${pad}${text}${pad}${fence}`;
-}
-
-function fenced(lines: readonly string[], language = ""): readonly string[] {
-  const fence = "`".repeat(Math.max(3, longestRun(lines.join("\n")) + 1));
-  return [`${fence}${language}`, ...lines, fence];
-}
-
-function longestRun(text: string): number {
-  return Math.max(0, ...[...text.matchAll(/`+/g)].map((m) => m[0].length));
 }

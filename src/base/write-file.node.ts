@@ -1,0 +1,87 @@
+import { randomUUID } from "node:crypto";
+import {
+  closeSync,
+  existsSync,
+  fchmodSync,
+  fchownSync,
+  fsyncSync,
+  lstatSync,
+  openSync,
+  readFileSync,
+  realpathSync,
+  renameSync,
+  rmSync,
+  type Stats,
+  writeFileSync,
+} from "node:fs";
+import { dirname, join } from "node:path";
+import { encodeLike } from "./encode-like.ts";
+
+/** Writes a file completely or not at all: under a temporary name, then synced and renamed. A string is written as
+ *  UTF-8. An existing file keeps its mode and owner. A symbolic link is replaced, so that a link in a checkout cannot
+ *  redirect generated output. Throws on failure; see `writeFailure`. */
+export function writeAtomically(path: string, content: string | Uint8Array | Iterable<Uint8Array>): void {
+  const old = lstatSync(path, { throwIfNoEntry: false });
+  const replaced = old?.isSymbolicLink() ? undefined : old;
+  if (replaced !== undefined) requireRegular(replaced);
+  const temporary = join(dirname(path), `.talus-${randomUUID()}.tmp`);
+  const file = openSync(temporary, "wx", replaced === undefined ? 0o666 : 0o600);
+  try {
+    try {
+      for (const chunk of typeof content === "string" || content instanceof Uint8Array ? [content] : content)
+        writeFileSync(file, chunk);
+      if (replaced !== undefined) copyPermissions(file, replaced);
+      fsyncSync(file);
+    } finally {
+      closeSync(file);
+    }
+    renameSync(temporary, path);
+  } catch (error) {
+    rmSync(temporary, { force: true });
+    throw error;
+  }
+}
+
+/** Atomically writes a new version of a user's text file, or creates it. Follows symbolic links, and preserves the
+ *  encoding, the line ends and the mode. Throws on failure; see `writeFailure`. */
+export function editTextFile(path: string, text: string): void {
+  if (lstatSync(path, { throwIfNoEntry: false }) === undefined) return writeAtomically(path, text);
+  if (!existsSync(path)) throw new Error("it is a broken symbolic link");
+  const target = realpathSync.native(path);
+  requireRegular(lstatSync(target));
+  writeAtomically(target, encodeLike(readFileSync(target), text));
+}
+
+function requireRegular(status: Stats): void {
+  if (!status.isFile()) throw new Error(status.isDirectory() ? "it is a directory" : "it is not a regular file");
+}
+
+function copyPermissions(file: number, { uid, gid, mode }: Stats): void {
+  for (const change of [() => fchownSync(file, -1, gid), () => fchownSync(file, uid, -1), () => fchmodSync(file, mode)])
+    try {
+      change();
+    } catch {
+      // only root may give a file away, and some file systems have no permissions
+    }
+}
+
+const reasons: Readonly<Record<string, string>> = {
+  ENOSPC: "the disk is full",
+  EDQUOT: "the disk quota is used up",
+  EACCES: "permission denied",
+  EPERM: "permission denied",
+  EROFS: "the file system is read-only",
+  ENOTDIR: "a part of the path is not a directory",
+  ENOENT: "there is no such directory",
+  EINVAL: "the file system does not allow it",
+  EIO: "the disk reports an error",
+  EEXIST: "it is not a directory",
+  EISDIR: "it is a directory",
+  EFBIG: "the file is too large",
+};
+
+/** Returns why a write failed, as a phrase that follows a colon. */
+export function writeFailure(error: unknown): string {
+  const code = error instanceof Error && "code" in error && typeof error.code === "string" ? error.code : "";
+  return reasons[code] ?? (code || (error instanceof Error ? error.message : String(error)));
+}

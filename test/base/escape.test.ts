@@ -1,0 +1,77 @@
+import fc from "fast-check";
+import MarkdownIt from "markdown-it";
+import { SaxesParser } from "saxes";
+import { expect, test } from "vitest";
+import {
+  escapeDot,
+  escapeGithubCommand,
+  escapeGithubLog,
+  escapeMarkdown,
+  escapeXml,
+  markdownBlock,
+  markdownCode,
+} from "../../src/base/escape.ts";
+
+const markup = "<a> <!-- ]]> &lt; &#65; ``` :: ##[ %0A 1. --- [a](b) \\N \\l ~~ ** http://a.example".split(" ");
+const unit = fc.constantFrom(...markup, ..."\\`*_[]<>&|~$#+=-!:,%\"'a1ä😀 \t\n\r\0\uffff\u00a0", "    ", "\ud800");
+
+function check(property: (text: string) => void): void {
+  fc.assert(fc.property(fc.string({ unit, minLength: 1 }), property), { numRuns: 300 });
+}
+
+/** The text that a reader should see. */
+const shown = (text: string): string =>
+  text.replace(/[\r\0\uffff\ud800]/gu, (c) => `\\u${c.charCodeAt(0).toString(16).padStart(4, "0")}`);
+
+const markdown = new MarkdownIt({ html: true });
+const html = markdown.utils.escapeHtml;
+
+test.each(["TEXT", "- **Name**: TEXT", "| a | b |\n|---|---|\n| TEXT | c |"])("Markdown: %j", (frame) => {
+  const expected = markdown.render(frame);
+  check((text) => {
+    const rendered = markdown.render(frame.replace("TEXT", () => escapeMarkdown(text)));
+    expect(rendered.replaceAll("<br>", "\n")).toBe(expected.replace("TEXT", () => html(shown(text))));
+  });
+});
+
+test("Markdown code", () => {
+  check((text) => {
+    expect(markdown.parse(markdownBlock(text), {}).map(({ type }) => type)).toEqual(["fence"]);
+    const spans = markdown.parse(markdownCode(text), {})[1].children?.map((t) => [t.type, t.content.trim()]);
+    expect(spans).toEqual([["code_inline", shown(text).replaceAll("\n", " ").trim()]]);
+  });
+});
+
+test("XML", () => {
+  check((text) => {
+    const read: string[] = [];
+    const parser = new SaxesParser();
+    parser.on("attribute", ({ value }) => void read.push(value));
+    parser.on("text", (value) => void read.push(value));
+    parser.write(`<a b="${escapeXml(text)}">${escapeXml(text)}</a>`).close();
+    expect(read).toEqual([shown(text), shown(text)]);
+  });
+});
+
+test("DOT", () => {
+  check((text) => {
+    const label = escapeDot(text);
+    expect(label).toMatch(/^(?:[^"\\&\n]|\\["\\l]|&amp;)*$/);
+    expect(label.replace(/\\(.)/g, (_, c) => (c === "l" ? "\n" : c)).replaceAll("&amp;", "&")).toBe(shown(text));
+  });
+});
+
+test("GitHub's log", () => {
+  check((text) => {
+    const lines = escapeGithubLog(text).split(/[\r\n]/);
+    expect(lines.filter((line) => line.trimStart().startsWith("::") || line.includes("##["))).toEqual([]);
+    expect(JSON.parse(escapeGithubLog(JSON.stringify(text)))).toBe(text);
+  });
+});
+
+test.each(["message", "property"] as const)("the %s of a GitHub command", (part) => {
+  check((text) => {
+    expect(escapeGithubCommand(text, part)).not.toMatch(part === "message" ? /[\r\n]/ : /[\r\n:,]/);
+    expect(decodeURIComponent(escapeGithubCommand(text, part))).toBe(text);
+  });
+});

@@ -1,0 +1,70 @@
+import { chmodSync, lstatSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { writeFiles } from "../../src/apps/cli/write-files.ts";
+import { encodeLike } from "../../src/base/encode-like.ts";
+import { editTextFile, writeAtomically } from "../../src/base/write-file.node.ts";
+import { filesOf, readModel, translate } from "../../src/index.ts";
+import { temporaryFolder } from "../temporary-folder.ts";
+
+const algorithm = `---- MODULE Alg ----
+\\* Zähler für Türen
+(* --algorithm Alg
+variables x = "zu";
+begin
+ A: x := "geöffnet";
+end algorithm; *)
+\\* Schluß
+====
+`;
+
+test.each<[string, (text: string) => Buffer]>([
+  ["Latin-1", (text) => Buffer.from(text, "latin1")],
+  ["Latin-1 with CRLF", (text) => Buffer.from(text.replaceAll("\n", "\r\n"), "latin1")],
+  ["UTF-8 with a byte-order mark", (text) => Buffer.from(`\ufeff${text}`)],
+  ["UTF-16LE", (text) => Buffer.from(`\ufeff${text}`, "utf16le")],
+  ["UTF-16BE", (text) => Buffer.from(`\ufeff${text}`, "utf16le").swap16()],
+])("translate preserves %s, the mode and a symbolic link", async (_, encode) => {
+  const folder = temporaryFolder();
+  const [spec, target] = [join(folder, "Alg.tla"), join(folder, "target")];
+  writeFileSync(target, encode(algorithm));
+  chmodSync(target, 0o640);
+  symlinkSync("target", spec);
+  const answer = await translate(await readModel({ spec }));
+  expect(writeFiles(folder, filesOf(answer, new Date(), new Date()))).toBeNull();
+  const [translation = ""] = /\\\* BEGIN.*END TRANSLATION\n/s.exec(answer.text?.replaceAll("\r", "") ?? "") ?? [];
+  expect(translation).toContain("x' = ");
+  const expected = algorithm.replace("*)\n", `*)\n${translation.replace("\ufffd", "ö")}`);
+  expect(readFileSync(target)).toEqual(encode(expected));
+  expect(lstatSync(target).mode & 0o777).toBe(0o640);
+  expect(lstatSync(spec).isSymbolicLink()).toBe(true);
+});
+
+test("unchanged lines keep their line ends, and new ones follow the first", () => {
+  expect(encodeLike(Buffer.from("a\r\nb\nc\nd"), "a\nb\nnew\nc\nd").toString()).toBe("a\r\nb\nnew\r\nc\nd");
+});
+
+test("a word with two possible spellings is refused", () => {
+  const old = Buffer.from("Bär Bör\n", "latin1");
+  expect(() => encodeLike(old, `${old}B\ufffdr\n`)).toThrow("convert the file to UTF-8");
+});
+
+test("a failed write leaves the old file and nothing else", () => {
+  const folder = temporaryFolder({ file: "old" });
+  function* chunks(): Generator<Uint8Array> {
+    yield Buffer.from("new");
+    throw new Error("halfway");
+  }
+  expect(() => writeAtomically(join(folder, "file"), chunks())).toThrow("halfway");
+  expect(readdirSync(folder)).toEqual(["file"]);
+  expect(readFileSync(join(folder, "file"), "utf8")).toBe("old");
+});
+
+test("generated output follows no link, and an edit follows no broken one", () => {
+  const folder = temporaryFolder({ mine: "mine" });
+  symlinkSync("mine", join(folder, "output"));
+  writeAtomically(join(folder, "output"), "generated");
+  expect(readFileSync(join(folder, "mine"), "utf8")).toBe("mine");
+  symlinkSync("absent", join(folder, "broken"));
+  expect(() => editTextFile(join(folder, "broken"), "")).toThrow("broken symbolic link");
+});
