@@ -2,7 +2,7 @@
 import { parentPort, workerData } from "node:worker_threads";
 import { invariant } from "../base/invariant.ts";
 import type { Z3Start } from "./thread-protocol.ts";
-import { startZ3 } from "./z3-api.ts";
+import { createContext, startZ3 } from "./z3-api.ts";
 import { z3Script } from "./z3-module.ts";
 
 const port = parentPort;
@@ -17,8 +17,7 @@ const started = startZ3(z3Script(), module, () => {}).then((z3) => {
 port.on("message", (text: string) => {
   void started
     .then((z3) => {
-      const context = z3._Z3_mk_context_rc(z3._Z3_mk_config());
-      z3._set_noop_error_handler(context);
+      const context = createContext(z3);
       const answer = z3.ccall("Z3_eval_smtlib2_string", "number", ["number", "string"], [context, text]);
       const words = z3.UTF8ToString(answer);
       z3._Z3_del_context(context);

@@ -22,6 +22,7 @@ export interface Z3Module {
   _free(pointer: number): void;
   _set_noop_error_handler(context: number): void;
   _Z3_mk_config(): number;
+  _Z3_del_config(config: number): void;
   _Z3_mk_context_rc(config: number): number;
   _Z3_del_context(c: number): void;
   _Z3_get_error_code(c: number): number;
@@ -90,6 +91,16 @@ export async function startZ3(start: unknown, module: WasmModule, onPrint: (text
     },
   });
   return started as Z3Module; // the package types its module as `any`
+}
+
+/** Returns a reference-counted context. It reports errors only by `Z3_get_error_code`, and only until the next call. */
+export function createContext(z3: Z3Module): number {
+  const config = z3._Z3_mk_config();
+  const context = z3._Z3_mk_context_rc(config);
+  z3._Z3_del_config(config);
+  if (context === 0) throw new Error("out of memory");
+  z3._set_noop_error_handler(context);
+  return context;
 }
 
 /** A Z3 symbol of this text. */

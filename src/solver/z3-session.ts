@@ -1,6 +1,6 @@
 import { ticks, ticksPerSecond } from "../runtime/index.ts";
 import { budgetSpent, type CheckLimits } from "./solver.ts";
-import { symbol, type Z3Module } from "./z3-api.ts";
+import { createContext, symbol, type Z3Module } from "./z3-api.ts";
 import { op, type SolverCounts, type ThreadReply, type ThreadRequest } from "./thread-protocol.ts";
 import { absurd, invariant } from "../base/invariant.ts";
 
@@ -39,8 +39,7 @@ export class Z3Session {
   constructor(z3: Z3Module, megabytes: number) {
     this.#z3 = z3;
     z3.ccall("Z3_global_param_set", null, ["string", "string"], ["memory_max_size", String(megabytes)]);
-    this.#context = z3._Z3_mk_context_rc(z3._Z3_mk_config());
-    z3._set_noop_error_handler(this.#context);
+    this.#context = createContext(z3);
     const c = this.#context;
     this.#booleanSort = this.#kept(z3._Z3_mk_bool_sort(c));
     this.#integerSort = this.#kept(z3._Z3_mk_int_sort(c));
@@ -57,11 +56,7 @@ export class Z3Session {
   answer(request: ThreadRequest): ThreadReply {
     const z3 = this.#z3;
     this.#define(request.packet, request.constants);
-    for (const literal of request.assertions) {
-      const ast = this.#literal(literal);
-      this.#asserted.push(ast);
-      z3._Z3_solver_assert(this.#context, this.#solver, ast);
-    }
+    for (const literal of request.assertions) this.#assert(this.#literal(literal));
     const assumptions = Array.from(request.assumptions, (literal) => this.#assumption(literal));
     const maxSteps = this.#limit(request.limits);
     const result = z3._Z3_solver_check_assumptions(
@@ -70,6 +65,7 @@ export class Z3Session {
       assumptions.length,
       this.#list(assumptions),
     );
+    this.#throwOnError(); // the next call resets the error code
     const counts = this.#counts();
     const total = counts["rlimit count"] ?? 0;
     const steps = (total - (this.#steps ?? 0)) >>> 0; // the count may wrap around
@@ -78,10 +74,15 @@ export class Z3Session {
     const reply = { id: request.id, counts, workSeconds };
     if (result === 1) return { kind: "sat", ...this.#model(), ...reply };
     if (result === -1) return { kind: "unsat", core: this.#core(assumptions), ...reply };
-    this.#throwOnError();
     const reason = z3.UTF8ToString(z3._Z3_solver_get_reason_unknown(this.#context, this.#solver));
     const usable = !/memory|memout/i.test(reason);
     return { kind: "unknown", detail: usable && steps >= maxSteps ? budgetSpent.detail : reason, usable, ...reply };
+  }
+
+  #assert(ast: number): void {
+    this.#asserted.push(ast);
+    this.#z3._Z3_solver_assert(this.#context, this.#solver, ast);
+    this.#throwOnError();
   }
 
   #define(packet: Int32Array, constants: readonly string[]): void {
@@ -164,8 +165,7 @@ export class Z3Session {
     if (known !== undefined) return known;
     const proxy = this.#kept(this.#constant(this.#booleanSort, []));
     const implication = this.#kept(this.#z3._Z3_mk_implies(this.#context, proxy, this.#literal(reference)));
-    this.#asserted.push(implication);
-    this.#z3._Z3_solver_assert(this.#context, this.#solver, implication);
+    this.#assert(implication);
     this.#proxies.set(reference, proxy);
     return proxy;
   }
@@ -175,8 +175,8 @@ export class Z3Session {
     const solver = this.#checked(z3._Z3_mk_simple_solver(this.#context));
     z3._Z3_solver_inc_ref(this.#context, solver);
     z3._Z3_solver_dec_ref(this.#context, this.#solver);
-    for (const ast of this.#asserted) z3._Z3_solver_assert(this.#context, solver, ast);
     this.#solver = solver;
+    for (const ast of this.#asserted.splice(0)) this.#assert(ast);
     this.#arithmetic = true;
     this.#limits = "";
   }
@@ -192,6 +192,7 @@ export class Z3Session {
       milliseconds === undefined ? noTimeout : Math.max(1, Math.min(Math.ceil(milliseconds), noTimeout - 1));
     this.#z3._Z3_params_set_uint(this.#context, this.#parameters, this.#timeout, value);
     this.#z3._Z3_solver_set_params(this.#context, this.#solver, this.#parameters);
+    this.#throwOnError();
     return steps;
   }
 
@@ -239,7 +240,7 @@ export class Z3Session {
       const key = z3.UTF8ToString(z3._Z3_stats_get_key(c, statistics, i));
       counts[key] =
         z3._Z3_stats_is_uint(c, statistics, i) !== 0
-          ? z3._Z3_stats_get_uint_value(c, statistics, i)
+          ? z3._Z3_stats_get_uint_value(c, statistics, i) >>> 0
           : z3._Z3_stats_get_double_value(c, statistics, i);
     }
     z3._Z3_stats_dec_ref(c, statistics);
