@@ -1,5 +1,5 @@
 // The ways to write scalars as formulas. All implement `IntegerEncoding` and are held to the laws of `test/encodings/`.
-import { absurd } from "../src/base/invariant.ts";
+import { absurd, invariant } from "../src/base/invariant.ts";
 import type { TermTable } from "../src/solver/term/term-table.ts";
 import { BitsEncoding } from "./bits/index.ts";
 import { IntegersEncoding } from "./integers/index.ts";
@@ -13,11 +13,21 @@ export { MixedEncoding, type MixedInteger } from "./mixed/index.ts";
 export { atMostOne, counter, exactlyOne } from "./cardinality/index.ts";
 
 /** The names that `--encoding` accepts: bits for finite ranges only, integers of the solver for everything, or bits
- *  where that is possible. */
+ *  for narrow ranges and integers for the rest. */
 export const encodingNames = ["mixed", "bits", "integers"] as const;
 export type EncodingName = (typeof encodingNames)[number];
 
 export const isEncodingName = (name: string): name is EncodingName => encodingNames.some((known) => known === name);
+
+/** Solvers that know no integers. */
+const propositional: ReadonlySet<string> = new Set(["sat", "cadical", "kissat", "minisat"]);
+
+/** Returns the encoding for the options `--encoding` and `--solver`. */
+export function chooseEncoding(encoding: string, solver: string): EncodingName {
+  if (encoding === "auto" || encoding === "mixed") return propositional.has(solver) ? "bits" : "mixed";
+  invariant(isEncodingName(encoding), "the encoding is one of the known ones");
+  return encoding;
+}
 
 /** What an integer is in any of the encodings. */
 export type AnyInteger = MixedInteger;

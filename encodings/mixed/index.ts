@@ -1,6 +1,7 @@
-// Bits wherever a range is finite, integers of the solver only for what is computed from an integer without bound. A
-// vector that meets such an integer is read as the sum of its bits. So a spec without unbounded choices stays
-// propositional.
+// Bits for narrow ranges, integer terms for wide and unbounded ones, so a spec with narrow choices stays propositional.
+// Once there is an integer variable, all new arithmetic uses integer terms: adders would only hide it from the solver.
+import { tuning } from "../../src/runtime/tuning.ts";
+import { count } from "../../src/solver/term/interval.ts";
 import type { IntegerTerm } from "../../src/solver/term/integer-table.ts";
 import type { Term, TermTable } from "../../src/solver/term/term-table.ts";
 import { BitsEncoding, type BitVector } from "../bits/index.ts";
@@ -34,9 +35,13 @@ export class MixedEncoding implements IntegerEncoding<MixedInteger> {
   }
 
   fresh(name: string, range: Range): { readonly value: MixedInteger; readonly side: Term } {
-    return range.low === null || range.high === null
-      ? this.#integers.fresh(name, range)
-      : this.#bits.fresh(name, range);
+    const size = count(range);
+    const isNarrow = size !== null && size <= tuning.integers.maxNarrow;
+    return (isNarrow && this.#isPropositional ? this.#bits : this.#integers).fresh(name, range);
+  }
+
+  get #isPropositional(): boolean {
+    return this.#table.integers.variables === 0;
   }
 
   ite(c: Term, a: MixedInteger, b: MixedInteger): MixedInteger {
@@ -121,7 +126,9 @@ export class MixedEncoding implements IntegerEncoding<MixedInteger> {
     bits: (a: BitVector, b: BitVector) => BitVector,
     integers: (a: IntegerTerm, b: IntegerTerm) => IntegerTerm,
   ): MixedInteger {
-    return isVector(a) && isVector(b) ? bits(a, b) : this.#folded(integers(this.#integer(a), this.#integer(b)));
+    return isVector(a) && isVector(b) && this.#isPropositional
+      ? bits(a, b)
+      : this.#folded(integers(this.#integer(a), this.#integer(b)));
   }
 
   /** Constants are vectors again. */

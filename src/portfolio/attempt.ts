@@ -119,7 +119,8 @@ function mayDoWithoutList({ answer }: Attempt, bounded: Attempt | undefined, sta
   if (answer?.verdict.kind !== "evaluation-error" || !isUnlistable(answer.verdict.diagnostic)) return false;
   if (bounded === undefined) return false;
   const isDecided = bounded.answer !== null && strengthOf(bounded.answer.verdict) !== "unknown";
-  return bounded.isRunning || isDecided || states.some(isBounded);
+  const hasPassed = bounded.depth >= answer.verdict.trace.states.length - 1 && bounded.depth >= 0;
+  return bounded.isRunning || isDecided || hasPassed || states.some(isBounded);
 }
 
 /** The answer of the bounded search where it finds the model wrong. Other engines also refuse what only they do not

@@ -153,6 +153,23 @@ export const tuning = {
     confirm: { min: 1, max: 60 },
   },
 
+  integers: {
+    /** A choice among so many integers is encoded as bits, which pruning understands and which need no Z3. */
+    maxNarrow: 4096,
+    /** Up to this width, bit-blasting competes with Z3. A wider multiplier alone has over 100,000 gates. */
+    maxBlastedBits: 64,
+    /** The turn of the solver that lost the last query, relative to the winner's: it seldom wins the next. */
+    loserShare: 0.25,
+    /** The first attempt at a nonlinear query, which Z3 may never decide while other checks wait. */
+    nonlinearQuery: 1,
+    /** Each further attempt repeats the search, so the budget grows quickly. */
+    nonlinearGrowth: 8,
+    /** Apparent deadlocks that are refuted at one depth. Guards that need more usually need infinitely many. */
+    deadlockRefinements: 32,
+    /** Replaying one counterexample: a deadlock or a \A has no witness, and may enumerate a huge interval. */
+    replay: 5,
+  },
+
   z3: {
     /** The first `rlimit` slice of a query. Nearly all queries end within it, and are charged afterwards. */
     firstSlice: 0.3,

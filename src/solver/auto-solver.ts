@@ -2,13 +2,13 @@ import { hasIntegers } from "./term/has-integers.ts";
 import type { Term, TermTable } from "./term/term-table.ts";
 import { satSolver } from "./sat-solver.ts";
 import type { Answer, CheckLimits, Solver } from "./solver.ts";
-import { z3Solver } from "./threads.node.ts";
+import { type ArithmeticOptions, ArithmeticSolver } from "./arithmetic-solver.ts";
 
-/** The propositional core as long as no integer comparison occurs; from the first one on Z3, which then gets everything
- *  asserted so far. `propositional` stands in for the core (a portfolio). */
+/** The propositional core as long as no integer comparison occurs; from the first one on `ArithmeticSolver`, which then
+ *  gets everything asserted so far. `propositional` stands in for the core (a portfolio). */
 export function autoSolver(
   table: TermTable,
-  options: { readonly megabytes?: number },
+  options: ArithmeticOptions,
   propositional: (table: TermTable) => Solver = satSolver,
 ): Solver {
   return new AutoSolver(table, options, propositional(table));
@@ -16,14 +16,13 @@ export function autoSolver(
 
 class AutoSolver implements Solver {
   readonly #table: TermTable;
-  readonly #options: { readonly megabytes?: number };
+  readonly #options: ArithmeticOptions;
   readonly #propositional: Solver;
   readonly #marks = { seen: new Uint8Array(0) };
   readonly #asserted: Term[] = [];
-  #general: Promise<Solver> | undefined;
   #current: Solver;
 
-  constructor(table: TermTable, options: { readonly megabytes?: number }, propositional: Solver) {
+  constructor(table: TermTable, options: ArithmeticOptions, propositional: Solver) {
     this.#table = table;
     this.#options = options;
     this.#propositional = propositional;
@@ -39,22 +38,21 @@ class AutoSolver implements Solver {
   }
 
   assert(t: Term): void {
+    this.#solverFor([t]).assert(t);
     this.#asserted.push(t);
-    if (this.#current !== this.#propositional) this.#current.assert(t);
-    else if (this.#general === undefined && !hasIntegers(this.#table, [t], this.#marks)) this.#propositional.assert(t);
-    else this.#general ??= z3Solver(this.#table, this.#options);
   }
 
-  async check(assumptions: readonly Term[], limits: CheckLimits = {}): Promise<Answer> {
-    if (this.#general === undefined && hasIntegers(this.#table, assumptions, this.#marks))
-      this.#general = z3Solver(this.#table, this.#options);
-    if (this.#general !== undefined && this.#current === this.#propositional) {
-      const general = await this.#general;
-      for (const t of this.#asserted) general.assert(t);
-      this.#current = general;
+  check(assumptions: readonly Term[], limits: CheckLimits = {}): Promise<Answer> {
+    return this.#solverFor(assumptions).check(assumptions, limits);
+  }
+
+  #solverFor(terms: readonly Term[]): Solver {
+    if (this.#current === this.#propositional && hasIntegers(this.#table, terms, this.#marks)) {
+      this.#current = new ArithmeticSolver(this.#table, this.#options);
+      for (const t of this.#asserted) this.#current.assert(t);
       this.#propositional.dispose();
     }
-    return this.#current.check(assumptions, limits);
+    return this.#current;
   }
 
   statistics(): Readonly<Record<string, number>> {

@@ -1,7 +1,7 @@
 /** Solvers that are programs on PATH. */
 const programNames = ["z3-native", "cvc5", "cadical", "kissat", "minisat"] as const;
 
-/** The names that `--solver` accepts. `auto` is the propositional core until integers occur, then embedded Z3;
+/** The names that `--solver` accepts. `auto` is the propositional core until integers occur, then `ArithmeticSolver`;
  *  `portfolio` runs both; the others are programs on PATH, of which the SAT solvers refuse integers. */
 export const solverNames = ["auto", "z3", "sat", "portfolio", ...programNames] as const;
 export type SolverName = (typeof solverNames)[number];

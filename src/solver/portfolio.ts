@@ -40,17 +40,22 @@ interface Result {
   readonly answer: Answer;
 }
 
-async function takeTurns(
+/** Runs one query on the solvers in turn. All but the first get `share` of each turn. */
+export async function takeTurns(
   solvers: readonly Solver[],
   assumptions: readonly Term[],
   { conflicts: _, ...limits }: CheckLimits,
+  share = 1,
 ): Promise<Result> {
   const deadline = deadlineOf(limits);
   const worked = workwatch();
   const open = new Set(solvers);
   for (let turn: number = tuning.solvers.firstTurn; ; turn *= 2) {
     for (const solver of open) {
-      const workSeconds = Math.min(turn, (limits.workSeconds ?? Infinity) - worked());
+      const workSeconds = Math.min(
+        solver === solvers[0] ? turn : turn * share,
+        (limits.workSeconds ?? Infinity) - worked(),
+      );
       if (workSeconds <= 0) return { winner: null, answer: budgetSpent };
       const answer = await solver.check(assumptions, { ...limits, ...timeLimitOf(deadline), workSeconds });
       if (answer.kind !== "unknown") return { winner: solver, answer };

@@ -4,6 +4,7 @@ import { expect, test } from "vitest";
 import { noSpan } from "../../src/base/span.ts";
 import { createEvaluator, replay } from "../../src/eval/explicit/index.ts";
 import { problemOf } from "../fuzz/problem-of.ts";
+import { positiveBinders } from "../../src/core/ir/positive-binders.ts";
 
 const problem = problemOf(
   "---- MODULE Spec ----\nEXTENDS Integers\nVARIABLE x\nInit == x = 0\nNext == (x < 100 /\\ \\E i \\in Int : x' = i + 500) \\/ x' = x + 2\n====",
@@ -23,7 +24,10 @@ test.each<[last: number, chosen: readonly number[], string]>([
       { values: [last], action: { name: "Next", arguments: [], span: noSpan } },
     ],
   };
-  const found = replay(problem, createEvaluator(problem.program), trace, null, undefined, [[], chosen]);
+  const found = replay(problem, createEvaluator(problem.program), trace, null, undefined, [
+    new Map(),
+    new Map([...positiveBinders(problem.program, problem.next ?? expect.unreachable())].map((id) => [id, chosen])),
+  ]);
   expect(found.ok ? "accepted" : found.undecided ? "cannot tell" : "refused").toBe(expected);
 });
 

@@ -1,6 +1,6 @@
 import { deadlineIn } from "../../runtime/index.ts";
 import { timeLimitOf } from "../../solver/solver.ts";
-import { isEncodingName } from "../../../encodings/index.ts";
+import { chooseEncoding } from "../../../encodings/index.ts";
 import { createLevelled, replay } from "../../eval/explicit/index.ts";
 import { withoutChecks } from "../../core/ir/checks-of.ts";
 import type { Problem } from "../../core/ir/ir.ts";
@@ -218,7 +218,7 @@ function symbolicSettings(options: CheckOptions, seconds: number | null): Accept
   const limits = (): CheckLimits => ({ signal, ...timeLimitOf(deadline) });
   return {
     solver: isSolverName(options.solver) ? options.solver : "auto",
-    encoding: isEncodingName(options.encoding) ? options.encoding : "mixed",
+    encoding: chooseEncoding(options.encoding, options.solver),
     limits,
   };
 }

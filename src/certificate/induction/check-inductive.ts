@@ -1,6 +1,6 @@
 import { deadlineIn, linkedSignal, stopwatch, workwatch } from "../../runtime/index.ts";
 import { invariant } from "../../base/invariant.ts";
-import { isEncodingName } from "../../../encodings/index.ts";
+import { chooseEncoding } from "../../../encodings/index.ts";
 import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
 import { createSolver, isProgram, isSolverName, Lanes, LemmaLog, type Solver } from "../../solver/index.ts";
 import { fewUnfoldings, isUnsupported } from "../../eval/symbolic/index.ts";
@@ -33,7 +33,7 @@ export interface InductOptions {
   readonly onFailed?: (obligation: Obligation) => void;
   readonly view: NamedExpr | null;
   readonly solver: string;
-  /** "auto" is "mixed": bits, and integers of the solver where a range has no end. */
+  /** "auto" is "mixed": bits, and integers of the solver where a range is wide. */
   readonly encoding: string;
   readonly timeoutSeconds: number | null;
   readonly signal: AbortSignal;
@@ -95,9 +95,9 @@ async function checkWithin(
   unfoldings: number,
   tooDeep: () => void = () => {},
 ): Promise<InductReport> {
-  const encoding = options.encoding === "auto" ? "mixed" : options.encoding;
+  const encoding = chooseEncoding(options.encoding, options.solver);
   const solverName = options.solver;
-  invariant(isEncodingName(encoding) && isSolverName(solverName), "encoding and solver are among the known ones");
+  invariant(isSolverName(solverName), "the solver is one of the known ones");
   // a profile is of one thing at a time
   const size = options.profiler === undefined ? (options.workers ?? 1) : 1;
   const worked = workwatch();

@@ -36,7 +36,7 @@ export class BoundedCrossCheck {
   /** Call after each depth, before the constraints on the last of `states` are asserted. */
   async unrolled(states: readonly StateSym[]): Promise<void> {
     const machine = this.#machine;
-    const hasIntegers = knowsIntegers(this.#solver.name);
+    const hasIntegers = knowsIntegers(this.#solver.name) || machine.m.terms.integers.variables > 0;
     // The solver for pruning has the same assertions and has most guards encoded already, but it knows no integers.
     const check: Encoding["check"] = async (assumptions, limits) =>
       hasIntegers

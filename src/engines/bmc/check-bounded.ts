@@ -9,8 +9,9 @@ import type { Verdict } from "../../eval/verdict/verdict.ts";
 import { exchangesOf } from "../../transforms/symmetry/exchanges-of.ts";
 import { Search } from "./search.ts";
 import { invariant } from "../../base/invariant.ts";
-import { type EncodingName, isEncodingName } from "../../../encodings/index.ts";
+import { type EncodingName, chooseEncoding } from "../../../encodings/index.ts";
 import { createLevelled } from "../../eval/explicit/levelled.ts";
+import { deadlineIn, tuning } from "../../runtime/index.ts";
 
 /** Bounded model checking (Biere, Cimatti, Clarke, Zhu, TACAS'99): unrolls Next step by step and asks, at each depth,
  *  for something bad. So the first counterexample is a shortest one. Every counterexample is replayed by the explicit
@@ -23,13 +24,15 @@ export async function checkBounded(problem: Problem, options: CheckOptions, repo
   if (wrong !== null) return report([wrong], -1, options.solver);
   if (problem.init === null || problem.next === null)
     return report([{ kind: "holds", depth: 0, complete: true }], 0, options.solver);
-  const encoding =
-    options.encoding === "auto" ? (propositional.has(options.solver) ? "bits" : "mixed") : options.encoding;
-  invariant(isEncodingName(encoding), "the encoding is one of the known ones");
+  const encoding = chooseEncoding(options.encoding, options.solver);
+  const deadline = deadlineIn(options.timeoutSeconds);
   let exchanges = options.maxErrors > 1 ? [] : exchangesOf(problem); // each counterexample stands for its permutations
-  for (;;) {
+  for (let nonlinearBudget: number = tuning.integers.nonlinearQuery; ; ) {
     try {
-      return await searchWith(problem, options, reporter, encoding, exchanges);
+      const attempt = { ...options, nonlinearBudget, timeoutSeconds: deadline.left() };
+      const found = await searchWith(problem, attempt, reporter, encoding, exchanges);
+      if (found !== null) return found;
+      nonlinearBudget *= tuning.integers.nonlinearGrowth;
     } catch (error) {
       if (!(error instanceof OrderMatters)) throw error;
       exchanges = exchanges.filter((exchange) => !error.exchanges.includes(exchange));
@@ -37,20 +40,18 @@ export async function checkBounded(problem: Problem, options: CheckOptions, repo
   }
 }
 
-/** Solvers that know no integers: those need a range then. */
-const propositional: ReadonlySet<string> = new Set(["sat", "cadical", "kissat", "minisat"]);
-
 /** Of what a choice from Seq(S), or from all subsets of an infinite set, is tried with: more would be found with larger
  *  values, but each element multiplies the choices. */
 const mostElements = 4;
 
+/** Null: nothing was found, and some queries need a larger budget. */
 async function searchWith(
   problem: Problem,
   options: CheckOptions,
   reporter: Reporter,
   encoding: EncodingName,
   exchanges: readonly Exchange[],
-): Promise<CheckReport> {
+): Promise<CheckReport | null> {
   const machine = createMachine(
     problem.program,
     encoding,
@@ -75,11 +76,14 @@ async function searchWith(
   } finally {
     solver.dispose();
   }
+  if (search.open.hasPostponed && search.verdicts.every((v) => v.kind === "unknown" && v.reason === "incomplete"))
+    return null;
   const { seconds = 0, ...counts } = solver.statistics();
   return {
     verdicts: search.verdicts.map((verdict) => restricted(verdict, constraintsOf(problem))),
     warnings: search.warnings,
     untaken: search.untaken,
+    ...(search.isShortest ? {} : { isShortest: false }),
     depth: search.depth,
     engine: "bmc",
     solver: solver.name,

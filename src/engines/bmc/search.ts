@@ -8,8 +8,6 @@ import {
   OrderMatters,
   type StateSym,
   type Step,
-  decodeChosen,
-  decodeState,
   initialStep,
   isUnsupported,
   nextStep,
@@ -20,9 +18,7 @@ import {
   stepTargets,
 } from "../../eval/symbolic/index.ts";
 import { FALSE, type Term, not } from "../../solver/term/term-table.ts";
-import type { Trace, TraceState } from "../../core/trace/trace.ts";
 import type { Assignment } from "../../../encodings/integer-encoding.ts";
-import { confirm } from "../../eval/verdict/confirm.ts";
 import { BoundedLiveness } from "./bounded-liveness.ts";
 import { trueOfAll } from "../../eval/temporal/true-of-all.ts";
 import type { CheckOptions, Reporter } from "../../eval/verdict/report.ts";
@@ -33,17 +29,10 @@ import { BoundedCrossCheck } from "./bounded-cross-check.ts";
 import { incompleteChoice } from "./incomplete-choice.ts";
 import { differs } from "../../eval/unrolling/differs.ts";
 import { PossibleSearch, type Witness } from "./possible.ts";
-import {
-  counterexample,
-  emptyChecks,
-  errorAt,
-  exchanges,
-  possibility,
-  repetition,
-  type Subject,
-  subjectOf,
-} from "./subject.ts";
+import { emptyChecks, exchanges, possibility, repetition, type Subject } from "./subject.ts";
 import { Vacuity } from "./vacuity.ts";
+import { OpenChecks } from "./open-checks.ts";
+import { replayModel, statesOf, TargetSearch, type Unrolling } from "./target-search.ts";
 
 /** One run of bounded model checking: the behaviours so far as a list of guarded states, asserted step by step. */
 export class Search {
@@ -52,6 +41,9 @@ export class Search {
   untaken: readonly Untaken[] | undefined;
   /** Steps that were searched completely. */
   depth = -1;
+  /** False if the violated check was left undecided at a smaller depth. */
+  isShortest = true;
+  readonly open: OpenChecks;
   readonly crossCheck: BoundedCrossCheck | null;
   readonly #problem: Problem;
   readonly #machine: Machine;
@@ -65,6 +57,7 @@ export class Search {
   readonly #assertions: Assertions;
   readonly #liveness: BoundedLiveness | null;
   readonly #possible: PossibleSearch;
+  readonly #unrolling: Unrolling;
 
   constructor(problem: Problem, machine: Machine, solver: Solver, options: CheckOptions, reporter: Reporter) {
     this.#problem = problem;
@@ -81,6 +74,17 @@ export class Search {
     this.crossCheck = options.crossCheck === false ? null : new BoundedCrossCheck(problem, machine, solver, options);
     this.#possible = new PossibleSearch(problem, machine);
     this.#liveness = problem.liveness.length === 0 ? null : new BoundedLiveness(problem, machine, options.seed);
+    this.open = new OpenChecks(problem);
+    this.#unrolling = {
+      problem,
+      machine,
+      steps: this.#steps,
+      assertions: this.#assertions,
+      open: this.open,
+      nonlinearBudget: options.nonlinearBudget ?? Infinity,
+      check: (...query) => this.#check(...query),
+      onPhase: (phase) => this.#progress(Math.max(0, this.#steps.length - 1), phase),
+    };
   }
 
   async run(): Promise<void> {
@@ -88,17 +92,18 @@ export class Search {
     if (init === null || next === null) throw new InternalError("there is something to unroll");
     this.#progress(0, "unroll");
     let step = this.#restricted(initialStep(this.#machine, init));
-    if (!(await this.#enumerate(0, expansionTargets(this.#machine, this.#problem, step, true), []))) return;
+    if (!(await this.#enumerate(0, expansionTargets(this.#machine, this.#problem, step, true), [], step))) return;
     for (let k = 0; ; k++) {
       const expands = k < this.#options.length;
       const pruned = expands || k === 0 || this.#liveness !== null;
       step = this.#append(step, pruned);
       const possible = step.taken !== FALSE;
       if (!possible && k > 0) return this.#finish(k - 1, true);
-      const targets = [...stateTargets(this.#machine, this.#problem, step.state, k === 0)];
+      const targets = this.open.encode((one) => stateTargets(this.#machine, one, step.state, k === 0));
       const started = (await this.#vacuity?.reached(step, targets, k === 0, pruned)) ?? possible;
       if (!started) return this.#finish(-1, true);
-      if (k > 0) targets.push(...stepTargets(this.#machine, this.#problem, this.#state(k - 1), step.state));
+      if (k > 0)
+        targets.push(...this.open.encode((one) => stepTargets(this.#machine, one, this.#state(k - 1), step.state)));
       const isConstrained = expands || this.#liveness !== null || !this.#possible.isEmpty;
       const ofConstraints: Target[] = [];
       const allowed = isConstrained ? this.#constraint(k, ofConstraints) : FALSE;
@@ -113,11 +118,11 @@ export class Search {
       if (!(await this.#enumerate(k, targets, blocked))) return;
       const following = expands ? await this.#expand(k, next, allowed) : null;
       const ofExpansion = following === null ? [] : this.#targetsOfExpansion(following, allowed);
-      if (following !== null && !(await this.#enumerate(k, ofExpansion, blocked))) return;
+      if (following !== null && !(await this.#enumerate(k, ofExpansion, blocked, following))) return;
       if (!(await this.#repetitions(allowed))) return this.#safetyFirst(k, following, allowed);
-      if (!(await this.#witnesses(k, wanted))) return;
+      if (!(await this.#witnesses(wanted))) return;
       await this.crossCheck?.unrolled(this.#steps.map((s) => s.state));
-      if (this.#machine.cuts.length === 0) this.depth = k; // a truncated choice leaves out behaviours
+      if (this.#machine.cuts.length === 0 && this.open.isEmpty) this.depth = k; // a cut leaves out behaviours
       this.#progress(k, "solve", this.depth === k);
       if (following === null) return this.#finish(k, expands); // below the bound: nothing is expanded any more
       this.#assertions.assert(allowed);
@@ -134,7 +139,7 @@ export class Search {
 
   #targetsOfExpansion(step: Step, allowed: Term): readonly Target[] {
     const { terms } = this.#machine.m;
-    const targets = expansionTargets(this.#machine, this.#problem, step, false);
+    const targets = expansionTargets(this.#machine, this.open.rest, step, false);
     return targets.map(({ claim, term, parts }) => ({
       claim,
       term: terms.and(allowed, term),
@@ -158,7 +163,8 @@ export class Search {
   }
 
   #finish(depth: number, complete: boolean): void {
-    this.depth = depth;
+    if (this.open.isEmpty) this.depth = depth;
+    else if (this.verdicts.length === 0) this.verdicts.push(this.open.verdict(this.depth, depth));
     if (this.verdicts.length > 0) return;
     if (this.#machine.cuts.length > 0) {
       this.verdicts.push(incompleteChoice(this.#machine.cuts, depth, complete));
@@ -192,33 +198,23 @@ export class Search {
 
   /** Finds counterexamples after `k` steps until there are none, or enough; `blocked` excludes those that are known.
    *  False if the search is over. */
-  async #enumerate(k: number, targets: readonly Target[], blocked: Term[]): Promise<boolean> {
-    const { terms } = this.#machine.m;
-    if (blocked.length === 0) await this.#exclude(targets);
+  async #enumerate(
+    k: number,
+    targets: readonly Target[],
+    blocked: Term[],
+    following: Step | null = null,
+  ): Promise<boolean> {
+    const search = new TargetSearch(this.#unrolling, targets, following);
     for (;;) {
-      const bad = terms.any(targets.map((t) => t.term));
-      this.#progress(k, "solve");
-      const answer = await this.#check([bad, ...blocked], counterexample);
-      if (answer.kind === "unknown") return this.#stop(answer);
-      if (answer.kind === "unsat") {
-        if (bad !== FALSE && !answer.core.includes(bad) && blocked.length === 0) return this.#noBehaviour(k);
-        this.#assertions.assert(not(bad)); // known now; also ends the search for the same thing in longer behaviours
-        return this.#settleDoubts();
-      }
-      const meant = await this.#withError(k, targets, answer);
-      if (meant.kind !== "sat") return this.#stop(meant);
-      this.#progress(k, "replay");
-      const found = this.#counterexample(k, targets, meant.model);
+      const found = await search.next(blocked);
+      if (found.kind === "unknown") return this.#stop(found);
+      if (found.kind !== "counterexample")
+        return found.kind === "empty" || this.open.areAll ? this.#noBehaviour(k) : this.#settleDoubts();
+      this.isShortest &&= found.isShortest;
       this.#add(k, found.verdict);
       if (this.#hasEnough()) return false;
-      blocked.push(
-        differs(
-          this.#machine,
-          this.#options.view,
-          this.#steps.map((s) => s.state),
-          found.trace,
-        ),
-      );
+      const states = this.#steps.map((s) => s.state);
+      blocked.push(differs(this.#machine, this.#options.view, states, found.trace));
     }
   }
 
@@ -235,43 +231,6 @@ export class Search {
     return true;
   }
 
-  /** Asks for one target after the other, in its parts first, as long as they are impossible, and asserts that they are.
-   *  One thing is much easier to exclude than all of them together, and what is excluded helps with the next. */
-  async #exclude(targets: readonly Target[]): Promise<void> {
-    for (const { claim, term, parts = [] } of targets) {
-      const questions = [
-        ...parts.map((f) => ({ bad: f.guard, subject: errorAt(f.span) })),
-        { bad: term, subject: subjectOf(claim) },
-      ];
-      for (const { bad, subject } of questions) {
-        const answer = await this.#check([bad], subject);
-        if (answer.kind !== "unsat" || !answer.core.includes(bad)) return;
-        this.#assertions.assert(not(bad));
-      }
-    }
-  }
-
-  /** Where the model has a deadlock, some other choice of Next's may end with an error in the same state, which TLC
-   *  then reports: a model of that, if there is one. */
-  async #withError(
-    k: number,
-    targets: readonly Target[],
-    answer: Satisfied,
-  ): Promise<Exclude<Answer, { kind: "unsat" }>> {
-    const error = targets.find((t) => t.claim.kind === "evaluation-error");
-    if (error === undefined || targetOf(targets, answer.model).claim.kind !== "deadlock") return answer;
-    const here = not(
-      differs(
-        this.#machine,
-        null,
-        this.#steps.map((s) => s.state),
-        this.#trace(k, answer.model),
-      ),
-    );
-    const other = await this.#check([error.term, here], counterexample);
-    return other.kind === "unsat" ? answer : other;
-  }
-
   /** Finds behaviours that repeat themselves after the steps so far and violate a property about whole behaviours.
    *  False if the search is over. */
   async #repetitions(allowed: Term): Promise<boolean> {
@@ -281,7 +240,7 @@ export class Search {
       states: this.#steps.map((s) => s.state),
       allowed,
       check: (question: Term) => this.#check([question], repetition),
-      decode: (model: Assignment) => this.#decoded(this.#steps.length, model),
+      decode: (model: Assignment) => statesOf(this.#unrolling, model),
     };
     for (;;) {
       const found = await liveness.look(unrolled);
@@ -326,18 +285,19 @@ export class Search {
     this.verdicts.splice(late < 0 ? this.verdicts.length : late, 0, verdict);
   }
 
-  /** Finds behaviours after `k` steps that make true what should be possible. False if the search is over. */
-  async #witnesses(k: number, wanted: readonly Witness[]): Promise<boolean> {
+  /** Finds behaviours of the current length that make true what should be possible. False if the search is over. */
+  async #witnesses(wanted: readonly Witness[]): Promise<boolean> {
     for (const { property, target } of wanted) {
       const answer = await this.#check([target.term], possibility);
       if (answer.kind === "unknown") return this.#stop(answer);
-      if (answer.kind === "sat" && this.#counterexample(k, [target], answer.model).verdict.kind === "violated")
+      if (answer.kind === "sat" && replayModel(this.#unrolling, target, answer.model, null).kind === "violated")
         this.#possible.found(property);
     }
     return true;
   }
 
-  /** The behaviours asserted so far contradict each other without anything bad: none has `k` steps. */
+  /** The behaviours asserted so far contradict each other without anything bad: none has `k` steps. Also ends a search
+   *  that has no check left. */
   #noBehaviour(k: number): false {
     this.#finish(Math.max(0, k - 1), true);
     return false;
@@ -367,27 +327,6 @@ export class Search {
     return false;
   }
 
-  #counterexample(
-    k: number,
-    targets: readonly Target[],
-    model: Assignment,
-  ): { readonly verdict: Verdict; readonly trace: Trace } {
-    const target = targetOf(targets, model);
-    const trace = this.#trace(k, model);
-    const chosen = this.#steps.slice(0, k + 1).map((s) => decodeChosen(this.#machine.m, s.chosen, model));
-    return { verdict: confirm(this.#problem, trace, target.claim, chosen), trace };
-  }
-
-  #trace(k: number, model: Assignment): Trace {
-    return { variables: this.#machine.program.variables.map((v) => v.name), states: this.#decoded(k + 1, model) };
-  }
-
-  #decoded(count: number, model: Assignment): readonly TraceState[] {
-    return this.#steps
-      .slice(0, count)
-      .map((s, i) => decodeState(this.#machine.m, s.state, i === 0 ? null : s.labels, model));
-  }
-
   #progress(depth: number, phase: string, done = false): void {
     this.#reporter.step({
       depth,
@@ -400,15 +339,7 @@ export class Search {
   }
 }
 
-type Satisfied = Extract<Answer, { kind: "sat" }>;
-
 /** Whether the verdict has a behaviour that takes `k` steps and then stays in its last state. */
 function staysAfter(verdict: Verdict, k: number): boolean {
   return verdict.kind === "violated" && verdict.trace.loop === k && verdict.trace.states.length === k + 1;
-}
-
-function targetOf(targets: readonly Target[], model: Assignment): Target {
-  const target = targets.find((t) => model.truth(t.term));
-  if (target === undefined) throw new InternalError("a model of 'something is bad' makes something bad");
-  return target;
 }

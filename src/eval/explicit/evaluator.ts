@@ -9,12 +9,14 @@ import { evaluationDiagnostic } from "./catalogue.ts";
 import { EvaluationError } from "./evaluation-error.ts";
 import { demand } from "./runtime/demand.ts";
 import { Failure } from "./runtime/failure.ts";
-import { force } from "./runtime/force.ts";
+import { force, maxWithoutWitnesses } from "./runtime/force.ts";
 import { asCalled, Asymmetry, type Interchange } from "./runtime/interchange.ts";
 import { shown } from "./runtime/unlisted.ts";
 import { Machine, type Phase, type Registers, type Surroundings } from "./runtime/machine.ts";
 import type { Outcome } from "./runtime/lazy.ts";
 import type { Sampler } from "./runtime/sampler.ts";
+import { positiveBinders } from "../../core/ir/positive-binders.ts";
+import { Pins } from "./runtime/pins.ts";
 
 export interface EvaluatorOptions extends Partial<Surroundings> {
   /** Measures each expression that is evaluated; the code is slower then. */
@@ -52,6 +54,8 @@ export interface Evaluator {
   firstFalse(predicates: readonly Expr[], values: readonly Value[]): number;
   /** An action-level expression over two states. */
   step(expr: Expr, values: readonly Value[], next: readonly Value[], witnesses?: readonly Value[]): Value;
+  /** Runs evaluations with their choices restricted by `pins`. */
+  pinned<T>(pins: Pins, run: () => T): T;
   /** The first assumption that is not true, or null. */
   assumption(): NamedExpr | null;
   initialStates(init: Expr): readonly InitialState[];
@@ -119,9 +123,7 @@ class CompiledEvaluator implements Evaluator {
   }
 
   state(expr: Expr, values: readonly Value[], witnesses?: readonly Value[]): Value {
-    return this.#over("state", values, null, () =>
-      this.#withWitnesses(witnesses, () => this.#value(expr, "value", "traced-value")),
-    );
+    return this.#withWitnesses(expr, values, null, witnesses);
   }
 
   firstFalse(predicates: readonly Expr[], values: readonly Value[]): number {
@@ -131,17 +133,35 @@ class CompiledEvaluator implements Evaluator {
   }
 
   step(expr: Expr, values: readonly Value[], next: readonly Value[], witnesses?: readonly Value[]): Value {
-    return this.#over("next", values, next, () =>
-      this.#withWitnesses(witnesses, () => this.#value(expr, "value", "traced-value")),
-    );
+    return this.#withWitnesses(expr, values, next, witnesses);
   }
 
-  #withWitnesses<T>(witnesses: readonly Value[] | undefined, run: () => T): T {
-    this.#machine.witnesses = witnesses ?? null;
+  /** Tries the witnesses alone first: a disjunct that is false would enumerate its sets before the true one is reached. */
+  #withWitnesses(
+    expr: Expr,
+    values: readonly Value[],
+    next: readonly Value[] | null,
+    witnesses?: readonly Value[],
+  ): Value {
+    const run = (): Value =>
+      this.#over(next === null ? "state" : "next", values, next, () => this.#value(expr, "value", "traced-value"));
+    if (witnesses === undefined) return run();
+    this.#machine.witnesses = witnesses;
+    try {
+      const pins = new Pins(positiveBinders(this.program, expr), () => witnesses, maxWithoutWitnesses);
+      const value = this.pinned(pins, run);
+      return value === true || !pins.hasSkipped ? value : run();
+    } finally {
+      this.#machine.witnesses = null;
+    }
+  }
+
+  pinned<T>(pins: Pins, run: () => T): T {
+    this.#machine.pins = pins;
     try {
       return run();
     } finally {
-      this.#machine.witnesses = null;
+      this.#machine.pins = null;
     }
   }
 

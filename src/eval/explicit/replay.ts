@@ -1,6 +1,6 @@
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
-import type { Check, Expr, Problem } from "../../core/ir/ir.ts";
+import type { Check, Expr, LocalId, Problem } from "../../core/ir/ir.ts";
 import type { Wrong } from "../../core/ir/wrong.ts";
 import type { Trace } from "../../core/trace/trace.ts";
 import { equalValues } from "../../core/value/compare.ts";
@@ -10,6 +10,8 @@ import type { Evaluator } from "./evaluator.ts";
 import { truthOf } from "./judge.ts";
 import { isPartial } from "./runtime/force.ts";
 import { witnessesIn } from "./witnesses.ts";
+import { positiveBinders } from "../../core/ir/positive-binders.ts";
+import { Pins } from "./runtime/pins.ts";
 
 /** `diagnostic` is that of a claimed evaluation error, which may be a limit of this evaluator. A refusal names the
  *  state (from 0) where the trace stops being one of the spec's; `undecided`: it was not refuted, only this evaluator
@@ -17,6 +19,9 @@ import { witnessesIn } from "./witnesses.ts";
 export type Replayed =
   | { readonly ok: true; readonly diagnostic: Diagnostic | null }
   | { readonly ok: false; readonly step: number; readonly reason: string; readonly undecided: boolean };
+
+/** The values that a solver has chosen in one step, by the variable that \E binds. */
+export type Choices = ReadonlyMap<LocalId, readonly Value[]>;
 
 /** Checks a trace state by state: the first state against Init, each step against Next, CONSTRAINTs in all states but
  *  the last and ACTION_CONSTRAINTs on all steps but the last, and then that its end is wrong as claimed (null: nothing is). Where a \E ranges over an infinite
@@ -29,10 +34,13 @@ export function replay(
   trace: Trace,
   claim: Wrong | null,
   atLevel: (level: number) => void = () => undefined,
-  chosen: readonly (readonly Value[])[] = [],
+  chosen: readonly Choices[] = [],
 ): Replayed {
   return new Replay(problem, evaluator, trace, atLevel, chosen).run(claim);
 }
+
+/** Smaller sets are enumerated, so that the error reported is the one that TLC meets first. */
+const maxUnpinned = 64;
 
 type Truth = boolean | EvaluationError;
 
@@ -41,14 +49,14 @@ class Replay {
   readonly #evaluator: Evaluator;
   readonly #trace: Trace;
   readonly #atLevel: (level: number) => void;
-  readonly #chosen: readonly (readonly Value[])[];
+  readonly #chosen: readonly Choices[];
 
   constructor(
     problem: Problem,
     evaluator: Evaluator,
     trace: Trace,
     atLevel: (level: number) => void,
-    chosen: readonly (readonly Value[])[],
+    chosen: readonly Choices[],
   ) {
     this.#problem = problem;
     this.#evaluator = evaluator;
@@ -75,16 +83,25 @@ class Replay {
     const labels = this.#trace.states[i].action?.arguments.map((a) => a.value) ?? [];
     return witnessesIn([
       ...labels,
-      ...(this.#chosen[i] ?? []),
+      ...[...(this.#chosen[i]?.values() ?? [])].flat(),
       ...this.#values(i),
       ...(i > 0 ? this.#values(i - 1) : []),
     ]);
+  }
+
+  /** Evaluates Init or Next with only the choices that lead to state `i`; false if they are not known. */
+  #asChosen(action: Expr, i: number, evaluate: () => Value): Truth {
+    const chosen = this.#chosen.at(i);
+    if (chosen === undefined) return false;
+    const pins = new Pins(positiveBinders(this.#problem.program, action), (id) => chosen.get(id), maxUnpinned);
+    return this.#truth(() => this.#evaluator.pinned(pins, evaluate));
   }
 
   #initial(): Replayed | null {
     const { init } = this.#problem;
     if (init === null) return refuse(0, "there is no initial predicate");
     this.#atLevel(0);
+    if (this.#asChosen(init, 0, () => this.#evaluator.state(init, this.#values(0))) === true) return null;
     const tried = this.#witnesses(0);
     const truth = this.#truth(() => this.#evaluator.state(init, this.#values(0), tried));
     return truth === true
@@ -98,6 +115,8 @@ class Replay {
     const { next } = this.#problem;
     if (next === null) return refuse(i, "there is no next-state relation");
     this.#atLevel(i);
+    if (this.#asChosen(next, i, () => this.#evaluator.step(next, this.#values(i - 1), this.#values(i))) === true)
+      return null;
     const tried = this.#witnesses(i);
     const truth = this.#truth(() => this.#evaluator.step(next, this.#values(i - 1), this.#values(i), tried));
     if (truth === true) return null;
@@ -190,11 +209,15 @@ class Replay {
     const { init, next } = this.#problem;
     if (check !== null) return this.#property(check, last);
     this.#atLevel(last + 1);
-    return this.#truth(() => {
-      if (last < 0 && init !== null) this.#evaluator.visitInitial(init, () => undefined);
-      if (last >= 0 && next !== null) this.#evaluator.visitSuccessors(next, this.#values(last), () => undefined);
+    const action = last < 0 ? init : next;
+    if (action === null) return true;
+    const search = (): boolean => {
+      if (last < 0) this.#evaluator.visitInitial(action, () => undefined);
+      else this.#evaluator.visitSuccessors(action, this.#values(last), () => undefined);
       return true;
-    });
+    };
+    const truth = this.#asChosen(action, last + 1, search);
+    return typeof truth === "boolean" ? this.#truth(search) : truth;
   }
 
   #truth(evaluate: () => Value): Truth {

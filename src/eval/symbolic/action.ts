@@ -7,7 +7,7 @@ import { type VisitBranch, visitBranches } from "./branches.ts";
 import { boundedFilter } from "./bounded-filter.ts";
 import { composition } from "./compose.ts";
 import { comprehensionOf } from "./comprehension.ts";
-import { type Context, type Failure, Unsupported, tooDeep, under } from "./context.ts";
+import { type Context, type Failure, NeedsWitness, Unsupported, tooDeep, under } from "./context.ts";
 import { type Binding, type Environment, bindArguments, bindDefinitions, lookup } from "./environment.ts";
 import { equal } from "./equal.ts";
 import { freeLocals } from "../../core/ir/free-locals.ts";
@@ -22,7 +22,7 @@ import { type Inputs, type LabelSym, type Outcome, joinOutcomes, turn } from "./
 import { assume } from "./path.ts";
 import { pick } from "./pick.ts";
 import { listedInside } from "./pointwise.ts";
-import { partsOf } from "./parts.ts";
+import { wantsPick } from "./wants-pick.ts";
 import { mentionsVariable, unknownPlace } from "./static.ts";
 import type { Guarded, Sym } from "./sym.ts";
 
@@ -64,7 +64,8 @@ function walk(ax: ActionContext, e: Expr, start: Outcome): readonly Outcome[] {
   const needsLabel = start.values.length === 0 && ax.label !== undefined && !ax.init;
   // whether the ways part is asked last: it evaluates all of `e`
   if (!mayAssign(ax, e)) {
-    if (!needsLabel && !branchOrderMatters(ax, e, start)) return guard(ax, e, start);
+    const passed = needsLabel ? null : guardWithoutChoice(ax, e, start);
+    if (passed !== null) return passed;
   } else if (isComplete(start) && !branchOrderMatters(ax, e, start)) {
     const test = testOfAssigned(at(ax, start), e);
     if (test !== null) return passing(ax, start, test);
@@ -178,6 +179,16 @@ export function guard(ax: ActionContext, e: Expr, start: Outcome): readonly Outc
   return passing(ax, start, isComplete(start) ? evaluateBool(cx, e) : testOfAction(cx, e));
 }
 
+/** `guard`, or null if `e` has to branch: its order matters, or it needs a witness from a huge interval. */
+function guardWithoutChoice(ax: ActionContext, e: Expr, start: Outcome): readonly Outcome[] | null {
+  try {
+    return branchOrderMatters(ax, e, start) ? null : guard(ax, e, start);
+  } catch (error) {
+    if (error instanceof NeedsWitness && ax.inputs !== null) return null;
+    throw error;
+  }
+}
+
 function passing(ax: ActionContext, start: Outcome, test: Term): readonly Outcome[] {
   const path = assume(ax.cx.m.terms, start.path, test);
   return path === null ? [] : [{ ...named(ax, start), path }];
@@ -226,6 +237,7 @@ function branch(
     const bound = (value: Sym, before: Outcome): readonly Outcome[] => {
       const from = ax.underAll === true ? before : afterChoice(ax.cx, before, value);
       if (from === null) return [];
+      inputs?.chosen.set(variable.id, (inputs.chosen.get(variable.id) ?? new Set<Sym>()).add(value));
       const cx = bindVariable(at(inside, from), variable, value, set.span);
       const label = inside.label && {
         ...inside.label,
@@ -233,17 +245,16 @@ function branch(
       };
       return descend({ ...inside, cx, label }, i + 1, from);
     };
-    const choose = ({ value, guard }: Guarded<Sym>, before: Outcome, isListed: boolean): readonly Outcome[] => {
-      if (!isListed) inputs?.chosen.push(value);
+    const choose = ({ value, guard }: Guarded<Sym>, before: Outcome): readonly Outcome[] => {
       const path = assume(inside.cx.m.terms, before.path, guard);
       return path === null ? [] : bound(value, { ...before, path });
     };
     const { known, picked } = sets[i];
-    if (known === null) return choose(picked, o, false);
-    const isListed = inputs === null || !wantsPick(known, inputs);
+    if (known === null) return choose(picked, o);
+    const isListed = inputs === null || !wantsPick(ax.cx, known, inputs);
     if (inputs !== null && (!isListed || (joins(inside) && isOnlyData(inside.cx, known, variable.id, body)))) {
       const [element, after] = inputs.along(o, () => pick(at(ax, o), inputs, known, set.span));
-      return choose(element, after, isListed);
+      return choose(element, after);
     }
     return elementsOf(at(inside, o), known, set.span).flatMap((cell, k) => {
       const path = assume(inside.cx.m.terms, o.path, cell.guard);
@@ -260,7 +271,8 @@ export function pickable(cx: Context, e: Expr, inputs: Inputs | null): boolean {
     inputs !== null &&
     written !== null &&
     written.bindings.some(
-      (b) => pickable(written.cx, b.set, inputs) || wantsPick(evaluate({ ...written.cx, failures: [] }, b.set), inputs),
+      (b) =>
+        pickable(written.cx, b.set, inputs) || wantsPick(cx, evaluate({ ...written.cx, failures: [] }, b.set), inputs),
     )
   );
 }
@@ -290,21 +302,6 @@ export function pickElement(cx: Context, inputs: Inputs, e: Expr): Guarded<Sym> 
   }
   if (written.kind === "map") return { guard, value: evaluate(there, written.body) };
   return { guard: terms.and(guard, evaluateBool(there, written.body)), value: last };
-}
-
-/** Sets whose elements are better selected by inputs than taken one by one: those that is too large to list. */
-function wantsPick(set: Sym, inputs: Inputs): boolean {
-  return partsOf(set).some((p) => {
-    if (inputs.sparing) return inputs.areFor(p.value);
-    if (p.value.kind !== "lazy") return false;
-    const lazy = p.value.set;
-    // near bounds are listed before
-    if (lazy.kind === "interval" && lazy.low.kind === "ground" && lazy.high.kind === "ground") return true;
-    return (
-      (lazy.kind !== "product" && lazy.kind !== "interval") ||
-      (lazy.kind === "product" && lazy.factors.some((f) => wantsPick(f, inputs)))
-    );
-  });
 }
 
 /** TLC goes through the first element of \A, then through the others from the last one down. */
@@ -443,7 +440,7 @@ function assignment(ax: ActionContext, e: Extract<Expr, { kind: "builtin" }>, st
     e.operator === "\\in" ? right : { kind: "builtin", operator: "SUBSET", arguments: [right], span: e.span };
   if (
     ax.inputs !== null &&
-    (!ax.inputs.sparing || pickable(cx, set, ax.inputs) || wantsPick(evaluate(cx, set), ax.inputs))
+    (!ax.inputs.sparing || pickable(cx, set, ax.inputs) || wantsPick(cx, evaluate(cx, set), ax.inputs))
   ) {
     const { inputs } = ax;
     const [picked, after] = inputs.along(o, () => pickElement(cx, inputs, set));

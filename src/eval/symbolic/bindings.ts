@@ -11,6 +11,7 @@ import { listed } from "./pointwise.ts";
 import type { Value } from "../../core/value/value.ts";
 import type { Sym } from "./sym.ts";
 import { evaluate } from "./evaluate.ts";
+import { withIndices } from "./with-indices.ts";
 
 /** Calls `visit` for each combination of elements, in the context where the variables are bound, with the guard of the
  *  combination. */
@@ -45,7 +46,7 @@ export function bindVariable(cx: Context, variable: BoundVariable, value: Sym, s
   for (const p of partsOf(listed(cx, value, span))) {
     if (!isFunction(p.value)) fail(cx, p.guard, "kind", span);
     else {
-      const cells = cellsOfFunction(cx.m, p.value);
+      const cells = cellsOfFunction(cx.m, withIndices(cx, p.value));
       const fits = cx.m.terms.all([
         cells.length < size ? FALSE : TRUE,
         ...cells.map((c) => (inRange(keyValue(c), size) ? c.guard : not(c.guard))),

@@ -6,10 +6,20 @@ import { equal } from "./equal.ts";
 import { elementsOf } from "./expand.ts";
 import { unaryNumber } from "./sequences.ts";
 import type { Guarded, Sym } from "./sym.ts";
+import { boundsOf, intervalCardinality, isHuge } from "./intervals.ts";
+import { onParts } from "./on-parts.ts";
 
 /** Cardinality(s): a cell counts where it is present and no cell before it is the same element. Size: a sorting network
  *  over the cells. */
 export function cardinality(cx: Context, s: Sym, span: Span): Sym {
+  if (!isHuge(cx.m, s)) return countElements(cx, s, span);
+  return onParts(cx, [s], (inside, [part]) => {
+    const bounds = boundsOf(part);
+    return bounds === null ? countElements(inside, part, span) : intervalCardinality(inside, bounds, span);
+  });
+}
+
+function countElements(cx: Context, s: Sym, span: Span): Sym {
   const all = elementsOf(cx, s, span);
   // ground cells are not compared with earlier ones, so they must come first
   const cells = [...all.filter((c) => c.value.kind === "ground"), ...all.filter((c) => c.value.kind !== "ground")];

@@ -1,6 +1,6 @@
 import type { Span } from "../../base/span.ts";
 import { FALSE, TRUE, type Term, not } from "../../solver/term/term-table.ts";
-import { type Context, type Failure, Unsupported, fail, under } from "./context.ts";
+import { type Context, type Failure, fail, under } from "./context.ts";
 import { equal } from "./equal.ts";
 import { listed, setOfCells } from "./expand.ts";
 import { doubt, refuseOrder, reorders } from "./first-choice.ts";
@@ -9,6 +9,7 @@ import { isInteger, partsOf } from "./parts.ts";
 import { cellsOfSet } from "./cells.ts";
 import { mergeAll } from "./merge.ts";
 import type { Guarded, Sym } from "./sym.ts";
+import { precedes } from "./precedes.ts";
 
 /** CHOOSE x \in S : P(x), for the cells of S. As in TLC, P is not asked of elements after the first that satisfies it,
  *  and so cannot fail there. */
@@ -43,7 +44,7 @@ export function chooseWhere(
 
 /** The least of the cells that are present, in the order of `compareValues`: CHOOSE as a function of its set and
  *  predicate, the same in every state and in the explicit evaluator. None present is a failure. Throws `Unsupported`
- *  where cells cannot be listed into ground ones. */
+ *  where cells cannot be ordered. */
 function chooseFirst(cx: Context, cells: readonly Guarded<Sym>[], span: Span): Sym {
   const results: Guarded<Sym>[] = [];
   let none: Term = TRUE;
@@ -75,17 +76,15 @@ function atLeastTwo({ m: { terms } }: Context, cells: readonly Guarded<Sym>[]): 
 }
 
 /** The cells in ascending order, each element once: ground cells as they are, integers by a comparison of all pairs;
- *  other cells are listed. */
+ *  other cells are listed, or also compared if they have too many values. */
 export function inOrder(cx: Context, cells: readonly Guarded<Sym>[], span: Span): readonly Guarded<Sym>[] {
   if (cells.length <= 1) return cells;
   const joined: Guarded<Sym>[] = [];
   for (const p of partsOf(setOfCells(cx, cells, span))) joined.push(...cellsOfSet(cx.m, p.value));
   if (joined.every((c) => c.value.kind === "ground")) return joined;
-  if (joined.every((c) => isIntegers(c.value))) return sortIntegers(cx, joined, span);
+  if (joined.every((c) => isIntegers(c.value))) return sortCells(cx, joined, less, span);
   const all = listed(cx, joined, cx.machine.limits.enumeration, span);
-  if (all.some((c) => c.value.kind !== "ground"))
-    throw new Unsupported("an order among elements with too many possible values would be needed", span);
-  return all;
+  return all.every((c) => c.value.kind === "ground") ? all : sortCells(cx, joined, precedes, span);
 }
 
 const isIntegers = (s: Sym): boolean =>
@@ -94,22 +93,26 @@ const isIntegers = (s: Sym): boolean =>
   (s.kind === "choice" && s.alternatives.every((a) => isInteger(a.value.value)));
 
 /** Each cell goes to the place that counts the present cells below it; of equal ones the first counts. */
-function sortIntegers(cx: Context, cells: readonly Guarded<Sym>[], span: Span): readonly Guarded<Sym>[] {
+function sortCells(
+  cx: Context,
+  cells: readonly Guarded<Sym>[],
+  isBelow: typeof less,
+  span: Span,
+): readonly Guarded<Sym>[] {
   const { terms } = cx.m;
+  const same = (c: Guarded<Sym>, d: Guarded<Sym>): Term => {
+    const inside = under(cx, terms.and(c.guard, d.guard));
+    return inside === null ? FALSE : equal(inside, c.value, d.value, span);
+  };
   const present: Term[] = [];
   cells.forEach((c, i) =>
-    present.push(
-      terms.all([
-        c.guard,
-        ...cells.slice(0, i).map((d, j) => not(terms.and(present[j], equal(cx, c.value, d.value, span)))),
-      ]),
-    ),
+    present.push(terms.all([c.guard, ...cells.slice(0, i).map((d, j) => not(terms.and(present[j], same(c, d))))])),
   );
   const places: Guarded<Sym>[][] = cells.map(() => []);
   cells.forEach((c, i) => {
     let rank: Term[] = [present[i]];
     cells.forEach((d, j) => {
-      const below = i === j ? FALSE : terms.and(present[j], less(cx, d.value, c.value, span));
+      const below = i === j ? FALSE : terms.and(present[j], isBelow(cx, d.value, c.value, span));
       const next: Term[] = [];
       for (let n = 0; n <= rank.length; n++)
         next.push(

@@ -1,6 +1,6 @@
 import { Unsupported as UnsupportedEncoding } from "../../../encodings/unsupported.ts";
 import type { Span } from "../../base/span.ts";
-import type { Definition, Expr, Program } from "../../core/ir/ir.ts";
+import type { Definition, Expr, LocalId, Program } from "../../core/ir/ir.ts";
 import type { Profiler } from "../../core/profile/index.ts";
 import { FALSE, type Term, type TermTable, not } from "../../solver/term/term-table.ts";
 import type { Value } from "../../core/value/value.ts";
@@ -144,6 +144,8 @@ export interface Context {
   readonly applied: boolean;
   /** Where the thunk that is being computed was asked for. */
   readonly caller: Caller | null;
+  /** Bound variables of the action that are chosen by inputs rather than eliminated, so that a replay has witnesses. */
+  readonly prefersWitness?: ReadonlySet<LocalId>;
 }
 
 /** The initial `Context.unfoldings`. Constants and initial states have no limit, because all of them are real. */
@@ -243,6 +245,9 @@ export class Unsupported extends Error {
     this.span = span;
   }
 }
+
+/** An \E over a huge interval occurs in a guard; the action has to choose its witness by an input. */
+export class NeedsWitness extends Unsupported {}
 
 /** Thrown where an operator is nested more than `limits.recursion` deep. */
 export function tooDeep({ machine }: Pick<Context, "machine">, span: Span): Unsupported {

@@ -7,9 +7,14 @@ import type { Assignment } from "../../../encodings/integer-encoding.ts";
 import type { LabelSym } from "./outcome.ts";
 import type { Guarded, Sym } from "./sym.ts";
 import { type SymTable, fromBigInt } from "./sym-table.ts";
-import type { StateSym } from "./context.ts";
+import { type StateSym, Unsupported } from "./context.ts";
 import { isInteger } from "./parts.ts";
 import { intervalSize } from "../../core/value/sizes.ts";
+import { noSpan } from "../../base/span.ts";
+import type { LocalId } from "../../core/ir/ir.ts";
+
+/** The explicit evaluator could not replay a state with a larger set. */
+const maxDecoded = 2 ** 22;
 
 /** The value that `s` is under `model`. Throws for infinite sets: no variable holds one where the spec is run by
  *  TLC. */
@@ -46,6 +51,8 @@ function decodeLazy(m: SymTable, set: Extract<Sym, { kind: "lazy" }>["set"], mod
     const low = decode(m, set.low, model);
     const high = decode(m, set.high, model);
     invariant(isInteger(low) && isInteger(high), "an interval has integer bounds");
+    if (intervalSize(low, high) > maxDecoded)
+      throw new Unsupported(`a counterexample contains the set ${low}..${high}, which is too large to list`, noSpan);
     return makeSet(Array.from({ length: intervalSize(low, high) }, (_, i) => fromBigInt(BigInt(low) + BigInt(i))));
   }
   const elements = (s: Sym): readonly Value[] => {
@@ -108,8 +115,14 @@ export function decodeState(
 }
 
 /** What was chosen in a step, as far as it is plain values; what was chosen on another way may be anything. */
-export function decodeChosen(m: SymTable, chosen: readonly Sym[], model: Assignment): readonly Value[] {
-  return [...new Set(chosen)].flatMap((s) => tryDecode(m, s, model) ?? []);
+export function decodeChosen(
+  m: SymTable,
+  chosen: ReadonlyMap<LocalId, ReadonlySet<Sym>>,
+  model: Assignment,
+): ReadonlyMap<LocalId, readonly Value[]> {
+  return new Map(
+    [...chosen].map(([id, all]) => [id, [...new Set([...all].flatMap((s) => tryDecode(m, s, model) ?? []))]]),
+  );
 }
 
 function decodeLabel(m: SymTable, label: LabelSym, model: Assignment): ActionLabel {
@@ -126,7 +139,7 @@ function tryDecode(m: SymTable, s: Sym, model: Assignment): Value | null {
   try {
     return decode(m, s, model);
   } catch (error) {
-    if (error instanceof InternalError) return null;
+    if (error instanceof InternalError || error instanceof Unsupported) return null;
     throw error;
   }
 }

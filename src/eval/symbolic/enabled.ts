@@ -22,7 +22,7 @@ export function enabled(cx: Context, e: Expr): Term {
   const age = ageOf(terms);
   const inputs = new Inputs(cx.m, "subsets");
   const ways = waysThrough(cx, e, inputs);
-  if (inputs.made.length === 0) return enabledBy(cx, ways);
+  if (inputs.made.length + inputs.integers === 0) return enabledBy(cx, ways);
   const conditions = ways.outcomes.map((o) => o.path.term);
   const failures = ways.trail.flatMap((scope) => scope.failures);
   const chosen =

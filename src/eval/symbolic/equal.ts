@@ -6,7 +6,7 @@ import { type Context, fail, inOrder, onlyWhere, under } from "./context.ts";
 import { expand } from "./expand.ts";
 import { incomparableIn, isInfinite, unlistedIn } from "./infinite.ts";
 import { integerOf } from "./integer-of.ts";
-import { member } from "./member.ts";
+import { member, subset } from "./member.ts";
 import { countTrue } from "./cardinality.ts";
 import { scalarsOf, select } from "./merge.ts";
 import { requireAlikeSets } from "./mixed.ts";
@@ -14,6 +14,7 @@ import { comparable, isFunction, isInteger, isScalar, isSet, keyValue, partsOf, 
 import { listed, listedInside } from "./pointwise.ts";
 import type { Value } from "../../core/value/value.ts";
 import type { FunctionCell, PlainSym, Sym } from "./sym.ts";
+import { isHuge } from "./intervals.ts";
 
 /** a = b. Values that TLC refuses to compare are a failure. */
 export function equal(cx: Context, a: Sym, b: Sym, span: Span): Term {
@@ -126,6 +127,7 @@ function equalSets(cx: Context, a: PlainSym, b: PlainSym, span: Span): Term {
   if (a.kind === "lazy" && b.kind === "lazy" && a.set.kind === "powerset" && b.set.kind === "powerset")
     return equal(cx, a.set.base, b.set.base, span);
   if (isInfinite(a) || isInfinite(b)) return equalInfinite(cx, a, b, span);
+  if (isHuge(cx.m, a) || isHuge(cx.m, b)) return cx.m.terms.and(subset(cx, a, b, span), subset(cx, b, a, span));
   const x = a.kind === "lazy" ? expand(cx, a, span) : a;
   const y = b.kind === "lazy" ? expand(cx, b, span) : b;
   const left = cellsOfSet(cx.m, x);

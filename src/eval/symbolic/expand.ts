@@ -7,7 +7,8 @@ import { type Context, type Failure, Unsupported, fail, under } from "./context.
 import type { LazySet } from "./lazy-set.ts";
 import { equal } from "./equal.ts";
 import { isInfinite, unlistedIn } from "./infinite.ts";
-import { lessOrEqual, sortedIntegers } from "./integers.ts";
+import { lessOrEqual } from "./integers.ts";
+import { hullOf } from "./intervals.ts";
 import { member } from "./member.ts";
 import { scalarsOf } from "./merge.ts";
 import { mayBeMixed, requireAlike } from "./mixed.ts";
@@ -262,11 +263,10 @@ function products(cx: Context, columns: readonly Column[], span: Span): Sym {
 
 function interval(cx: Context, low: Sym, high: Sym, span: Span): Sym {
   const limit = cx.machine.limits.enumeration;
-  const lows = alternativesOf(cx, low, limit);
-  const highs = alternativesOf(cx, high, limit);
-  if (lows === null || highs === null) throw new Unsupported("an interval without known bounds cannot be listed", span);
-  const [from, to] = [sortedIntegers(lows).at(0), sortedIntegers(highs).at(-1)];
-  if (from === undefined || to === undefined) return cx.m.set([]); // `..` has failed on a bound that is no integer
+  const range = hullOf(cx.m, { low, high });
+  if (range === null) return cx.m.set([]);
+  const { low: from, high: to } = range;
+  if (from === null || to === null) throw new Unsupported("an interval without known bounds cannot be listed", span);
   if (to - from > limit) throw new Unsupported(`an interval of ${to - from + 1n} integers is too large to list`, span);
   const cells: Guarded<Sym>[] = [];
   for (let n = from; n <= to; n++) {

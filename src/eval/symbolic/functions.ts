@@ -97,11 +97,14 @@ function othersAt(
   return open.map((c) => ({ guard: keyHit(inside, x.value, c, span), value: c })).filter((c) => c.guard !== FALSE);
 }
 
-/** When a present cell has the key x; a key that is not ground is composite, so a scalar never equals it. */
+/** When a present cell has the key x. A key that is not ground is an integer or composite; as with ground keys, a scalar
+ *  of another sort misses it without an error. */
 function keyHit(cx: Context, x: Sym, cell: FunctionCell, span: Span): Term {
   if (x === cell.key) return cell.guard;
-  const inside = partsOf(x).every((p) => isScalar(p.value)) ? null : under(cx, cell.guard);
-  return inside === null ? FALSE : cx.m.terms.and(cell.guard, equal(inside, x, cell.key, span));
+  const isInteger = x.kind === "integer" || cell.key.kind === "integer";
+  const inside = !isInteger && partsOf(x).every((p) => isScalar(p.value)) ? null : under(cx, cell.guard);
+  if (inside === null) return FALSE;
+  return cx.m.terms.and(cell.guard, equal(isInteger ? { ...inside, failures: [] } : inside, x, cell.key, span));
 }
 
 /** A choice is surely inside where each of its alternatives hits a cell that is always there. */
@@ -162,8 +165,8 @@ export function functionOf(
   return cx.m.function(cells);
 }
 
-/** The key as ground ones if it may be few values; a composite one with many stays as it is. SUBSET S, [S -> T] and the
- *  like are listed. */
+/** The key as ground ones if it may be few values; an integer or composite with many stays as it is. SUBSET S,
+ *  [S -> T] and the like are listed. */
 function keysOf(cx: Context, written: Sym, guard: Term, span: Span): readonly Guarded<Sym>[] {
   const key = listedKey(cx, written, span);
   if (key.kind === "ground") return [{ guard: TRUE, value: key }];
@@ -171,10 +174,16 @@ function keysOf(cx: Context, written: Sym, guard: Term, span: Span): readonly Gu
   const composite = partsOf(key).every(
     (p) => p.value.kind === "set" || p.value.kind === "function" || p.value.kind === "ground",
   );
-  const keys = alternativesOf(cx, key, composite ? expansion : enumeration, guard);
+  const isNarrow = !composite && cx.m.terms.integers.variables === 0;
+  const keys = alternativesOf(cx, key, isNarrow ? enumeration : expansion, guard);
   if (keys !== null) return keys;
-  if (!composite) throw new Unsupported("a function whose domain has too many possible elements", span);
-  return partsOf(key); // a scalar alternative gets a ground key, which `keyHit` relies on
+  return partsOf(key).flatMap((p): readonly Guarded<Sym>[] => {
+    if (p.value.kind === "lazy" || p.value.kind === "pointwise")
+      throw new Unsupported("a function whose domain has too many possible elements", span);
+    if (!isScalar(p.value)) return [p];
+    // a scalar alternative gets a ground key, which `keyHit` relies on
+    return scalarsOf(cx.m, p.value).map(({ guard, value }) => ({ guard: cx.m.terms.and(p.guard, guard), value }));
+  });
 }
 
 function listedKey(cx: Context, s: Sym, span: Span): Sym {

@@ -15,6 +15,8 @@ import { comparable, isFunction, isInteger, isScalar, isSequence, isSet, keyValu
 import { length } from "./sequences.ts";
 import { listed } from "./pointwise.ts";
 import type { FunctionCell, Ground, Guarded, Lazy, PlainSym, Pointwise, Sym } from "./sym.ts";
+import { isHuge, subsetByCount } from "./intervals.ts";
+import { withIndices } from "./with-indices.ts";
 
 const indexes = new WeakMap<PlainSym, ReadonlyMap<Sym, Term>>();
 
@@ -129,7 +131,7 @@ function memberLazy(cx: Context, x: PlainSym, set: LazySet, span: Span): Term {
           )
         : refuse(cx, x, span);
     case "sequences":
-      return isFunction(x) ? memberOfSequences(cx, x, set.base, span) : refuse(cx, x, span);
+      return isFunction(x) ? memberOfSequences(cx, withIndices(cx, x), set.base, span) : refuse(cx, x, span);
     case "bounded": {
       const inside = member(cx, x, set.set, span);
       const there = under(cx, inside);
@@ -218,6 +220,7 @@ function subsetPart(cx: Context, p: PlainSym, s: Sym, span: Span): Term {
       return subset(cx, p.set.base, s.set.base, span);
     if (p.set.kind === "union")
       return cx.m.terms.and(subset(cx, p.set.left, s, span), subset(cx, p.set.right, s, span));
+    if (isHuge(cx.m, p)) return subsetByCount(cx, p, s, span);
   }
   const cells = cellsOfSet(cx.m, p.kind === "lazy" ? expand(cx, p, span) : p);
   const failures: Failure[] = [];
@@ -250,7 +253,7 @@ function memberOfFunctions(cx: Context, f: PlainSym, domain: Sym, range: Sym, sp
 }
 
 function memberOfFields(cx: Context, f: PlainSym, fields: readonly (readonly [Ground, Sym])[], span: Span): Term {
-  const cells = new Map<Sym, FunctionCell>(cellsOfFunction(cx.m, f).map((c) => [c.key, c]));
+  const cells = new Map<Sym, FunctionCell>(cellsOfFunction(cx.m, withIndices(cx, f)).map((c) => [c.key, c]));
   const terms = cx.m.terms;
   const all: Term[] = [];
   for (const [key] of fields) all.push(cells.get(key)?.guard ?? FALSE);
@@ -283,7 +286,7 @@ function memberOfSequences(cx: Context, f: PlainSym, base: Sym, span: Span): Ter
   );
 }
 
-/** When the function's domain is 1..n for some n. */
+/** When the function's domain is 1..n for some n. Precondition: `f` comes from `withIndices`. */
 export function sequenceGuard(cx: Context, f: PlainSym): Term {
   if (isSequence(f)) return TRUE;
   const all: Term[] = [];

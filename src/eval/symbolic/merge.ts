@@ -6,6 +6,7 @@ import { integerOf } from "./integer-of.ts";
 import { isSequence } from "./parts.ts";
 import type { FunctionCell, Ground, Guarded, PlainSym, Sym } from "./sym.ts";
 import type { SymTable } from "./sym-table.ts";
+import { shareCells } from "./share-cells.ts";
 
 /** Above so many integers a choice becomes an integer term. */
 const largestIntegerChoice = 64;
@@ -198,7 +199,11 @@ function mergeIntegers(m: SymTable, parts: readonly Guarded<PlainSym>[]): Sym {
 }
 
 function mergeSets(m: SymTable, parts: readonly Guarded<PlainSym>[]): Sym {
-  const columns = parts.map((p) => new Map(cellsOfSet(m, p.value).map((c) => [c.value, c.guard])));
+  const columns = shareCells(
+    m,
+    parts,
+    parts.map((p) => new Map(cellsOfSet(m, p.value).map((c) => [c.value, c.guard]))),
+  );
   const values = new Set(columns.flatMap((c) => [...c.keys()]));
   return m.set(
     [...values].map((value) => ({
@@ -212,7 +217,11 @@ function mergeSets(m: SymTable, parts: readonly Guarded<PlainSym>[]): Sym {
 }
 
 function mergeFunctions(m: SymTable, parts: readonly Guarded<PlainSym>[]): Sym {
-  const columns = parts.map((p) => new Map(cellsOfFunction(m, p.value).map((c) => [c.key, c])));
+  const columns = shareCells(
+    m,
+    parts,
+    parts.map((p) => new Map(cellsOfFunction(m, p.value).map((c) => [c.key, c]))),
+  );
   const keys = new Set(columns.flatMap((c) => [...c.keys()]));
   const cells: FunctionCell[] = [];
   for (const key of keys) {

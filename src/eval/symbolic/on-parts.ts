@@ -2,13 +2,15 @@ import { type Context, under } from "./context.ts";
 import { isInfinite } from "./infinite.ts";
 import { mergeAll } from "./merge.ts";
 import type { Guarded, Sym } from "./sym.ts";
+import { isHuge } from "./intervals.ts";
 
-const isSometimesInfinite = (s: Sym): boolean => s.kind === "union" && s.alternatives.some((a) => isInfinite(a.value));
+const isSometimesInfinite = ({ m }: Context, s: Sym): boolean =>
+  s.kind === "union" && s.alternatives.some((a) => isInfinite(a.value) || isHuge(m, a.value));
 
 /** A set that `make` makes from other sets. Where one of those is infinite in some states only, a set is made for each
- *  of its parts, so that each one is either infinite or not. */
+ *  of its parts, so that each one is either infinite or not. Huge intervals are split off likewise. */
 export function onParts(cx: Context, sets: readonly Sym[], make: (inside: Context, sets: readonly Sym[]) => Sym): Sym {
-  const place = sets.findIndex(isSometimesInfinite);
+  const place = sets.findIndex((s) => isSometimesInfinite(cx, s));
   const split = sets[place];
   if (split?.kind !== "union") return make(cx, sets);
   const made: Guarded<Sym>[] = [];

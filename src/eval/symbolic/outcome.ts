@@ -9,6 +9,9 @@ import { mostElements } from "./most-elements.ts";
 import { emptyPath, assume, type Path } from "./path.ts";
 import type { Guarded, Sym } from "./sym.ts";
 import type { SymTable } from "./sym-table.ts";
+import type { Range } from "../../../encodings/integer-encoding.ts";
+import type { LocalId } from "../../core/ir/ir.ts";
+import { isHuge } from "./intervals.ts";
 
 /** The action that an outcome belongs to, with guarded arguments. */
 export interface LabelSym {
@@ -37,8 +40,10 @@ export function turn(o: Outcome, i: number): Outcome {
 }
 
 /** From which sets inputs choose; the others are listed. `subsets`: all subsets of a set that depends on the state, where
- *  these may be many. */
+ *  these may be many. Huge intervals are never listed. */
 export type InputSets = "any" | "infinite" | "subsets";
+
+type FreshInteger = ReturnType<SymTable["integers"]["fresh"]>;
 
 const mostListed = 256; // subsets
 
@@ -48,8 +53,8 @@ export class Inputs {
   readonly #m: SymTable;
   /** Conditions that inputs keep; satisfiable whatever the state is. */
   readonly constraints: Term[] = [];
-  /** What was chosen by them, on all ways: where a state does not tell, a replay has to know. */
-  readonly chosen: Sym[] = [];
+  /** The values of each variable that \E binds, on all branches: the witnesses of a replay. */
+  readonly chosen = new Map<LocalId, Set<Sym>>();
   /** A choice left elements of its set out. */
   cut = false;
 
@@ -57,9 +62,12 @@ export class Inputs {
   readonly made: Term[] = [];
   /** Integers that were chosen besides. */
   integers = 0;
+  /** A choice was from Nat or Int. */
+  isInfinite = false;
 
   readonly #from: InputSets;
   readonly #shared: Term[] = [];
+  readonly #sharedIntegers = new Map<string, FreshInteger>();
   #next = 0; // of the shared ones
   #isApart = false;
 
@@ -75,6 +83,7 @@ export class Inputs {
 
   /** Where they are sparing: whether they choose from this set. */
   areFor(set: Sym): boolean {
+    if (isHuge(this.#m, set) && !isInfinite(set)) return true;
     if (this.#from === "infinite" || isInfinite(set)) return this.#from === "infinite" && isInfinite(set);
     const isChanging = set.kind === "lazy" && set.set.kind === "powerset" && set.set.base.kind !== "ground";
     return isChanging && mostElements(this.#m, set) > mostListed;
@@ -97,7 +106,7 @@ export class Inputs {
 
   /** Did they choose from finite sets only, and from all of their elements? */
   get areExact(): boolean {
-    return !this.cut && this.integers === 0;
+    return !this.cut && !this.isInfinite;
   }
 
   /** The next input of the way that is walked. */
@@ -106,6 +115,16 @@ export class Inputs {
     const place = this.#next++;
     this.#shared[place] ??= this.fresh(name);
     return this.#shared[place];
+  }
+
+  /** The next integer input of the branch; branches share it if their ranges agree. */
+  nextInteger(range: Range): FreshInteger {
+    this.integers++;
+    if (this.#isApart) return this.#m.integers.fresh("integer", range);
+    const key = `${this.#next++} ${range.low} ${range.high}`;
+    const input = this.#sharedIntegers.get(key) ?? this.#m.integers.fresh("integer", range);
+    this.#sharedIntegers.set(key, input);
+    return input;
   }
 
   /** Chooses by inputs that no other way has: `constrain` speaks about them wherever the step goes. */

@@ -5,8 +5,8 @@ import { type Context, Unsupported, fail, under } from "./context.ts";
 import { elementsOf, listed, setOfCells } from "./expand.ts";
 import { isInfinite } from "./infinite.ts";
 import type { LazySet } from "./lazy-set.ts";
-import { alternativesOf } from "./alternatives.ts";
-import { lessOrEqual, sortedIntegers } from "./integers.ts";
+import { hullOf, hullSize } from "./intervals.ts";
+import { lessOrEqual } from "./integers.ts";
 import { member } from "./member.ts";
 import { merge, mergeAll } from "./merge.ts";
 import type { Inputs } from "./outcome.ts";
@@ -117,9 +117,9 @@ function pickLazy(cx: Context, inputs: Inputs, set: LazySet, span: Span): Guarde
     case "interval":
       return pickInterval(cx, inputs, set.low, set.high, span);
     case "naturals":
-      return pickInteger(cx, inputs, 0n, null);
     case "integers":
-      return pickInteger(cx, inputs, null, null);
+      inputs.isInfinite = true;
+      return pickInteger(cx, inputs, set.kind === "naturals" ? 0n : null, null);
     case "sequences":
       return cut(cx, inputs, "sequence", (most) => pickSequence(cx, inputs, set.base, most, span), span);
     case "bounded":
@@ -240,23 +240,17 @@ function pickSequence(cx: Context, inputs: Inputs, base: Sym, most: number, span
 }
 
 function pickInterval(cx: Context, inputs: Inputs, low: Sym, high: Sym, span: Span): Guarded<Sym> {
-  const lows = alternativesOf(cx, low, 4096);
-  const highs = alternativesOf(cx, high, 4096);
-  const least = sortedIntegers(lows ?? []).at(0);
-  const most = sortedIntegers(highs ?? []).at(-1);
-  if ((lows !== null && least === undefined) || (highs !== null && most === undefined))
-    return { guard: FALSE, value: cx.m.ground(0) }; // no integers, an error that is noted
-  if (least !== undefined && most !== undefined && most - least < 64n) {
+  const range = hullOf(cx.m, { low, high });
+  if (range === null) return { guard: FALSE, value: cx.m.ground(0) };
+  if (hullSize(cx.m, { low, high }) <= 64)
     return pickCell(cx, inputs, elementsOf(cx, cx.m.lazy({ kind: "interval", low, high }), span));
-  }
-  const picked = pickInteger(cx, inputs, least ?? null, most ?? null);
+  const picked = pickInteger(cx, inputs, range.low, range.high);
   const within = cx.m.terms.and(lessOrEqual(cx, low, picked.value, span), lessOrEqual(cx, picked.value, high, span));
   return { guard: cx.m.terms.and(picked.guard, within), value: picked.value };
 }
 
 function pickInteger(cx: Context, inputs: Inputs, low: bigint | null, high: bigint | null): Guarded<Sym> {
-  inputs.integers++;
-  const fresh = cx.m.integers.fresh("integer", { low, high });
+  const fresh = inputs.nextInteger({ low, high });
   const open = low === null || high === null;
   if (open) inputs.constrain(fresh.side); // some integer is in an unbounded interval
   return { guard: open ? TRUE : fresh.side, value: cx.m.integer(fresh.value) };

@@ -15,6 +15,7 @@ import { member, subset } from "./member.ts";
 import { type BuiltinExpr, binary, operand, type Rule, unary, valueOf } from "./operands.ts";
 import { isSet, partsOf } from "./parts.ts";
 import type { Sym } from "./sym.ts";
+import { isHuge } from "./intervals.ts";
 
 /** The condition under which each built-in predicate holds. */
 export const predicates: { readonly [N in PredicateName]: Rule<Term> } = {
@@ -88,7 +89,7 @@ function memberOfExpression(cx: Context, x: Sym, set: Expr, span: Span): Term {
   const written = comprehensionOf(cx, set);
   if (written === null || written.kind !== "filter") return member(cx, x, evaluate(cx, set), span);
   const [{ variable, set: base }] = written.bindings;
-  if (isListed(evaluate(written.cx, base))) return member(cx, x, evaluate(cx, set), span);
+  if (isListed(cx, evaluate(written.cx, base))) return member(cx, x, evaluate(cx, set), span);
   const inBase = memberOfExpression(written.cx, x, base, span);
   const inside = under(written.cx, inBase);
   return inside === null
@@ -96,8 +97,8 @@ function memberOfExpression(cx: Context, x: Sym, set: Expr, span: Span): Term {
     : cx.m.terms.and(inBase, evaluateBool(bindVariable(inside, variable, x, span), written.body));
 }
 
-const isListed = (s: Sym): boolean =>
-  partsOf(s).every((p) => p.value.kind !== "lazy" || p.value.set.kind === "interval");
+const isListed = ({ m }: Context, s: Sym): boolean =>
+  !isHuge(m, s) && partsOf(s).every((p) => p.value.kind !== "lazy" || p.value.set.kind === "interval");
 
 function isFiniteSet(cx: Context, s: Sym, span: Span): Term {
   const infinite: Term[] = [];

@@ -1,7 +1,7 @@
 import type { Expr } from "../../core/ir/ir.ts";
 import { FALSE, TRUE, type Term, not } from "../../solver/term/term-table.ts";
 import { type Domains, areOrdered, domainsOf, forEachCombination, ordered } from "./combinations.ts";
-import { type Context, type Failure, Unsupported, mayFail, possible } from "./context.ts";
+import { type Context, type Failure, NeedsWitness, Unsupported, mayFail, possible } from "./context.ts";
 import { pickable } from "./action.ts";
 import { bindVariable } from "./bindings.ts";
 import { evaluate, evaluateBool } from "./evaluate.ts";
@@ -10,6 +10,7 @@ import { Inputs } from "./outcome.ts";
 import { someChoice } from "./some-choice.ts";
 import { subsetsInOrder } from "./subsets.ts";
 import type { Sym } from "./sym.ts";
+import { isHuge } from "./intervals.ts";
 
 type Quantifier = Extract<Expr, { kind: "forall" | "exists" }>;
 
@@ -27,12 +28,22 @@ interface Answer {
 export function evaluateQuantifier(cx: Context, e: Quantifier): Term {
   const inputs = new Inputs(cx.m, "subsets");
   const decided = e.bindings.some(({ set }) => pickable(cx, set, inputs)) ? someChoice(cx, e) : null;
-  if (decided === null) return evaluateListed(cx, e);
+  if (decided !== null) return e.kind === "forall" ? not(decided) : decided;
+  const sets = e.bindings.map((b) => evaluate(cx, b.set));
+  return sets.some((set) => isHuge(cx.m, set)) ? evaluateHuge(cx, e) : evaluateListed(cx, e, sets);
+}
+
+/** Quantifier elimination. Throws `Unsupported` if the body may fail, or scales or divides the variable. */
+function evaluateHuge(cx: Context, e: Quantifier, test?: (inside: Context) => Term): Term {
+  const reason = "a quantifier ranges over an interval that is too large to list";
+  if (e.kind === "exists" && cx.prefersWitness?.has(e.bindings[0].variable.id)) throw new NeedsWitness(reason, e.span);
+  const decided = someChoice(cx, e, test);
+  if (decided === null) throw new Unsupported(reason, e.span);
   return e.kind === "forall" ? not(decided) : decided;
 }
 
-function evaluateListed(cx: Context, e: Quantifier): Term {
-  const { answers, moving } = answersInOrder(cx, e, true, (inside) => evaluateBool(inside, e.body));
+function evaluateListed(cx: Context, e: Quantifier, sets: readonly Sym[]): Term {
+  const { answers, moving } = answersInOrder(cx, e, sets, true, (inside) => evaluateBool(inside, e.body));
   let settled: Term = FALSE;
   if (answers.some((a) => a.failures.length > 0)) {
     for (const { decides, failures } of answers) {
@@ -49,24 +60,17 @@ function evaluateListed(cx: Context, e: Quantifier): Term {
  *  down. */
 export function testOfQuantifier(cx: Context, e: Quantifier, test: (inside: Context) => Term): Term {
   const { terms } = cx.m;
+  const sets = e.bindings.map((b) => evaluate(cx, b.set));
+  if (sets.some((set) => isHuge(cx.m, set))) return evaluateHuge(cx, e, test);
   if (e.kind === "exists") {
     const found: Term[] = [];
-    forEachCombination(
-      cx,
-      e.bindings,
-      domainsOf(
-        cx,
-        e.bindings,
-        e.bindings.map((b) => evaluate(cx, b.set)),
-      ),
-      (inside, guard) => {
-        found.push(terms.and(guard, test(inside)));
-        take(cx, inside.failures, TRUE, []);
-      },
-    );
+    forEachCombination(cx, e.bindings, domainsOf(cx, e.bindings, sets), (inside, guard) => {
+      found.push(terms.and(guard, test(inside)));
+      take(cx, inside.failures, TRUE, []);
+    });
     return terms.any(found);
   }
-  const { answers, moving } = answersInOrder(cx, e, false, test);
+  const { answers, moving } = answersInOrder(cx, e, sets, false, test);
   const decided = terms.any(answers.map((a) => a.decides));
   if (answers.every((a) => a.failures.length === 0)) return not(decided);
   let before: Term = FALSE;
@@ -97,10 +101,10 @@ function take(cx: Context, failures: readonly Failure[], t: Term, exchanges: rea
 function answersInOrder(
   cx: Context,
   e: Quantifier,
+  sets: readonly Sym[],
   stops: boolean,
   test: (inside: Context) => Term,
 ): { readonly answers: readonly Answer[]; readonly moving: readonly Exchange[] } {
-  const sets = e.bindings.map((b) => evaluate(cx, b.set));
   const many = sets.length === 1 ? subsetsInOrder(cx, sets[0], e.bindings[0].set.span) : null;
   if (many !== null) {
     const moving = cx.machine.exchanges;

@@ -4,7 +4,7 @@ import { alternativesOf } from "./alternatives.ts";
 import { cellsOfFunction } from "./cells.ts";
 import { inOrder } from "./choose.ts";
 import { refuseOrder } from "./first-choice.ts";
-import { type Context, Unsupported, fail, under } from "./context.ts";
+import { type Context, fail, under } from "./context.ts";
 import { elementsOf } from "./expand.ts";
 import { less, lessOrEqual } from "./integers.ts";
 import { sequenceGuard } from "./member.ts";
@@ -12,6 +12,8 @@ import { merge, mergeAll } from "./merge.ts";
 import { isFunction, keyValue, partsOf } from "./parts.ts";
 import { listed } from "./pointwise.ts";
 import type { Ground, Guarded, Sym } from "./sym.ts";
+import { equal } from "./equal.ts";
+import { withIndices } from "./with-indices.ts";
 
 /** A sequence taken apart: `items[i]` is element i + 1, there where `guard` holds; guards imply the ones before, so
  *  they are its length in unary. */
@@ -27,9 +29,10 @@ function onSequence(cx: Context, s: Sym, span: Span, result: (cx: Context, items
       fail(inside, TRUE, "kind", span);
       continue;
     }
-    fail(inside, not(sequenceGuard(inside, p.value)), "kind", span);
+    const f = withIndices(inside, p.value);
+    fail(inside, not(sequenceGuard(inside, f)), "kind", span);
     const items: Guarded<Sym>[] = [];
-    for (const c of cellsOfFunction(cx.m, p.value))
+    for (const c of cellsOfFunction(cx.m, f))
       if (keyValue(c) === items.length + 1) items.push({ guard: c.guard, value: c.value });
     results.push({ guard: p.guard, value: result(inside, items) });
   }
@@ -123,8 +126,9 @@ export function tail(cx: Context, s: Sym, span: Span): Sym {
 /** SubSeq(s, from, to); a range that is not empty and leaves 1..Len(s) is a failure. */
 export function subSequence(cx: Context, s: Sym, from: Sym, to: Sym, span: Span): Sym {
   return onSequence(cx, s, span, (outer, items) => {
-    const starts = alternativesOf(cx, from, cx.machine.limits.enumeration);
-    if (starts === null) throw new Unsupported("SubSeq from an index with too many possible values", span);
+    const starts =
+      alternativesOf(cx, from, cx.machine.limits.expansion) ??
+      items.map((_, i) => ({ guard: equal(outer, from, cx.m.ground(i + 1), span), value: cx.m.ground(i + 1) }));
     const { terms } = cx.m;
     const nonEmpty = lessOrEqual(outer, from, to, span);
     const inside = under(outer, nonEmpty);

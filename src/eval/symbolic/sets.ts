@@ -8,9 +8,11 @@ import { merge } from "./merge.ts";
 import { onParts } from "./on-parts.ts";
 import { isSet, partsOf } from "./parts.ts";
 import type { Guarded, Sym } from "./sym.ts";
+import { boundsOf, intersectInterval, isHuge } from "./intervals.ts";
 
-/** Is some part of `s` a set that must not be listed: infinite, or a set of functions or subsets? */
-const hasLazy = (s: Sym): boolean => partsOf(s).some((p) => p.value.kind === "lazy" && p.value.set.kind !== "interval");
+/** Is some part of `s` a set that must not be listed: infinite, a huge interval, or a set of functions or subsets? */
+const hasLazy = ({ m }: Context, s: Sym): boolean =>
+  isHuge(m, s) || partsOf(s).some((p) => p.value.kind === "lazy" && p.value.set.kind !== "interval");
 
 /** Fails where `s` is not a set. */
 export function requireSet(cx: Context, s: Sym, span: Span): void {
@@ -27,11 +29,11 @@ export function union(cx: Context, a: Sym, b: Sym, span: Span): Sym {
 }
 
 function unionOfTwo(cx: Context, a: Sym, b: Sym, span: Span): Sym {
-  if (hasLazy(a) || hasLazy(b)) {
+  if (hasLazy(cx, a) || hasLazy(cx, b)) {
     requireSet(cx, a, span);
     requireSet(cx, b, span);
     // as in TLC, what is listed is asked first
-    return cx.m.lazy(hasLazy(b) ? { kind: "union", left: a, right: b } : { kind: "union", left: b, right: a });
+    return cx.m.lazy(hasLazy(cx, b) ? { kind: "union", left: a, right: b } : { kind: "union", left: b, right: a });
   }
   return setOfCells(cx, [...elementsOf(cx, a, span), ...elementsOf(cx, b, span)], span);
 }
@@ -43,7 +45,17 @@ export function intersection(cx: Context, a: Sym, b: Sym, span: Span): Sym {
 
 function intersectionOfTwo(cx: Context, a: Sym, b: Sym, span: Span): Sym {
   if (isInfinite(a) && isInfinite(b)) return cx.m.lazy({ kind: "intersection", left: a, right: b });
-  const [listed, other] = isInfinite(a) || (hasLazy(a) && !hasLazy(b)) ? [b, a] : [a, b];
+  for (const [x, y] of [
+    [a, b],
+    [b, a],
+  ]) {
+    const bounds = isHuge(cx.m, x) ? boundsOf(x) : null;
+    const common = bounds === null ? null : intersectInterval(cx, bounds, y, span);
+    if (common !== null) return cx.m.lazy({ kind: "interval", ...common });
+  }
+  // a \ (a \ b) stays lazy, and counts as finite
+  if (isHuge(cx.m, a) && hasLazy(cx, b)) return difference(cx, a, difference(cx, a, b, span), span);
+  const [listed, other] = isInfinite(a) || (hasLazy(cx, a) && !hasLazy(cx, b)) ? [b, a] : [a, b];
   requireSet(cx, other, span);
   return keep(cx, listed, span, (inside, c) => member(inside, c.value, other, span));
 }
@@ -55,7 +67,7 @@ export function difference(cx: Context, a: Sym, b: Sym, span: Span): Sym {
 
 function differenceOfTwo(cx: Context, a: Sym, b: Sym, span: Span): Sym {
   requireSet(cx, b, span);
-  if (hasLazy(a)) {
+  if (hasLazy(cx, a)) {
     requireSet(cx, a, span);
     return cx.m.lazy({ kind: "difference", left: a, right: b });
   }
@@ -84,7 +96,7 @@ export function unionOfCells(cx: Context, sets: readonly Guarded<Sym>[], span: S
   for (const outer of sets) {
     const inside = under(cx, outer.guard);
     if (inside === null) continue;
-    if ((outer.guard === TRUE && hasLazy(outer.value)) || partsOf(outer.value).some((p) => isInfinite(p.value))) {
+    if ((outer.guard === TRUE && hasLazy(cx, outer.value)) || partsOf(outer.value).some((p) => isInfinite(p.value))) {
       const there = merge(cx.m, outer.guard, outer.value, cx.m.set([]));
       lazy = lazy === null ? there : inTurn(cx, lazy, there);
       continue;

@@ -13,7 +13,11 @@ type Quantifier = Extract<Expr, { kind: "forall" | "exists" }>;
 /** When some choice of elements decides a quantifier: makes the body of \E true, or that of \A false. Free inputs choose,
  *  and are eliminated. For sets that are too large to be gone through. Null where that takes too long, and where
  *  something may fail: then it matters which element comes first. */
-export function someChoice(cx: Context, e: Quantifier): Term | null {
+export function someChoice(
+  cx: Context,
+  e: Quantifier,
+  test = (inside: Context): Term => evaluateBool(inside, e.body),
+): Term | null {
   const { terms } = cx.m;
   const age = ageOf(terms);
   const inputs = new Inputs(cx.m);
@@ -25,7 +29,7 @@ export function someChoice(cx: Context, e: Quantifier): Term | null {
   if (inside === null) return mayFail(cx, outside.failures) ? null : FALSE;
   for (const [i, { variable, set }] of e.bindings.entries())
     inside = bindVariable(inside, variable, picked[i].value, set.span);
-  const body = evaluateBool(inside, e.body);
+  const body = test(inside);
   if (mayFail(cx, outside.failures) || !inputs.areExact) return null;
   const decides = terms.all([chosen, e.kind === "exists" ? body : not(body)]);
   return eliminate(cx.machine, {

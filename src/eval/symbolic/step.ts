@@ -1,4 +1,4 @@
-import type { Expr } from "../../core/ir/ir.ts";
+import type { Expr, LocalId } from "../../core/ir/ir.ts";
 import type { Span } from "../../base/span.ts";
 import { FALSE, type Term, not } from "../../solver/term/term-table.ts";
 import { project } from "../../solver/term/project.ts";
@@ -22,18 +22,21 @@ import { mergeAll } from "./merge.ts";
 import { Inputs, type LabelSym, type Outcome, selectors } from "./outcome.ts";
 import { emptyPath } from "./path.ts";
 import type { Guarded, Sym } from "./sym.ts";
+import { positiveBinders } from "../../core/ir/positive-binders.ts";
 
 /** All states that Init allows, or that one step of Next leads to, as one guarded state. */
 export interface Step {
   /** What restricts selectors; satisfiable whatever the state is. To be asserted before anything of the step is asked
    *  about. */
   readonly inputs: readonly Term[];
+  /** The inputs of the step are younger. */
+  readonly age: Age;
   /** Some outcome is selected: the condition for the step to be taken at all. */
   readonly taken: Term;
   readonly state: StateSym;
   readonly labels: readonly Guarded<LabelSym | null>[];
-  /** What \E has chosen by inputs, on all ways through the step. */
-  readonly chosen: readonly Sym[];
+  /** The values of each variable that \E binds, on all branches of the step. */
+  readonly chosen: ReadonlyMap<LocalId, ReadonlySet<Sym>>;
   /** What \E has chosen so far from values that may be exchanged. */
   readonly chosenBefore: Chosen | undefined;
   /** Where evaluating goes wrong; `guard` speaks about the state before and picks, not about selectors. */
@@ -104,6 +107,7 @@ function makeStep(machine: Machine, e: Expr, state: StateSym | null, before: Cho
       ? select(machine, inputs, complete)
       : machine.profiler.measure(e, () => select(machine, inputs, complete))),
     inputs: inputs.constraints,
+    age: ways.age,
     chosen: inputs.chosen,
     failures: cx.failures,
     incomplete,
@@ -133,7 +137,7 @@ function waysThrough(machine: Machine, e: Expr, state: StateSym | null, before: 
   const age = ageOf(m.terms);
   const inputs = new Inputs(m);
   const unassigned = program.variables.map((): null => null);
-  const cx = rootContext(machine, state, unassigned);
+  const cx = { ...rootContext(machine, state, unassigned), prefersWitness: positiveBinders(program, e) };
   const found = explore({ cx, inputs, init: state === null, label: { name: "Next", span: e.span, arguments: [] } }, e, {
     path: emptyPath,
     values: unassigned,
@@ -153,9 +157,10 @@ function listedOutcome(cx: Context, o: Outcome, span: Span): Outcome {
 
 /** The same step to a state that is written in another way. */
 export function withState(step: Step, state: StateSym): Step {
-  const { inputs, taken, labels, chosen, chosenBefore, failures, incomplete } = step;
+  const { inputs, age, taken, labels, chosen, chosenBefore, failures, incomplete } = step;
   return {
     inputs,
+    age,
     taken,
     state,
     labels,

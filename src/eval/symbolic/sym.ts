@@ -58,8 +58,8 @@ export interface SetSym {
 }
 
 /** A function with a finite domain: `key` is in the domain where `guard` holds. Ground keys come first, ascending; keys
- *  that are not ground are composite, and no two cells with equal keys are present together. Records, tuples and
- *  sequences are functions too.
+ *  that are not ground are integers or composite, and no two cells with equal keys are present together. Records,
+ *  tuples and sequences are functions too.
  *  `sequence` says that it is a sequence by construction: the keys are 1..n, and each guard implies the one before. */
 export interface FunctionSym {
   readonly kind: "function";

@@ -4,7 +4,7 @@ import type { Problem } from "../../core/ir/ir.ts";
 import { perProgram } from "../../core/ir/per-program.ts";
 import type { Wrong } from "../../core/ir/wrong.ts";
 import type { Trace } from "../../core/trace/trace.ts";
-import type { Value } from "../../core/value/value.ts";
+import type { Choices } from "../explicit/replay.ts";
 import { errorVerdict } from "./error-verdict.ts";
 import { falseConjunct } from "../problem/false-conjunct.ts";
 import { statesText } from "./states-text.ts";
@@ -21,6 +21,10 @@ export class ReplayRefused extends InternalError {
   }
 }
 
+/** Why deadlock stays unchecked. */
+export const undecidedDeadlock =
+  "whether a state is a deadlock depends on a choice from an infinite or very large set (--no-deadlock skips this check)";
+
 const evaluatorOf = perProgram((program) => createLevelled(program));
 
 /** The verdict for a counterexample that the explicit evaluator has replayed, state by state, to the claimed end;
@@ -31,12 +35,14 @@ export function confirm(
   problem: Problem,
   trace: Trace,
   claim: Wrong,
-  chosen: readonly (readonly Value[])[] = [],
+  chosen: readonly Choices[] = [],
   levelled: Levelled = evaluatorOf(problem.program),
 ): Verdict {
   const { evaluator, atLevel } = levelled;
   const isDoubtful = claim.kind === "deadlock" && claim.doubtful === true;
-  const replayed = replay(problem, evaluator, trace, isDoubtful ? null : claim, atLevel, chosen);
+  const replayed = replay(problem, evaluator, trace, claim, atLevel, chosen);
+  if (!replayed.ok && isDoubtful && replay(problem, evaluator, trace, null, atLevel, chosen).ok)
+    return { kind: "unknown", depth: trace.states.length - 2, reason: "incomplete", detail: undecidedDeadlock };
   if (!replayed.ok && replayed.undecided)
     return {
       kind: "unknown",
@@ -49,16 +55,8 @@ export function confirm(
       `a counterexample of the symbolic engine does not replay: ${replayed.reason}\n${statesText(trace)}`,
       trace,
     );
-  const depth = trace.states.length - 2;
   switch (claim.kind) {
     case "deadlock":
-      if (isDoubtful)
-        return {
-          kind: "unknown",
-          depth,
-          reason: "incomplete",
-          detail: "whether a state is a deadlock depends on a choice from an infinite or very large set",
-        };
       return { kind: "deadlock", trace };
     case "evaluation-error": {
       const { diagnostic } = replayed;

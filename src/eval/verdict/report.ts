@@ -28,6 +28,8 @@ export interface CheckOptions {
   readonly findVacuous?: boolean;
   /** Test a "no error" against sampled behaviours (`cross-check`); absent: yes. */
   readonly crossCheck?: boolean;
+  /** Work seconds after which a nonlinear query is postponed; absent: never. */
+  readonly nonlinearBudget?: number;
   /** Measures what expressions cost; absent: nothing does. */
   readonly profiler?: Profiler;
 }
@@ -89,6 +91,8 @@ export interface CheckReport {
   readonly warnings: readonly Diagnostic[];
   /** The actions that were not taken, which `warnings` tell, too; absent where the engine does not know. */
   readonly untaken?: readonly Untaken[] | undefined;
+  /** False if a shorter counterexample was not excluded. */
+  readonly isShortest?: false;
   readonly stats: CheckStats;
   /** Steps that were searched completely; -1 when not even the initial states were. */
   readonly depth: number;

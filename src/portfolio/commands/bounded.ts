@@ -55,7 +55,8 @@ export async function bounded(given: Model, options: BoundedOptions = {}): Promi
   if (problem === null) return refused("check", model, posed.diagnostics, run);
   const report = await search(model, posed, problem, options, run);
   if ("code" in report) return refused("check", model, [...posed.diagnostics, report], run);
-  const answer = checked("check", model, problem, report, posed.diagnostics, run);
+  const plain = checked("check", model, problem, report, posed.diagnostics, run);
+  const answer = report.isShortest === false ? { ...plain, details: { ...plain.details, isShortest: false } } : plain;
   return options.explain === true ? withExplanation(answer, problem, options, run) : answer;
 }
 

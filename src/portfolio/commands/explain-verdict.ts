@@ -1,5 +1,5 @@
 import { tuning, workwatch } from "../../runtime/index.ts";
-import { isEncodingName } from "../../../encodings/index.ts";
+import { chooseEncoding } from "../../../encodings/index.ts";
 import type { Checked, Details } from "../../answer/index.ts";
 import { type ChoicesResult, explainCounterexample } from "../../analysis/explain/index.ts";
 import { choicesOf } from "../../analysis/explain/choices.ts";
@@ -33,7 +33,7 @@ export async function explainVerdict(
   try {
     choices = await choicesOf(problem, verdict, explained.flow, {
       solver: isSolverName(solver) ? solver : "auto",
-      encoding: isEncodingName(encoding) ? encoding : "mixed",
+      encoding: chooseEncoding(encoding, solver),
       limits: () => ({ ...timeLimitOf(run), workSeconds: budget - worked(), signal: run.signal }),
     });
   } catch (error) {

@@ -82,6 +82,7 @@ class Reader {
 
   /** Does `i` depend on the variable, be it in a condition? */
   #mention(i: IntegerTerm): boolean {
+    if (i < this.#x) return false; // arguments precede their node
     const known = this.#mentions.get(i);
     if (known !== undefined) return known;
     const node = this.#table.integers.node(i);

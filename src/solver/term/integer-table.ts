@@ -3,6 +3,7 @@ import type { Range } from "../../../encodings/integer-encoding.ts";
 import type { Brand } from "../../base/brand.ts";
 import { invariant } from "../../base/invariant.ts";
 import {
+  count,
   everything,
   floorDiv,
   floorMod,
@@ -61,6 +62,8 @@ export class IntegerTable {
   readonly #atoms: IntegerAtom[] = [];
   readonly #atomNumbers = new Map<string, number>();
   readonly #variables: IntegerTerm[] = [];
+  #width = 0;
+  #isNonlinear = false;
 
   constructor(booleans: AtomTable) {
     this.#booleans = booleans;
@@ -74,6 +77,16 @@ export class IntegerTable {
   /** Number of variables; they are numbered from 0. */
   get variables(): number {
     return this.#variables.length;
+  }
+
+  /** The bits that the widest variable needs; `Infinity` if one is unbounded. */
+  get width(): number {
+    return this.#width;
+  }
+
+  /** Whether some factor or divisor is not a constant. */
+  get isNonlinear(): boolean {
+    return this.#isNonlinear;
   }
 
   /** The term of the variable with this number. */
@@ -115,6 +128,8 @@ export class IntegerTable {
     if (only !== null) return { value: this.constant(only), side: TRUE_TERM };
     const value = this.#append({ kind: "variable", variable: this.#variables.length, name }, everything);
     this.#variables.push(value);
+    const size = count(range);
+    this.#width = Math.max(this.#width, size === null ? Infinity : (size - 1n).toString(2).length);
     const above = range.low === null ? TRUE_TERM : this.le(this.constant(range.low), value);
     const below = range.high === null ? TRUE_TERM : this.le(value, this.constant(range.high));
     this.#ranges[value] = range; // only now, lest the condition folds to true
@@ -287,6 +302,7 @@ export class IntegerTable {
   }
 
   #binary(kind: "add" | "multiply" | "div" | "mod", a: IntegerTerm, b: IntegerTerm): IntegerTerm {
+    this.#isNonlinear ||= kind !== "add" && this.asConstant(b) === null;
     const range = { add: sum, multiply: product, div: quotient, mod: remainder }[kind](this.range(a), this.range(b));
     return this.#cons(`${kind}${a},${b}`, { kind, a, b }, range);
   }

@@ -35,12 +35,20 @@ interface Young {
 class Projection {
   readonly #table: TermTable;
   readonly #age: Age;
+  /** Older terms are skipped. A propositional projection is charged for them too, so that it gives way to enumeration on
+   *  large formulas; integers have no such alternative. */
+  readonly #since: Age;
   readonly #known = new Map<Term, Term>();
   #work = 0;
 
   constructor(table: TermTable, age: Age) {
     this.#table = table;
     this.#age = age;
+    this.#since = table.integers.variables > 0 ? age : { nodes: 0, integers: 0 };
+  }
+
+  #cone(t: Term): Int32Array {
+    return cone(this.#table, [t], (node) => node < this.#since.nodes);
   }
 
   exists(t: Term): Term {
@@ -62,7 +70,7 @@ class Projection {
   }
 
   #isAnd(t: Term): boolean {
-    return (t & 1) === 0 && this.#table.kind(t >> 1) === nodeKind.and;
+    return (t & 1) === 0 && t >> 1 >= this.#since.nodes && this.#table.kind(t >> 1) === nodeKind.and;
   }
 
   #conjuncts(t: Term): readonly Term[] {
@@ -140,7 +148,7 @@ class Projection {
   #points(t: Term, x: IntegerTerm): readonly IntegerTerm[] {
     const { integers } = this.#table;
     const found = new Set<IntegerTerm>();
-    for (const node of cone(this.#table, [t])) {
+    for (const node of this.#cone(t)) {
       if (this.#table.kind(node) !== nodeKind.atom) continue;
       const here = boundaries(this.#table, node, x);
       if (here === null) throw new TooMuch();
@@ -151,11 +159,18 @@ class Projection {
   }
 
   #at(t: Term, x: IntegerTerm, value: IntegerTerm): Term {
-    return replace(this.#table, t, { booleans: new Map(), integers: new Map([[x, value]]) }, () => this.#spend(1));
+    return replace(this.#table, t, { booleans: new Map(), integers: new Map([[x, value]]), since: this.#since }, () =>
+      this.#spend(1),
+    );
   }
 
   #with(t: Term, node: number, value: Term): Term {
-    return replace(this.#table, t, { booleans: new Map([[node, value]]), integers: new Map() }, () => this.#spend(1));
+    return replace(
+      this.#table,
+      t,
+      { booleans: new Map([[node, value]]), integers: new Map(), since: this.#since },
+      () => this.#spend(1),
+    );
   }
 
   #spend(work: number): void {
@@ -167,7 +182,7 @@ class Projection {
     const booleans: number[] = [];
     const integers = new Set<IntegerTerm>();
     const seen = new Set<IntegerTerm>();
-    const nodes = cone(this.#table, [t]);
+    const nodes = this.#cone(t);
     this.#spend(nodes.length);
     for (const node of nodes) {
       const kind = this.#table.kind(node);
@@ -176,7 +191,7 @@ class Projection {
       const { a, b } = this.#table.integers.comparison(this.#table.first(node));
       const stack = [a, b];
       for (let i = stack.pop(); i !== undefined; i = stack.pop()) {
-        if (seen.has(i)) continue;
+        if (i < this.#since.integers || seen.has(i)) continue;
         seen.add(i);
         const n = this.#table.integers.node(i);
         if (n.kind === "variable") {

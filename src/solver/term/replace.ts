@@ -1,17 +1,26 @@
 import type { IntegerTerm } from "./integer-table.ts";
 import { nodeKind, TRUE, type Term, type TermTable, not } from "./term-table.ts";
+import type { Age } from "./younger.ts";
 
 /** What variables are replaced by: Boolean ones by their nodes, integer ones by their terms. */
 export interface Replacement {
   readonly booleans: ReadonlyMap<number, Term>;
   readonly integers: ReadonlyMap<IntegerTerm, IntegerTerm>;
+  /** Terms from before this age contain none of the variables, and are not visited. */
+  readonly since?: Age;
 }
 
 /** `root` with variables replaced, simplified anew. `spend` is told of each node that is made again. */
-export function replace(table: TermTable, root: Term, { booleans, integers }: Replacement, spend: () => void): Term {
+export function replace(
+  table: TermTable,
+  root: Term,
+  { booleans, integers, since }: Replacement,
+  spend: () => void,
+): Term {
   const terms = new Map<number, Term>([[0, TRUE]]);
   const numbers = new Map<IntegerTerm, IntegerTerm>(integers);
   const signed = (t: Term): Term => {
+    if (t >> 1 < (since?.nodes ?? 0)) return t;
     const made = node(t >> 1);
     return (t & 1) === 1 ? not(made) : made;
   };
@@ -44,6 +53,7 @@ export function replace(table: TermTable, root: Term, { booleans, integers }: Re
     }
   };
   const number = (i: IntegerTerm): IntegerTerm => {
+    if (i < (since?.integers ?? 0)) return i;
     let made = numbers.get(i);
     if (made === undefined) {
       spend();
@@ -63,9 +73,8 @@ export function replace(table: TermTable, root: Term, { booleans, integers }: Re
       case "multiply":
         return table.integers.multiply(number(old.a), number(old.b));
       case "div":
-        return table.integers.div(number(old.a), number(old.b));
-      case "mod":
-        return table.integers.mod(number(old.a), number(old.b));
+      case "mod": // a rebuilt divisor may have lost its positive range
+        return table.integers[old.kind](number(old.a), table.integers.greatest(number(old.b), 1n));
       case "ite":
         return table.integers.ite(signed(old.condition), number(old.a), number(old.b));
     }

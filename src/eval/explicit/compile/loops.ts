@@ -63,17 +63,16 @@ export function loopOver(bound: Bound, context: CompileContext, searching: boole
   if (bound.interval !== null) {
     const name = base.fresh("x");
     const { low, high } = bound.interval;
-    call(context, "requireEnumerable", [searching ? "R.witnesses" : "null", low, high], bound.span, "value");
-    if (searching) {
-      const [tried, i, n] = [base.fresh("w"), base.fresh("i"), base.fresh("n")];
-      context.block.line(`const ${tried} = candidates(R.witnesses, ${low}, ${high});`);
-      const isCandidate = `${i} < ${tried}.length`;
-      const advance = `${isCandidate} ? ${i}++ : (${n} = nextInteger(${n}))`;
-      const body = context.block.braced(`for (let ${i} = 0, ${n} = ${low}; ${n} <= ${high}; ${advance})`);
-      body.line(`const ${name} = ${isCandidate} ? ${tried}[${i}] : ${n};`);
-      return bindVariable(bound.variable, name, within(context, body), "int");
-    }
-    const body = context.block.braced(`for (let ${name} = ${low}; ${name} <= ${high}; ${name} = nextInteger(${name}))`);
+    const [pinned, tried, i, n] = ["p", "w", "i", "n"].map((prefix) => base.fresh(prefix));
+    const [site, witnesses] = [base.site(bound.span), searching ? "R.witnesses" : "null"];
+    context.block.line(`const ${pinned} = R.pins?.inInterval(${bound.variable.id}, ${low}, ${high}, ${site}) ?? null;`);
+    call(context, "requireEnumerable", [`${pinned} ?? ${witnesses}`, low, high], bound.span, "value");
+    context.block.line(`const ${tried} = ${pinned} ?? candidates(${witnesses}, ${low}, ${high});`);
+    const isCandidate = `${i} < ${tried}.length`;
+    const hasMore = `${pinned} === null ? ${n} <= ${high} : ${isCandidate}`;
+    const advance = `${isCandidate} ? ${i}++ : (${n} = nextInteger(${n}))`;
+    const body = context.block.braced(`for (let ${i} = 0, ${n} = ${low}; ${hasMore}; ${advance})`);
+    body.line(`const ${name} = ${isCandidate} ? ${tried}[${i}] : ${n};`);
     return bindVariable(bound.variable, name, within(context, body), "int");
   }
   const { block, name } = openLoop(bound.set, bound, context, searching);
@@ -83,7 +82,7 @@ export function loopOver(bound: Bound, context: CompileContext, searching: boole
 /** A loop over the elements of the set called `set`; in its body, `name` is the element. */
 export function openLoop(
   set: string,
-  { span, listed }: Pick<Bound, "span" | "listed">,
+  { span, listed, variable }: Pick<Bound, "span" | "listed"> & Partial<Pick<Bound, "variable">>,
   context: CompileContext,
   searching: boolean,
 ): { readonly block: Block; readonly name: string } {
@@ -96,9 +95,10 @@ export function openLoop(
     return { block: body, name };
   }
   const site = base.site(span);
+  const pinned = variable === undefined ? "" : `R.pins?.inSet(${variable.id}, ${set}, ${site}) ?? `;
   context.block.line(`let ${rest} = null;`);
   context.block.line(
-    `let ${list} = ${set}.kind === "set" ? ${set}.elements : (${rest} = cursor(${set}, ${searching ? "R.witnesses" : "null"}, ${site})).next();`,
+    `let ${list} = ${set}.kind === "set" ? ${set}.elements : (${rest} = ${pinned}cursor(${set}, ${searching ? "R.witnesses" : "null"}, ${site})).next();`,
   );
   const outer = context.block.braced(`while (${list} !== null)`);
   const block = outer.braced(`for (let ${i} = 0; ${i} < ${list}.length; ${i}++)`);

@@ -35,6 +35,9 @@ export function finiteSet(outcome: Outcome, operator: string, site: Site): SetVa
   return found.kind === "set" ? found : found.expand(site);
 }
 
+/** A set of up to this size is enumerated faster than its witnesses are guessed. */
+export const maxWithoutWitnesses = 1024;
+
 const partial = new WeakSet<readonly Value[]>();
 
 /** Have these candidates stood for the elements of an infinite set? Then a search that found nothing with them does not
@@ -48,7 +51,7 @@ export function isPartial(witnesses: readonly Value[]): boolean {
 export function cursor(lazy: LazySet, witnesses: readonly Value[] | null, site: Site): Cursor {
   if (!lazy.finite && witnesses !== null) partial.add(witnesses);
   if (!lazy.finite && witnesses !== null) return new Cursor(witnesses.filter((v) => isWitness(lazy, v, site)));
-  if (lazy.size > 1024 && witnesses !== null) return new Cursor(candidatesFirst(lazy, witnesses, site));
+  if (lazy.size > maxWithoutWitnesses && witnesses !== null) return new Cursor(candidatesFirst(lazy, witnesses, site));
   return new Cursor(lazy.ordered ? lazy.elements(site) : lazy.expand(site).elements);
 }
 
@@ -57,7 +60,8 @@ function* candidatesFirst(lazy: LazySet, witnesses: readonly Value[], site: Site
   yield* lazy.ordered ? lazy.elements(site) : lazy.expand(site).elements;
 }
 
-function isWitness(lazy: LazySet, value: Value, site: Site): boolean {
+/** Membership, without an error for a value of another kind. */
+export function isWitness(lazy: LazySet, value: Value, site: Site): boolean {
   return attempt(
     () => lazy.has(value, site),
     () => false, // a candidate of another kind

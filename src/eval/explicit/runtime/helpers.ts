@@ -11,7 +11,7 @@ import { listed } from "../../../core/value/unlisted.ts";
 import type { Value } from "../../../core/value/value.ts";
 import { evaluationDiagnostic } from "../catalogue.ts";
 import { Failure, show, type Site } from "./failure.ts";
-import { cursor, finiteSet, force, set, showOutcome } from "./force.ts";
+import { cursor, finiteSet, force, maxWithoutWitnesses, set, showOutcome } from "./force.ts";
 import * as functions from "./functions.ts";
 import type { Outcome } from "./lazy.ts";
 import { InfiniteSet } from "./lazy-sets.ts";
@@ -83,7 +83,7 @@ const noCandidates: readonly number[] = [];
 
 /** What is tried before the elements of an interval when a witness is searched; nothing for a short one. */
 function candidates(witnesses: readonly Value[] | null, low: number | bigint, high: number | bigint): readonly Value[] {
-  if (witnesses === null || intervalSize(low, high) <= 1024) return noCandidates;
+  if (witnesses === null || intervalSize(low, high) <= maxWithoutWitnesses) return noCandidates;
   return witnesses.filter((v) => (typeof v === "number" || typeof v === "bigint") && v >= low && v <= high);
 }
 

@@ -19,6 +19,7 @@ import { randomElement, randomSetOfSubsets, randomSubset } from "./random-choice
 import { randomFrom } from "./random.ts";
 import type { Sampler } from "./sampler.ts";
 import { requireListed } from "./unlisted.ts";
+import type { Pins } from "./pins.ts";
 
 /** What is being evaluated: decides how an unassigned variable is reported. */
 export type Phase = "constant" | "state" | "init" | "next";
@@ -60,6 +61,7 @@ export class Machine {
   /** Candidates that stand for the elements of an infinite set when a witness is searched; null: none, that is an
    *  error. */
   witnesses: readonly Value[] | null = null;
+  pins: Pins | null = null;
   /** What measures, and the expressions that generated code names to it by their index. */
   profiler: Profiler | null = null;
   profiled: readonly Expr[] = [];

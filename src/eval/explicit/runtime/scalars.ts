@@ -7,6 +7,7 @@ import { anyIncomparable } from "../../../core/value/unlisted.ts";
 import { Failure, failKind, type Site } from "./failure.ts";
 import { force, showOutcome } from "./force.ts";
 import { type LazySet, maxSetSize, type Outcome } from "./lazy.ts";
+import { Interval } from "./lazy-sets.ts";
 
 /** A Boolean operand of `operator`. */
 export function bool(value: Outcome, operator: string, site: Site): boolean {
@@ -29,6 +30,8 @@ export function eq(a: Outcome, b: Outcome, site: Site): boolean {
   if (typeof a !== "object" && typeof a === typeof b) return false;
   const [type, other] = [typeOfModel(a), typeOfModel(b)];
   if (type === null || other === null || (type !== undefined && type === other)) return false;
+  if (a instanceof Interval && b instanceof Interval) return a.low === b.low && a.high === b.high;
+  if (outnumbers(a, b) || outnumbers(b, a)) return false;
   if (typeof a === "object" && a.kind === "lazy-set" && typeof b === "object" && b.kind === "lazy-set") {
     if (!a.finite || !b.finite) return equalLazySets(a, b, site);
     const same = a.size > maxSetSize ? a.sameAs(b, site) : null; // too large to be listed
@@ -36,6 +39,10 @@ export function eq(a: Outcome, b: Outcome, site: Site): boolean {
   }
   return equalObjects(force(a, site), force(b, site), site);
 }
+
+/** Whether `a` is an interval with more elements than the enumerated set `b`. */
+const outnumbers = (a: Outcome, b: Outcome): boolean =>
+  a instanceof Interval && typeof b === "object" && b.kind === "set" && a.size > b.elements.length;
 
 /** The type of a model value, null for untyped ones; undefined for all else. */
 const typeOfModel = (a: Outcome): string | null | undefined =>

@@ -1,4 +1,4 @@
-import { emptySet, makeTuple, setOfSorted } from "../../../core/value/construct.ts";
+import { emptySet, makeInteger, makeTuple, setOfSorted } from "../../../core/value/construct.ts";
 import { KindMismatch, strictCompare } from "../../../core/value/strict.ts";
 import type { SetValue, Value } from "../../../core/value/value.ts";
 import { evaluationDiagnostic } from "../catalogue.ts";
@@ -10,6 +10,7 @@ import {
   CombinedSet,
   FilteredSet,
   FunctionSet,
+  InfiniteSet,
   Interval,
   PowerSet,
   ProductSet,
@@ -95,6 +96,9 @@ function inTurn(left: AnySet, right: AnySet): readonly [AnySet, AnySet] {
 /** As in TLC, only an element of the first operand asks what the second one is. */
 export function subset(left: Outcome, right: Outcome, site: Site): boolean {
   if (left instanceof PowerSet && right instanceof PowerSet) return subset(left.base, right.base, site);
+  if (left instanceof Interval && (right instanceof Interval || right instanceof InfiniteSet))
+    return right.has(left.low, site) && right.has(left.high, site);
+  if (left instanceof Interval && left.size > maxSetSize && set(right, "\\subseteq", site).kind === "set") return false;
   const small = finiteSet(left, "\\subseteq", site);
   if (small.elements.length === 0) return true;
   const large = set(right, "\\subseteq", site);
@@ -124,6 +128,8 @@ export function union(a: Outcome, b: Outcome, site: Site): Outcome {
 export function intersect(a: Outcome, b: Outcome, site: Site): Outcome {
   const left = set(a, "\\intersect", site);
   const right = set(b, "\\intersect", site);
+  if (left instanceof Interval && right instanceof Interval)
+    return interval(left.low > right.low ? left.low : right.low, left.high < right.high ? left.high : right.high, site);
   if (left.kind !== "set" || right.kind !== "set") return new CombinedSet("\\intersect", left, right);
   return selected(cachedOperation.intersect, left, right, site);
 }
@@ -231,6 +237,7 @@ export function cardinality(value: Outcome, site: Site): Value {
   if (typeof value === "object" && value.kind === "set") return value.elements.length;
   const lazy = set(value, "Cardinality", site);
   if (lazy.kind === "set") return lazy.elements.length;
+  if (lazy instanceof Interval) return makeInteger(BigInt(lazy.high) - BigInt(lazy.low) + 1n);
   if (!lazy.finite)
     throw new Failure(site, (span) =>
       evaluationDiagnostic("E526", { operator: "Cardinality", value: showOutcome(value) }, span),

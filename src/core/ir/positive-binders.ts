@@ -1,0 +1,59 @@
+import { children } from "./children.ts";
+import type { Argument, Expr, LocalId, Program } from "./ir.ts";
+import { perProgram } from "./per-program.ts";
+
+const memos = perProgram(() => new WeakMap<Expr, ReadonlySet<LocalId>>());
+
+/** Returns the variables whose \E occurs in `root` only positively. If `root` is true with fewer values for them, it is
+ *  true. A position that is not known to be positive, such as an argument, counts as negative. */
+export function positiveBinders(program: Program, root: Expr): ReadonlySet<LocalId> {
+  const known = memos(program).get(root);
+  if (known !== undefined) return known;
+  const [positive, negative] = [new Set<Argument>([root]), new Set<Argument>()];
+  const locals = new Map<LocalId, Expr>();
+  const bodyOf = (e: Argument): readonly Argument[] => {
+    if (e.kind === "apply") return [program.definitions[e.definition].body];
+    const body = e.kind === "local" || e.kind === "apply-local" ? locals.get(e.id) : undefined;
+    return body === undefined ? [] : [body];
+  };
+  for (const e of positive) {
+    if (e.kind === "let") for (const { id, body } of e.definitions) locals.set(id, body);
+    const [monotone, others] = partsByPolarity(e);
+    for (const part of [...monotone, ...bodyOf(e)]) positive.add(part);
+    for (const part of others) negative.add(part);
+  }
+  for (const e of negative) for (const part of [...children(e), ...bodyOf(e)]) negative.add(part);
+  const excluded = new Set([...negative].flatMap(bindersOf));
+  const found = new Set([...positive].flatMap(bindersOf).filter((id) => !excluded.has(id)));
+  memos(program).set(root, found);
+  return found;
+}
+
+const bindersOf = (e: Argument): readonly LocalId[] =>
+  e.kind === "exists" ? e.bindings.map(({ variable }) => variable.id) : [];
+
+/** The parts in which `e` is monotone, and the others. A LET definition takes the polarity of its uses. */
+function partsByPolarity(e: Argument): readonly [readonly Argument[], readonly Argument[]] {
+  switch (e.kind) {
+    case "and":
+    case "or":
+      return [e.items, []];
+    case "exists":
+    case "forall":
+      return [[e.body], e.bindings.map(({ set }) => set)];
+    case "let":
+      return [[e.body], []];
+    case "if":
+      return [[e.then, e.else], [e.condition]];
+    case "case":
+      return [
+        [...e.arms.map((arm) => arm.value), ...(e.other === null ? [] : [e.other])],
+        e.arms.map((arm) => arm.guard),
+      ];
+    case "box-action":
+    case "angle-action":
+      return [[e.action], [e.subscript]];
+    default:
+      return e.kind === "builtin" && e.operator === "=>" ? [[e.arguments[1]], [e.arguments[0]]] : [[], children(e)];
+  }
+}

@@ -1,0 +1,80 @@
+import { checksOf } from "../../core/ir/checks-of.ts";
+import type { Problem } from "../../core/ir/ir.ts";
+import type { Wrong } from "../../core/ir/wrong.ts";
+import { isUnsupported, type Target, Unsupported } from "../../eval/symbolic/index.ts";
+import type { Verdict } from "../../eval/verdict/verdict.ts";
+import { subjectOf } from "./subject.ts";
+
+type Unknown = Extract<Verdict, { kind: "unknown" }>;
+type Reason = Pick<Unknown, "detail" | "span">;
+
+/** The checks that a search has left undecided in order to go on with the others. Once there is one, the search can still
+ *  find a violation, but it completes no further step. */
+export class OpenChecks {
+  /** The problem without the checks that were dropped. */
+  rest: Problem;
+  readonly #reasons: Reason[] = [];
+  readonly #postponed = new Set<string>();
+
+  constructor(problem: Problem) {
+    this.rest = problem;
+  }
+
+  get isEmpty(): boolean {
+    return this.#reasons.length === 0;
+  }
+
+  /** Whether a search without a budget could decide more. */
+  get hasPostponed(): boolean {
+    return this.#postponed.size > 0;
+  }
+
+  /** Whether no check is left to go on for. */
+  get areAll(): boolean {
+    const { checkDeadlock, liveness } = this.rest;
+    return !this.isEmpty && !checkDeadlock && liveness.length + checksOf(this.rest, "required").length === 0;
+  }
+
+  /** Skips a query that has spent its budget; the check is tried again at the next depth. */
+  postpone(claim: Wrong): void {
+    this.#postponed.add(subjectOf(claim).about);
+    this.#reasons.push({ detail: `the solver did not decide ${subjectOf(claim).about}` });
+  }
+
+  wasPostponed(claim: Wrong): boolean {
+    return this.#postponed.has(subjectOf(claim).about);
+  }
+
+  /** Gives up a check at all further depths. */
+  drop(claim: Wrong, reason: Reason): void {
+    this.#reasons.push(reason);
+    if (claim.kind === "deadlock") this.rest = { ...this.rest, checkDeadlock: false };
+    else if (checksOf(this.rest, "required").some((check) => check === claim.check))
+      this.rest = { ...this.rest, checks: this.rest.checks.filter((check) => check !== claim.check) };
+  }
+
+  /** Returns the targets of the remaining checks, and drops those that cannot be encoded. */
+  encode(targetsOf: (problem: Problem) => readonly Target[]): Target[] {
+    const checks = (["state", "initial state", "step"] as const).flatMap((about) =>
+      checksOf(this.rest, "required", about),
+    );
+    return checks.flatMap((check) => {
+      try {
+        return targetsOf({ ...this.rest, checks: [check] });
+      } catch (error) {
+        if (!isUnsupported(error)) throw error;
+        const location = error instanceof Unsupported ? { span: error.span } : {};
+        this.drop({ kind: "violated", check }, { detail: error.message, ...location });
+        return [];
+      }
+    });
+  }
+
+  /** `depth`: the steps with all checks decided; `searched`: the steps for the remaining ones. */
+  verdict(depth: number, searched: number): Unknown {
+    const details = [...new Set(this.#reasons.map(({ detail }) => detail))];
+    if (!this.areAll && searched > Math.max(1, depth))
+      details.push(`the other checks found no error in ${searched} steps`);
+    return { ...this.#reasons[0], kind: "unknown", reason: "incomplete", depth, detail: details.join("; ") };
+  }
+}

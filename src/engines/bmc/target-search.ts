@@ -1,0 +1,188 @@
+import type { Assignment } from "../../../encodings/integer-encoding.ts";
+import { invariant } from "../../base/invariant.ts";
+import type { Problem } from "../../core/ir/ir.ts";
+import type { Trace, TraceState } from "../../core/trace/trace.ts";
+import { decodeChosen, decodeState, type Machine, type Step, type Target } from "../../eval/symbolic/index.ts";
+import type { Assertions } from "../../eval/unrolling/assertions.ts";
+import { differs } from "../../eval/unrolling/differs.ts";
+import { confirm, undecidedDeadlock } from "../../eval/verdict/confirm.ts";
+import type { Verdict } from "../../eval/verdict/verdict.ts";
+import { metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
+import { type Answer, budgetSpent } from "../../solver/solver.ts";
+import { instantiate } from "../../solver/term/instantiate.ts";
+import { FALSE, not, type Term } from "../../solver/term/term-table.ts";
+import type { OpenChecks } from "./open-checks.ts";
+import { counterexample, errorAt, type Subject, subjectOf } from "./subject.ts";
+
+/** The part of a bounded search that its queries need. */
+export interface Unrolling {
+  readonly problem: Problem;
+  readonly machine: Machine;
+  /** The steps that are asserted; the first leads to the initial states. */
+  readonly steps: readonly Step[];
+  readonly assertions: Assertions;
+  readonly open: OpenChecks;
+  /** Work seconds for one query, once the arithmetic is nonlinear. */
+  readonly nonlinearBudget: number;
+  readonly check: (assumptions: readonly Term[], subject: Subject, workSeconds?: number) => Promise<Answer>;
+  readonly onPhase: (phase: "solve" | "replay") => void;
+}
+
+type Unknown = Extract<Answer, { kind: "unknown" }>;
+
+/** `none`: each target is impossible or left open. `empty`: no behaviour has so many steps. */
+export type Found =
+  | { readonly kind: "counterexample"; readonly verdict: Verdict; readonly trace: Trace; readonly isShortest: boolean }
+  | { readonly kind: "none" | "empty" }
+  | Unknown;
+
+/** Searches for counterexamples at one depth. A target that cannot be decided or replayed goes to `OpenChecks`. */
+export class TargetSearch {
+  readonly #unrolling: Unrolling;
+  /** The step out of the last state, if the targets are about that. */
+  readonly #following: Step | null;
+  #targets: readonly Target[];
+  #refinements = 0;
+
+  constructor(unrolling: Unrolling, targets: readonly Target[], following: Step | null) {
+    this.#unrolling = unrolling;
+    this.#targets = targets;
+    this.#following = following;
+  }
+
+  /** Returns a replayed counterexample that satisfies `blocked`, if there is one. */
+  async next(blocked: readonly Term[]): Promise<Found> {
+    const { machine, assertions, onPhase } = this.#unrolling;
+    onPhase("solve");
+    for (let known = blocked.length === 0 ? await this.#exclude() : null; ; known = null) {
+      const bad = machine.m.terms.any(this.#targets.map((t) => t.term));
+      const answer = known ?? (await this.#query([bad, ...blocked], counterexample));
+      if (answer.kind === "unknown")
+        return answer.reason === "incomplete" && this.#targets.every((t) => this.#skip(t, answer))
+          ? { kind: "none" }
+          : answer;
+      if (answer.kind === "unsat") {
+        if (bad !== FALSE && !answer.core.includes(bad) && blocked.length === 0) return { kind: "empty" };
+        assertions.assert(not(bad)); // known now; also ends the search for the same thing in longer behaviours
+        return { kind: "none" };
+      }
+      const found = await this.#examine(answer.model);
+      if (found !== null) return found;
+    }
+  }
+
+  /** Queries one target after the other, its parts first, and asserts each that is impossible: one is much easier to
+   *  exclude than all together, and helps with the next. Returns a model that would be costly to find again. */
+  async #exclude(): Promise<Answer | null> {
+    const { machine, assertions } = this.#unrolling;
+    for (const target of this.#targets) {
+      const { claim, term, parts = [] } = target;
+      const queries = [
+        ...parts.map((f) => ({ bad: f.guard, subject: errorAt(f.span) })),
+        { bad: term, subject: subjectOf(claim) },
+      ];
+      for (const { bad, subject } of queries) {
+        const answer = await this.#query([bad], subject);
+        if (answer.kind === "unknown" && this.#skip(target, answer)) break;
+        if (answer.kind === "sat" && machine.m.terms.integers.variables > 0) return answer;
+        if (answer.kind !== "unsat" || !answer.core.includes(bad)) return null;
+        assertions.assert(not(bad));
+      }
+    }
+    return null;
+  }
+
+  #query(assumptions: readonly Term[], subject: Subject): Promise<Answer> {
+    const { machine, check, nonlinearBudget } = this.#unrolling;
+    return check(assumptions, subject, machine.m.terms.integers.isNonlinear ? nonlinearBudget : undefined);
+  }
+
+  /** Leaves a target open that the solver did not decide. False if the reason ends the whole search. */
+  #skip(target: Target, { reason, detail = "the solver gave no answer" }: Unknown): boolean {
+    if (reason !== "incomplete") return false;
+    if (detail === budgetSpent.detail) this.#unrolling.open.postpone(target.claim);
+    else this.#unrolling.open.drop(target.claim, { detail });
+    this.#remove(target);
+    return true;
+  }
+
+  #remove(target: Target): void {
+    this.#targets = this.#targets.filter((t) => t !== target);
+    // values after an evaluation error are arbitrary, so no counterexample may pass through one
+    if (target.claim.kind === "evaluation-error") this.#unrolling.assertions.assert(not(target.term));
+  }
+
+  /** Null: the model is no counterexample, and the targets now exclude it. */
+  async #examine(model: Assignment): Promise<Found | null> {
+    const { machine, steps, open, onPhase } = this.#unrolling;
+    const target = this.#targets.find((t) => model.truth(t.term));
+    invariant(target !== undefined, "a model of 'something is bad' makes something bad");
+    const trace = traceOf(this.#unrolling, model);
+    if (target.claim.kind === "deadlock") {
+      const here = not(
+        differs(
+          machine,
+          null,
+          steps.map((s) => s.state),
+          trace,
+        ),
+      );
+      // if another choice fails in the same state, TLC reports that error
+      const error = this.#targets.find((t) => t.claim.kind === "evaluation-error");
+      const failing = error === undefined ? null : await this.#query([error.term, here], counterexample);
+      if (failing?.kind === "sat") return this.#examine(failing.model);
+      if (failing?.kind === "unknown") return this.#skip(target, failing) ? null : failing;
+      if (target.claim.doubtful === true && (await this.#refine(target, here))) return null;
+    }
+    onPhase("replay");
+    const verdict = replayModel(this.#unrolling, target, model, this.#following);
+    if (verdict.kind !== "unknown")
+      return { kind: "counterexample", verdict, trace, isShortest: !open.wasPostponed(target.claim) };
+    open.drop(target.claim, verdict);
+    this.#remove(target);
+    return null;
+  }
+
+  /** Counterexample-guided instantiation: if the apparent deadlock `here` has a successor, no state is a deadlock in
+   *  which the same choices are enabled. False if no successor was found. */
+  async #refine(target: Target, here: Term): Promise<boolean> {
+    const step = this.#following;
+    invariant(step !== null, "a deadlock is about the following step");
+    const answer = await this.#query([here, step.taken], subjectOf(target.claim));
+    if (answer.kind !== "sat") return false;
+    if (++this.#refinements > tuning.integers.deadlockRefinements)
+      return this.#skip(target, { kind: "unknown", reason: "incomplete", detail: undecidedDeadlock });
+    const { terms } = this.#unrolling.machine.m;
+    const enabled = instantiate(terms, terms.all([step.taken, ...step.inputs]), step.age, answer.model);
+    this.#targets = this.#targets.map((t) => (t === target ? { ...t, term: terms.and(t.term, not(enabled)) } : t));
+    return true;
+  }
+}
+
+/** Returns the states of the asserted steps in a model. */
+export function statesOf({ machine, steps }: Unrolling, model: Assignment): readonly TraceState[] {
+  return steps.map((s, i) => decodeState(machine.m, s.state, i === 0 ? null : s.labels, model));
+}
+
+function traceOf(unrolling: Unrolling, model: Assignment): Trace {
+  return { variables: unrolling.machine.program.variables.map((v) => v.name), states: statesOf(unrolling, model) };
+}
+
+/** Returns the verdict of the explicit evaluator, which follows the model's choices. */
+export function replayModel(
+  unrolling: Unrolling,
+  { claim }: Target,
+  model: Assignment,
+  following: Step | null,
+): Verdict {
+  const { problem, machine, steps } = unrolling;
+  const chosen = [...steps, ...(following === null ? [] : [following])].map((s) =>
+    decodeChosen(machine.m, s.chosen, model),
+  );
+  const replay = (): Verdict => confirm(problem, traceOf(unrolling, model), claim, chosen);
+  const isDoubtful = claim.kind === "deadlock" && claim.doubtful === true;
+  if (machine.m.terms.integers.variables === 0 && !isDoubtful) return replay();
+  const detail = `there is a counterexample that the explicit evaluator cannot confirm: it would enumerate too many choices (${subjectOf(claim).about})`;
+  const { result } = metered(tuning.integers.replay * ticksPerSecond, replay);
+  return result ?? { kind: "unknown", depth: steps.length - 2, reason: "incomplete", detail };
+}

@@ -1,0 +1,57 @@
+import type { Guarded, Sym } from "./sym.ts";
+import type { SymTable } from "./sym-table.ts";
+import { mergeAll } from "./merge.ts";
+
+interface Slot {
+  readonly branches: Set<number>;
+  readonly members: Guarded<Sym>[];
+}
+
+/** Returns the cells of each branch of a merge, by element or key. Those with symbolic integers become one cell if no
+ *  branch has both, so a set grows by one cell per step, not by one per action and message.
+ *  Precondition: the guards are disjoint. Then a shared cell has its old value in each branch. */
+export function shareCells<T>(
+  m: SymTable,
+  branches: readonly Guarded<Sym>[],
+  columns: readonly ReadonlyMap<Sym, T>[],
+): readonly ReadonlyMap<Sym, T>[] {
+  if (m.terms.integers.variables === 0) return columns;
+  const owners = new Map<Sym, number[]>();
+  for (const [i, column] of columns.entries())
+    for (const cell of column.keys()) {
+      const list = owners.get(cell) ?? [];
+      owners.set(cell, list);
+      list.push(i);
+    }
+  const slots: Slot[] = [];
+  for (const [value, own] of owners) {
+    if (value.kind === "union" || !hasInteger(value)) continue;
+    const member = { guard: m.terms.any(own.map((i) => branches[i].guard)), value };
+    const slot = slots.find((s) => s.members[0].value.kind === value.kind && own.every((i) => !s.branches.has(i)));
+    if (slot === undefined) slots.push({ branches: new Set(own), members: [member] });
+    slot?.members.push(member);
+    for (const i of own) slot?.branches.add(i);
+  }
+  const renamed = new Map<Sym, Sym>();
+  for (const { members } of slots) {
+    const shared = mergeAll(m, members);
+    if (owners.has(shared)) continue; // cells have to stay distinct
+    owners.set(shared, []);
+    for (const { value } of members) renamed.set(value, shared);
+  }
+  return columns.map((column) => new Map([...column].map(([cell, data]) => [renamed.get(cell) ?? cell, data])));
+}
+
+/** Whether a symbolic integer occurs in `s`. */
+export function hasInteger(s: Sym): boolean {
+  switch (s.kind) {
+    case "function":
+      return s.cells.some(({ key, value }) => hasInteger(key) || hasInteger(value));
+    case "set":
+      return s.cells.some(({ value }) => hasInteger(value));
+    case "union":
+      return s.alternatives.some(({ value }) => hasInteger(value));
+    default:
+      return s.kind === "integer";
+  }
+}

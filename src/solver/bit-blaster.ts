@@ -1,0 +1,99 @@
+import { BitsEncoding, type BitVector } from "../../encodings/bits/index.ts";
+import type { Assignment } from "../../encodings/integer-encoding.ts";
+import { absurd, invariant } from "../base/invariant.ts";
+import { cone } from "./term/cone.ts";
+import { Evaluator } from "./term/evaluate.ts";
+import type { IntegerTerm } from "./term/integer-table.ts";
+import { nodeKind, not, type Term, TermTable, TRUE } from "./term/term-table.ts";
+
+/** Translates terms with integers into propositional terms of another table. It is exact, because each vector is as wide
+ *  as its range. Precondition: every integer variable has a finite range; throws `Unsupported` otherwise. */
+export class BitBlaster {
+  readonly target = new TermTable();
+  /** Keep the variables within their ranges; the caller asserts them. */
+  readonly sides: Term[] = [];
+  readonly #source: TermTable;
+  readonly #bits = new BitsEncoding(this.target);
+  readonly #nodes = new Map<number, Term>([[0, TRUE]]);
+  readonly #vectors = new Map<IntegerTerm, BitVector>();
+
+  constructor(source: TermTable) {
+    this.#source = source;
+  }
+
+  blast(roots: readonly Term[]): readonly Term[] {
+    for (const node of cone(this.#source, roots, (n) => this.#nodes.has(n))) this.#nodes.set(node, this.#gate(node));
+    return roots.map((t) => this.#literal(t));
+  }
+
+  /** Returns the source's model for one of the target. Variables that were not translated are false and 0. */
+  lift(model: Assignment): Assignment {
+    const values = Array.from({ length: this.#source.integers.variables }, (_, variable) => {
+      const vector = this.#vectors.get(this.#source.integers.variableTerm(variable));
+      return vector === undefined ? 0n : this.#bits.decode(vector, model);
+    });
+    return new Evaluator(this.#source, {
+      boolean: (node) => model.truth(this.#nodes.get(node) ?? not(TRUE)),
+      integer: (variable) => values[variable] ?? 0n,
+    });
+  }
+
+  #literal(t: Term): Term {
+    const positive = this.#nodes.get(t >> 1);
+    invariant(positive !== undefined, "arguments are translated before their gate");
+    return (t & 1) === 0 ? positive : not(positive);
+  }
+
+  #gate(node: number): Term {
+    const source = this.#source;
+    const kind = source.kind(node);
+    if (kind === nodeKind.variable) return this.target.fresh("blasted");
+    if (kind === nodeKind.atom) {
+      const { relation, a, b } = source.integers.comparison(source.first(node));
+      const [x, y] = [this.#vector(a), this.#vector(b)];
+      return relation === "eq" ? this.#bits.equal(x, y) : not(this.#bits.less(y, x));
+    }
+    const [a, b] = [this.#literal(source.first(node)), this.#literal(source.second(node))];
+    if (kind === nodeKind.and) return this.target.and(a, b);
+    return kind === nodeKind.xor ? this.target.xor(a, b) : this.target.ite(a, b, this.#literal(source.third(node)));
+  }
+
+  /** Bottom-up, because a long unrolling nests deeper than the call stack allows. */
+  #vector(root: IntegerTerm): BitVector {
+    const known = this.#vectors.get(root);
+    if (known !== undefined) return known;
+    const missing = new Set([root]);
+    for (const i of missing) {
+      const node = this.#source.integers.node(i);
+      if ("a" in node) for (const argument of [node.a, node.b]) if (!this.#vectors.has(argument)) missing.add(argument);
+    }
+    for (const i of [...missing].sort((a, b) => a - b)) this.#vectors.set(i, this.#operation(i));
+    return this.#vector(root);
+  }
+
+  #operation(i: IntegerTerm): BitVector {
+    const { integers } = this.#source;
+    const node = integers.node(i);
+    switch (node.kind) {
+      case "constant":
+        return this.#bits.constant(node.value);
+      case "variable": {
+        const { value, side } = this.#bits.fresh(node.name, integers.range(i));
+        this.sides.push(side);
+        return value;
+      }
+      case "ite":
+        return this.#bits.ite(this.#literal(node.condition), this.#vector(node.a), this.#vector(node.b));
+      case "multiply":
+        return integers.asConstant(node.b) === -1n
+          ? this.#bits.negate(this.#vector(node.a))
+          : this.#bits.multiply(this.#vector(node.a), this.#vector(node.b));
+      case "add":
+      case "div":
+      case "mod":
+        return this.#bits[node.kind](this.#vector(node.a), this.#vector(node.b));
+      default:
+        return absurd(node);
+    }
+  }
+}

@@ -1,0 +1,98 @@
+// Random arithmetic near the limits of machine numbers: the explicit evaluator's value, or its error, has to be the only
+// one that the solver allows.
+import fc from "fast-check";
+import { expect, onTestFinished, test } from "vitest";
+import { noSpan } from "../../src/base/span.ts";
+import { makeInteger } from "../../src/core/value/construct.ts";
+import type { Value } from "../../src/core/value/value.ts";
+import { createEvaluator, EvaluationError } from "../../src/eval/explicit/index.ts";
+import { equal } from "../../src/eval/symbolic/equal.ts";
+import { createMachine, decode, evaluate, rootContext } from "../../src/eval/symbolic/index.ts";
+import { blastingSolver } from "../../src/solver/blasting-solver.ts";
+import { createSolver } from "../../src/solver/index.ts";
+import { satSolver } from "../../src/solver/sat-solver.ts";
+import { not } from "../../src/solver/term/term-table.ts";
+import { problemOf } from "./problem-of.ts";
+
+const scale = process.env.TALUS_NIGHTLY === undefined ? 1 : 10;
+
+function near(exponents: readonly number[]): fc.Arbitrary<bigint> {
+  const centres = [0n, ...exponents.flatMap((e) => [2n ** BigInt(e), -(2n ** BigInt(e))])];
+  return fc.tuple(fc.constantFrom(0n, ...centres), fc.bigInt(-3n, 3n)).map(([centre, offset]) => centre + offset);
+}
+
+function expression(number: fc.Arbitrary<bigint>, depth: number): fc.Arbitrary<string> {
+  if (depth === 0)
+    return fc.oneof(
+      fc.constant("x"),
+      fc.constant("y"),
+      number.map((n) => `(${n})`),
+    );
+  const operators = ["+", "-", "*", "\\div", "%", "\\div", "%"].map((op) => `(A ${op} B)`);
+  const others = [
+    "(-A)",
+    "(IF A < B THEN x ELSE y)",
+    "(IF A = B THEN 1 ELSE x)",
+    "(IF x \\in A..B THEN 1 ELSE y)",
+    "Cardinality(A..B)",
+  ];
+  return fc
+    .tuple(fc.constantFrom(...operators, ...others), expression(number, depth - 1), expression(number, 0), fc.boolean())
+    .map(([form, a, b, swap]) => form.replace("A", swap ? b : a).replace("B", swap ? a : b));
+}
+
+function valueOrNull(compute: () => Value): Value | null {
+  try {
+    return compute();
+  } catch (error) {
+    if (error instanceof EvaluationError && error.diagnostic.limit !== true) return null;
+    throw error;
+  }
+}
+
+test.each([
+  { method: "Z3", exponents: [31, 53, 256], depth: 2, runs: 60 },
+  { method: "bit-blasting", exponents: [31, 53], depth: 1, runs: 30 },
+])(
+  "$method agrees with the explicit evaluator",
+  { timeout: 120_000 * scale },
+  async ({ method, exponents, depth, runs }) => {
+    const number = near(exponents);
+    const cases = fc.sample(fc.tuple(expression(number, depth), number, number), runs * scale);
+    const definitions = cases.map(([text], i) => `E${i} == ${text}`).join("\n");
+    const { program } = problemOf(
+      `---- MODULE Spec ----\nEXTENDS Integers, FiniteSets\nVARIABLES x, y\n${definitions}
+Init == x = 0 /\\ y = 0\nNext == x' = <<${cases.map((_, i) => `E${i}`)}>> /\\ y' = y\n====`,
+      "INIT Init NEXT Next",
+    );
+    const [explicit, machine] = [createEvaluator(program), createMachine(program, "mixed")];
+    const { m } = machine;
+    const z3 = method === "Z3" ? await createSolver("z3", m.terms) : null;
+    onTestFinished(() => z3?.dispose());
+    for (const [i, [text, ...numbers]] of cases.entries()) {
+      const solver = z3 ?? blastingSolver(m.terms, satSolver);
+      const { body } = program.definitions.find(({ name }) => name === `E${i}`) ?? expect.unreachable();
+      // finite ranges take part in simplification, unbounded ones leave all to the solver
+      const inputs = numbers.map((n) =>
+        m.integers.fresh(
+          "n",
+          z3 !== null && i % 2 === 0 ? { low: null, high: null } : { low: n - 50_000n, high: n + 50_000n },
+        ),
+      );
+      for (const [k, { value }] of inputs.entries())
+        solver.assert(m.integers.equal(value, m.integers.constant(numbers[k])));
+      const cx = rootContext(
+        machine,
+        inputs.map(({ value }) => m.integer(value)),
+        null,
+      );
+      const result = evaluate(cx, body);
+      const fails = m.terms.any(cx.failures.map((f) => f.guard));
+      const expected = valueOrNull(() => explicit.state(body, numbers.map(makeInteger)));
+      const agrees = expected === null ? fails : m.terms.and(not(fails), equal(cx, result, m.ground(expected), noSpan));
+      const [same, other] = [await solver.check([agrees]), await solver.check([not(agrees)])];
+      const decoded = same.kind === "sat" && expected !== null ? decode(m, result, same.model) : null;
+      expect([same.kind, other.kind, decoded], `${text} at ${numbers}`).toEqual(["sat", "unsat", expected]);
+    }
+  },
+);
