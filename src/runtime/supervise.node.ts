@@ -17,6 +17,8 @@ export interface Supervision<Event> {
   readonly timeoutSeconds: number | null;
   /** Asks the work to end, and kills it a grace period later. */
   readonly soon: AbortSignal;
+  /** Replaces the default grace period. */
+  readonly graceSeconds?: number | undefined;
   /** Kills it at once. */
   readonly now: AbortSignal;
   readonly onEvent: (event: Event) => void;
@@ -120,10 +122,9 @@ function send(child: ChildProcess, message: ParentMessage): void {
 /** Calls `cut` when the child has to be killed; returns a function that cancels that. */
 function enforceLimits(
   child: ChildProcess,
-  { timeoutSeconds, soon, now }: Omit<Supervision<unknown>, "onEvent">,
+  { timeoutSeconds, soon, now, graceSeconds = tuning.supervisor.graceSeconds }: Omit<Supervision<unknown>, "onEvent">,
   cut: (reason: CutReason) => void,
 ): () => void {
-  const { graceSeconds } = tuning.supervisor;
   const cancellations: (() => void)[] = [];
   const cutAfter = (seconds: number, reason: CutReason): void => {
     cancellations.push(deadlineIn(seconds).onExpiry(() => cut(reason)));

@@ -9,6 +9,8 @@ export const ticks = {
   /** A state that a search generates or expands, and each of its variables. */
   state: 30,
   variable: 3,
+  /** One lookup in the file of spilled fingerprints, from the page cache. */
+  diskRead: 80,
   /** One character of a module that is parsed, and one expression that is lowered. */
   character: 60,
   lowering: 1500,
@@ -108,6 +110,33 @@ export const tuning = {
 
   /** A search stays in one thread for this long: most models are done before another thread has started. */
   secondsAlone: 1,
+
+  bfs: {
+    /** Fingerprints that the coordinator adds to a full shard before it blocks for the helpers; a shard has 1,200 spare. */
+    maxOverfill: 200,
+    /** Traces of a search that continues after violations: each is rebuilt by running the spec, and kept in memory. */
+    maxViolations: 100,
+  },
+
+  disk: {
+    /** Of the memory budget: the fingerprint table, the index of its file, the queue with the predecessors, and one
+     *  round. The rest is for the heaps. */
+    shares: { table: 1 / 2, index: 1 / 8, queue: 1 / 8, round: 1 / 32 },
+    /** Bytes of the budget for each value in a thread's dictionary: a typical one takes an eighth of that on the heap. */
+    budgetPerValue: 2048,
+    /** Of queued states for each thread in a round: over 60 batches, so the wait for the last one costs little. */
+    roundBytes: 2 ** 20,
+    /** A queue file is read whole. */
+    fileBytes: 2 ** 22,
+    /** The default limit as a part of the free space: an infinite model must not fill the disk. */
+    defaultShare: 0.5,
+    /** On the clock. A checkpoint writes only the states since the last one, so it can be more frequent than TLC's. */
+    checkpointSeconds: 600,
+    /** On the clock: replaces the supervisor's grace period, so that gigabytes can be synced after Ctrl-C. */
+    graceSeconds: 300,
+    /** Scheduler slices in which a state may finish after Ctrl-C; a longer one loses the work since the last checkpoint. */
+    slicesToFinish: 100,
+  },
 
   vacuity: {
     /** Queries for actions that are never taken only add warnings: they get this much, or this share of the search. */

@@ -14,6 +14,8 @@ export interface Counts {
   readonly distinct: number;
   /** Whether a constraint has kept the search from a state or a step. */
   readonly cut: boolean;
+  /** Violations that the search has continued after. */
+  readonly violations: number;
   /** How many states have found that many new ones when they were expanded, by that number. */
   readonly degrees: readonly number[];
   readonly actions: readonly ActionCount[];
@@ -37,6 +39,17 @@ export interface SearchStatistics {
   readonly possible: Counts["possible"];
   /** Bytes of fingerprints, links and queues. */
   readonly bytes: number;
+  /** Of a search that continues after violations: their number, including those without a trace. */
+  readonly violations?: number;
+  /** The peak of its files. This and the next three are present if the search has used the disk. */
+  readonly diskBytes?: number;
+  /** Queued states and fingerprints that were written for lack of memory. */
+  readonly spilledStates?: number;
+  readonly spilledFingerprints?: number;
+  /** Distinct states of the checkpoint that it resumed from. */
+  readonly resumedStates?: number;
+  /** The folder of the checkpoint that it has left. */
+  readonly checkpoint?: string;
 }
 
 /** The sums of two lists of counts. */
@@ -59,6 +72,7 @@ export function addCounts(all: readonly Counts[]): Counts {
   return {
     generated: all.reduce((sum, c) => sum + c.generated, 0),
     distinct: all.reduce((sum, c) => sum + c.distinct, 0),
+    violations: all.reduce((sum, c) => sum + c.violations, 0),
     cut: all.some((c) => c.cut),
     degrees: Array.from(degrees, (n) => n ?? 0),
     actions: [...actions.values()],

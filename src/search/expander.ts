@@ -21,6 +21,8 @@ export interface Visitor {
   keep(state: State): void;
   /** Called with a state outside the constraints, each time it is found. */
   leaveOut?(state: State): void;
+  /** Called with a violated invariant or action property, and the state that violates it; true: the search goes on. */
+  continuesAfter?(check: number, state: State): boolean;
   /** The states up to the one that is expanded. */
   way(): readonly State[];
 }
@@ -56,6 +58,7 @@ export class Expander {
   #generated = 0;
   #distinct = 0;
   #cut = false;
+  #violations = 0;
   #level = 0;
   #state: State = [];
   /** The state that is judged, if the behaviour so far is asked for. */
@@ -92,6 +95,7 @@ export class Expander {
       generated: this.#generated,
       distinct: this.#distinct,
       cut: this.#cut,
+      violations: this.#violations,
       degrees: Array.from(this.#degrees, (n) => n ?? 0),
       actions,
       possible: [...this.#timesTrue],
@@ -150,7 +154,7 @@ export class Expander {
     else this.#leaveOut(state);
     const isNew = isKept && this.#enter(state, label);
     if (isNew || !isKept) {
-      this.#judge.state(state, this.#wrong);
+      this.#checkState(state);
       this.#judge.initialState(state, this.#wrong);
     }
     if (isNew) this.#visitor.keep(state);
@@ -166,7 +170,11 @@ export class Expander {
     const isNew = isKept && this.#enter(state, label);
     if (isNew || !isKept) this.#judgeInvariants(state);
     facts.level = this.#level; // of a step: that of the state before
-    this.#judge.step(this.#state, state, this.#wrong);
+    try {
+      this.#judge.step(this.#state, state, this.#wrong);
+    } catch (thrown) {
+      this.#continueAfter(thrown, state);
+    }
     if (isNew) this.#visitor.keep(state);
   };
 
@@ -237,7 +245,22 @@ export class Expander {
     } catch (error) {
       if (!(error instanceof EvaluationError)) throw error;
     }
-    this.#judge.state(state, this.#wrong);
+    this.#checkState(state);
+  }
+
+  #checkState(state: State): void {
+    try {
+      this.#judge.state(state, this.#wrong);
+    } catch (thrown) {
+      this.#continueAfter(thrown, state);
+    }
+  }
+
+  /** Rethrows all but a violation that the visitor accepts. As in TLC, the later checks of its kind are skipped. */
+  #continueAfter(thrown: unknown, state: State): void {
+    if (!(thrown instanceof Found) || thrown.claim.kind !== "violated") throw thrown;
+    if (this.#visitor.continuesAfter?.(thrown.claim.check, state) !== true) throw thrown;
+    this.#violations++;
   }
 
   /** Ends the search with the first check that is not true. */

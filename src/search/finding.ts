@@ -4,7 +4,7 @@ import type { Wrong } from "../core/ir/wrong.ts";
 /** What is wrong with a state or step that a search has come by. Plain data, so that it can be told to another thread;
  *  the trace is made by running the spec again. */
 export interface Finding {
-  /** The last state that was expanded, or that the step began in: its number; -1 while initial states are computed. */
+  /** The last state that was expanded, or that the step began in: its position; -1 while initial states are computed. */
   readonly parent: number;
   readonly claim: Claim | Apart;
 }

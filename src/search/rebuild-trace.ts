@@ -1,6 +1,7 @@
 import { EvaluationError, type Evaluator, truthOf } from "../eval/explicit/index.ts";
 import type { Check, Expr, Problem } from "../core/ir/ir.ts";
 import type { Trace, TraceState } from "../core/trace/trace.ts";
+import { fingerprint } from "../core/value/hash.ts";
 import { printValue } from "../core/value/print.ts";
 import { equalValues } from "../core/value/compare.ts";
 import type { Value } from "../core/value/value.ts";
@@ -15,9 +16,16 @@ import type { SearchTools } from "./search-tools.ts";
 /** The verdict for a claim about the state at the end of a path, or about what follows it: runs the spec along the
  *  path, whose states are known by half of their fingerprints, until the claim is seen to be true. Where several states
  *  fit (by VIEW, or by chance) each is tried. Null when none leads there, which means that the spec does not do the
- *  same twice. */
-export function rebuildTrace(path: readonly number[], claim: Claim, tools: SearchTools): Verdict | null {
-  return rebuild(path, tools, (states) => concluded(states, claim, tools));
+ *  same twice. `hash`: of the state that violates the claim's check, if not just any will do. */
+export function rebuildTrace(path: readonly number[], claim: Claim, tools: SearchTools, hash?: number): Verdict | null {
+  return rebuild(path, tools, (states) => concluded(states, claim, tools, hash));
+}
+
+/** Returns 53 bits of the fingerprint of a state, without VIEW and SYMMETRY. */
+export function hashOfState(values: readonly Value[]): number {
+  const words = new Uint32Array(2);
+  fingerprint(values, words, 0);
+  return words[0] + (words[1] >>> 11) * 2 ** 32;
 }
 
 /** What `conclude` makes of the states along a path, if anything. */
@@ -128,7 +136,7 @@ function searches(states: readonly TraceState[], problem: Problem, evaluator: Ev
 }
 
 /** The verdict that the claim makes of a trace, if it is true of its end; null if it is not. */
-function concluded(states: readonly TraceState[], claim: Claim, tools: SearchTools): Verdict | null {
+function concluded(states: readonly TraceState[], claim: Claim, tools: SearchTools, hash?: number): Verdict | null {
   switch (claim.kind) {
     case "deadlock":
       return tools.evaluator.successors(nextOf(tools.problem), valuesOf(states)).length === 0
@@ -143,7 +151,9 @@ function concluded(states: readonly TraceState[], claim: Claim, tools: SearchToo
     case "violated": {
       if (claim.check === null) return failing(states, null, tools, () => runOn(states, tools));
       const check = tools.problem.checks[claim.check];
-      return atFollower(states, tools, (all) => judged(all, claim.kind, check, tools));
+      return atFollower(states, tools, (all) =>
+        hash === undefined || hash === hashOfState(valuesOf(all)) ? judged(all, claim.kind, check, tools) : null,
+      );
     }
   }
 }

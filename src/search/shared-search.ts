@@ -1,7 +1,14 @@
 import { sharedBuffer } from "./shared-buffer.ts";
 
 /** Words of the shared control memory. */
-const word = { claimed: 0, distinct: 1, stop: 2, wanted: 3, pause: 4, parked: 5, epoch: 6, active: 7 } as const;
+const word = { claimed: 0, stop: 1, wanted: 2, roundOver: 3, parked: 4, epoch: 5, active: 6 } as const;
+
+/** The counts of one thread. They are far enough from those of the next not to share a cache line. */
+const tally = { generated: 0, distinct: 1, expanded: 2 } as const;
+const stride = 16;
+
+/** Milliseconds that the coordinator blocks for a helper to park. */
+const maxBlock = 20;
 
 /** The memory that the threads of a search share besides the set of fingerprints. */
 export interface SharedMemory {
@@ -14,12 +21,12 @@ export class SharedSearch {
   readonly memory: SharedMemory;
   readonly threads: number;
   readonly #control: Int32Array;
-  /** For each thread the states it has generated and expanded; each thread writes its own. */
+  /** For each thread the states it has generated, found and expanded; each thread writes its own. */
   readonly #tallies: Float64Array;
 
   constructor(
     threads: number,
-    memory: SharedMemory = { control: sharedBuffer(32), tallies: sharedBuffer(16 * threads) },
+    memory: SharedMemory = { control: sharedBuffer(32), tallies: sharedBuffer(8 * stride * threads) },
   ) {
     this.memory = memory;
     this.threads = threads;
@@ -27,38 +34,43 @@ export class SharedSearch {
     this.#tallies = new Float64Array(memory.tallies);
   }
 
-  /** Counts a new state; comes back with the number of all. */
-  countDistinct(): number {
-    return Atomics.add(this.#control, word.distinct, 1) + 1;
+  countDistinct(thread = 0): void {
+    this.#tallies[stride * thread + tally.distinct]++;
   }
 
   get distinct(): number {
-    return Atomics.load(this.#control, word.distinct);
+    return this.#total(tally.distinct);
   }
 
   countGenerated(thread: number): void {
-    this.#tallies[2 * thread]++;
-  }
-
-  countExpanded(thread: number): void {
-    this.#tallies[2 * thread + 1]++;
+    this.#tallies[stride * thread + tally.generated]++;
   }
 
   get generated(): number {
-    return this.#tallies.reduce((sum, n, i) => (i % 2 === 0 ? sum + n : sum), 0);
+    return this.#total(tally.generated);
+  }
+
+  countExpanded(thread: number): void {
+    this.#tallies[stride * thread + tally.expanded]++;
   }
 
   get expanded(): number {
-    return this.#tallies.reduce((sum, n, i) => (i % 2 === 1 ? sum + n : sum), 0);
+    return this.#total(tally.expanded);
   }
 
-  /** The index of the next batch of the level that nobody has taken. */
-  claim(): number {
-    return Atomics.add(this.#control, word.claimed, 1);
+  /** Starts from the counts of a checkpoint. */
+  restore(generated: number, distinct: number, expanded: number): void {
+    this.#tallies.set([generated, distinct, expanded]);
   }
 
-  /** Begins a level with this many helpers. */
+  /** Takes `count` batches of the round; returns the index of the first that nobody had taken. */
+  claim(count = 1): number {
+    return Atomics.add(this.#control, word.claimed, count);
+  }
+
+  /** Begins a round of a level with this many helpers. */
   beginLevel(helpers: number): void {
+    Atomics.store(this.#control, word.roundOver, Number(this.stopped));
     Atomics.store(this.#control, word.claimed, 0);
     Atomics.store(this.#control, word.active, helpers);
   }
@@ -71,6 +83,16 @@ export class SharedSearch {
 
   stop(): void {
     Atomics.store(this.#control, word.stop, 1);
+    this.endRound();
+  }
+
+  /** Lets each thread finish its state, and take no other in this round. */
+  endRound(): void {
+    Atomics.store(this.#control, word.roundOver, 1);
+  }
+
+  get isRoundOver(): boolean {
+    return Atomics.load(this.#control, word.roundOver) !== 0;
   }
 
   get stopped(): boolean {
@@ -94,29 +116,32 @@ export class SharedSearch {
     Atomics.add(control, word.parked, 1);
     Atomics.notify(control, word.parked);
     while (Atomics.load(control, word.epoch) === epoch) Atomics.wait(control, word.epoch, epoch, 100);
-    Atomics.sub(control, word.parked, 1);
-    Atomics.notify(control, word.parked);
   }
 
-  /** For the coordinator: runs `work` while no helper touches the set of fingerprints. */
-  alone(work: () => void): void {
+  /** For the coordinator: runs `work` while no helper touches the set of fingerprints, and releases the helpers. Returns
+   *  false if they have not all parked yet. `waits`: false if one may be dead; `work` must then leave the set alone. */
+  alone(work: () => void, waits = true): boolean {
     const control = this.#control;
     this.wantRoom();
-    this.#until((parked) => parked >= Atomics.load(control, word.active));
+    while (waits) {
+      const parked = Atomics.load(control, word.parked);
+      if (parked >= Atomics.load(control, word.active)) break;
+      if (Atomics.wait(control, word.parked, parked, maxBlock) === "timed-out") return false;
+    }
     try {
       work();
+      return true;
     } finally {
+      Atomics.store(control, word.parked, 0);
       Atomics.store(control, word.wanted, 0);
       Atomics.add(control, word.epoch, 1);
       Atomics.notify(control, word.epoch);
-      this.#until((parked) => parked === 0);
     }
   }
 
-  #until(holds: (parked: number) => boolean): void {
-    const control = this.#control;
-    for (let parked = Atomics.load(control, word.parked); !holds(parked); parked = Atomics.load(control, word.parked)) {
-      Atomics.wait(control, word.parked, parked, 1);
-    }
+  #total(offset: number): number {
+    let sum = 0;
+    for (let at = offset; at < this.#tallies.length; at += stride) sum += this.#tallies[at];
+    return sum;
   }
 }

@@ -237,7 +237,7 @@ test("a search that had no time to begin is not complete", async () => {
 });
 
 test("memory that runs out is unknown, with what was counted", async () => {
-  const run = await unknown(["--memory", "64"]);
+  const run = await unknown(["--memory", "64", "--disk", "0"]);
   expect(run.stdout).toMatch(/^Unknown: memory ran out\. Up to \d+ steps/m);
 }, 60_000);
 

@@ -3,7 +3,7 @@ import { describePlace, diagnosticToJson, type Sources } from "../../core/diagno
 import { describe } from "../../certificate/induction/obligation.ts";
 import type { FailingConjunct } from "../../eval/replay/index.ts";
 import { restrictionText } from "../../eval/verdict/restriction.ts";
-import type { Verdict } from "../../eval/verdict/verdict.ts";
+import { type Counterexample, isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
 import { type Trace, toItf, valueToItf } from "../../core/trace/index.ts";
 import { printValue } from "../../core/value/index.ts";
 import type {
@@ -81,6 +81,7 @@ function checkedFields(answer: Checked): Partial<Report> {
     ...("sampled" in verdict ? { sampled: verdict.sampled } : {}),
     ...checksField(answer.obligations),
     ...beyondField(answer),
+    ...searchFields(answer),
     within: ("within" in verdict ? (verdict.within ?? []) : []).map((r) => restrictionText([r])),
     ...(details.induction === undefined ? {} : notInductive(details.induction)),
   };
@@ -91,16 +92,28 @@ function checksField(obligations: Checked["obligations"]): Partial<Report> {
   return obligations === undefined ? {} : { checks: obligations.map(({ result, ...one }) => ({ ...one, ...result })) };
 }
 
-function beyondField({ details: { beyond }, shown, model }: Checked): Partial<Report> {
-  if (beyond === undefined) return {};
+function beyondField(answer: Checked): Partial<Report> {
+  const { beyond } = answer.details;
+  return beyond === undefined ? {} : { beyond: counterexampleJson(beyond, answer) };
+}
+
+function searchFields(answer: Checked): Partial<Report> {
+  const { verdict, others, details, stats } = answer;
+  const checkpoint = details.search?.checkpoint;
+  const found = stats.violations === undefined ? null : [verdict, ...others].filter(isCounterexample);
   return {
-    beyond: {
-      verdict: beyond.kind === "assert" ? "violated" : beyond.kind,
-      depth: beyond.trace.states.length - 1,
-      property: propertyOf(beyond),
-      reason: reasonOf(beyond),
-      trace: toItf(shown(beyond.trace), { source: model.request.spec, description: headline(beyond) }, model),
-    },
+    ...(checkpoint === undefined ? {} : { checkpoint }),
+    ...(found === null ? {} : { counterexamples: found.map((one) => counterexampleJson(one, answer)) }),
+  };
+}
+
+function counterexampleJson(found: Counterexample, { shown, model }: Checked): unknown {
+  return {
+    verdict: found.kind === "assert" ? "violated" : found.kind,
+    depth: found.trace.states.length - 1,
+    property: propertyOf(found),
+    reason: reasonOf(found),
+    trace: toItf(shown(found.trace), { source: model.request.spec, description: headline(found) }, model),
   };
 }
 

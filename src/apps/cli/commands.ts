@@ -130,7 +130,7 @@ export const commands: Readonly<Record<CommandName, Command>> = {
     ],
     examples: [
       "talus explore Spec.tla",
-      "talus explore Spec.tla --workers 4",
+      "talus explore Spec.tla --workers 4 --checkpoint states",
       "talus explore Spec.tla --depth 10 --timeout 60 --json",
     ],
     ask: async (model, settings, common) => {
@@ -143,6 +143,7 @@ export const commands: Readonly<Record<CommandName, Command>> = {
       // which action finds a state first is chance where several threads search
       return explore(model, {
         ...common,
+        ...settings.longSearch,
         ...(depth === null ? {} : { depth }),
         workers: workers ?? (coverage ? 1 : undefined),
         seed,

@@ -64,7 +64,7 @@ async function run(argv: readonly string[], terminal: Terminal, signals: Signals
       return exitCodes.ok.code;
     }
     case "run": {
-      const options = readOptions(request.spec, request.given, request.operands);
+      const options = readOptions(request.spec, request.given, request.operands, request.command);
       if (request.command === "induct" && options.invariants === null)
         throw new UsageError("talus induct needs an invariant", "talus induct SPEC.tla --inv NAME");
       const row = commands[request.command];

@@ -1,6 +1,8 @@
 import { engineNames, proofEngineNames } from "../../answer/engine-names.ts";
 import { coverGoals } from "../../api/report/cover-goals.ts";
 import { combinationsOf } from "./combinations.ts";
+import type { CommandName } from "../../answer/index.ts";
+import { longSearchOptions } from "./long-search-options.ts";
 import { noOperands, type Operands } from "./operands.ts";
 import { choice, count, seconds } from "./option-values.ts";
 import type { Settings } from "./settings.ts";
@@ -8,7 +10,12 @@ import { splitList } from "./split-list.ts";
 import { type GivenOptions, type OptionName, options } from "./options.ts";
 
 /** Reads the values of options; throws `UsageError` for one that is not of its kind. */
-export function readOptions(spec: string, given: GivenOptions, operands: Operands = noOperands): Settings {
+export function readOptions(
+  spec: string,
+  given: GivenOptions,
+  operands: Operands = noOperands,
+  command?: CommandName,
+): Settings {
   const text = (name: OptionName): string | null => {
     const value = given[name];
     return typeof value === "string" ? value : null;
@@ -19,6 +26,7 @@ export function readOptions(spec: string, given: GivenOptions, operands: Operand
   };
   return {
     ...operands,
+    ...(command === "explore" ? { longSearch: longSearchOptions(given, text) } : {}),
     spec,
     unlogged: count("unlogged", text("unlogged") ?? options.unlogged.default, 0),
     stdin: given.stdin !== undefined,

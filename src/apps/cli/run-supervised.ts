@@ -1,5 +1,6 @@
 import type { Reporter } from "../../eval/verdict/report.ts";
 import { supervise } from "../../runtime/supervise.node.ts";
+import { tuning } from "../../runtime/tuning.ts";
 import type { KnownSoFar } from "./cut-short.ts";
 import type { Outcome } from "./outcome.ts";
 import type { RunMessage, RunOrder } from "./run-messages.ts";
@@ -13,6 +14,7 @@ export async function runSupervised(order: RunOrder, reporter: Reporter, signals
     ...signals,
     megabytes: order.options.memoryMegabytes,
     timeoutSeconds: order.options.timeoutSeconds,
+    graceSeconds: order.options.longSearch?.checkpointFolder === undefined ? undefined : tuning.disk.graceSeconds,
     onEvent: (message) => {
       if (message.kind === "note") return reporter.note(message.text);
       if (message.kind === "step") reporter.step(message.progress);

@@ -1,5 +1,6 @@
 import type { EngineName, ProofEngineName } from "../../answer/engine-names.ts";
 import type { CoverGoal } from "../../analysis/test-generation/goal.ts";
+import type { LongSearchOptions } from "./long-search-options.ts";
 import type { Operands } from "./operands.ts";
 
 /** The command line of a run, checked and with defaults. `Infinity` never occurs; absent limits are null. */
@@ -31,6 +32,8 @@ export interface Settings extends Operands {
   readonly view: string | null;
   /** Of `explore`: the greatest number of steps, null for all. */
   readonly depth: number | null;
+  /** Of `explore`. */
+  readonly longSearch?: LongSearchOptions;
   readonly workers: number | null;
   /** Of `check`; null for all. */
   readonly strategies: readonly ProofEngineName[] | null;

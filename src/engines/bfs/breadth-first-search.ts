@@ -1,36 +1,32 @@
-import { every, muteWork, spend, ticks, tuning, workwatch } from "../../runtime/index.ts";
+import { every, tuning } from "../../runtime/index.ts";
+import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import { Asymmetry } from "../../eval/explicit/index.ts";
 import { isOutOfMemory } from "../../runtime/is-out-of-memory.ts";
 import { LimitReached, type Limits } from "../../eval/verdict/limits.ts";
 import type { Reporter } from "../../eval/verdict/report.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 import type { Aspect } from "../../search/aspect.ts";
-import { addCounts, type SearchStatistics } from "../../search/counters.ts";
-import { Explorer } from "./explorer.ts";
+import { addCounts, type Counts, type SearchStatistics } from "../../search/counters.ts";
+import { type Checkpoint, type Checkpoints, restoreStore, saveStore } from "./disk/checkpoint.ts";
 import type { ExploreOptions } from "./explore-options.ts";
 import type { Finding } from "../../search/finding.ts";
-import { FingerprintSet } from "./fingerprint-set.ts";
-import { FlatRate } from "./flat-rate.ts";
-import { Helpers } from "./helpers.ts";
 import { rebuildTrace } from "../../search/rebuild-trace.ts";
-import type { Batch } from "./state-batches.ts";
-import { StateCodec } from "./state-codec.ts";
+import { SearchThreads } from "./search-threads.ts";
 import { type Edges, StateGraph } from "./state-graph.ts";
+import { StateStore } from "./state-store.ts";
 import type { SearchTools } from "../../search/search-tools.ts";
+import { type Violation, violationFilter } from "./violations.ts";
 
-/** A level with fewer states is not worth telling other threads. */
-const worthSharing = 1_000;
-
-export interface BreadthFirstSettings
-  extends Pick<
-    ExploreOptions,
-    "depth" | "workers" | "secondsAlone" | "startHelper" | "seed" | "onState" | "onLeftOut"
-  > {
+export interface BreadthFirstSettings extends ExploreOptions {
   readonly limits: Limits;
   /** What the problem of the tools is of the one that helper threads read. */
   readonly aspect: Aspect;
   /** Whether all states and steps are to be kept. */
   readonly wantsGraph: boolean;
+  /** The warnings so far, for checkpoints. */
+  readonly warnings?: readonly Diagnostic[];
+  /** Called after each addition to `violations`. */
+  readonly onViolation?: () => void;
 }
 
 /** One run of breadth-first search, level by level: all threads expand the states of a level, and the next begins when
@@ -38,57 +34,36 @@ export interface BreadthFirstSettings
 export class BreadthFirstSearch {
   /** The states and steps so far, level by level, where they are wanted. */
   readonly graph: StateGraph;
-  /** Whether it has ended with nothing wrong, because no state is left, or none within the depth. */
+  /** The violations that it has continued after, shortest first. */
+  readonly violations: Verdict[] = [];
+  /** Whether it has ended because no state is left, or none within the depth. */
   isDone = false;
   readonly #tools: SearchTools;
   readonly #settings: BreadthFirstSettings;
-  readonly #limits: Limits;
   readonly #reporter: Reporter;
-  readonly #set: FingerprintSet;
-  readonly #codec: StateCodec;
-  readonly #explorer: Explorer;
-  readonly #helpers: Helpers;
-  #level: readonly Batch[] = [];
-  #waiting = 0; // states of the level that are not expanded, as far as this thread knows
+  readonly #store: StateStore;
+  readonly #threads: SearchThreads;
+  readonly #saved: Checkpoint | null;
+  readonly #reported: Violation[] = [];
+  readonly #isReported: (check: number) => boolean;
   /** Steps from an initial state to the states of the level; -1 until all initial states are known. */
   #steps = -1;
   readonly #isReportDue = every(tuning.progress);
-  /** There is no memory for more fingerprints. */
-  #isFull = false;
-  readonly #worked = workwatch();
-  #initialStates = 0;
-  /** Replaces counting from the start of the helpers on. */
-  #rate: FlatRate | null = null;
-  #unmute = (): void => {};
 
   constructor(tools: SearchTools, settings: BreadthFirstSettings, reporter: Reporter) {
-    const { workers, limits, wantsGraph } = settings;
+    const note = (text: string): void => reporter.note(text);
     this.#tools = tools;
     this.#settings = settings;
-    this.#limits = limits;
     this.#reporter = reporter;
-    this.#set = new FingerprintSet(wantsGraph);
-    this.#codec = new StateCodec(0, workers);
-    this.graph = new StateGraph(this.#codec, workers, tools.problem.program.variables.length);
-    this.#explorer = new Explorer({
-      tools,
-      set: this.#set,
-      codec: this.#codec,
-      thread: 0,
-      room: () => {
-        this.#makeRoom();
-        if (this.#isFull) throw new LimitReached("memory");
-      },
-      look: () => this.#look(),
-      onState: settings.onState,
-      onLeftOut: settings.onLeftOut,
-    });
-    this.#helpers = new Helpers(workers, {
-      full: () => {
-        if (tools.facts.shared.roomWanted) this.#makeRoom();
-      },
-      note: (text) => reporter.note(text),
-      news: (thread, news) => this.#codec.learn(thread, news),
+    this.#saved = settings.checkpoints?.saved ?? null;
+    this.#isReported = violationFilter(settings.maxViolations ?? 0);
+    this.#store = new StateStore({ ...settings, keepsLog: settings.checkpoints !== undefined }, note);
+    this.graph = new StateGraph(this.#store.codec, settings.workers, tools.problem.program.variables.length);
+    this.#threads = new SearchThreads(tools, this.#store, settings, {
+      bytes: () => this.#bytes,
+      progress: () => this.#tell(false),
+      note,
+      violations: (found) => this.#record(found),
     });
   }
 
@@ -102,20 +77,19 @@ export class BreadthFirstSearch {
       if (isOutOfMemory(error)) return new LimitReached("memory").verdict(this.#steps);
       throw error;
     } finally {
-      this.#unmute();
-      this.#tools.facts.shared.stop();
-      await this.#helpers.end();
+      await this.#threads.end();
+      this.#store.set.close();
     }
   }
 
   /** Runs work on the finished graph, whose order depends on timing if there were several threads. */
   onGraph<T>(work: () => Promise<T>): Promise<T> {
-    return this.#rate === null ? work() : this.#rate.pass(work);
+    return this.#threads.rate?.pass(work) ?? work();
   }
 
   holds(): Extract<Verdict, { kind: "holds" }> {
-    const isEmpty = this.#explorer.counts.generated === 0;
-    return { kind: "holds", depth: isEmpty ? -1 : this.#diameter - 1, complete: this.#waiting === 0 };
+    const isEmpty = this.#counts.generated === 0;
+    return { kind: "holds", depth: isEmpty ? -1 : this.#diameter - 1, complete: this.#store.queued === 0 };
   }
 
   /** The greatest number of steps after which all states are expanded; -1 at first. */
@@ -125,171 +99,135 @@ export class BreadthFirstSearch {
 
   /** Whether a constraint has kept it from a state or a step. */
   get isCut(): boolean {
-    return addCounts([this.#explorer.counts, ...this.#helpers.counts]).cut;
+    return this.#counts.cut;
   }
 
   statistics(): SearchStatistics {
-    const { generated, distinct, degrees, actions, possible } = addCounts([
-      this.#explorer.counts,
-      ...this.#helpers.counts,
-    ]);
+    const { generated, distinct, degrees, actions, possible, violations } = this.#counts;
+    const { helpers, explorer } = this.#threads;
     const { shared } = this.#tools.facts;
-    const queue = this.#helpers.started ? shared.distinct - shared.expanded : this.#waiting + this.#explorer.waiting;
+    const { predecessors, set, spilledStates } = this.#store;
+    const resumedStates = this.#saved?.counts.distinct ?? 0;
+    const queued = helpers.started ? shared.distinct : Math.max(resumedStates, predecessors.size + explorer.waiting);
+    const diskBytes = this.#settings.disk?.peakBytes ?? 0;
     return {
       generated,
       distinct,
-      queue,
+      queue: queued - shared.expanded,
       depth: distinct === 0 ? 0 : this.#diameter,
       degrees,
-      isShared: this.#helpers.counts.length > 0,
+      isShared: helpers.counts.length > 0 || this.#saved?.isShared === true,
       actions,
       possible,
       bytes: this.#bytes,
+      ...(this.#settings.maxViolations === undefined ? {} : { violations }),
+      ...(diskBytes === 0 ? {} : { diskBytes, spilledStates, spilledFingerprints: set.spilled, resumedStates }),
     };
   }
 
+  get #counts(): Counts {
+    const { explorer, helpers } = this.#threads;
+    return addCounts([...(this.#saved === null ? [] : [this.#saved.counts]), explorer.counts, ...helpers.counts]);
+  }
+
   get #diameter(): number {
-    return Math.max(this.#tools.facts.diameter, this.#helpers.diameter);
+    return Math.max(this.#tools.facts.diameter, this.#threads.helpers.diameter);
   }
 
   get #bytes(): number {
-    return this.#set.bytes + this.#explorer.bytes + this.#helpers.bytes + this.graph.bytes;
+    return this.#store.bytes + this.#threads.explorer.bytes + this.#threads.helpers.bytes + this.graph.bytes;
   }
 
   async #search(observe: () => Promise<Verdict | null>): Promise<Verdict | null> {
-    const wrong = this.#explorer.start();
-    if (wrong !== null) return this.#conclude(wrong);
-    this.#begin(this.#explorer.takeBatches(), []);
-    this.#initialStates = this.#waiting;
-    while (this.#waiting > 0 && this.#steps !== this.#settings.depth) {
-      const total = this.#tools.facts.shared.expanded + this.#waiting;
+    const { checkpoints, depth } = this.#settings;
+    if (checkpoints !== undefined && this.#saved !== null) await this.#restore(this.#saved, checkpoints);
+    else {
+      const wrong = this.#threads.start();
+      if (wrong !== null) return this.#conclude(wrong);
+      this.#beginLevel([]);
+    }
+    while (this.#store.queued > 0 && this.#steps !== depth) {
+      const total = this.#tools.facts.shared.expanded + this.#store.current.size;
       const found = await this.#expandLevel();
-      this.#rate?.chargeUpTo(total); // the whole level, wherever a violation has ended it
+      this.#threads.rate?.chargeUpTo(total); // the whole level, wherever a violation has ended it
       if (found !== null) return this.#conclude(found);
       this.#tell(true);
       const seen = await observe();
       if (seen !== null) return seen;
     }
+    if (this.#store.queued > 0) this.#save();
     this.isDone = true;
     return null;
   }
 
-  /** The states are the next level; `edges` is what led there, for each batch of the level before. */
-  #begin(batches: readonly Batch[], edges: readonly Edges[]): void {
-    if (this.#settings.wantsGraph) this.graph.grow(edges, batches);
+  /** `edges`: those of each batch of the level before. */
+  #beginLevel(edges: readonly Edges[]): void {
+    this.#store.beginLevel();
+    if (this.#settings.wantsGraph) this.graph.grow(edges, this.#store.current.batches);
     this.#steps++;
-    this.#level = batches;
-    this.#waiting = batches.reduce((sum, batch) => sum + batch.count, 0);
   }
 
-  /** Expands the level in all threads, and begins the next; or comes back with what is wrong. */
+  /** Expands the level and begins the next, or returns the error that ends the search. */
   async #expandLevel(): Promise<Finding | null> {
-    const { shared } = this.#tools.facts;
-    this.#helpers.learn(0, this.#codec.news());
-    this.#startHelpers();
-    this.#helpers.throwIfCrashed();
-    const isShared = this.#helpers.ready > 0 && this.#waiting >= worthSharing;
-    shared.beginLevel(isShared ? this.#helpers.ready : 0);
-    const others = isShared ? this.#helpers.expand(this.#steps, this.#level) : null;
     const edges: Edges[] = [];
-    let own: Finding | null = null;
-    let limit: LimitReached | null = null;
-    try {
-      own = await this.#expandOwn(edges);
-    } catch (error) {
-      if (!(error instanceof LimitReached)) throw error;
-      limit = error;
+    while (this.#store.current.size > 0) {
+      this.#store.trim();
+      const findings = await this.#threads.expandRound(this.#steps, edges);
+      if (findings.length > 0) return shortest(findings);
+      const { limit } = this.#threads;
+      if (limit !== null || this.#settings.checkpoints?.isDue() === true) this.#save();
+      if (limit !== null) throw limit;
     }
-    if (own !== null || limit !== null) shared.stop();
-    const result = others === null ? { batches: [], findings: [], edges: [] } : await others;
-    const findings = [...(own === null ? [] : [own]), ...result.findings];
-    if (findings.length > 0) return shortest(findings);
-    if (limit !== null || this.#isFull) throw limit ?? new LimitReached("memory");
-    for (const [batch, words] of result.edges) edges[batch] = words;
-    this.#begin([...this.#explorer.takeBatches(), ...result.batches], edges);
+    this.#beginLevel(edges);
     return null;
   }
 
-  /** Expands batches of the level until none is left for this thread. */
-  async #expandOwn(edges: Edges[]): Promise<Finding | null> {
-    const explorer = this.#explorer;
-    const { shared } = this.#tools.facts;
-    for (let i = shared.claim(); i < this.#level.length; i = shared.claim()) {
-      explorer.open(this.#level[i]);
-      while (explorer.left > 0) {
-        if (shared.roomWanted) this.#makeRoom();
-        if (shared.stopped) return null;
-        this.#waiting--;
-        const finding = explorer.next(this.#steps + 1);
-        if (finding !== null) return finding;
-        if (!this.#limits.due) continue;
-        this.#rate?.chargeUpTo(shared.expanded);
-        await this.#limits.pause(this.#bytes);
-        this.#tell(false);
-      }
-      if (this.#set.isNumbered) edges[i] = explorer.edges;
-    }
-    return null;
-  }
-
-  /** Starts the other threads when there is enough to do for them. */
-  #startHelpers(): void {
-    const { workers, startHelper, seed, aspect, wantsGraph, secondsAlone = 0 } = this.#settings;
-    if (this.#helpers.started || startHelper === undefined || this.#waiting < worthSharing) return;
-    if (workers === 1 || this.#worked() < secondsAlone) return;
-    const { expanded } = this.#tools.facts.shared;
-    this.#rate = new FlatRate(this.#worked() / Math.max(expanded, this.#initialStates) / workers, expanded);
-    this.#unmute = muteWork();
-    for (let thread = 1; thread < workers; thread++) {
-      this.#helpers.start(
-        startHelper({
-          thread,
-          threads: workers,
-          memory: this.#tools.facts.shared.memory,
-          set: this.#set.buffer,
-          seed,
-          aspect,
-          wantsGraph,
-        }),
-        thread,
-      );
-    }
-  }
-
-  /** Looks after the limits while the states that follow one state, or the initial ones, are listed. */
-  #look(): void {
-    this.#limits.look(this.#bytes);
-    this.#tell(false);
-  }
-
-  /** Doubles the set of fingerprints; the search ends if that takes more memory than is allowed, or than there is. */
-  #makeRoom(): void {
-    const { shared } = this.#tools.facts;
-    shared.alone(() => {
-      if (shared.distinct < this.#set.capacity) return;
-      spend(this.#set.capacity * ticks.element);
-      if (this.#limits.allows(this.#bytes + 2 * this.#set.bytes) && this.#set.grow())
-        return this.#helpers.tellSet(this.#set.buffer);
-      this.#isFull = true;
-      shared.stop();
+  #save(): void {
+    const { checkpoints, aspect, warnings = [] } = this.#settings;
+    checkpoints?.save({
+      aspect,
+      steps: this.#steps,
+      diameter: this.#diameter,
+      queue: this.#store.queued,
+      counts: this.#counts,
+      isShared: this.statistics().isShared,
+      violations: this.#reported,
+      warnings,
+      files: saveStore(this.#store, this.#tools.evaluator.registers, checkpoints.disk),
     });
   }
 
-  async #conclude(finding: Finding): Promise<Verdict> {
-    const { claim } = finding;
-    if (claim.kind === "asymmetry") throw new Asymmetry(claim.construct, claim.span);
-    const path: number[] = [];
-    for (let state = finding.parent; state >= 0; ) {
-      const thread = state % this.#settings.workers;
-      const { parent, word } = thread === 0 ? this.#explorer.link(state) : await this.#helpers.link(thread, state);
-      path.push(word);
-      state = parent;
+  async #restore(saved: Checkpoint, checkpoints: Checkpoints): Promise<void> {
+    const { facts } = this.#tools;
+    const { generated, distinct } = saved.counts;
+    facts.shared.restore(generated, distinct, distinct - saved.queue);
+    facts.diameter = saved.diameter;
+    for (const _ of restoreStore(this.#store, saved.files, this.#tools, checkpoints.disk))
+      await this.#settings.limits.pause(this.#bytes);
+    this.#record(saved.violations);
+    this.#steps = saved.steps;
+    checkpoints.resumed(saved);
+  }
+
+  #record(found: readonly Violation[]): void {
+    const { registers } = this.#tools.evaluator;
+    for (const violation of found.filter(({ claim }) => this.#isReported(claim.check))) {
+      const before = [...registers]; // rebuilding a trace repeats each TLCSet on the way
+      this.violations.push(this.#conclude(violation, violation.hash));
+      registers.clear();
+      for (const [key, register] of before) registers.set(key, register);
+      this.#reported.push(violation);
+      this.#settings.onViolation?.();
     }
-    const verdict = rebuildTrace(path.reverse(), claim, this.#tools);
+  }
+
+  #conclude({ claim, parent }: Finding, hash?: number): Verdict {
+    if (claim.kind === "asymmetry") throw new Asymmetry(claim.construct, claim.span);
+    const path = this.#store.pathTo(parent);
     return (
-      verdict ?? {
+      rebuildTrace(path, claim, this.#tools, hash) ?? {
         kind: "unknown",
-        depth: this.#steps,
+        depth: path.length - 1,
         reason: "incomplete",
         detail: `something is wrong after ${path.length} steps, but the way there was not found a second time: the spec does not do the same twice`,
       }

@@ -1,12 +1,5 @@
 import { sharedBuffer } from "../../search/shared-buffer.ts";
 
-/** A block of bytes in memory that all threads see. */
-export interface Block {
-  readonly buffer: SharedArrayBuffer;
-  readonly from: number;
-  readonly to: number;
-}
-
 const firstPage = 1 << 14;
 const largestPage = 1 << 16;
 
@@ -14,7 +7,7 @@ const largestPage = 1 << 16;
 export class BytePages {
   page = new Uint8Array(sharedBuffer(firstPage));
   at = 0;
-  /** Bytes of the pages since they were forgotten. */
+  /** Bytes of the pages. */
   bytes = firstPage;
 
   /** Makes `size` bytes in one piece available at `at` of `page`; true when a new page was begun for them. */
@@ -25,11 +18,6 @@ export class BytePages {
     this.bytes += length;
     this.at = 0;
     return true;
-  }
-
-  /** Leaves what was written to those who read it, and goes on in the last page. */
-  forget(): void {
-    this.bytes = this.page.length;
   }
 
   get buffer(): SharedArrayBuffer {

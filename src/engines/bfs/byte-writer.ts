@@ -35,6 +35,29 @@ export class ByteWriter {
     this.byte(rest);
   }
 
+  /** A natural number below 2^48, in six bytes. */
+  position(value: number): void {
+    const high = Math.floor(value / 2 ** 32);
+    this.word(value | 0);
+    this.byte(high & 255);
+    this.byte(high >>> 8);
+  }
+
+  /** Bytes, after their length. */
+  block(bytes: Uint8Array): void {
+    this.count(bytes.length);
+    while (this.at + bytes.length > this.bytes.length) this.#grow();
+    this.bytes.set(bytes, this.at);
+    this.at += bytes.length;
+  }
+
+  /** Returns a copy of the bytes, and resets the writer. */
+  take(): Uint8Array {
+    const taken = this.bytes.slice(0, this.at);
+    this.reset();
+    return taken;
+  }
+
   text(value: string): void {
     this.count(value.length);
     for (let i = 0; i < value.length; i++) this.count(value.charCodeAt(i));
@@ -74,6 +97,16 @@ export class ByteReader {
       value |= (byte & 127) << shift;
       if (byte < 128) return value >>> 0;
     }
+  }
+
+  position(): number {
+    return (this.word() >>> 0) + (this.byte() | (this.byte() << 8)) * 2 ** 32;
+  }
+
+  block(): Uint8Array {
+    const length = this.count();
+    this.at += length;
+    return this.bytes.subarray(this.at - length, this.at);
   }
 
   text(): string {

@@ -17,6 +17,11 @@ export class Dictionary {
   #slots = new Int32Array(1 << 13).fill(-1);
   /** Hashes of values that were seen and not taken, by their last bits. */
   readonly #refused = new Int32Array(1 << 16);
+  readonly #maxSize: number;
+
+  constructor(maxSize = mostEntries) {
+    this.#maxSize = Math.min(maxSize, mostEntries);
+  }
 
   get size(): number {
     return this.#values.length;
@@ -37,7 +42,7 @@ export class Dictionary {
   /** Whether the value, which is not in the dictionary, may be added. */
   admits(value: Value): boolean {
     if (this.#values.length < openEntries) return true;
-    if (this.#values.length >= mostEntries) return false;
+    if (this.#values.length >= this.#maxSize) return false;
     const hash = hashValue(value);
     const at = hash & (this.#refused.length - 1);
     if (this.#refused[at] === hash) return true;

@@ -2,6 +2,8 @@ import type { Profiler } from "../../core/profile/index.ts";
 import type { Value } from "../../core/value/value.ts";
 import type { CheckReport } from "../../eval/verdict/report.ts";
 import type { SearchStatistics } from "../../search/counters.ts";
+import type { Checkpoints } from "./disk/checkpoint.ts";
+import type { Disk } from "./disk/disk.ts";
 import type { StartHelper } from "./helpers.ts";
 
 /** What an explicit search is asked to do. */
@@ -32,6 +34,14 @@ export interface ExploreOptions {
   /** Measures what is evaluated in the thread that `explore` is called in. */
   readonly profiler?: Profiler;
   readonly bound?: Bound;
+  /** Takes the states that exceed `memoryBytes`, except for a liveness graph. */
+  readonly disk?: Disk;
+  /** Only for a problem without temporal properties, and with its `disk`. */
+  readonly checkpoints?: Checkpoints;
+  /** Continue after violated invariants and action properties, and report so many; see `violationFilter`. */
+  readonly maxViolations?: number;
+  /** Takes the violations so far, each time that their number has doubled. */
+  readonly onViolations?: (report: ExploreReport) => void;
 }
 
 /** Who wants to know as soon as nothing is wrong within so many steps; the search goes on. Not told with a VIEW, nor where
@@ -43,4 +53,6 @@ export interface Bound {
 
 export interface ExploreReport extends CheckReport {
   readonly search: SearchStatistics;
+  /** Whether all states within the depth were expanded; absent where no search began. */
+  readonly isDone?: boolean;
 }

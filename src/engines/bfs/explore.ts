@@ -16,9 +16,10 @@ import type { ExploreOptions, ExploreReport } from "./explore-options.ts";
 import { type Aspect, aspectOf } from "../../search/aspect.ts";
 import { asksForOneThread, asksForQueue } from "../../search/facts.ts";
 import { asymmetricConstant } from "../../transforms/symmetry/asymmetric-constant.ts";
+import { afterViolations } from "./violations.ts";
 import { afterSearch } from "./after-search.ts";
 import { BreadthFirstSearch } from "./breadth-first-search.ts";
-import { searchTools } from "../../search/search-tools.ts";
+import { type SearchTools, searchTools } from "../../search/search-tools.ts";
 import { SharedSearch } from "../../search/shared-search.ts";
 import { type Permutation, symmetryGroup } from "../../transforms/symmetry/symmetry.ts";
 import { vacuityOf } from "../../search/vacuity-of.ts";
@@ -31,8 +32,9 @@ import { hiddenInput } from "../../search/hidden-input.ts";
 export async function explore(problem: Problem, wanted: ExploreOptions, reporter: Reporter): Promise<ExploreReport> {
   const options = wanted.workers > 1 && asksForOneThread(problem) ? { ...wanted, workers: 1 } : wanted;
   const limits = new Limits(options);
+  const { aspect = "all", warnings = [] } = options.checkpoints?.saved ?? {};
   try {
-    return await searchStates(problem, "all", options, limits, reporter);
+    return await searchStates(problem, aspect, options, limits, reporter, [...warnings]);
   } catch (error) {
     if (!(error instanceof Asymmetry) || problem.symmetry === null) throw error;
     const warning = engineDiagnostic(
@@ -40,8 +42,9 @@ export async function explore(problem: Problem, wanted: ExploreOptions, reporter
       { symmetry: problem.symmetry.name, construct: constructIn(problem, error) },
       error.span,
     );
-    const report = await searchStates(problem, "without symmetry", options, limits, reporter);
-    return { ...report, warnings: [warning, ...report.warnings] };
+    options.disk?.clear();
+    const checkpoints = options.checkpoints && { ...options.checkpoints, saved: null };
+    return searchStates(problem, "without symmetry", { ...options, checkpoints }, limits, reporter, [warning]);
   }
 }
 
@@ -65,10 +68,10 @@ async function searchStates(
   options: ExploreOptions,
   limits: Limits,
   reporter: Reporter,
+  warnings: Diagnostic[],
 ): Promise<ExploreReport> {
   const problem = aspectOf(given, aspect);
-  const warnings: Diagnostic[] = [];
-  const warn = (warning: Diagnostic): void => void warnings.push(warning);
+  const warn = warnerOf(warnings);
   let symmetry: readonly Permutation[] = [];
   try {
     symmetry = symmetryGroup(problem);
@@ -80,11 +83,12 @@ async function searchStates(
   const shared = new SharedSearch(workers);
   const print = (text: string): void => reporter.note(text);
   const tools = searchTools(problem, { mode: "bfs", shared, symmetry, seed, now, profiler, print, warn });
-  const { evaluator, facts } = tools;
+  const { evaluator } = tools;
   const wrong = checkAssumptions(problem, evaluator);
   if (wrong !== null) return report([wrong], warnings, nothing);
   if (problem.init === null || problem.next === null)
     return report([{ kind: "holds", depth: 0, complete: true }], warnings, nothing);
+  let violations: readonly Verdict[] = [];
   try {
     // temporal properties get a search of their own, without symmetry
     const apart = symmetry.length === 0 ? null : asymmetricConstant({ ...problem, liveness: [] }, evaluator, symmetry);
@@ -92,7 +96,13 @@ async function searchStates(
     // where a property is about the search, the states are those that this one tells apart
     const isWhole = symmetry.length === 0 && (problem.view === null || asksForQueue(problem));
     const wantsGraph = isWhole && problem.liveness.length > 0;
-    const search = new BreadthFirstSearch(tools, { ...options, limits, aspect, wantsGraph }, reporter);
+    const onViolation = (): void => {
+      if (Number.isInteger(Math.log2(search.violations.length)))
+        options.onViolations?.(report([...search.violations], warnings, search.statistics()));
+    };
+    const settings = { ...options, limits, aspect, wantsGraph, warnings, onViolation };
+    const search = new BreadthFirstSearch(tools, settings, reporter);
+    violations = search.violations;
     const observe = (): Promise<null> => {
       if (search.steps === options.bound?.steps && decidesBound(problem, search))
         options.bound.tell(reportOfBound(problem, search, warnings));
@@ -105,25 +115,44 @@ async function searchStates(
       if (!isWhole) verdicts = await searchWholeStates(problem, search, options, limits, warn);
       verdicts = verdicts.map(openBeyondDepth);
     }
-    if (search.isDone) warnings.push(...trueOfAll(problem));
-    const [{ kind }] = verdicts;
-    const { possible } = search.statistics();
-    const after = kind === "holds" ? afterSearch({ problem, evaluator, facts, possible, ...search.holds() }) : [];
-    const all = after.length === 0 ? verdicts : after;
-    const isClean = search.isDone && all.every((v) => v.kind === "holds" || v.kind === "unknown");
-    const seen = isClean ? vacuityOf(problem, search.holds(), search.statistics()) : null;
-    warnings.push(...(seen?.findings ?? []));
-    const within = restrictionsOf(problem, search.isCut);
-    const said = all.map((verdict) => restricted(verdict, within));
-    return report(said, warnings, search.statistics(), seen?.untaken);
+    return finalReport(tools, search, verdicts, warnings);
   } catch (error) {
     if (!(error instanceof EvaluationError)) throw error;
-    return report([limitOrError(error.diagnostic, -1)], warnings, nothing);
+    return report([...violations, limitOrError(error.diagnostic, -1)], warnings, nothing);
   }
+}
+
+/** Returns a function that adds a warning once for each location: a checkpoint may have it already. */
+function warnerOf(warnings: Diagnostic[]): (warning: Diagnostic) => void {
+  const keyOf = ({ code, span }: Diagnostic): string => `${code} ${span.file} ${span.start}`;
+  return (warning) => {
+    if (!warnings.map(keyOf).includes(keyOf(warning))) warnings.push(warning);
+  };
+}
+
+function finalReport(
+  tools: SearchTools,
+  search: BreadthFirstSearch,
+  verdicts: readonly Verdict[],
+  warnings: Diagnostic[],
+): ExploreReport {
+  const { problem } = tools;
+  const { isDone, violations } = search;
+  if (isDone) warnings.push(...trueOfAll(problem));
+  const { possible } = search.statistics();
+  const after = verdicts[0].kind === "holds" ? afterSearch({ ...tools, possible, ...search.holds() }) : [];
+  const all = afterViolations(violations, after.length === 0 ? verdicts : after);
+  const isClean = isDone && all.every((v) => v.kind === "holds" || v.kind === "unknown");
+  const seen = isClean ? vacuityOf(problem, search.holds(), search.statistics()) : null;
+  warnings.push(...(seen?.findings ?? []));
+  const within = restrictionsOf(problem, search.isCut);
+  const said = all.map((verdict) => restricted(verdict, within));
+  return { ...report(said, warnings, search.statistics(), seen?.untaken), isDone };
 }
 
 /** Whether the levels so far answer all that the bounded search would. */
 function decidesBound(problem: Problem, search: BreadthFirstSearch): boolean {
+  if (search.violations.length > 0) return false;
   const hasWitnesses = search.statistics().possible.every((count) => (count ?? 0) > 0);
   return problem.view === null && problem.liveness.length === 0 && hasWitnesses && hiddenInput(problem) === null;
 }
@@ -220,6 +249,8 @@ const nothing: SearchStatistics = {
   bytes: 0,
 };
 
+const optionalCounts = ["violations", "diskBytes", "spilledStates", "spilledFingerprints", "resumedStates"] as const;
+
 function report(
   verdicts: readonly Verdict[],
   warnings: readonly Diagnostic[],
@@ -241,6 +272,9 @@ function report(
       distinct: search.distinct,
       queue: search.queue,
       searchDepth: search.depth,
+      ...Object.fromEntries(
+        optionalCounts.flatMap((name) => (search[name] === undefined ? [] : [[name, search[name]]])),
+      ),
     },
   };
 }

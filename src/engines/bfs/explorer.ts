@@ -5,13 +5,17 @@ import { Expander, type State, type Visitor } from "../../search/expander.ts";
 import type { ExploreOptions } from "./explore-options.ts";
 import type { Claim, Finding } from "../../search/finding.ts";
 import type { FingerprintSet } from "./fingerprint-set.ts";
-import { Predecessors } from "./predecessors.ts";
+import { ByteWriter } from "./byte-writer.ts";
+import { LimitReached } from "../../eval/verdict/limits.ts";
+import { writeLink } from "./predecessors.ts";
 import { IntList } from "../../base/int-list.ts";
-import { rebuild } from "../../search/rebuild-trace.ts";
+import { hashOfState, rebuild } from "../../search/rebuild-trace.ts";
 import type { SearchTools } from "../../search/search-tools.ts";
-import { type Batch, BatchReader, BatchWriter } from "./state-batches.ts";
+import { BatchReader, BatchWriter, type QueuedBatch } from "./state-batches.ts";
 import type { StateCodec } from "./state-codec.ts";
-import type { Edges } from "./state-graph.ts";
+import { type Edges, maxGraphIndex } from "./state-graph.ts";
+import type { NewStates } from "./state-store.ts";
+import { type Violation, violationFilter } from "./violations.ts";
 
 /** What an explorer works with. `room` is called when the set of fingerprints is full, and must make room in it. */
 export interface ExplorerParts {
@@ -22,6 +26,9 @@ export interface ExplorerParts {
   readonly room: () => void;
   /** Called now and then while states are listed; may throw, to end that. */
   readonly look: () => void;
+  /** See `Predecessors`. Absent in helpers: a spec that reads its behaviour is searched by one thread. */
+  readonly pathTo?: (position: number) => readonly number[];
+  readonly maxViolations: ExploreOptions["maxViolations"];
   readonly onState?: ExploreOptions["onState"];
   readonly onLeftOut?: ExploreOptions["onLeftOut"];
 }
@@ -29,23 +36,29 @@ export interface ExplorerParts {
 /** The part of a breadth-first search that runs in each of its threads: expands the states of batches, and packs those
  *  that are new. */
 export class Explorer implements Visitor {
+  /** The violations that it has continued after; the caller removes them. */
+  readonly violations: Violation[] = [];
+  readonly #isReported: (check: number) => boolean;
   readonly #parts: ExplorerParts;
   readonly #expander: Expander;
-  readonly #predecessors = new Predecessors();
+  readonly #links = new ByteWriter();
   readonly #batches: BatchWriter;
   readonly #reader = new BatchReader();
   readonly #edges = new IntList();
   readonly #current: Value[];
+  /** The position of the state that is expanded. */
   #parent = -1;
   /** Steps to the states that are found. */
   #steps = 0;
-  /** The number of the state that was new last. */
-  #state = -1;
+  #found = 0;
+  /** The number in the graph and the fingerprint of the last new state. */
+  readonly #last = new Int32Array(3);
   #known: { readonly state: number; readonly way: readonly State[] } = { state: -1, way: [] };
 
   constructor(parts: ExplorerParts) {
     const { tools, look, thread } = parts;
     this.#parts = parts;
+    this.#isReported = violationFilter(parts.maxViolations ?? 0);
     this.#expander = new Expander(tools, this, look, thread);
     this.#batches = new BatchWriter(parts.codec);
     this.#current = tools.problem.program.variables.map(() => false);
@@ -53,7 +66,12 @@ export class Explorer implements Visitor {
 
   /** Bytes of the memory outside the heap of JavaScript. */
   get bytes(): number {
-    return this.#predecessors.bytes + this.#batches.bytes + this.#parts.codec.bytes;
+    return this.outputBytes + this.#parts.codec.bytes;
+  }
+
+  /** Bytes of the states that have not been taken. */
+  get outputBytes(): number {
+    return this.#links.at + this.#batches.bytes;
   }
 
   /** States found since the batches were taken. */
@@ -66,15 +84,13 @@ export class Explorer implements Visitor {
   }
 
   /** The states found since the last call. */
-  takeBatches(): readonly Batch[] {
-    return this.#batches.take();
+  takeStates(): NewStates {
+    return { batches: this.#batches.take(), links: this.#links.take() };
   }
 
-  /** The predecessor of a state of this thread, and half of its own fingerprint. */
-  link(state: number): { readonly parent: number; readonly word: number } {
-    const { thread, tools } = this.#parts;
-    const index = (state - thread) / tools.facts.shared.threads;
-    return { parent: this.#predecessors.parent(index), word: this.#predecessors.word(index) };
+  /** Gives up the unexpanded states of the open batch, if there are any. */
+  takeRest(): readonly QueuedBatch[] {
+    return this.left === 0 ? [] : [{ first: this.#parent + 1, ...this.#reader.takeRest() }];
   }
 
   /** Finds the initial states. */
@@ -87,7 +103,8 @@ export class Explorer implements Visitor {
   }
 
   /** Begins with a batch; `next` then takes its states one by one. */
-  open(batch: Batch): void {
+  open(batch: QueuedBatch): void {
+    this.#parent = batch.first - 1;
     this.#reader.open(batch);
     this.#edges.length = 0;
   }
@@ -109,7 +126,7 @@ export class Explorer implements Visitor {
     const edges = this.#edges;
     reader.next();
     codec.readState(reader.bytes, reader.at, this.#current);
-    this.#parent = reader.state;
+    this.#parent++;
     this.#steps = level;
     tools.facts.shared.countExpanded(thread);
     const before = edges.length;
@@ -134,20 +151,31 @@ export class Explorer implements Visitor {
     const { facts, identity } = tools;
     identity.of(state);
     const { words } = identity;
-    const fresh = this.#predecessors.size * facts.shared.threads + thread;
+    const fresh = set.isNumbered ? this.#found * facts.shared.threads + thread : 0;
+    if (fresh > maxGraphIndex) throw new LimitReached("memory");
     const number = set.insert(words[0], words[1], fresh);
     if (this.#parent >= 0 && set.isNumbered) this.#edges.push(number);
+    if (set.isFull) this.#parts.room();
     if (number !== fresh) return false;
-    const all = facts.shared.countDistinct();
+    facts.shared.countDistinct(thread);
     facts.diameter = Math.max(facts.diameter, facts.level);
-    this.#predecessors.add(this.#parent, words[0]);
-    this.#state = fresh;
-    if (all >= set.capacity) this.#parts.room();
+    this.#found++;
+    this.#last[0] = fresh;
+    this.#last[1] = words[0];
+    this.#last[2] = words[1];
+    return true;
+  }
+
+  continuesAfter(check: number, state: State): boolean {
+    if (this.#parts.maxViolations === undefined) return false;
+    if (this.#isReported(check))
+      this.violations.push({ parent: this.#parent, claim: { kind: "violated", check }, hash: hashOfState(state) });
     return true;
   }
 
   keep(state: State): void {
-    this.#batches.add(this.#state, state);
+    this.#batches.add(this.#last[0], state);
+    writeLink(this.#links, this.#last[1], this.#last[2], this.#parent);
     this.#parts.onState?.(state, this.#steps);
   }
 
@@ -159,8 +187,7 @@ export class Explorer implements Visitor {
   way(): readonly State[] {
     const state = this.#parent;
     if (this.#known.state === state) return this.#known.way;
-    const path: number[] = [];
-    for (let at = state; at >= 0; at = this.link(at).parent) path.unshift(this.link(at).word);
+    const path = this.#parts.pathTo?.(state) ?? [];
     const { facts } = this.#parts.tools;
     const { level, behaviour } = facts;
     const way = rebuild(path, this.#parts.tools, (states) => states.map((s) => s.values)) ?? [];

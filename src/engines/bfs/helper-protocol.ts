@@ -2,7 +2,10 @@ import type { Aspect } from "../../search/aspect.ts";
 import type { Counts } from "../../search/counters.ts";
 import type { Finding } from "../../search/finding.ts";
 import type { SharedMemory } from "../../search/shared-search.ts";
-import type { Batch } from "./state-batches.ts";
+import type { SetMemory } from "./fingerprint-set.ts";
+import type { NewStates } from "./state-store.ts";
+import type { Violation } from "./violations.ts";
+import type { QueuedBatch } from "./state-batches.ts";
 import type { Edges } from "./state-graph.ts";
 import type { LogPages } from "./value-log.ts";
 
@@ -11,11 +14,16 @@ export interface HelperStart {
   readonly thread: number;
   readonly threads: number;
   readonly memory: SharedMemory;
-  readonly set: SharedArrayBuffer;
+  readonly set: SetMemory;
   readonly seed: number;
   readonly aspect: Aspect;
   /** Whether steps are wanted. */
   readonly wantsGraph: boolean;
+  readonly maxViolations: number | undefined;
+  /** See `StateStore`. */
+  readonly maxOutputBytes: number;
+  readonly maxDictionarySize: number;
+  readonly recordsDataFiles: boolean;
 }
 
 /** From the coordinator to a helper. */
@@ -25,13 +33,11 @@ export type HelperRequest =
   | {
       readonly kind: "level";
       readonly steps: number;
-      readonly batches: readonly Batch[];
+      readonly batches: readonly QueuedBatch[];
       readonly news: readonly ThreadNews[];
     }
   /** The set of fingerprints has moved. */
-  | { readonly kind: "set"; readonly buffer: SharedArrayBuffer }
-  /** Asks for the predecessor of a state of this helper. */
-  | { readonly kind: "link"; readonly state: number };
+  | { readonly kind: "set"; readonly memory: SetMemory };
 
 export interface ThreadNews {
   readonly thread: number;
@@ -44,7 +50,12 @@ export type HelperReply =
   | { readonly kind: "ready" }
   | {
       readonly kind: "level";
-      readonly batches: readonly Batch[];
+      readonly states: NewStates;
+      /** States that it has claimed and not expanded. */
+      readonly rest: readonly QueuedBatch[];
+      readonly violations: readonly Violation[];
+      readonly dataFiles: ReadonlyMap<string, string>;
+      readonly limit: "memory" | { readonly disk: string } | null;
       readonly news: LogPages;
       readonly counts: Counts;
       readonly bytes: number;
@@ -55,5 +66,4 @@ export type HelperReply =
     }
   /** The set of fingerprints is full; the helper waits. */
   | { readonly kind: "full" }
-  | { readonly kind: "link"; readonly parent: number; readonly word: number }
   | { readonly kind: "note"; readonly text: string };

@@ -2,6 +2,10 @@ import { type MessagePort, receiveMessageOnPort } from "node:worker_threads";
 import { invariant } from "../../base/invariant.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { aspectOf } from "../../search/aspect.ts";
+import { LimitReached } from "../../eval/verdict/limits.ts";
+import { DiskFailure } from "./disk/disk.ts";
+import { openReader } from "./disk/file-access.node.ts";
+import { recordingDataFiles } from "./disk/model-identity.node.ts";
 import { Explorer } from "./explorer.ts";
 import type { Facts } from "../../search/facts.ts";
 import type { Finding } from "../../search/finding.ts";
@@ -31,9 +35,13 @@ class Helper {
   readonly #codec: StateCodec;
   readonly #explorer: Explorer;
   readonly #facts: Facts;
+  readonly #maxOutputBytes: number;
+  readonly #dataFiles = new Map<string, string>();
+  #limit: Extract<HelperReply, { kind: "level" }>["limit"] = null;
 
-  constructor(problem: Problem, start: HelperStart, port: MessagePort, now: () => number) {
-    const { thread, threads, seed } = start;
+  constructor(given: Problem, start: HelperStart, port: MessagePort, now: () => number) {
+    const { thread, threads, seed, maxViolations } = start;
+    const problem = start.recordsDataFiles ? recordingDataFiles(given, this.#dataFiles) : given;
     const shared = new SharedSearch(threads, start.memory);
     const print = (text: string): void => port.postMessage({ kind: "note", text } satisfies HelperReply);
     const tools = searchTools(problem, { mode: "bfs", shared, symmetry: symmetryGroup(problem), seed, now, print });
@@ -41,11 +49,14 @@ class Helper {
     this.#port = port;
     this.#shared = shared;
     this.#facts = tools.facts;
-    this.#set = new FingerprintSet(start.wantsGraph, start.set);
-    this.#codec = new StateCodec(thread, threads);
+    this.#set = new FingerprintSet(start.wantsGraph, openReader);
+    this.#set.attach(start.set);
+    this.#maxOutputBytes = start.maxOutputBytes;
+    this.#codec = new StateCodec(thread, threads, { maxSize: start.maxDictionarySize });
     this.#explorer = new Explorer({
       tools,
       thread,
+      maxViolations,
       set: this.#set,
       codec: this.#codec,
       room: () => this.#waitForRoom(),
@@ -58,18 +69,21 @@ class Helper {
   answer(request: HelperRequest): void {
     switch (request.kind) {
       case "set":
-        return this.#set.attach(request.buffer);
-      case "link":
-        return this.#reply({ kind: "link", ...this.#explorer.link(request.state) });
+        return this.#set.attach(request.memory);
       case "level": {
         for (const { thread, pages } of request.news) this.#codec.learn(thread, pages);
         const edges: [number, Edges][] = [];
         const finding = this.#expandLevel(request, edges);
         this.#shared.leaveLevel();
+        const states = this.#explorer.takeStates();
         const { counts, bytes } = this.#explorer;
         this.#reply({
           kind: "level",
-          batches: this.#explorer.takeBatches(),
+          states,
+          rest: this.#explorer.takeRest(),
+          violations: this.#explorer.violations.splice(0),
+          dataFiles: this.#dataFiles,
+          limit: this.#limit,
           news: this.#codec.news(),
           counts,
           bytes,
@@ -96,7 +110,8 @@ class Helper {
         explorer.open(batches[i]);
         while (explorer.left > 0) {
           if (shared.roomWanted) this.#waitForRoom();
-          if (shared.stopped) return null;
+          if (explorer.outputBytes >= this.#maxOutputBytes) shared.endRound();
+          if (shared.isRoundOver) return null;
           const finding = explorer.next(steps + 1);
           if (finding === null) continue;
           shared.stop();
@@ -105,7 +120,10 @@ class Helper {
         if (this.#set.isNumbered) edges.push([i, explorer.edges]);
       }
     } catch (error) {
-      if (!(error instanceof Stopped)) throw error;
+      if (error instanceof Stopped) return null;
+      if (!(error instanceof LimitReached)) throw error;
+      this.#limit = error instanceof DiskFailure ? { disk: error.message } : "memory";
+      shared.stop();
     }
     return null;
   }
@@ -123,7 +141,7 @@ class Helper {
     ) {
       const request = received.message as HelperRequest; // the coordinator sends nothing else
       invariant(request.kind === "set", "within a level the coordinator only tells where the set of fingerprints is");
-      this.#set.attach(request.buffer);
+      this.#set.attach(request.memory);
     }
     if (shared.stopped) throw new Stopped();
   }

@@ -1,11 +1,10 @@
 import type { MessagePort } from "node:worker_threads";
-import { invariant } from "../../base/invariant.ts";
 import { isOutOfMemory } from "../../runtime/is-out-of-memory.ts";
 import type { Counts } from "../../search/counters.ts";
-import type { Finding } from "../../search/finding.ts";
+import { sharedBuffer } from "../../search/shared-buffer.ts";
+import type { SetMemory } from "./fingerprint-set.ts";
 import type { HelperReply, HelperRequest, HelperStart, ThreadNews } from "./helper-protocol.ts";
-import type { Batch } from "./state-batches.ts";
-import type { Edges } from "./state-graph.ts";
+import type { QueuedBatch } from "./state-batches.ts";
 import type { LogPages } from "./value-log.ts";
 
 /** A thread that runs `runHelper` on the other end of `port`. */
@@ -19,14 +18,6 @@ export interface HelperThread {
 /** Makes the thread for a helper; null where a search is to stay in one thread. */
 export type StartHelper = (start: HelperStart) => HelperThread;
 
-/** What the helpers have done in a level. */
-export interface LevelResult {
-  readonly batches: readonly Batch[];
-  readonly findings: readonly Finding[];
-  /** By the number of the batch. */
-  readonly edges: readonly (readonly [number, Edges])[];
-}
-
 interface Helper extends HelperThread {
   readonly thread: number;
   ready: boolean;
@@ -36,7 +27,6 @@ interface Helper extends HelperThread {
   bytes: number;
   diameter: number;
   level: ((reply: Extract<HelperReply, { kind: "level" }>) => void) | null;
-  link: ((reply: Extract<HelperReply, { kind: "link" }>) => void) | null;
 }
 
 /** The coordinator's side of the helper threads: starts them, gives them levels, and collects what they find. */
@@ -45,6 +35,9 @@ export class Helpers {
   /** All of each thread's log so far. */
   readonly #logs: { readonly pages: SharedArrayBuffer[]; readonly index: SharedArrayBuffer[] }[];
   readonly #crashes: unknown[] = [];
+  #abandon: (error: unknown) => void = () => {};
+  /** The batches of a round; used again for the next. */
+  #round = new Uint8Array(sharedBuffer(0));
   readonly #onFull: () => void;
   readonly #onNote: (text: string) => void;
   readonly #onNews: (thread: number, news: LogPages) => void;
@@ -94,10 +87,12 @@ export class Helpers {
       bytes: 0,
       diameter: 1,
       level: null,
-      link: null,
     };
     helper.port.on("message", (reply: HelperReply) => this.#receive(helper, reply));
-    helper.failure.catch((error: unknown) => this.#crashes.push(error));
+    helper.failure.catch((error: unknown) => {
+      this.#crashes.push(error);
+      this.#abandon(error);
+    });
     this.#helpers.push(helper);
   }
 
@@ -112,8 +107,9 @@ export class Helpers {
     this.#logs[thread].index.push(...news.index);
   }
 
-  /** Gives the level to the helpers that are ready; the promise is kept when all of them are done. */
-  expand(steps: number, batches: readonly Batch[]): Promise<LevelResult> {
+  /** Gives a round to the helpers that are ready; the promise is kept when all of them are done. */
+  expand(steps: number, round: readonly QueuedBatch[]): Promise<readonly Extract<HelperReply, { kind: "level" }>[]> {
+    const batches = this.#share(round);
     const busy = this.#helpers.filter((h) => h.ready);
     const done = busy.map(
       (helper) =>
@@ -122,28 +118,31 @@ export class Helpers {
           this.#send(helper, { kind: "level", steps, batches, news: this.#newsFor(helper) });
         }),
     );
-    const failures = this.#helpers.map((h) => h.failure);
-    return Promise.race([Promise.all(done), ...failures]).then((replies) => ({
-      batches: replies.flatMap((r) => r.batches),
-      findings: replies.flatMap((r) => (r.finding === null ? [] : [r.finding])),
-      edges: replies.flatMap((r) => r.edges),
-    }));
+    return new Promise((resolve, reject) => {
+      // not a race with each `failure`, which would retain the replies of all rounds
+      this.#abandon = reject;
+      if (this.#crashes.length > 0) reject(this.#crashes[0]);
+      void Promise.all(done).then(resolve);
+    });
   }
 
-  tellSet(buffer: SharedArrayBuffer): void {
-    for (const helper of this.#helpers) this.#send(helper, { kind: "set", buffer });
-  }
-
-  async link(thread: number, state: number): Promise<{ readonly parent: number; readonly word: number }> {
-    const helper = this.#helpers.find((h) => h.thread === thread);
-    invariant(helper !== undefined, "a state was found by a thread of the search");
-    const reply = new Promise<Extract<HelperReply, { kind: "link" }>>((resolve) => (helper.link = resolve));
-    this.#send(helper, { kind: "link", state });
-    return Promise.race([reply, helper.failure]);
+  tellSet(memory: SetMemory): void {
+    for (const helper of this.#helpers) this.#send(helper, { kind: "set", memory });
   }
 
   async end(): Promise<void> {
     await Promise.all(this.#helpers.map((h) => h.end()));
+  }
+
+  #share(batches: readonly QueuedBatch[]): readonly QueuedBatch[] {
+    const length = batches.reduce((sum, { bytes }) => sum + bytes.length, 0);
+    if (length > this.#round.length) this.#round = new Uint8Array(sharedBuffer(2 * length));
+    let end = 0;
+    return batches.map(({ first, count, bytes }) => {
+      this.#round.set(bytes, end);
+      end += bytes.length;
+      return { first, count, bytes: this.#round.subarray(end - bytes.length, end) };
+    });
   }
 
   #send(helper: Helper, request: HelperRequest): void {
@@ -168,8 +167,6 @@ export class Helpers {
         return this.#onNote(reply.text);
       case "full":
         return this.#onFull();
-      case "link":
-        return helper.link?.(reply);
       case "level":
         helper.counts = reply.counts;
         helper.bytes = reply.bytes;

@@ -1,35 +1,89 @@
-const segmentStates = 1 << 15;
+import { ByteReader, type ByteWriter } from "./byte-writer.ts";
+import type { Disk, StoredFile } from "./disk/disk.ts";
 
-/** For each state that a thread has found: the state it was found from, and half of its own fingerprint, 8 bytes in
- *  all. Enough to find a way to the state again by running the spec along it. */
+const linkBytes = 14;
+const pageBytes = linkBytes << 12;
+const pagesPerFile = 64;
+
+/** Writes the link of a state: its fingerprint, and the position of its predecessor, -1 for an initial state. */
+export function writeLink(writer: ByteWriter, low: number, high: number, parent: number): void {
+  writer.word(low);
+  writer.word(high);
+  writer.position(parent + 1);
+}
+
+/** Calls `visit` with the fingerprint of each link. */
+export function visitFingerprints(links: Uint8Array, visit: (low: number, high: number) => void): void {
+  for (const reader = new ByteReader(links, 0); reader.at < links.length; reader.position())
+    visit(reader.word(), reader.word());
+}
+
+/** The links of all states in the order in which they were queued; the index of its link is a state's position. They
+ *  suffice to rebuild a trace by running the spec along it, and to rebuild the fingerprint set from a checkpoint. */
 export class Predecessors {
-  readonly #segments: Int32Array[] = [];
-  #size = 0;
+  /** The older links. */
+  readonly files: StoredFile[] = [];
+  /** Bytes of the newer links, which are in memory. */
+  bytes = 0;
+  #spilledBytes = 0;
+  #pages: Uint8Array[] = [];
 
   get size(): number {
-    return this.#size;
+    return (this.#spilledBytes + this.bytes) / linkBytes;
   }
 
-  get bytes(): number {
-    return this.#segments.length * segmentStates * 8;
+  append(links: Uint8Array): void {
+    for (let done = 0; done < links.length; ) {
+      const at = this.bytes % pageBytes;
+      if (at === 0) this.#pages.push(new Uint8Array(pageBytes));
+      const part = links.subarray(done, done + pageBytes - at);
+      this.#pages[this.#pages.length - 1].set(part, at);
+      this.bytes += part.length;
+      done += part.length;
+    }
   }
 
-  /** The index of the new entry. `parent` is -1 for an initial state. */
-  add(parent: number, word: number): number {
-    const index = this.#size++;
-    const at = index % segmentStates;
-    if (at === 0) this.#segments.push(new Int32Array(segmentStates * 2));
-    const segment = this.#segments[this.#segments.length - 1];
-    segment[2 * at] = parent;
-    segment[2 * at + 1] = word;
-    return index;
+  /** Adds a file of links, which precede all those in memory. */
+  appendFile(file: StoredFile): void {
+    this.files.push(file);
+    this.#spilledBytes += file.bytes;
   }
 
-  parent(index: number): number {
-    return this.#segments[Math.floor(index / segmentStates)][2 * (index % segmentStates)];
+  spill(disk: Disk): void {
+    while (this.bytes > 0) {
+      const pages = this.#pages.slice(0, pagesPerFile).map((page, i) => page.subarray(0, this.bytes - i * pageBytes));
+      const file = disk.write("states", pages);
+      this.appendFile(file);
+      this.bytes -= file.bytes;
+      this.#pages = this.#pages.slice(pagesPerFile);
+    }
   }
 
-  word(index: number): number {
-    return this.#segments[Math.floor(index / segmentStates)][2 * (index % segmentStates) + 1];
+  /** Returns the first word of each fingerprint on the path from an initial state to the state at `position`. */
+  pathTo(position: number, disk?: Disk): readonly number[] {
+    const path: number[] = [];
+    for (let at = position; at >= 0; ) {
+      const link = this.#linkAt(at * linkBytes - this.#spilledBytes, disk);
+      path.push(link.word());
+      link.word();
+      at = link.position() - 1;
+    }
+    return path.reverse();
+  }
+
+  /** `offset` counts from the first byte in memory, so it is negative for the files. */
+  #linkAt(offset: number, disk: Disk | undefined): ByteReader {
+    if (offset >= 0 || disk === undefined)
+      return new ByteReader(this.#pages[Math.floor(offset / pageBytes)], offset % pageBytes);
+    let [index, at] = [this.files.length, offset];
+    while (at < 0) at += this.files[--index].bytes;
+    const reader = disk.open(disk.pathOf(this.files[index]));
+    try {
+      const link = new Uint8Array(linkBytes);
+      reader.read(link, linkBytes, at);
+      return new ByteReader(link, 0);
+    } finally {
+      reader.close();
+    }
   }
 }

@@ -1,62 +1,46 @@
 import type { Value } from "../../core/value/value.ts";
-import { type Block, BytePages } from "./byte-pages.ts";
 import { ByteReader, ByteWriter } from "./byte-writer.ts";
 import type { StateCodec } from "./state-codec.ts";
 
-/** States of one level of the search as bytes: for each its number, the length of its values, then these. */
-export interface Batch extends Block {
+/** States of one level as bytes: for each its number in the graph, if there is one, the length of its values, then
+ *  these. Not in shared memory, which V8 does not count and therefore frees too late. */
+export interface Batch {
+  readonly bytes: Uint8Array;
   readonly count: number;
 }
 
-/** Of the number and the length. */
-const headBytes = 8;
+/** A batch in the queue. Its states have consecutive positions (see `Predecessors`), from `first` on. */
+export interface QueuedBatch extends Batch {
+  readonly first: number;
+}
 
-/** A batch is what a thread takes at a time. */
+/** A thread takes one batch at a time. */
 const statesPerBatch = 256;
+const bytesPerBatch = 1 << 14;
 
 /** Collects the states that a thread has found and not expanded. */
 export class BatchWriter {
+  /** States since the batches were taken, and their bytes. */
+  size = 0;
+  bytes = 0;
   readonly #codec: StateCodec;
   readonly #writer = new ByteWriter();
-  #memory = new BytePages();
   #batches: Batch[] = [];
-  #from = 0;
   #count = 0;
-  #size = 0;
 
   constructor(codec: StateCodec) {
     this.#codec = codec;
   }
 
-  /** Bytes of the pages in use. */
-  get bytes(): number {
-    return this.#memory.bytes;
-  }
-
-  /** States since the batches were taken. */
-  get size(): number {
-    return this.#size;
-  }
-
   add(state: number, values: readonly Value[]): void {
     const writer = this.#writer;
-    writer.reset();
-    writer.word(state);
+    writer.count(state);
     writer.word(0);
+    const start = writer.at;
     this.#codec.writeState(values, writer);
-    writer.setWord(4, writer.at - headBytes);
-    const memory = this.#memory;
-    if (memory.at + writer.at > memory.page.length) {
-      this.#close();
-      memory.reserve(writer.at);
-      this.#from = 0;
-    }
-    const { page } = memory;
-    let { at } = memory;
-    for (let i = 0; i < writer.at; i++) page[at++] = writer.bytes[i];
-    memory.at = at;
-    this.#size++;
-    if (++this.#count === statesPerBatch) this.#close();
+    writer.setWord(start - 4, writer.at - start);
+    this.size++;
+    if (++this.#count === statesPerBatch || writer.at >= bytesPerBatch) this.#close();
   }
 
   /** The batches since the last call, in the order of their states. */
@@ -64,15 +48,14 @@ export class BatchWriter {
     this.#close();
     const taken = this.#batches;
     this.#batches = [];
-    this.#memory.forget();
-    this.#size = 0;
+    this.size = 0;
+    this.bytes = 0;
     return taken;
   }
 
   #close(): void {
-    const { buffer, at } = this.#memory;
-    if (this.#count > 0) this.#batches.push({ buffer, from: this.#from, to: at, count: this.#count });
-    this.#from = at;
+    this.bytes += this.#writer.at;
+    if (this.#count > 0) this.#batches.push({ bytes: this.#writer.take(), count: this.#count });
     this.#count = 0;
   }
 }
@@ -92,17 +75,24 @@ export class BatchReader {
   }
 
   open(batch: Batch): void {
-    this.#reader.bytes = new Uint8Array(batch.buffer);
-    this.#reader.at = batch.from;
+    this.#reader.bytes = batch.bytes;
+    this.#reader.at = 0;
     this.left = batch.count;
   }
 
   next(): void {
     const reader = this.#reader;
-    this.state = reader.word();
+    this.state = reader.count();
     const length = reader.word();
     this.at = reader.at;
     reader.at += length;
     this.left--;
+  }
+
+  /** Returns a copy of the unread states, and skips them. */
+  takeRest(): Batch {
+    const rest = { bytes: this.bytes.slice(this.#reader.at), count: this.left };
+    this.left = 0;
+    return rest;
   }
 }

@@ -36,7 +36,8 @@ const shortReferences = 1 << 14;
 export class StateCodec {
   readonly #thread: number;
   readonly #threads: number;
-  readonly #dictionary = new Dictionary();
+  readonly #dictionary: Dictionary;
+  readonly #keepsLog: boolean;
   readonly #log = new ValueLog();
   readonly #foreign: readonly ForeignLog[];
   /** What references stand for, by thread and entry. */
@@ -44,7 +45,10 @@ export class StateCodec {
   readonly #keyLists = new WeakMap<readonly Value[], number>();
   readonly #reader = new ByteReader(new Uint8Array(0), 0);
 
-  constructor(thread: number, threads: number) {
+  /** `maxSize`: of the dictionary. `keepsLog`: also in a single thread, for checkpoints. Thread -1 only reads. */
+  constructor(thread: number, threads: number, { maxSize = Infinity, keepsLog = false } = {}) {
+    this.#dictionary = new Dictionary(maxSize);
+    this.#keepsLog = keepsLog || threads > 1;
     this.#thread = thread;
     this.#threads = threads;
     this.#foreign = Array.from({ length: threads }, () => new ForeignLog());
@@ -62,6 +66,11 @@ export class StateCodec {
   /** What the other threads have to learn before they read a state that this one wrote. */
   news(): LogPages {
     return this.#log.news();
+  }
+
+  /** Returns the log of each thread. */
+  logs(): readonly LogPages[] {
+    return this.#foreign.map((log, thread) => (thread === this.#thread ? this.#log : log).all);
   }
 
   learn(thread: number, news: LogPages): void {
@@ -117,10 +126,10 @@ export class StateCodec {
     writer.word(reference);
   }
 
-  /** Puts a value into the dictionary and, where there are other threads, into the log. */
+  /** Puts a value into the dictionary and, where others will read it, into the log. */
   #enter(value: Value): number {
     let entry: number;
-    if (this.#threads === 1) entry = this.#log.skip();
+    if (!this.#keepsLog) entry = this.#log.skip();
     else {
       const writer = new ByteWriter();
       this.#writeWhole(value, writer);

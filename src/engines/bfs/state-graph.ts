@@ -1,10 +1,15 @@
 import type { Value } from "../../core/value/value.ts";
 import { IntList } from "../../base/int-list.ts";
+import { LimitReached } from "../../eval/verdict/limits.ts";
+import { BytePages } from "./byte-pages.ts";
 import { type Batch, BatchReader } from "./state-batches.ts";
 import type { StateCodec } from "./state-codec.ts";
 
 /** What the states of a batch lead to, within the constraints: for each how many numbers of states follow, then these. */
 export type Edges = Int32Array;
+
+/** The numbers of states and edges are 32-bit integers. */
+export const maxGraphIndex = 2 ** 31 - 1;
 
 /** The graph of the states that a breadth-first search has found, growing level by level. Nodes are in the order in which
  *  they were found, the edges of a node next to each other. Every node that was expanded has an edge to itself, the
@@ -14,7 +19,8 @@ export class StateGraph {
   readonly #codec: StateCodec;
   readonly #variables: number;
   readonly #reader = new BatchReader();
-  /** The memory of the batches, which the search has written. */
+  /** Copies of the batches. */
+  readonly #memory = new BytePages();
   readonly #pages: Uint8Array[] = [];
   readonly #page = new IntList();
   readonly #place = new IntList(); // of the values in the page
@@ -71,6 +77,7 @@ export class StateGraph {
 
   /** Adds a level: what the states of the level before lead to, batch by batch, and the states that are new. */
   grow(edges: readonly Edges[], states: readonly Batch[]): void {
+    if (edges.reduce((sum, words) => sum + words.length, this.edges) > maxGraphIndex) throw new LimitReached("memory");
     this.#levels.push(this.size);
     for (const batch of states) this.#add(batch);
     if (this.#first.length === 0 && edges.length === 0) this.#initial = this.size;
@@ -107,13 +114,17 @@ export class StateGraph {
     const reader = this.#reader;
     const threads = this.#nodes.length;
     reader.open(batch);
-    this.#packed += batch.to - batch.from;
-    if (this.#pages.at(-1)?.buffer !== batch.buffer) this.#pages.push(reader.bytes);
+    const memory = this.#memory;
+    if (memory.reserve(batch.bytes.length) || this.#pages.length === 0) this.#pages.push(memory.page);
+    const start = memory.at;
+    memory.page.set(batch.bytes, start);
+    memory.at += batch.bytes.length;
+    this.#packed += batch.bytes.length;
     while (reader.left > 0) {
       reader.next();
       if (threads > 0) this.#nodes[reader.state % threads].push(this.size);
       this.#page.push(this.#pages.length - 1);
-      this.#place.push(reader.at);
+      this.#place.push(start + reader.at);
       this.#seenFrom.push(-1);
     }
   }

@@ -13,6 +13,9 @@ export interface LogPages {
 
 const segmentEntries = 1 << 12;
 
+const buffersOf = (views: readonly ArrayBufferView[]): readonly SharedArrayBuffer[] =>
+  views.map((view) => view.buffer as SharedArrayBuffer); // they were made from such
+
 /** The values of one thread's dictionary as bytes, in the order in which they came, for the other threads to read. An
  *  entry is never changed. */
 export class ValueLog {
@@ -49,11 +52,15 @@ export class ValueLog {
     return this.#size++;
   }
 
+  get all(): LogPages {
+    return { pages: this.#pages, index: buffersOf(this.#index) };
+  }
+
   news(): LogPages {
     const news = {
       pages: this.#pages.slice(this.#toldPages),
-      index: this.#index.slice(this.#toldIndex).map((s) => s.buffer as SharedArrayBuffer),
-    }; // made from such
+      index: buffersOf(this.#index.slice(this.#toldIndex)),
+    };
     this.#toldPages = this.#pages.length;
     this.#toldIndex = this.#index.length;
     return news;
@@ -64,6 +71,10 @@ export class ValueLog {
 export class ForeignLog {
   readonly #pages: Uint8Array[] = [];
   readonly #index: Int32Array[] = [];
+
+  get all(): LogPages {
+    return { pages: buffersOf(this.#pages), index: buffersOf(this.#index) };
+  }
 
   learn(news: LogPages): void {
     this.#pages.push(...news.pages.map((p) => new Uint8Array(p)));

@@ -2,6 +2,10 @@ import { tuning } from "../../runtime/index.ts";
 import { withoutChecks } from "../../core/ir/checks-of.ts";
 import type { Checked, Details, StateGraph } from "../../answer/index.ts";
 import { explore as exploreProblem } from "../../engines/bfs/explore.ts";
+import { openStorage } from "../run/open-storage.node.ts";
+import type { Storage, StorageOptions } from "../../engines/bfs/disk/storage.ts";
+import type { ExploreReport } from "../../engines/bfs/explore-options.ts";
+import { type Diagnostic, hasErrors } from "../../core/diagnostic/index.ts";
 import type { CheckReport } from "../../eval/verdict/report.ts";
 import { dependsOnOrder } from "../../search/facts.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
@@ -10,11 +14,11 @@ import { type Model, pose } from "../../frontend/model/index.ts";
 import { checked } from "../run/checked.ts";
 import { judge, refusalsOf } from "../run/judge.ts";
 import { defaultMegabytes, startExploreHelper } from "../run/machine.node.ts";
-import { begin, defaultLength, type ProfileOptions, type RunOptions } from "../run/options.ts";
+import { begin, defaultLength, type ProfileOptions, type Run, type RunOptions } from "../run/options.ts";
 import { refused } from "../run/refused.ts";
 import { workersFor } from "../run/workers.ts";
 
-export interface ExploreOptions extends RunOptions, ProfileOptions {
+export interface ExploreOptions extends RunOptions, ProfileOptions, StorageOptions {
   /** Greatest number of steps: states that are that far away are checked and not expanded. Default: all states. */
   readonly depth?: number;
   /** Threads that search. With one, the search has always the same order. Default: one at first, then one for each
@@ -22,7 +26,7 @@ export interface ExploreOptions extends RunOptions, ProfileOptions {
   readonly workers?: number;
   /** Seed of everything random. Default 1. */
   readonly seed?: number;
-  /** Memory for the states; the search ends with `unknown` before it takes more. Default: 60 % of the machine's. */
+  /** Memory for the states; beyond it they spill to disk. Default: 60 % of the machine's. */
   readonly memoryMegabytes?: number;
   /** Collect the states with the steps between them, for a drawing. Default false. */
   readonly graph?: boolean;
@@ -31,6 +35,13 @@ export interface ExploreOptions extends RunOptions, ProfileOptions {
   readonly onBound?: (answer: Checked) => void;
   /** Default 10. */
   readonly length?: number;
+  /** Continue after violated invariants and action properties, like TLC's -continue: `others` has the later ones. A
+   *  deadlock or an evaluation error still ends the search. Default false. */
+  readonly continue?: boolean;
+  /** With `continue`: the number of traces; the first violation of each property gets one in any case. Default 100. */
+  readonly maxErrors?: number;
+  /** With `continue`: takes the violations so far, now and then, and the milliseconds until the time limit. */
+  readonly onDraft?: (answer: Checked, milliseconds: number) => void;
 }
 
 /** Checks every reachable state, one by one, as TLC does. `details.search` has TLC's counts. */
@@ -38,6 +49,33 @@ export async function explore(model: Model, options: ExploreOptions = {}): Promi
   const run = begin(options);
   const { problem, diagnostics } = pose(model, { checks: ["POSTCONDITION", "_POSSIBLE"] });
   if (problem === null) return refused("explore", model, diagnostics, run);
+  const storage = openStorage(model, problem, { ...options, seed: options.seed ?? 1 });
+  const found = [...diagnostics, ...storage.diagnostics];
+  if (hasErrors(storage.diagnostics)) return refused("explore", model, found, run);
+  const answer = await searchIn(storage, model, found, options, run).catch((error: unknown) => {
+    storage.close?.(false);
+    throw error;
+  });
+  const { search } = answer.details;
+  const hasCheckpoint = storage.close?.(isFinished(answer)) === true;
+  if (!hasCheckpoint || search === undefined) return answer;
+  return { ...answer, details: { ...answer.details, search: { ...search, checkpoint: options.checkpointFolder } } };
+}
+
+/** Whether resuming could add nothing: no state is left, or a counterexample has ended the search. */
+function isFinished({ verdict, others, details: { search } }: Checked): boolean {
+  const endsSearch = (v: Verdict): boolean =>
+    "trace" in v && (v.kind !== "violated" || search?.violations === undefined);
+  return (search?.whole === true && search.distinct > 0) || [verdict, ...others].some(endsSearch);
+}
+
+async function searchIn(
+  { problem, disk, checkpoints }: Storage,
+  model: Model,
+  diagnostics: readonly Diagnostic[],
+  options: ExploreOptions,
+  run: Run,
+): Promise<Checked> {
   const { memoryMegabytes = defaultMegabytes() } = options;
   const workers = workersFor(options.workers ?? (dependsOnOrder(problem) ? 1 : undefined), memoryMegabytes);
   const startHelper = startExploreHelper(model, Math.max(tuning.memory.minHeap, memoryMegabytes / workers));
@@ -58,6 +96,10 @@ export async function explore(model: Model, options: ExploreOptions = {}): Promi
         workers: common.profiler === undefined && startHelper !== undefined ? workers : 1,
         secondsAlone: options.workers === undefined ? tuning.secondsAlone : 0,
         startHelper,
+        disk,
+        checkpoints,
+        maxViolations: options.continue === true ? (options.maxErrors ?? tuning.bfs.maxViolations) : undefined,
+        onViolations: (partial) => options.onDraft?.(answer(partial, {}), (run.left() ?? Infinity) * 1000),
         seed: options.seed ?? 1,
         memoryBytes: Math.floor(memoryMegabytes * 2 ** 20),
         ...(onBound === undefined
@@ -68,19 +110,22 @@ export async function explore(model: Model, options: ExploreOptions = {}): Promi
     ),
   );
   const judged = judge(report, refusals);
-  const { search } = report;
-  const whole =
-    search.queue === 0 &&
-    judged.verdicts.every(
-      (v) =>
-        v.kind === "holds" ||
-        (v.kind === "unknown" && v.reason === "incomplete") ||
-        (v.kind === "assumption" && search.distinct > 0),
-    );
   return answer(judged, {
-    search: { ...search, whole },
+    search: { ...report.search, whole: isWhole(report, judged.verdicts) },
     ...(options.graph === true ? { graph: await drawnGraph(problem, judged.verdicts[0]) } : {}),
   });
+}
+
+/** Whether the search has expanded every state. */
+function isWhole({ search, isDone }: ExploreReport, verdicts: readonly Verdict[]): boolean {
+  if (search.queue > 0 || isDone === false) return false;
+  return verdicts.every(
+    (v) =>
+      v.kind === "holds" ||
+      (v.kind === "violated" && v.of !== "liveness") ||
+      (v.kind === "unknown" && v.reason === "incomplete") ||
+      (v.kind === "assumption" && search.distinct > 0),
+  );
 }
 
 /** Its code is loaded only for this. */

@@ -109,6 +109,7 @@ const limits = { timeout: "the time limit was reached", memory: "memory ran out"
 function whyOpen({ kind }: Obligation, { verdict, details }: Evidence): string {
   if (kind === "periodic") return "_PERIODIC is not supported";
   if (details.induction !== undefined && verdict.kind !== "unknown") return "the induction failed";
+  if ((details.search?.violations ?? 0) > 0) return "another check was violated";
   if (verdict.kind !== "holds" && verdict.kind !== "proved" && verdict.kind !== "unknown")
     return "the run stopped at an error";
   if (kind === "postcondition") return "it needs a finished explicit search";

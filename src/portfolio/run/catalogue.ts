@@ -85,6 +85,21 @@ export const runCatalogue = {
       `the engine '${p.engine}' stopped with an internal error: ${p.message}`,
     hint: "the verdict rests on the other engines; please report this with the spec",
   },
+  E780: {
+    severity: "error",
+    text: (p: { folder: string; reason: string }) => `cannot resume from ${p.folder}: ${p.reason}`,
+    hint: "resume with the original model and options, or start a new search with an empty folder",
+  },
+  E781: {
+    severity: "error",
+    text: (p: { reason: string }) => `cannot store states: ${p.reason}`,
+    hint: "each search needs a writable folder of its own",
+  },
+  W780: {
+    severity: "warning",
+    text: (p: { reason: string }) => `no checkpoints are saved: ${p.reason}`,
+    hint: "checkpoints cover safety checking; the liveness graph stays in memory",
+  },
 } as const satisfies Catalogue;
 
 export const runDiagnostic = diagnosticsOf(runCatalogue);

@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { ByteWriter } from "../../../src/engines/bfs/byte-writer.ts";
+import { ByteReader, ByteWriter } from "../../../src/engines/bfs/byte-writer.ts";
 import { FingerprintSet } from "../../../src/engines/bfs/fingerprint-set.ts";
-import { Predecessors } from "../../../src/engines/bfs/predecessors.ts";
+import { Predecessors, writeLink } from "../../../src/engines/bfs/predecessors.ts";
 import { SharedSearch } from "../../../src/search/shared-search.ts";
 import { type Batch, BatchReader, BatchWriter } from "../../../src/engines/bfs/state-batches.ts";
 import { StateCodec } from "../../../src/engines/bfs/state-codec.ts";
@@ -95,12 +95,12 @@ test("large states get a page of their own", () => {
 });
 
 test.each([false, true])("a set of fingerprints keeps what it has when it grows (numbers: %s)", (isNumbered) => {
-  const set = new FingerprintSet(isNumbered, new SharedArrayBuffer((isNumbered ? 12 : 8) * 64));
-  const prints = Array.from({ length: 1_000 }, (_, i) => [Math.imul(i, 0x9e3779b1) | 0, i % 3 === 0 ? 0 : i]);
+  const set = new FingerprintSet(isNumbered);
+  const prints = Array.from({ length: 6_000 }, (_, i) => [Math.imul(i, 0x9e3779b1) | 0, i % 3 === 0 ? 0 : i]);
   prints.forEach(([low, high], i) => {
     expect(set.has(low, high)).toBe(false);
     expect([set.insert(low, high, i), set.insert(low, high, 5_000)]).toEqual([i, isNumbered ? i : -1]);
-    if (i + 1 >= set.capacity) expect(set.grow()).toBe(true);
+    if (set.isFull) expect(set.grow()).toBe(true);
   });
   expect(prints.every(([low, high]) => set.has(low, high))).toBe(true);
   expect(prints.map(([low, high]) => set.insert(low, high, 5_000))).toEqual(
@@ -117,9 +117,32 @@ test("fingerprints that differ in one word only are different", () => {
 
 test("links lead back to the first state", () => {
   const links = new Predecessors();
-  for (let i = 0; i < 100_000; i++) links.add(i - 1, i * 7);
+  const writer = new ByteWriter();
+  for (let i = 0; i < 100_000; i++) writeLink(writer, i * 7, 1, Math.max(-1, i - 40_000));
+  links.append(writer.take());
   expect(links.size).toBe(100_000);
-  expect([links.parent(0), links.parent(99_999), links.word(77_777)]).toEqual([-1, 99_998, 544_439]);
+  expect(links.pathTo(99_999)).toEqual([19_999 * 7, 59_999 * 7, 99_999 * 7]);
+});
+
+test("positions and counts go beyond 32 bits", () => {
+  const positions = [2 ** 31, 2 ** 32 + 5, 2 ** 48 - 1];
+  const writer = new ByteWriter();
+  for (const position of positions) writer.position(position);
+  const reader = new ByteReader(writer.take(), 0);
+  expect(positions.map(() => reader.position())).toEqual(positions);
+  const shared = new SharedSearch(2);
+  shared.restore(2 ** 40, 2 ** 33, 0);
+  shared.countDistinct(1);
+  expect(shared.distinct).toBe(2 ** 33 + 1);
+});
+
+test.each([false, true])("a large set adds shards instead of lengthening an array (numbers: %s)", (isNumbered) => {
+  const set = new FingerprintSet(isNumbered);
+  const insert = (i: number, number: number): number => set.insert(i + 1, Math.imul(i, 0x9e3779b1), number);
+  const numbers = Array.from({ length: 2_000 }, (_, i) => insert(i, i));
+  while (set.memory.shards.length < 4) set.grow();
+  expect(set.memory.slots).toBe(2 ** 18);
+  expect(numbers.map((i) => insert(i, -2))).toEqual(numbers.map((i) => (isNumbered ? i : -1)));
 });
 
 test("counts of all threads are seen by all threads", () => {
@@ -128,9 +151,9 @@ test("counts of all threads are seen by all threads", () => {
   first.countGenerated(0);
   second.countGenerated(1);
   second.countExpanded(1);
-  expect([first.countDistinct(), second.countDistinct(), first.distinct, first.generated, second.expanded]).toEqual([
-    1, 2, 2, 2, 1,
-  ]);
+  first.countDistinct(0);
+  second.countDistinct(1);
+  expect([first.distinct, first.generated, second.expanded]).toEqual([2, 2, 1]);
   first.beginLevel(0);
   expect([first.claim(), second.claim(), first.claim()]).toEqual([0, 1, 2]);
   let ran = false;

@@ -24,6 +24,9 @@ export function stateReport(
   }
   if (options.whole && distinct > 0)
     lines.push(`Probability that two different states had one fingerprint: ${collision(generated, distinct)}.`);
+  const { violations = 0, checkpoint } = search;
+  if (violations > 0) lines.push(`${violations} ${violations === 1 ? "violation" : "violations"} found.`);
+  if (checkpoint !== undefined) lines.push(`The search can resume from the checkpoint in ${checkpoint}.`);
   return options.coverage ? [...lines, ...coverageLines(search, options.sources)] : lines;
 }
 

@@ -1,0 +1,140 @@
+import type { Diagnostic } from "../../../core/diagnostic/diagnostic.ts";
+import { printValue } from "../../../core/value/print.ts";
+import type { Value } from "../../../core/value/value.ts";
+import type { Registers } from "../../../eval/explicit/index.ts";
+import type { Aspect } from "../../../search/aspect.ts";
+import type { Counts } from "../../../search/counters.ts";
+import type { SearchTools } from "../../../search/search-tools.ts";
+import { sharedBuffer } from "../../../search/shared-buffer.ts";
+import { ByteReader, ByteWriter } from "../byte-writer.ts";
+import { visitFingerprints } from "../predecessors.ts";
+import { BatchReader, BatchWriter, type QueuedBatch } from "../state-batches.ts";
+import { StateCodec } from "../state-codec.ts";
+import { batchesIn } from "../state-queue.ts";
+import type { StateStore } from "../state-store.ts";
+import type { Violation } from "../violations.ts";
+import type { Disk, StoredFile } from "./disk.ts";
+
+/** Covers the manifest, the encoding of links, batches and values, and the fingerprint functions. */
+export const checkpointFormat = 1;
+
+/** A search between two rounds, as plain data. It depends on neither the memory budget nor the number of threads. */
+export interface Checkpoint {
+  readonly aspect: Aspect;
+  /** From an initial state to the states of the current level. */
+  readonly steps: number;
+  readonly diameter: number;
+  readonly queue: number;
+  readonly counts: Counts;
+  readonly isShared: boolean;
+  readonly violations: readonly Violation[];
+  readonly warnings: readonly Diagnostic[];
+  readonly files: CheckpointFiles;
+}
+
+export interface CheckpointFiles {
+  readonly links: readonly StoredFile[];
+  readonly current: readonly StoredFile[];
+  readonly next: readonly StoredFile[];
+  /** The dictionaries that queued states refer to, and the registers of TLCSet. */
+  readonly values: StoredFile;
+}
+
+/** The checkpoints of one model. */
+export interface Checkpoints {
+  readonly disk: Disk;
+  /** The checkpoint to resume from. */
+  readonly saved: Checkpoint | null;
+  /** The digest of each data file that any thread has read. */
+  readonly dataFiles: Map<string, string>;
+  isDue(): boolean;
+  save(checkpoint: Checkpoint): void;
+  /** Reports that the search has been restored. */
+  resumed(checkpoint: Checkpoint): void;
+}
+
+/** Writes the parts of the store that are not on disk yet. The fingerprint set is left out: the links contain it. */
+export function saveStore(store: StateStore, registers: Registers, disk: Disk): CheckpointFiles {
+  store.flush(disk);
+  const values = disk.write("values", encodeValues(store.codec, registers));
+  return { links: store.predecessors.files, current: store.current.files, next: store.next.files, values };
+}
+
+/** Fills an empty store, and the registers. Yields after each file, so that the caller can check its limits. */
+export function* restoreStore(
+  store: StateStore,
+  files: CheckpointFiles,
+  tools: SearchTools,
+  disk: Disk,
+): Generator<void> {
+  for (const file of files.links) {
+    visitFingerprints(disk.read(file), (low, high) => {
+      store.set.insert(low, high, 0);
+      if (store.set.isFull) store.makeRoom(true);
+    });
+    store.predecessors.appendFile(file);
+    yield;
+  }
+  const old = decodeValues(disk.read(files.values), tools.evaluator.registers);
+  const writer = new BatchWriter(store.codec);
+  const state: Value[] = tools.problem.program.variables.map(() => false);
+  for (const level of ["current", "next"] as const) {
+    for (const file of files[level]) {
+      for (const batch of batchesIn(disk.read(file)))
+        for (const recoded of recode(batch, old, writer, state)) store[level].push(recoded);
+      store.trim();
+      yield;
+    }
+  }
+}
+
+/** References to dictionaries depend on the threads of a run, so the queue is encoded again. */
+function recode(batch: QueuedBatch, old: StateCodec, writer: BatchWriter, state: Value[]): readonly QueuedBatch[] {
+  const reader = new BatchReader();
+  for (reader.open(batch); reader.left > 0; writer.add(0, state)) {
+    reader.next();
+    old.readState(reader.bytes, reader.at, state);
+  }
+  let end = batch.first;
+  return writer.take().map(({ bytes, count }) => {
+    end += count;
+    return { first: end - count, count, bytes };
+  });
+}
+
+function* encodeValues(codec: StateCodec, registers: Registers): Generator<Uint8Array> {
+  const writer = new ByteWriter();
+  // first, since it may extend the dictionary
+  for (const { key, value } of registers.values()) codec.writeState([key, value], writer);
+  writer.block(writer.take());
+  const logs = codec.logs();
+  writer.count(logs.length);
+  for (const buffers of logs.flatMap(({ pages, index }) => [pages, index])) {
+    writer.count(buffers.length);
+    for (const bytes of buffers.map((buffer) => new Uint8Array(buffer))) {
+      writer.count(bytes.length);
+      writer.block(bytes.subarray(0, bytes.findLastIndex((byte) => byte !== 0) + 1));
+      yield writer.take();
+    }
+  }
+  yield writer.take();
+}
+
+/** Sets the registers; returns a codec that reads the states of the run that wrote the file. */
+function decodeValues(file: Uint8Array, registers: Registers): StateCodec {
+  const reader = new ByteReader(file, 0);
+  const encoded = reader.block();
+  const threads = reader.count();
+  const buffers = (): readonly SharedArrayBuffer[] =>
+    Array.from({ length: reader.count() }, () => {
+      const buffer = sharedBuffer(reader.count());
+      new Uint8Array(buffer).set(reader.block());
+      return buffer;
+    });
+  const codec = new StateCodec(-1, threads);
+  for (let thread = 0; thread < threads; thread++) codec.learn(thread, { pages: buffers(), index: buffers() });
+  const pair: Value[] = [false, false];
+  for (let at = 0; at < encoded.length; registers.set(printValue(pair[0]), { key: pair[0], value: pair[1] }))
+    at = codec.readState(encoded, at, pair);
+  return codec;
+}

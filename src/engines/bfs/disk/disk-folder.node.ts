@@ -1,0 +1,163 @@
+import fs from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { formatCount } from "../../../base/format-count.ts";
+import { noteLeftover } from "../../../base/leftover.ts";
+import { tuning } from "../../../runtime/index.ts";
+import { type Disk, DiskFailure, type FileKind, type StoredFile } from "./disk.ts";
+import { accessing, digestOf, newHash, openReader, systemCode, withFile } from "./file-access.node.ts";
+
+/** The file that describes a checkpoint and lists its other files. */
+export const manifestName = "talus-checkpoint.json";
+
+/** No file with another name is ever removed from a checkpoint folder. */
+export const dataFileName = /^talus-[0-9a-f]{8}-\d+\.(queue|states|values|fingerprints|manifest)$/;
+
+/** A checkpoint folder, or the parent of a temporary folder that is created by the first write. */
+export type Location = { readonly folder: string } | { readonly parent: string | undefined };
+
+/** A `Disk` in the file system. Invariant: all files that the manifest lists exist and are synced. */
+export class DiskFolder implements Disk {
+  peakBytes = 0;
+  readonly open = openReader;
+  readonly #location: Location;
+  #path: string | undefined;
+  #maxBytes: number | undefined;
+  #bytes = 0;
+  readonly #sizes = new Map<string, number>();
+  /** The files of the last checkpoint. */
+  #pinned: ReadonlySet<string> = new Set();
+  #prefix: string | undefined;
+  #written = 0;
+
+  constructor(location: Location, maxBytes: number | undefined) {
+    this.#location = location;
+    this.#maxBytes = maxBytes;
+  }
+
+  describe(): string {
+    return `${this.#folder} (limit: ${megabytes(this.#limit)})`;
+  }
+
+  pathOf({ name }: StoredFile): string {
+    return join(this.#folder, name);
+  }
+
+  write(kind: FileKind | "manifest", parts: Iterable<Uint8Array>): StoredFile {
+    this.#prefix ??= `talus-${crypto.randomUUID().slice(0, 8)}`;
+    const name = `${this.#prefix}-${this.#written++}.${kind}`;
+    const hash = kind === "fingerprints" ? null : newHash();
+    const writeParts = (descriptor: number): void => {
+      this.#count(name, 0);
+      for (const part of parts) {
+        if (this.#bytes + part.length > this.#limit)
+          throw new DiskFailure(`the disk limit of ${megabytes(this.#limit)} was reached in ${this.#folder}`);
+        for (let done = 0; done < part.length; ) done += fs.writeSync(descriptor, part, done);
+        hash?.update(part);
+        this.#count(name, part.length);
+      }
+    };
+    accessing(this.#folder, () => withFile(join(this.#folder, name), "wx", writeParts));
+    return { name, bytes: this.#sizes.get(name) ?? 0, digest: hash?.digest("hex") ?? "" };
+  }
+
+  read(file: StoredFile): Uint8Array {
+    const path = this.pathOf(file);
+    const bytes = accessing(path, () => fs.readFileSync(path));
+    if (digestOf(bytes) !== file.digest) throw new DiskFailure(`${path} is damaged`);
+    return new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length);
+  }
+
+  remove({ name }: Pick<StoredFile, "name">): void {
+    if (this.#pinned.has(name)) return;
+    accessing(this.#folder, () => fs.rmSync(join(this.#folder, name), { force: true }));
+    this.#bytes -= this.#sizes.get(name) ?? 0;
+    this.#sizes.delete(name);
+  }
+
+  /** Takes over the files of a checkpoint, and removes all others that a killed run has left. */
+  adopt(files: readonly StoredFile[]): void {
+    this.#pinned = new Set(files.map(({ name }) => name));
+    for (const { name, bytes } of files) this.#count(name, bytes);
+    for (const name of fs.readdirSync(this.#folder)) if (dataFileName.test(name)) this.remove({ name });
+  }
+
+  /** Replaces the checkpoint atomically: a crash at any point leaves the old one or the new one. */
+  commit(manifest: string, files: readonly StoredFile[]): void {
+    const [folder, old] = [this.#folder, this.#pinned];
+    const draft = this.write("manifest", [new TextEncoder().encode(manifest)]);
+    accessing(folder, () => {
+      for (const file of [...files, draft]) if (!old.has(file.name)) withFile(this.pathOf(file), "r+", fs.fsyncSync);
+      syncFolder(folder);
+      fs.renameSync(this.pathOf(draft), join(folder, manifestName));
+      this.#pinned = new Set(files.map(({ name }) => name));
+      syncFolder(folder);
+    });
+    for (const name of [...old, draft.name]) this.remove({ name });
+  }
+
+  get hasCheckpoint(): boolean {
+    return this.#pinned.size > 0;
+  }
+
+  clear(): void {
+    this.#pinned = new Set();
+    if ("folder" in this.#location) this.remove({ name: manifestName });
+    for (const name of this.#sizes.keys()) this.remove({ name });
+  }
+
+  /** Removes everything but the checkpoint. */
+  close(): void {
+    for (const name of this.#sizes.keys()) this.remove({ name });
+    const path = this.#path;
+    if (path === undefined) return;
+    accessing(path, () => fs.rmSync(path, { recursive: true, force: true }));
+    noteLeftover({ kind: "directory", path }, false);
+  }
+
+  get #folder(): string {
+    if ("folder" in this.#location) return this.#location.folder;
+    this.#path ??= temporaryFolder(this.#location.parent ?? defaultParent());
+    return this.#path;
+  }
+
+  get #limit(): number {
+    if (this.#maxBytes !== undefined) return this.#maxBytes;
+    const { bavail, bsize } = accessing(this.#folder, () => fs.statfsSync(this.#folder));
+    this.#maxBytes = (this.#bytes + bavail * bsize) * tuning.disk.defaultShare;
+    return this.#maxBytes;
+  }
+
+  #count(name: string, bytes: number): void {
+    this.#sizes.set(name, (this.#sizes.get(name) ?? 0) + bytes);
+    this.#bytes += bytes;
+    this.peakBytes = Math.max(this.peakBytes, this.#bytes);
+  }
+}
+
+const megabytes = (bytes: number): string => `${formatCount(Math.round(bytes / 2 ** 20))} MB`;
+
+function temporaryFolder(parent: string): string {
+  const path = accessing(parent, () => {
+    fs.mkdirSync(parent, { recursive: true });
+    return fs.mkdtempSync(join(parent, "talus-states-"));
+  });
+  noteLeftover({ kind: "directory", path }, true);
+  return path;
+}
+
+/** Many Linux systems keep /tmp in memory, where spilling would gain nothing. */
+function defaultParent(): string {
+  const tmpfs = 0x01021994;
+  const isInMemory = tmpdir() === "/tmp" && accessing("/tmp", () => fs.statfsSync("/tmp")).type === tmpfs;
+  return isInMemory && fs.existsSync("/var/tmp") ? "/var/tmp" : tmpdir();
+}
+
+function syncFolder(folder: string): void {
+  try {
+    withFile(folder, "r", fs.fsyncSync);
+  } catch (error) {
+    // Windows and some network file systems cannot sync a folder
+    if (!["EPERM", "EISDIR", "EINVAL", "ENOTSUP"].includes(systemCode(error) ?? "")) throw error;
+  }
+}

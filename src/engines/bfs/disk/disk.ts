@@ -1,0 +1,48 @@
+import { LimitReached } from "../../../eval/verdict/limits.ts";
+import type { Verdict } from "../../../eval/verdict/verdict.ts";
+
+export type FileKind = "queue" | "states" | "values" | "fingerprints";
+
+/** A file is written once and never changed. */
+export interface StoredFile {
+  readonly name: string;
+  readonly bytes: number;
+  /** Empty for fingerprints, which no checkpoint contains. */
+  readonly digest: string;
+}
+
+/** Random access to a file, for one thread. */
+export interface FileReader {
+  read(into: Uint8Array | Uint32Array, bytes: number, position: number): void;
+  close(): void;
+}
+
+/** The folder that a search spills to. All methods throw `DiskFailure`. */
+export interface Disk {
+  /** The most bytes that it has held at one time. */
+  readonly peakBytes: number;
+  /** Names the folder and its limit. */
+  describe(): string;
+  /** Each part is written before the next is requested, so the parts may share memory. */
+  write(kind: FileKind, parts: Iterable<Uint8Array>): StoredFile;
+  /** Returns the whole file, after checking its digest. */
+  read(file: StoredFile): Uint8Array;
+  pathOf(file: StoredFile): string;
+  readonly open: (path: string) => FileReader;
+  /** A file of the last checkpoint stays until the next one is complete. */
+  remove(file: StoredFile): void;
+  /** Removes all files, and the checkpoint. */
+  clear(): void;
+}
+
+/** The disk is full, its limit is reached, or a file cannot be read. */
+export class DiskFailure extends LimitReached {
+  constructor(message: string) {
+    super("memory");
+    this.message = message;
+  }
+
+  override verdict(depth: number): Extract<Verdict, { kind: "unknown" }> {
+    return { kind: "unknown", depth, reason: "incomplete", detail: this.message };
+  }
+}

@@ -1,0 +1,53 @@
+import fs from "node:fs";
+import type { Hash } from "node:crypto";
+import { DiskFailure, type FileReader } from "./disk.ts";
+
+/** Returns the code of an error of the operating system, such as ENOSPC; null for any other error. */
+export function systemCode(error: unknown): string | null {
+  return error instanceof Error && "syscall" in error && "code" in error ? String(error.code) : null;
+}
+
+/** Runs `access`, and turns an error of the operating system into a `DiskFailure`. */
+export function accessing<T>(path: string, access: () => T): T {
+  try {
+    return access();
+  } catch (error) {
+    const code = systemCode(error);
+    if (code === null || !(error instanceof Error)) throw error;
+    const isFull = code === "ENOSPC" || code === "EDQUOT";
+    throw new DiskFailure(
+      isFull ? `the disk of ${path} is full` : `cannot use ${path}: ${error.message.split(",")[0]}`,
+    );
+  }
+}
+
+/** Opens a file for the duration of `use`. New files are private, since states may hold secrets. */
+export function withFile(path: string, flags: string, use: (descriptor: number) => void): void {
+  const descriptor = fs.openSync(path, flags, 0o600);
+  try {
+    use(descriptor);
+  } finally {
+    fs.closeSync(descriptor);
+  }
+}
+
+/** Opens a file for random access. Reading beyond its end is a `DiskFailure`. */
+export function openReader(path: string): FileReader {
+  const descriptor = accessing(path, () => fs.openSync(path, "r"));
+  return {
+    read(into, bytes, position) {
+      for (let done = 0; done < bytes; ) {
+        const count = accessing(path, () => fs.readSync(descriptor, into, done, bytes - done, position + done));
+        if (count === 0) throw new DiskFailure(`${path} is damaged`);
+        done += count;
+      }
+    },
+    close: () => fs.closeSync(descriptor),
+  };
+}
+
+/** Loads node:crypto on first use: most searches never write a file. */
+export const newHash = (): Hash => process.getBuiltinModule("node:crypto").createHash("sha256");
+
+/** Returns the SHA-256 digest, in hexadecimal. */
+export const digestOf = (data: string | Uint8Array): string => newHash().update(data).digest("hex");

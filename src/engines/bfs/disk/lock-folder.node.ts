@@ -1,0 +1,30 @@
+import fs from "node:fs";
+import { hostname } from "node:os";
+import { join } from "node:path";
+import { DiskFailure } from "./disk.ts";
+import { systemCode } from "./file-access.node.ts";
+
+/** Marks a folder as used by this process, and returns a function that releases it. Throws `DiskFailure` if a live
+ *  process of this machine uses it. The lock of another machine is taken over, since a rescheduled job must resume; files
+ *  have unique names and never change, so two runs can make each other fail, but not answer wrongly. */
+export function lockFolder(folder: string): () => void {
+  const path = join(folder, "talus-checkpoint.lock");
+  const owner = fs.existsSync(path) ? fs.readFileSync(path, "utf8") : "";
+  const pid = Number.parseInt(owner, 10);
+  if (pid > 0 && owner === identityOf(pid)) throw new DiskFailure(`process ${pid} is using ${folder}`);
+  fs.writeFileSync(path, identityOf(process.pid) ?? "");
+  return () => fs.rmSync(path, { force: true });
+}
+
+/** Null for a process that has ended. Linux also gives the start time, which tells a reused number from its last owner. */
+function identityOf(pid: number): string | null {
+  try {
+    process.kill(pid, 0);
+    const status = process.platform === "linux" ? fs.readFileSync(`/proc/${pid}/stat`, "utf8") : "";
+    const { 0: state, 19: startTime = "" } = status.replace(/^.*\) /s, "").split(" ");
+    return state === "Z" ? null : `${pid} ${hostname()} ${startTime}`;
+  } catch (error) {
+    if (systemCode(error) === null && !(error instanceof TypeError)) throw error;
+    return null;
+  }
+}

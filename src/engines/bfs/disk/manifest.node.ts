@@ -1,0 +1,61 @@
+import fs from "node:fs";
+import { join } from "node:path";
+import type { Model } from "../../../frontend/model/index.ts";
+import { type Checkpoint, checkpointFormat } from "./checkpoint.ts";
+import { dataFileName, manifestName } from "./disk-folder.node.ts";
+import type { StoredFile } from "./disk.ts";
+import { digestOf } from "./file-access.node.ts";
+import type { ModelIdentity } from "./model-identity.node.ts";
+
+export interface Manifest {
+  readonly model: ModelIdentity;
+  readonly search: Checkpoint;
+}
+
+/** The message is the reason. */
+export class CannotResume extends Error {}
+
+/** Returns all files of a checkpoint but its manifest. */
+export function filesOf({ files }: Checkpoint): readonly StoredFile[] {
+  return [...files.links, ...files.current, ...files.next, files.values];
+}
+
+/** Returns the JSON of a manifest. Its spans name modules in place of paths, so the spec may move. */
+export function manifestText(manifest: Manifest, model: Model): string {
+  const content = JSON.stringify(manifest, renamingFiles(portableNames(model)));
+  return `{"format":${checkpointFormat},"digest":"${digestOf(content)}","content":${content}}\n`;
+}
+
+/** Returns null if the folder has no manifest; throws `CannotResume` for one that is damaged or of another format. */
+export function readManifest(folder: string, model: Model): Manifest | null {
+  const path = join(folder, manifestName);
+  if (!fs.existsSync(path)) return null;
+  const { format, digest, content = null } = parseOrEmpty(new TextDecoder().decode(fs.readFileSync(path)));
+  if (typeof format === "number" && format !== checkpointFormat)
+    throw new CannotResume(`the checkpoint has format ${format}, and this version reads format ${checkpointFormat}`);
+  const text = JSON.stringify(content);
+  const manifest: Manifest = JSON.parse(text, renamingFiles(portableNames(model).map(([file, name]) => [name, file])));
+  if (digestOf(text) !== digest || !filesOf(manifest.search).every(({ name }) => dataFileName.test(name)))
+    throw new CannotResume(`${manifestName} is damaged or was edited`);
+  return manifest;
+}
+
+function parseOrEmpty(text: string): Readonly<Record<string, unknown>> {
+  try {
+    return { ...JSON.parse(text) };
+  } catch {
+    return {};
+  }
+}
+
+type Renaming = readonly (readonly [from: string, to: string])[];
+
+function portableNames({ modules, files: { config } }: Model): Renaming {
+  const names: Renaming = modules.map(({ file, name }) => [file, `module ${name}`]);
+  return config === null ? names : [[config, "configuration"], ...names];
+}
+
+function renamingFiles(renaming: Renaming): (key: string, value: unknown) => unknown {
+  const names = new Map<unknown, string>(renaming);
+  return (key, value) => (key === "file" ? (names.get(value) ?? value) : value);
+}

@@ -1,0 +1,116 @@
+import type { Argument, Problem, Program } from "../../../core/ir/ir.ts";
+import { evaluatedParts, reachable } from "../../../core/ir/reachable.ts";
+import { modelValue, modelValueOrder } from "../../../core/value/construct.ts";
+import type { Model } from "../../../frontend/model/index.ts";
+import { searchedExpressions } from "../../../search/aspect.ts";
+import { digestOf } from "./file-access.node.ts";
+import type { StorageRequest } from "./storage.ts";
+
+type Digests = readonly (readonly [name: string, digest: string])[];
+
+/** Everything that the states of a checkpoint depend on. Resuming is sound only if none of it has changed. */
+export interface ModelIdentity {
+  /** Modules, configuration, options and environment variables, named as in a message. */
+  readonly inputs: Digests;
+  readonly dataFiles: Digests;
+  /** In ascending order. Sets are stored and hashed in this order, and CHOOSE follows it. */
+  readonly modelValues: readonly string[];
+}
+
+const digestOfData = (data: unknown): string => digestOf(JSON.stringify(data ?? null));
+
+/** Returns the identity of a search that has read `dataFiles`. */
+export function identify(
+  model: Model,
+  problem: Problem,
+  request: StorageRequest,
+  dataFiles: ReadonlyMap<string, string>,
+): ModelIdentity {
+  const parts = expressionsOf(problem, evaluatedParts);
+  // PlusCal's defaultInitValue is a literal that the configuration need not name
+  const literals = parts.flatMap((e) =>
+    e.kind === "literal" && typeof e.value === "object" && e.value.kind === "model" ? [e.value.name] : [],
+  );
+  const named = new Set([...problem.program.modelValues, ...literals]);
+  const makesMore = parts.some((e) => calls(e, "TLCModelValue"));
+  const modelValues = modelValueOrder().filter((name) => makesMore || named.has(name));
+  return { inputs: inputsOf(model, problem, request), dataFiles: [...dataFiles], modelValues };
+}
+
+/** Returns the names of all that differs from `saved`. Creates its model values, so that they get the same order. */
+export function changesSince(
+  saved: ModelIdentity,
+  model: Model,
+  problem: Problem,
+  request: StorageRequest,
+): readonly string[] {
+  const [before, now] = [new Map(saved.inputs), new Map(inputsOf(model, problem, request))];
+  const inputs = [...new Set([...now.keys(), ...before.keys()])].filter((name) => before.get(name) !== now.get(name));
+  if (inputs.length > 0) return inputs;
+  const files = saved.dataFiles.filter(([path, digest]) => digestOfData(problem.program.outside.read(path)) !== digest);
+  const names = new Set(saved.modelValues.map((name) => modelValue(name).name));
+  const order = modelValueOrder().filter((name) => names.has(name));
+  const isSameOrder = order.every((name, i) => name === saved.modelValues[i]);
+  return [...files.map(([path]) => `file ${path}`), ...(isSameOrder ? [] : ["the order of the model values"])];
+}
+
+/** Returns the same problem, which adds the digest of each data file that it reads to `digests`. */
+export function recordingDataFiles(problem: Problem, digests: Map<string, string>): Problem {
+  const { outside } = problem.program;
+  const read = (path: string): string | null => {
+    const text = outside.read(path);
+    if (!digests.has(path)) digests.set(path, digestOfData(text));
+    return text;
+  };
+  return { ...problem, program: { ...problem.program, outside: { ...outside, read } } };
+}
+
+function inputsOf({ modules, sources, files, request }: Model, problem: Problem, options: StorageRequest): Digests {
+  const { spec: _spec, config: _config, libraries: _libraries, ...overrides } = request;
+  const settings = { ...overrides, seed: options.seed, continue: options.continue || undefined };
+  const { environment } = problem.program.outside;
+  const inputs: readonly (readonly [string, unknown])[] = [
+    ["the root module", problem.program.name],
+    ...modules
+      .filter(({ file }) => !file.startsWith("<"))
+      .map(({ name, file }) => [`module ${name}`, sources.get(file)] as const),
+    ["the configuration", files.config === null ? undefined : sources.get(files.config)],
+    ...Object.entries(settings).map(([name, value]) => [`the option '${name}'`, value] as const),
+    ...environmentNames(problem).map((name) => [`environment variable ${name}`, environment.get(name)] as const),
+  ];
+  return inputs.filter(([, data]) => data !== undefined).map(([name, data]) => [name, digestOfData(data)]);
+}
+
+/** Returns the variables that the spec may read: all of them, unless every use of IOEnv names one by a literal. */
+function environmentNames(problem: Problem): readonly string[] {
+  const { program } = problem;
+  const parts = expressionsOf(problem, (e) => (variableReadBy(e, program) === null ? evaluatedParts(e, program) : []));
+  return parts.some((e) => calls(e, "IOEnv"))
+    ? [...program.outside.environment.keys()]
+    : parts.flatMap((e) => variableReadBy(e, program) ?? []);
+}
+
+/** Matches `IOEnv.NAME` and `"NAME" \in DOMAIN IOEnv`. */
+function variableReadBy(e: Argument, program: Program): string | null {
+  const nameIn = (record: Argument, key: Argument): string | null => {
+    const isEnvironment = record.kind === "apply" && calls(program.definitions[record.definition].body, "IOEnv");
+    return isEnvironment && key.kind === "literal" && typeof key.value === "string" ? key.value : null;
+  };
+  if (e.kind === "select") return nameIn(e.function, e.argument);
+  if (e.kind !== "builtin" || e.operator !== "\\in") return null;
+  const [key, set] = e.arguments;
+  return set.kind === "builtin" && set.operator === "DOMAIN" ? nameIn(set.arguments[0], key) : null;
+}
+
+function calls(e: Argument, name: string): boolean {
+  if (e.kind !== "builtin" || e.operator !== "OutsideValue") return false;
+  return e.arguments[0].kind !== "literal" || e.arguments[0].value === name;
+}
+
+function expressionsOf(problem: Problem, partsOf: typeof evaluatedParts): readonly Argument[] {
+  const { program, symmetry } = problem;
+  const others = [...program.assumptions, ...(symmetry === null ? [] : [symmetry])].map(({ expr }) => expr);
+  return [...searchedExpressions(problem), ...others].flatMap((root) => [
+    ...reachable(root, (e) => partsOf(e, program)),
+  ]);
+}

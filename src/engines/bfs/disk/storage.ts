@@ -1,0 +1,48 @@
+import type { Diagnostic } from "../../../core/diagnostic/diagnostic.ts";
+import type { Problem } from "../../../core/ir/ir.ts";
+import type { Checkpoints } from "./checkpoint.ts";
+import type { Disk } from "./disk.ts";
+
+/** Spilling and checkpoints. Neither applies to the liveness graph, or in a browser. */
+export interface StorageOptions {
+  /** Limit of the disk space for spilled states and checkpoints; 0: never spill. Default: half of the free space. */
+  readonly diskMegabytes?: number;
+  /** Parent of the temporary folder for spilled states. Default: the system's. Unused with `checkpointFolder`. */
+  readonly spillFolder?: string;
+  /** Save the search here periodically, and when the signal, the time limit or `depth` ends it. Spilled states go here
+   *  too. A search that finishes removes its files. */
+  readonly checkpointFolder?: string;
+  /** Between two checkpoints. Default 600. */
+  readonly checkpointSeconds?: number;
+  /** True: a checkpoint must exist. False: discard it. Default: resume if there is one. */
+  readonly resume?: boolean;
+  /** Called after a checkpoint is saved or restored. Default: a sentence for `onNote`. */
+  readonly onCheckpoint?: (event: CheckpointEvent) => void;
+}
+
+export interface CheckpointEvent {
+  readonly kind: "saved" | "resumed";
+  readonly folder: string;
+  readonly distinct: number;
+  readonly queue: number;
+}
+
+/** The options of a search that its storage needs. */
+export interface StorageRequest extends StorageOptions {
+  readonly seed: number;
+  readonly depth?: number;
+  readonly continue?: boolean;
+  readonly onNote?: (text: string) => void;
+}
+
+/** The files of one search. */
+export interface Storage {
+  /** The problem to search: with checkpoints, it records the data files that it reads. */
+  readonly problem: Problem;
+  readonly disk?: Disk;
+  readonly checkpoints?: Checkpoints;
+  /** An error refuses the search. */
+  readonly diagnostics: readonly Diagnostic[];
+  /** Removes the files, except for the checkpoint of an unfinished search; returns whether one is left. */
+  readonly close?: (isFinished: boolean) => boolean;
+}

@@ -1,0 +1,218 @@
+import { LimitReached } from "../../eval/verdict/limits.ts";
+import { muteWork, tuning, workwatch } from "../../runtime/index.ts";
+import { nextTurn } from "../../runtime/next-turn.ts";
+import type { Finding } from "../../search/finding.ts";
+import type { SearchTools } from "../../search/search-tools.ts";
+import type { SharedSearch } from "../../search/shared-search.ts";
+import type { BreadthFirstSettings } from "./breadth-first-search.ts";
+import { DiskFailure } from "./disk/disk.ts";
+import { Explorer } from "./explorer.ts";
+import { FlatRate } from "./flat-rate.ts";
+import { Helpers } from "./helpers.ts";
+import type { QueuedBatch } from "./state-batches.ts";
+import type { Edges } from "./state-graph.ts";
+import type { StateStore } from "./state-store.ts";
+import type { Violation } from "./violations.ts";
+
+/** A level with fewer states is not worth telling other threads. */
+const worthSharing = 1_000;
+
+/** Calls from the threads to their search. */
+export interface SearchHooks {
+  /** Returns the memory of the whole search. */
+  readonly bytes: () => number;
+  readonly progress: () => void;
+  readonly note: (text: string) => void;
+  /** Called between two states of the coordinator. */
+  readonly violations: (found: readonly Violation[]) => void;
+}
+
+/** The threads of a search. They expand the queue in rounds; between two rounds the helpers are idle, and the store holds
+ *  all states, so it can be saved. */
+export class SearchThreads {
+  readonly explorer: Explorer;
+  readonly helpers: Helpers;
+  /** Replaces counting from the start of the helpers on. */
+  rate: FlatRate | null = null;
+  /** A limit that ended the last round between states. One that leaves a state half expanded is thrown instead. */
+  limit: LimitReached | null = null;
+  readonly #shared: SharedSearch;
+  readonly #store: StateStore;
+  readonly #settings: BreadthFirstSettings;
+  readonly #hooks: SearchHooks;
+  readonly #worked = workwatch();
+  #failure: unknown = null;
+  #initialStates = 0;
+  #lateLooks = 0;
+  #attemptsAtRoom = 0;
+  #unmute = (): void => {};
+
+  constructor(tools: SearchTools, store: StateStore, settings: BreadthFirstSettings, hooks: SearchHooks) {
+    this.#shared = tools.facts.shared;
+    this.#store = store;
+    this.#settings = settings;
+    this.#hooks = hooks;
+    this.explorer = new Explorer({
+      tools,
+      set: store.set,
+      codec: store.codec,
+      thread: 0,
+      room: () => {
+        while (!this.#tryToMakeRoom() && ++this.#attemptsAtRoom > tuning.bfs.maxOverfill);
+        if (this.#failure !== null) throw this.#failure;
+      },
+      look: () => this.#look(),
+      pathTo: (position) => store.pathTo(position),
+      maxViolations: settings.maxViolations,
+      onState: settings.onState,
+      onLeftOut: settings.onLeftOut,
+    });
+    this.helpers = new Helpers(settings.workers, {
+      full: () => void this.#makeRoom(),
+      note: hooks.note,
+      news: (thread, news) => store.codec.learn(thread, news),
+    });
+  }
+
+  /** Queues the initial states. */
+  start(): Finding | null {
+    try {
+      return this.explorer.start();
+    } finally {
+      this.#collectOwn();
+      this.#initialStates = this.#store.queued;
+    }
+  }
+
+  /** Expands states from the front of the queue, which are `steps` from an initial state; returns the errors that end
+   *  the search. For a graph, appends the edges of each batch to `edges`. */
+  async expandRound(steps: number, edges: Edges[]): Promise<readonly Finding[]> {
+    const [shared, store, helpers] = [this.#shared, this.#store, this.helpers];
+    const isLarge = store.current.size >= worthSharing;
+    helpers.learn(0, store.codec.news());
+    if (isLarge) this.#startHelpers();
+    helpers.throwIfCrashed();
+    const batches = store.takeRound();
+    const isShared = isLarge && helpers.ready > 0;
+    shared.beginLevel(isShared ? helpers.ready : 0);
+    const fail = (error: unknown): readonly never[] => this.#fail(error);
+    const others = isShared ? helpers.expand(steps, batches).catch(fail) : [];
+    const firstEdges = edges.length;
+    const findings = [...(await this.#expandOwn(steps, batches, edges).catch(fail))];
+    if (findings.length > 0) shared.stop();
+    const replies = await others;
+    this.#collectOwn();
+    store.current.putBack([...this.explorer.takeRest(), ...batches.slice(shared.claim(0))]);
+    for (const reply of replies) {
+      store.add(reply.states);
+      store.current.putBack(reply.rest);
+      this.#hooks.violations(reply.violations);
+      for (const [batch, words] of reply.edges) edges[firstEdges + batch] = words;
+      for (const [path, digest] of reply.dataFiles) this.#settings.checkpoints?.dataFiles.set(path, digest);
+      if (reply.finding !== null) findings.push(reply.finding);
+      if (reply.limit !== null)
+        fail(reply.limit === "memory" ? new LimitReached("memory") : new DiskFailure(reply.limit.disk));
+    }
+    const isOutweighed = findings.length > 0 && this.#failure instanceof LimitReached;
+    if (this.#failure !== null && !isOutweighed) throw this.#failure;
+    return findings;
+  }
+
+  async end(): Promise<void> {
+    this.#unmute();
+    this.#shared.stop();
+    await this.helpers.end();
+  }
+
+  #collectOwn(): void {
+    this.#store.add(this.explorer.takeStates());
+    this.#hooks.violations(this.explorer.violations.splice(0));
+  }
+
+  #fail(error: unknown): readonly never[] {
+    this.#failure ??= error;
+    this.#shared.stop();
+    return [];
+  }
+
+  async #expandOwn(steps: number, batches: readonly QueuedBatch[], edges: Edges[]): Promise<readonly Finding[]> {
+    const [shared, explorer, firstEdges] = [this.#shared, this.explorer, edges.length];
+    for (let i = shared.claim(); i < batches.length; i = shared.claim()) {
+      explorer.open(batches[i]);
+      while (explorer.left > 0) {
+        if (shared.roomWanted) await this.#makeRoom();
+        if (shared.isRoundOver) return [];
+        const finding = explorer.next(steps + 1);
+        if (finding !== null) return [finding];
+        if (explorer.violations.length > 0) this.#hooks.violations(explorer.violations.splice(0));
+        if (this.#settings.limits.due) await this.#pause();
+      }
+      if (this.#store.set.isNumbered) edges[firstEdges + i] = explorer.edges;
+    }
+    return [];
+  }
+
+  async #pause(): Promise<void> {
+    const { limits, checkpoints } = this.#settings;
+    this.rate?.chargeUpTo(this.#shared.expanded);
+    try {
+      await limits.pause(this.#hooks.bytes());
+    } catch (error) {
+      if (checkpoints === undefined || !(error instanceof LimitReached)) throw error;
+      this.limit = error;
+    }
+    if (this.limit !== null || checkpoints?.isDue() === true) this.#shared.endRound();
+    this.#hooks.progress();
+  }
+
+  /** Checks the limits while the successors of one state, or the initial states, are enumerated. */
+  #look(): void {
+    const { limits, checkpoints } = this.#settings;
+    if (this.explorer.outputBytes >= this.#store.maxOutputBytes) {
+      this.#store.add(this.explorer.takeStates());
+      this.#store.trim();
+    }
+    try {
+      limits.look(this.#hooks.bytes());
+    } catch (error) {
+      // a half-expanded state cannot be saved, so it gets a little time to finish
+      const mayFinish = checkpoints !== undefined && this.#lateLooks++ < tuning.disk.slicesToFinish;
+      if (!mayFinish || !(error instanceof LimitReached)) throw error;
+    }
+    this.#hooks.progress();
+  }
+
+  #startHelpers(): void {
+    const { workers, startHelper, seed, aspect, wantsGraph, maxViolations, checkpoints } = this.#settings;
+    if (this.helpers.started || startHelper === undefined || workers === 1) return;
+    if (this.#worked() < (this.#settings.secondsAlone ?? 0)) return;
+    const { expanded, memory } = this.#shared;
+    const { set, maxOutputBytes, maxDictionarySize } = this.#store;
+    this.rate = new FlatRate(this.#worked() / Math.max(1, expanded, this.#initialStates) / workers, expanded);
+    this.#unmute = muteWork();
+    const common = { threads: workers, memory, set: set.memory, seed, aspect, wantsGraph, maxViolations };
+    const storage = { maxOutputBytes, maxDictionarySize, recordsDataFiles: checkpoints !== undefined };
+    for (let thread = 1; thread < workers; thread++)
+      this.helpers.start(startHelper({ ...common, ...storage, thread }), thread);
+  }
+
+  /** Waits through the event loop: a helper that has run out of memory never parks, and only an event reports that. */
+  async #makeRoom(): Promise<void> {
+    while (this.#shared.roomWanted && !this.#tryToMakeRoom()) await nextTurn();
+  }
+
+  /** Grows or spills the fingerprint set, or stops the search; false if a helper is still using the set. */
+  #tryToMakeRoom(): boolean {
+    const { set } = this.#store;
+    return this.#shared.alone(() => {
+      this.#attemptsAtRoom = 0;
+      if (!set.needsRoom || this.#failure !== null) return;
+      try {
+        this.#store.makeRoom(this.#settings.limits.allows(this.#hooks.bytes() + set.bytes));
+        this.helpers.tellSet(set.memory);
+      } catch (error) {
+        this.#fail(error);
+      }
+    }, this.#failure === null);
+  }
+}

@@ -1,0 +1,128 @@
+import { LimitReached } from "../../eval/verdict/limits.ts";
+import { spend, tuning } from "../../runtime/index.ts";
+import type { Disk, StoredFile } from "./disk/disk.ts";
+import { FingerprintSet } from "./fingerprint-set.ts";
+import { Predecessors } from "./predecessors.ts";
+import type { Batch, QueuedBatch } from "./state-batches.ts";
+import { StateCodec } from "./state-codec.ts";
+import { StateQueue } from "./state-queue.ts";
+
+/** The states that a thread has found, and their links in the same order. */
+export interface NewStates {
+  readonly batches: readonly Batch[];
+  readonly links: Uint8Array;
+}
+
+export interface StoreSettings {
+  readonly workers: number;
+  readonly memoryBytes: number | null;
+  readonly wantsGraph: boolean;
+  readonly disk?: Disk | undefined;
+  readonly keepsLog: boolean;
+}
+
+/** The states of a search. With a disk, each part spills when it exceeds its share of the memory budget. Only the
+ *  coordinator uses the store; the helpers share its fingerprint set. */
+export class StateStore {
+  readonly set: FingerprintSet;
+  readonly codec: StateCodec;
+  readonly predecessors = new Predecessors();
+  /** The rest of the level that is being expanded, and the next level. */
+  current = new StateQueue();
+  next = new StateQueue();
+  /** Queued states that were written to disk for lack of memory. */
+  spilledStates = 0;
+  /** Bytes of new states at which a thread must hand them over. */
+  readonly maxOutputBytes: number;
+  readonly maxDictionarySize: number;
+  readonly #disk: Disk | undefined;
+  /** Infinity without a disk: then there are no shares, and only the total is limited. */
+  readonly #budget: number;
+  readonly #roundBytes: number;
+  readonly #note: (text: string) => void;
+  #fingerprints: StoredFile | null = null;
+  #hasSpilled = false;
+
+  constructor({ workers, memoryBytes, wantsGraph, disk, keepsLog }: StoreSettings, note: (text: string) => void) {
+    const { shares, roundBytes, budgetPerValue } = tuning.disk;
+    this.#disk = wantsGraph ? undefined : disk;
+    this.#budget = this.#disk === undefined ? Infinity : (memoryBytes ?? Infinity);
+    this.#roundBytes = Math.min(workers * roundBytes, this.#budget * shares.round);
+    this.#note = note;
+    this.maxOutputBytes = wantsGraph ? Infinity : (2 * this.#roundBytes) / workers;
+    this.maxDictionarySize = this.#budget / workers / budgetPerValue;
+    this.set = new FingerprintSet(wantsGraph, disk?.open);
+    this.codec = new StateCodec(0, workers, { maxSize: this.maxDictionarySize, keepsLog });
+  }
+
+  /** Bytes in memory. */
+  get bytes(): number {
+    const index = this.#fingerprints === null ? 0 : this.#indexBytes;
+    return this.set.bytes + index + this.#queueBytes;
+  }
+
+  get queued(): number {
+    return this.current.size + this.next.size;
+  }
+
+  /** Queues states for the next level. */
+  add({ batches, links }: NewStates): void {
+    let first = this.predecessors.size;
+    for (const { bytes, count } of batches) {
+      this.next.push({ first, count, bytes });
+      first += count;
+    }
+    this.predecessors.append(links);
+  }
+
+  beginLevel(): void {
+    [this.current, this.next] = [this.next, this.current];
+  }
+
+  takeRound(): readonly QueuedBatch[] {
+    return this.current.take(this.#roundBytes, this.#disk);
+  }
+
+  pathTo(position: number): readonly number[] {
+    return this.predecessors.pathTo(position, this.#disk);
+  }
+
+  /** Spills the queue and the predecessors if they exceed their share. */
+  trim(): void {
+    if (this.#disk === undefined || this.#queueBytes <= this.#budget * tuning.disk.shares.queue) return;
+    this.#announce(this.#disk);
+    this.spilledStates += this.flush(this.#disk);
+  }
+
+  /** Moves the queue and the predecessors to disk; returns the number of queued states that were in memory. */
+  flush(disk: Disk): number {
+    const fileBytes = Math.min(this.#roundBytes, tuning.disk.fileBytes);
+    this.predecessors.spill(disk);
+    return this.current.spill(disk, fileBytes) + this.next.spill(disk, fileBytes);
+  }
+
+  /** Doubles the fingerprint table, or else spills it. `mayGrow`: the budget as a whole has room for twice the table. */
+  makeRoom(mayGrow: boolean): void {
+    const { set } = this;
+    spend(Math.min(set.bytes, 2 ** 30) / 4);
+    if (mayGrow && 2 * set.bytes <= this.#budget * tuning.disk.shares.table && set.grow()) return;
+    if (this.#disk === undefined) throw new LimitReached("memory");
+    this.#announce(this.#disk);
+    const old = this.#fingerprints;
+    this.#fingerprints = set.spill(this.#disk, this.#indexBytes);
+    if (old !== null) this.#disk.remove(old);
+  }
+
+  get #queueBytes(): number {
+    return this.predecessors.bytes + this.current.bytes + this.next.bytes;
+  }
+
+  get #indexBytes(): number {
+    return Math.min(this.set.bytes, this.#budget * tuning.disk.shares.index);
+  }
+
+  #announce(disk: Disk): void {
+    if (!this.#hasSpilled) this.#note(`Spilling states to ${disk.describe()}.`);
+    this.#hasSpilled = true;
+  }
+}

@@ -1,0 +1,31 @@
+import type { Verdict } from "../../eval/verdict/verdict.ts";
+import type { Claim } from "../../search/finding.ts";
+
+/** A violation that the search continues after. */
+export interface Violation {
+  /** The position of the state before it; -1 for an initial state. */
+  readonly parent: number;
+  readonly claim: Extract<Claim, { kind: "violated" }>;
+  /** The hash of the violating state, which tells it from the parent's other successors. */
+  readonly hash: number;
+}
+
+/** Returns the violations, then the final verdicts without any claim that the violations refute. */
+export function afterViolations(violations: readonly Verdict[], final: readonly Verdict[]): readonly Verdict[] {
+  if (violations.length === 0) return final;
+  const [first] = violations;
+  const depth = "trace" in first ? first.trace.states.length - 2 : -1;
+  const rest = final.filter(({ kind }) => kind !== "holds");
+  return [...violations, ...rest].map((v) => (v.kind === "unknown" ? { ...v, depth, otherwise: undefined } : v));
+}
+
+/** Returns a filter that passes the first `max` violations, and beyond them the first of each check. */
+export function violationFilter(max: number): (check: number) => boolean {
+  const checks = new Set<number>();
+  let count = 0;
+  return (check) => {
+    const passes = count++ < max || !checks.has(check);
+    checks.add(check);
+    return passes;
+  };
+}

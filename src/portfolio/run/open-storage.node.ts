@@ -1,0 +1,128 @@
+import fs from "node:fs";
+import { formatCount } from "../../base/format-count.ts";
+import { noSpan } from "../../base/span.ts";
+import type { Problem } from "../../core/ir/ir.ts";
+import { runDiagnostic } from "./catalogue.ts";
+import type { Model } from "../../frontend/model/index.ts";
+import { deadlineIn, tuning } from "../../runtime/index.ts";
+import type { Checkpoint, Checkpoints } from "../../engines/bfs/disk/checkpoint.ts";
+import { DiskFolder } from "../../engines/bfs/disk/disk-folder.node.ts";
+import { DiskFailure } from "../../engines/bfs/disk/disk.ts";
+import { accessing } from "../../engines/bfs/disk/file-access.node.ts";
+import { lockFolder } from "../../engines/bfs/disk/lock-folder.node.ts";
+import { CannotResume, filesOf, manifestText, readManifest } from "../../engines/bfs/disk/manifest.node.ts";
+import { changesSince, identify, recordingDataFiles } from "../../engines/bfs/disk/model-identity.node.ts";
+import type { CheckpointEvent, Storage, StorageRequest } from "../../engines/bfs/disk/storage.ts";
+
+/** Prepares the files of a search; touches none unless a folder is named. Diagnostics: E780, E781, W780. */
+export function openStorage(model: Model, problem: Problem, request: StorageRequest): Storage {
+  const { checkpointFolder: folder, spillFolder: parent, diskMegabytes } = request;
+  const maxBytes = diskMegabytes === undefined ? undefined : diskMegabytes * 2 ** 20;
+  try {
+    if (folder !== undefined && problem.liveness.length === 0) {
+      if (maxBytes === 0) throw new DiskFailure("checkpoints need a disk limit above 0");
+      return accessing(folder, () => openFolder(model, problem, request, folder, new DiskFolder({ folder }, maxBytes)));
+    }
+    const reason = folder === undefined ? "no checkpoint folder is given" : "the model has temporal properties";
+    if (request.resume === true) throw new CannotResume(reason);
+    const diagnostics = folder === undefined ? [] : [runDiagnostic("W780", { reason }, noSpan)];
+    if (maxBytes === 0) return { problem, diagnostics };
+    if (parent !== undefined) accessing(parent, () => requireWritable(parent));
+    const disk = new DiskFolder({ parent }, maxBytes);
+    return { problem, diagnostics, disk, close: () => cleanUp(disk, request, () => disk.close()) };
+  } catch (error) {
+    if (error instanceof DiskFailure)
+      return { problem, diagnostics: [runDiagnostic("E781", { reason: error.message }, noSpan)] };
+    if (!(error instanceof CannotResume)) throw error;
+    const parameters = { folder: folder ?? "a checkpoint", reason: error.message };
+    return { problem, diagnostics: [runDiagnostic("E780", parameters, noSpan)] };
+  }
+}
+
+/** Fails now, and not hours later at the first spill. */
+function requireWritable(folder: string): void {
+  fs.mkdirSync(folder, { recursive: true });
+  fs.accessSync(folder, fs.constants.W_OK);
+}
+
+function openFolder(
+  model: Model,
+  problem: Problem,
+  request: StorageRequest,
+  folder: string,
+  disk: DiskFolder,
+): Storage {
+  if (request.resume === true && !fs.existsSync(folder)) throw new CannotResume("there is no such folder");
+  requireWritable(folder);
+  const unlock = lockFolder(folder);
+  try {
+    const checkpoints = checkpointsIn(model, problem, request, folder, disk);
+    const close = (isFinished: boolean): boolean =>
+      cleanUp(disk, request, () => {
+        if (isFinished) disk.clear();
+        disk.close();
+        accessing(folder, unlock);
+      });
+    return { problem: recordingDataFiles(problem, checkpoints.dataFiles), diagnostics: [], disk, checkpoints, close };
+  } catch (error) {
+    unlock();
+    throw error;
+  }
+}
+
+function checkpointsIn(
+  model: Model,
+  problem: Problem,
+  request: StorageRequest,
+  folder: string,
+  disk: DiskFolder,
+): Checkpoints {
+  const { resume, depth = Infinity, checkpointSeconds = tuning.disk.checkpointSeconds } = request;
+  if (resume === false) disk.clear();
+  const manifest = readManifest(folder, model);
+  if (manifest === null && resume === true) throw new CannotResume("it holds no checkpoint");
+  if (manifest !== null) {
+    const changes = changesSince(manifest.model, model, problem, request);
+    if (changes.length > 0) throw new CannotResume(`${changes.join(", ")} changed since the checkpoint`);
+    const reached = manifest.search.diameter - 1;
+    if (reached > depth) throw new CannotResume(`the checkpoint is at depth ${reached}, beyond the bound of ${depth}`);
+  }
+  disk.adopt(manifest === null ? [] : filesOf(manifest.search));
+  const dataFiles = new Map(manifest?.model.dataFiles);
+  const emit = request.onCheckpoint ?? ((event: CheckpointEvent): void => request.onNote?.(sentenceOf(event)));
+  let next = deadlineIn(checkpointSeconds);
+  const report = (kind: CheckpointEvent["kind"], { counts, queue }: Checkpoint): void => {
+    emit({ kind, folder, distinct: counts.distinct, queue });
+    next = deadlineIn(checkpointSeconds);
+  };
+  return {
+    disk,
+    dataFiles,
+    saved: manifest?.search ?? null,
+    isDue: () => next.expired(),
+    resumed: (search) => report("resumed", search),
+    save: (search) => {
+      disk.commit(
+        manifestText({ model: identify(model, problem, request, dataFiles), search }, model),
+        filesOf(search),
+      );
+      report("saved", search);
+    },
+  };
+}
+
+function sentenceOf({ kind, folder, distinct, queue }: CheckpointEvent): string {
+  const action = kind === "saved" ? "Saved a checkpoint in" : "Resumed from";
+  return `${action} ${folder}: ${formatCount(distinct)} distinct states, ${formatCount(queue)} on the queue.`;
+}
+
+/** A failure to remove files must not cost the verdict. Returns whether a checkpoint is left. */
+function cleanUp(disk: DiskFolder, { onNote }: StorageRequest, remove: () => void): boolean {
+  try {
+    remove();
+  } catch (error) {
+    if (!(error instanceof DiskFailure)) throw error;
+    onNote?.(`Some files were not removed: ${error.message}.`);
+  }
+  return disk.hasCheckpoint;
+}

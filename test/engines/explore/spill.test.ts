@@ -1,0 +1,52 @@
+import fs from "node:fs";
+import { expect, test } from "vitest";
+import { headline } from "../../../src/answer/index.ts";
+import { DiskFolder } from "../../../src/engines/bfs/disk/disk-folder.node.ts";
+import { FingerprintSet } from "../../../src/engines/bfs/fingerprint-set.ts";
+import { explore } from "../../../src/portfolio/commands/explore.ts";
+import { modelOfLines } from "../../soundness/model-of-lines.ts";
+import { intercept, noSpace, resultOf, scratchFolder, shift } from "./stored-search.ts";
+
+const small = { memoryMegabytes: 0.4, workers: 1 };
+const manyInitial = modelOfLines(
+  ["VARIABLE x", "Init == x \\in 1..30000", "Next == x' = x + 1", "Near == x < 30005"],
+  "INIT Init\nNEXT Next\nCONSTRAINT Near",
+);
+
+test.each([
+  ["a complete search", shift(30_000)],
+  ["a counterexample", shift(30_000, "INVARIANT NotLast")],
+  ["more initial states than fit", manyInitial],
+])("spilling changes nothing: %s", async (_, model) => {
+  const [spillFolder, notes] = [scratchFolder(), [] as string[]];
+  const spilled = await explore(model, { ...small, spillFolder, onNote: (text) => notes.push(text) });
+  expect(resultOf(spilled)).toEqual(resultOf(await explore(model, { workers: 1 })));
+  expect(Math.min(spilled.stats.spilledStates, spilled.stats.spilledFingerprints)).toBeGreaterThan(10_000);
+  expect(notes).toEqual([expect.stringContaining(`Spilling states to ${spillFolder}`)]);
+  expect(fs.readdirSync(spillFolder)).toEqual([]);
+});
+
+test("a full disk is unknown, and leaves no files", async () => {
+  const spillFolder = scratchFolder();
+  intercept("writeSync", noSpace);
+  const { verdict } = await explore(shift(30_000), { ...small, spillFolder });
+  expect(headline(verdict)).toMatch(/^Unknown: the disk of .* is full\. Up to \d+ steps there is no error/);
+  expect(fs.readdirSync(spillFolder)).toEqual([]);
+});
+
+test("merges of several shards keep each fingerprint once", () => {
+  const disk = new DiskFolder({ parent: scratchFolder() }, undefined);
+  const set = new FingerprintSet(false, disk.open);
+  while (set.memory.shards.length < 2) set.grow();
+  const countNew = (end: number): number => {
+    // pairs share the high word, and both words take both signs
+    const isNew = (i: number): boolean => set.insert(Math.imul(i, 0x85ebca6b), Math.imul(i >> 1, 0x9e3779b1), 0) === 0;
+    return Array.from({ length: end }, (_, i) => i).filter(isNew).length;
+  };
+  for (const end of [35_000, 70_000]) {
+    expect(countNew(end)).toBe(35_000);
+    expect(set.spill(disk, 1 << 16).bytes).toBe(8 * end);
+  }
+  expect(countNew(70_001)).toBe(1);
+  set.close();
+});

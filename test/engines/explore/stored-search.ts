@@ -1,0 +1,56 @@
+import fs from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { onTestFinished, vi } from "vitest";
+import { type Checked, headline } from "../../../src/answer/index.ts";
+import { printValue } from "../../../src/core/value/print.ts";
+import type { Model } from "../../../src/frontend/model/index.ts";
+import { modelOfLines } from "../../soundness/model-of-lines.ts";
+
+/** Returns an empty folder that lasts as long as the test. */
+export function scratchFolder(): string {
+  const folder = fs.mkdtempSync(join(tmpdir(), "talus-test-"));
+  onTestFinished(() => fs.rmSync(folder, { recursive: true, force: true }));
+  return folder;
+}
+
+/** A model of `size` states, each of which is generated twice. */
+export const shift = (size: number, config = ""): Model =>
+  modelOfLines(
+    [
+      "VARIABLES x, tag",
+      "Init == x = 0 /\\ tag = [of |-> {0}]",
+      `Next == \\E bit \\in {0, 1} : x' = (2 * x + bit) % ${size} /\\ tag' = [of |-> {x' \\div 50}]`,
+      "Tagged == tag.of = {x \\div 50}",
+      `NotLast == x # ${size - 1}`,
+      "Sparse == x % 9000 # 8999",
+      "Live == []<>(x >= 0)",
+    ],
+    `INIT Init\nNEXT Next\nINVARIANT Tagged\n${config}`,
+  );
+
+/** Returns all of an answer that spilling and resuming must not change, with one thread. */
+export function resultOf({ verdict, others, warnings, details: { search } }: Checked): unknown {
+  const verdicts = [verdict, ...others].map((v) => [
+    headline(v),
+    "trace" in v ? v.trace.states.map((s) => s.values.map(printValue)) : [],
+  ]);
+  const { generated, distinct, queue, depth, degrees, actions, possible, violations, whole } = search ?? {};
+  return { verdicts, warnings, generated, distinct, queue, depth, degrees, actions, possible, violations, whole };
+}
+
+/** Calls `before` ahead of each call of a function of node:fs, until the test ends or the returned function is called. */
+export function intercept(name: "writeSync" | "fsyncSync" | "renameSync" | "rmSync", before: () => void): () => void {
+  const real = fs[name];
+  const spy = vi.spyOn(fs, name).mockImplementation((...args: unknown[]) => {
+    before();
+    return Reflect.apply(real, fs, args);
+  });
+  onTestFinished(() => spy.mockRestore());
+  return () => spy.mockRestore();
+}
+
+/** Throws the error of a full disk. */
+export function noSpace(): never {
+  throw Object.assign(new Error("ENOSPC: no space left on device, write"), { code: "ENOSPC", syscall: "write" });
+}
