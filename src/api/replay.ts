@@ -9,9 +9,11 @@ import { fromItf, type Trace } from "../core/trace/index.ts";
 import { runDiagnostic } from "../portfolio/run/catalogue.ts";
 import { begin, type Run, type RunOptions } from "../portfolio/run/options.ts";
 import { refused } from "../portfolio/run/refused.ts";
+import { isJsonObject } from "../core/trace/from-tlc-json.ts";
+import { readTlcTrace } from "./read-tlc-trace.ts";
 
 export interface ReplayOptions extends RunOptions {
-  /** Path of a trace in the Informal Trace Format. */
+  /** Path of a trace in the Informal Trace Format or in TLC's JSON. */
   readonly trace: string;
 }
 
@@ -65,6 +67,8 @@ function readTrace(path: string, host: FileHost, problem: Problem): Trace | Diag
     const reason = error instanceof Error ? error.message : "";
     return runDiagnostic("E708", { path, problem: `is not JSON: ${reason}` }, noSpan);
   }
-  const read = fromItf(json, problem.program.modelValues, host.environment);
+  if (isJsonObject(json) && "counterexample" in json) return readTlcTrace(path, json, problem);
+  const unaliased = isJsonObject(json) && isJsonObject(json["#meta"]) ? json["#meta"]["unaliased"] : undefined;
+  const read = fromItf(unaliased ?? json, problem.program.modelValues, host.environment);
   return read.kind === "malformed" ? runDiagnostic("E708", { path, problem: read.problem }, noSpan) : read.trace;
 }

@@ -4,6 +4,7 @@ import { toTlaModule, toTlcJson, type Trace, undeclaredModelValues } from "../..
 import type { Value } from "../../core/value/value.ts";
 import { configText } from "./config-text.ts";
 import type { TlcModel } from "./run-tlc.ts";
+import { freshNames } from "../../core/trace/fresh-names.ts";
 
 /** What TLC is to confirm at the end of a trace. */
 export type ReplayClaim =
@@ -34,18 +35,19 @@ export function replayModel(trace: Trace, claim: ReplayClaim, context: ReplayCon
   const finding = "a trace to be confirmed";
   const { specName, init, next, declared, config, definitions } = context;
   const module = toTlaModule(trace, { specName, moduleName: traceName, init, next, declared, definitions, finding });
+  const own = freshNames(trace, declared);
   const root = [
     `---- MODULE ${name} ----`,
     `EXTENDS ${traceName}`,
-    'TalusUnfinished == TLCGet("level") < Len(TraceStates)',
-    `TalusAlive == TLCGet("level") = Len(TraceStates) => ENABLED (${next})`,
+    `TalusUnfinished == TLCGet("level") < Len(${own("TraceStates")})`,
+    `TalusAlive == TLCGet("level") = Len(${own("TraceStates")}) => ENABLED (${next})`,
     "====",
     "",
   ].join("\n");
   const models = undeclaredModelValues(trace, declared);
   const text = configText(config, {
-    init: "TraceInit",
-    next: "TraceNext",
+    init: own("TraceInit"),
+    next: own("TraceNext"),
     checkDeadlock: false,
     constraints: [],
     invariants:
@@ -57,7 +59,7 @@ export function replayModel(trace: Trace, claim: ReplayClaim, context: ReplayCon
             ? [claim.property]
             : [],
     properties: claim.kind === "violated" && claim.section === "PROPERTIES" ? [claim.property] : [],
-    view: "TraceView",
+    view: own("TraceView"),
     symmetry: false,
   });
   const declarations = models.length === 0 ? "" : `CONSTANTS\n${models.map((m) => `  ${m} = ${m}`).join("\n")}\n`;

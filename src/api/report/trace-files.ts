@@ -17,6 +17,9 @@ import { headline } from "../../answer/headline.ts";
 import type { OutFile } from "./files.ts";
 import { traceOf } from "./to-json.ts";
 import { traceConfig } from "../../frontend/config/trace-config.ts";
+import { freshNames } from "../../core/trace/fresh-names.ts";
+import { builtinsOf } from "../../core/ir/builtins.ts";
+import { equalValues } from "../../core/value/compare.ts";
 
 export interface TraceFileContext {
   readonly spec: string; // module name
@@ -66,7 +69,10 @@ function filesOf(
 ): readonly OutFile[] {
   const { sources, algorithms, files, started, finished } = context;
   const finding = headline(verdict);
-  const itf = toItf(shown, { source: context.source, description: finding }, context);
+  const meta = { source: context.source, description: finding };
+  const exact = toItf(trace, { source: context.source });
+  const itf = toItf(shown, hidesVariables(shown, trace) ? { ...meta, unaliased: exact } : meta, context);
+  const own = freshNames(trace, context.declared);
   const { trace: replayed, definitions, replacements } = chosenConstants(trace, context.open);
   const moduleOptions = {
     specName: context.spec,
@@ -74,6 +80,7 @@ function filesOf(
     init: context.init,
     next: context.next,
     declared: context.declared,
+    shadowed: ["TLC", "Integers", "Sequences"].filter((m) => builtinsOf(m).some((name) => own(name) !== name)),
     definitions: [...context.definitions, ...definitions],
     finding,
   };
@@ -93,11 +100,23 @@ function filesOf(
         [...replacements, ...undeclaredModelValues(trace, context.declared).map((model) => `${model} = ${model}`)],
         context.invariants,
         property,
+        own,
       ),
     },
-    { name: `${name}.json`, text: toTlcJson(replayed, sources, algorithms) },
+    {
+      name: `${name}.json`,
+      text: `${JSON.stringify({ ...JSON.parse(toTlcJson(replayed, sources, algorithms)), itf: exact })}\n`,
+    },
     { name: `${name}.out`, text: toTlcTool(shown, { ...tlcMessage(verdict), started, finished, files }, sources) },
   ];
+}
+
+/** Whether an ALIAS omits or changes a variable, so that its states cannot be replayed. */
+function hidesVariables(shown: Trace, { variables, states }: Trace): boolean {
+  return variables.some((name, v) => {
+    const at = shown.variables.indexOf(name);
+    return at < 0 || states.some(({ values }, i) => !equalValues(values[v], shown.states[i].values[at]));
+  });
 }
 
 /** The code and the text with which TLC announces such a finding. */

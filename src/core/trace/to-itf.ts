@@ -23,6 +23,8 @@ export interface ItfTrace {
 export interface ItfMeta {
   readonly source: string; // the spec
   readonly description?: string;
+  /** The trace over the spec's variables, where the states show an ALIAS instead. */
+  readonly unaliased?: ItfTrace;
 }
 
 /** What the places of steps are found in. */

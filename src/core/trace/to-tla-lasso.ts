@@ -1,11 +1,5 @@
 import type { TlaModuleOptions } from "./to-tla-module.ts";
-import {
-  commentText,
-  definitionLines,
-  readsEnvironment,
-  stateSequence,
-  undeclaredModelValues,
-} from "./to-tla-module.ts";
+import { commentText, definitionLines, moduleScope, stateSequence, undeclaredModelValues } from "./to-tla-module.ts";
 import type { Trace } from "./trace.ts";
 
 /** A module that states an infinite behaviour as the sequence `TraceStates` and the place `TraceLoop` where it goes on
@@ -15,39 +9,42 @@ import type { Trace } from "./trace.ts";
 export function toTlaLasso(trace: Trace, loop: number, options: TlaModuleOptions): string {
   const constants = undeclaredModelValues(trace, options.declared);
   const states = stateSequence(trace);
+  const { own, imports, length } = moduleScope(trace, options, states);
   const title = ` MODULE ${options.moduleName} `;
   const stops = loop === trace.states.length - 1;
-  const variables = `<<${[...trace.variables, "tracePlace"].join(", ")}>>`;
+  const variables = `<<${[...trace.variables, own("tracePlace")].join(", ")}>>`;
   return [
     `${"-".repeat(20)}${title}${"-".repeat(20)}`,
     `(* ${commentText(options.finding)}`,
     `   TLC confirms that with`,
-    `     SPECIFICATION TraceSpec   CHECK_DEADLOCK FALSE`,
+    `     SPECIFICATION ${own("TraceSpec")}   CHECK_DEADLOCK FALSE`,
     `   and the property, in place of what the model of ${options.specName} says there. *)`,
-    `EXTENDS ${options.specName}, TLC, Integers, Sequences${readsEnvironment(states) ? ", IOUtils" : ""}`,
+    ...imports,
     "",
     ...definitionLines(options.definitions),
     ...(constants.length === 0 ? [] : [`CONSTANTS ${constants.join(", ")} \\* model values: set each to itself`, ""]),
-    "VARIABLE tracePlace",
+    `VARIABLE ${own("tracePlace")}`,
     "",
-    "TraceStates ==",
+    `${own("TraceStates")} ==`,
     ...states,
     "",
     `(* After the last state ${stops ? "nothing changes any more" : `comes state ${loop + 1}`}. *)`,
-    `TraceLoop == ${loop + 1}`,
-    "TraceAfter(i) == IF i < Len(TraceStates) THEN i + 1 ELSE TraceLoop",
+    `${own("TraceLoop")} == ${loop + 1}`,
+    `${own("TraceAfter")}(${own("i")}) == IF ${own("i")} < ${length} THEN ${own("i")} + 1 ELSE ${own("TraceLoop")}`,
     "",
-    "TraceInit ==",
+    `${own("TraceInit")} ==`,
     ...(options.init === null ? [] : [`  /\\ ${options.init}`]),
-    ...trace.variables.map((name) => `  /\\ ${name} = TraceStates[1].${name}`),
-    "  /\\ tracePlace = 1",
-    "TraceNext ==",
-    ...(stops ? ["  /\\ tracePlace < Len(TraceStates)"] : []),
+    ...trace.variables.map((name) => `  /\\ ${name} = ${own("TraceStates")}[1].${name}`),
+    `  /\\ ${own("tracePlace")} = 1`,
+    `${own("TraceNext")} ==`,
+    ...(stops ? [`  /\\ ${own("tracePlace")} < ${length}`] : []),
     ...(options.next === null ? [] : [`  /\\ ${options.next}`]),
-    ...trace.variables.map((name) => `  /\\ ${name}' = TraceStates[TraceAfter(tracePlace)].${name}`),
-    "  /\\ tracePlace' = TraceAfter(tracePlace)",
+    ...trace.variables.map(
+      (name) => `  /\\ ${name}' = ${own("TraceStates")}[${own("TraceAfter")}(${own("tracePlace")})].${name}`,
+    ),
+    `  /\\ ${own("tracePlace")}' = ${own("TraceAfter")}(${own("tracePlace")})`,
     "",
-    `TraceSpec == TraceInit /\\ [][TraceNext]_${variables} /\\ WF_${variables}(TraceNext)`,
+    `${own("TraceSpec")} == ${own("TraceInit")} /\\ [][${own("TraceNext")}]_${variables} /\\ WF_${variables}(${own("TraceNext")})`,
     "=".repeat(40 + title.length),
     "",
   ].join("\n");

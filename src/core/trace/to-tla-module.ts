@@ -5,6 +5,7 @@ import { isIdentifier } from "./identifier.ts";
 import { layoutValue } from "./layout.ts";
 import { actionText } from "./print-trace.ts";
 import type { Trace } from "./trace.ts";
+import { freshNames } from "./fresh-names.ts";
 
 export interface TlaModuleOptions {
   /** The module to extend: the root of the checked spec. */
@@ -16,6 +17,8 @@ export interface TlaModuleOptions {
   readonly next: string | null;
   /** Names that the spec defines or declares; other model values become constants of the new module. */
   readonly declared: ReadonlySet<string>;
+  /** Standard modules that cannot be extended, because the spec uses one of their names for something else. */
+  readonly shadowed?: readonly string[];
   /** Lines of more definitions, which `init`, `next` and the configuration may name. */
   readonly definitions?: readonly string[];
   /** What the last state violates, for the head comment. */
@@ -30,38 +33,64 @@ export interface TlaModuleOptions {
 export function toTlaModule(trace: Trace, options: TlaModuleOptions): string {
   const constants = undeclaredModelValues(trace, options.declared);
   const states = stateSequence(trace);
+  const { own, imports, length, level } = moduleScope(trace, options, states);
   const title = ` MODULE ${options.moduleName} `;
   return [
     `${"-".repeat(20)}${title}${"-".repeat(20)}`,
     `(* ${commentText(options.finding)}`,
     `   TLC replays the ${trace.states.length} ${trace.states.length === 1 ? "state" : "states"} of ${options.specName} below with`,
-    `     INIT TraceInit   NEXT TraceNext   VIEW TraceView   CHECK_DEADLOCK FALSE`,
+    `     INIT ${own("TraceInit")}   NEXT ${own("TraceNext")}   VIEW ${own("TraceView")}   CHECK_DEADLOCK FALSE`,
     `   in place of the INIT, NEXT or SPECIFICATION of the model, and one worker. *)`,
-    `EXTENDS ${options.specName}, TLC, Integers, Sequences${readsEnvironment(states) ? ", IOUtils" : ""}`,
+    ...imports,
     "",
     ...definitionLines(options.definitions),
     ...(constants.length === 0 ? [] : [`CONSTANTS ${constants.join(", ")} \\* model values: set each to itself`, ""]),
-    "TraceStates ==",
+    `${own("TraceStates")} ==`,
     ...states,
     "",
     "(* The values of step i; unprimed, then primed. *)",
-    "TraceAt(i) ==",
-    ...trace.variables.map((name) => `  /\\ ${name} = TraceStates[i].${name}`),
-    "TraceAtNext(i) ==",
-    ...trace.variables.map((name) => `  /\\ ${name}' = TraceStates[i].${name}`),
+    `${own("TraceAt")}(${own("i")}) ==`,
+    ...trace.variables.map((name) => `  /\\ ${name} = ${own("TraceStates")}[${own("i")}].${name}`),
+    `${own("TraceAtNext")}(${own("i")}) ==`,
+    ...trace.variables.map((name) => `  /\\ ${name}' = ${own("TraceStates")}[${own("i")}].${name}`),
     "",
-    "TraceInit ==",
+    `${own("TraceInit")} ==`,
     ...(options.init === null ? [] : [`  /\\ ${options.init}`]),
-    "  /\\ TraceAt(1)",
-    "TraceNext ==",
-    '  /\\ TLCGet("level") < Len(TraceStates)',
+    `  /\\ ${own("TraceAt")}(1)`,
+    `${own("TraceNext")} ==`,
+    `  /\\ ${level} < ${length}`,
     ...(options.next === null ? [] : [`  /\\ ${options.next}`]),
-    '  /\\ TraceAtNext(TLCGet("level") + 1)',
+    `  /\\ ${own("TraceAtNext")}(${level} + 1)`,
     "",
-    `TraceView == <<${[...trace.variables, 'TLCGet("level")'].join(", ")}>>`,
+    `${own("TraceView")} == <<${[...trace.variables, level].join(", ")}>>`,
     "=".repeat(40 + title.length),
     "",
   ].join("\n");
+}
+
+/** The names and imports of a trace module, chosen so that none clashes with the spec. */
+interface ModuleScope {
+  readonly own: (usual: string) => string;
+  readonly imports: readonly string[];
+  /** Expressions for the number of states and for TLCGet("level"). */
+  readonly length: string;
+  readonly level: string;
+}
+
+/** Returns the scope of the module with these lines of `stateSequence`. */
+export function moduleScope(trace: Trace, options: TlaModuleOptions, states: readonly string[]): ModuleScope {
+  const { specName, declared, shadowed = [] } = options;
+  const own = freshNames(trace, [...declared, ...undeclaredModelValues(trace, declared)]);
+  const numbers = shadowed.includes("Integers") ? "Naturals" : "Integers";
+  const wanted = ["TLC", numbers, "Sequences", ...(readsEnvironment(states) ? ["IOUtils"] : [])];
+  const imports = [`EXTENDS ${[specName, ...wanted.filter((name) => !shadowed.includes(name))].join(", ")}`];
+  const length = shadowed.includes("Sequences") ? `${trace.states.length}` : `Len(${own("TraceStates")})`;
+  if (!shadowed.includes("TLC")) return { own, imports, length, level: 'TLCGet("level")' };
+  const [tlc, a, b] = ["TraceTLC", "a", "b"].map(own);
+  imports.push(`${tlc} == INSTANCE TLC`);
+  for (const infix of [":>", "@@"])
+    if (!declared.has(infix)) imports.push(`${a} ${infix} ${b} == ${tlc}!${infix}(${a}, ${b})`);
+  return { own, imports, length, level: `${tlc}!TLCGet("level")` };
 }
 
 /** Definitions with an empty line below, if there are any. */
@@ -70,7 +99,7 @@ export function definitionLines(definitions: readonly string[] = []): readonly s
 }
 
 /** Whether a state names what comes from the environment, see `withhold`. */
-export function readsEnvironment(states: readonly string[]): boolean {
+function readsEnvironment(states: readonly string[]): boolean {
   return states.some((line) => /\bIOEnv\b/.test(line));
 }
 

@@ -43,7 +43,8 @@ function describe(label: ActionLabel | null, sources: Sources, algorithms: reado
   };
 }
 
-function valueToJson(value: Value): Json {
+/** Returns a value as TLC's JSON has it. */
+export function valueToJson(value: Value): Json {
   switch (typeof value) {
     case "boolean":
     case "string":

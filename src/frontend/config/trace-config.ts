@@ -3,12 +3,13 @@ import { printValue } from "../../core/value/index.ts";
 
 /** The TLC configuration that replays the module of `toTlaModule`: the constants of the model, `more`
  *  lines about constants, the trace as behaviour, and the invariants that were checked; or
- *  for a behaviour that does not end (`toTlaLasso`) the `property` that it violates. */
+ *  for a behaviour that does not end (`toTlaLasso`) the `property` that it violates. `own`: see `freshNames`. */
 export function traceConfig(
   config: Config | null,
   more: readonly string[],
   invariants: readonly string[],
   property: string | null = null,
+  own: (usual: string) => string = String,
 ): string {
   const constants = [
     ...(config?.constants ?? []).map(assignmentText),
@@ -18,8 +19,8 @@ export function traceConfig(
   return [
     ...(constants.length === 0 ? [] : ["CONSTANTS", ...constants.map((line) => `  ${line}`)]),
     ...(property === null
-      ? ["INIT TraceInit", "NEXT TraceNext", "VIEW TraceView"]
-      : ["SPECIFICATION TraceSpec", "PROPERTIES", `  ${property}`]),
+      ? [`INIT ${own("TraceInit")}`, `NEXT ${own("TraceNext")}`, `VIEW ${own("TraceView")}`]
+      : [`SPECIFICATION ${own("TraceSpec")}`, "PROPERTIES", `  ${property}`]),
     ...(property !== null || invariants.length === 0 ? [] : ["INVARIANTS", ...invariants.map((name) => `  ${name}`)]),
     ...(config === null || config.constraints.length === 0
       ? []

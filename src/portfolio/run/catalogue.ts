@@ -25,6 +25,10 @@ export const runCatalogue = {
     text: (p: { path: string; problem: string }) =>
       `'${p.path}' is not a trace in the Informal Trace Format: the trace ${p.problem}`,
   },
+  E759: {
+    text: (p: { path: string; reason: string }) => `the TLC trace '${p.path}' does not fit the spec: ${p.reason}`,
+    hint: "TLC's JSON does not tell sets from sequences, so Talus needs a behaviour that matches; ITF is exact",
+  },
   E709: {
     text: (p: { path: string; names: string }) => `the trace '${p.path}' has no values for ${p.names}`,
     hint: "every variable of the spec needs a value in every state",
