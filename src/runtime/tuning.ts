@@ -244,6 +244,24 @@ export const tuning = {
     maxShortening: 10,
   },
 
+  /** A client that announces roots and does not list them delays each call by this much. */
+  mcpRootsMilliseconds: 5_000,
+
+  queue: {
+    /** A server counts as silent after so many timers of this length. One long timer would also expire while this
+     *  process is busy and has not read the reply. */
+    replyTimers: 10,
+    replyTimerMilliseconds: 500,
+    /** Failed polls in a row that make an outage: workers need a poll of their own to return after a server restart. */
+    failedPolls: 3,
+    /** Keys outlive their last renewal by this long, so that a run survives a long network outage. */
+    keptSeconds: 3600,
+    /** The share of the remaining time for a job that cannot be split: its result must still reach the run. */
+    lastJobShare: 0.98,
+    /** The limit of such a job in a run without one: the largest `--timeout`. */
+    unlimitedSeconds: 1e9,
+  },
+
   prove: {
     /** The weight of `guards` while IC3's domains are open: guards are not used there, so it would repeat IC3's work. */
     idleGuards: 0.01,

@@ -154,9 +154,31 @@ export const options = {
   cluster: {
     group: "How",
     value: "URL",
-    text: "also use the machines where `talus worker URL` runs: redis://HOST:PORT, or rediss:// for TLS",
+    text: "also use the machines where `talus worker URL` runs: redis://HOST:PORT, or rediss:// for TLS; TALUS_REDIS_PASSWORD holds the password",
     default: null,
     commands: ["check", "induct"],
+  },
+  "accept-other-builds": {
+    group: "How",
+    value: null,
+    text: "trust answers from other builds of Talus; counterexamples are still replayed",
+    default: null,
+    commands: ["merge"],
+  },
+  "allow-read": {
+    group: "How",
+    value: "DIR,...",
+    text: "let specs read data below these directories, too; / allows every file",
+    default: null,
+    repeatable: true,
+    commands: ["mcp"],
+  },
+  "allow-env": {
+    group: "How",
+    value: null,
+    text: "let specs read environment variables",
+    default: null,
+    commands: ["mcp"],
   },
   parts: {
     group: "How",

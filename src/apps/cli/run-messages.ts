@@ -4,6 +4,7 @@ import type { Settings } from "./settings.ts";
 import type { Outcome } from "./outcome.ts";
 import type { ProfileForms } from "./profile-forms.ts";
 import type { Scope } from "./scope-of.ts";
+import type { DataAccess } from "../../frontend/model/data-access.ts";
 
 /** The input of the supervised worker. */
 export interface RunOrder {
@@ -14,6 +15,8 @@ export interface RunOrder {
   readonly startedAt: number; // milliseconds since 1970
   /** Texts by path in place of those of the disk: what an editor has not saved. */
   readonly texts?: Readonly<Record<string, string>>;
+  /** Absent: the spec may read any data. */
+  readonly access?: DataAccess;
 }
 
 /** What the supervised worker reports before its outcome. */

@@ -11,10 +11,12 @@ import { profileForms } from "./profile-forms.ts";
 import { requestOf } from "./request-of.ts";
 import type { RunMessage, RunOrder } from "./run-messages.ts";
 import { scopeOf } from "./scope-of.ts";
+import { restrictDataAccess } from "../../frontend/model/data-access.ts";
 
 // Entry of the supervised worker: reads the model, runs the command, and sends the answer in the forms that are shown.
 serveSupervisor<RunOrder, RunMessage, Outcome>(async (order, { emit, signal, poll }) => {
   const { command, options, texts } = order;
+  if (order.access !== undefined) restrictDataAccess(order.access);
   const row = commands[command];
   invariant("ask" in row, "only a command that asks something of a model is supervised");
   const model =

@@ -58,6 +58,10 @@ export interface Settings extends Operands {
   readonly seed: number;
   /** Of `check`: the address of a queue. */
   readonly cluster: string | null;
+  readonly acceptOtherBuilds: boolean;
+  /** For `mcp`: more folders whose data specs may read, and whether they may read environment variables. */
+  readonly allowRead: readonly string[];
+  readonly allowEnvironment: boolean;
   /** Of `split`: the inductive invariant that the jobs are about; null: they are those of a check. */
   readonly induct: readonly string[] | null;
   /** Of `split`: jobs for each engine. */

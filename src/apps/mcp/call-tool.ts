@@ -1,4 +1,4 @@
-import { basename } from "node:path";
+import { basename, dirname } from "node:path";
 import { terminalText } from "../../core/diagnostic/terminal-text.ts";
 import type { Reporter } from "../../eval/verdict/report.ts";
 import { hashOf } from "../suite/inputs.ts";
@@ -58,7 +58,8 @@ export async function callTool(
     quiet: command !== "parse", // which lists definitions
   };
   const order = { command, options: settings, color: false, width: 100, startedAt: epochMilliseconds() };
-  return answerOf(await runSupervised(order, reporter, { soon: signal, now: signal }), folder);
+  const access = { folders: [".", dirname(spec), ...server.allowRead], environment: server.allowEnvironment };
+  return answerOf(await runSupervised({ ...order, access }, reporter, { soon: signal, now: signal }), folder);
 }
 
 /** Writes the files of an outcome, and the whole text where it is too long for an answer; names them at the end. */
@@ -67,12 +68,13 @@ function answerOf({ json, text, messages, files, directory }: Outcome, folder: s
   const parts = (isWrong ? [messages] : [text, messages]).map((part) => terminalText(part, false).trim());
   const whole = parts.filter((part) => part !== "").join("\n\n");
   const isLong = whole.length > longest;
-  const all = [...files, ...(isLong ? [{ name: "answer.txt", text: `${whole}\n` }] : [])];
-  const place = directory ?? folder;
-  const error = all.length === 0 ? null : writeInto(place, all);
-  const last = error?.message ?? `Written to ${place}: ${all.map((file) => file.name).join(", ")}`;
-  const answer = isLong ? withoutMiddle(whole) : whole;
-  return { verdict: json.verdict, answer: all.length === 0 ? answer : `${answer}\n\n${last}` };
+  const byFolder = new Map([[directory ?? folder, files]]);
+  // never in `directory`, which for `init` is the folder of the spec
+  if (isLong) byFolder.set(folder, [...(byFolder.get(folder) ?? []), { name: "answer.txt", text: `${whole}\n` }]);
+  const written = [...byFolder]
+    .filter(([, own]) => own.length > 0)
+    .map(([to, own]) => writeInto(to, own)?.message ?? `Written to ${to}: ${own.map(({ name }) => name).join(", ")}`);
+  return { verdict: json.verdict, answer: [isLong ? withoutMiddle(whole) : whole, ...written].join("\n\n") };
 }
 
 /** The beginning and the end: the result, and how the run ends. */

@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import type { CallToolResult, ServerContext } from "@modelcontextprotocol/server";
 import { exitCodes } from "../../answer/exit-code.ts";
 import { version } from "../../api/report/version.ts";
@@ -10,7 +11,8 @@ import { systemRefusal } from "../cli/system-refusal.ts";
 import type { Terminal } from "../cli/terminal.ts";
 import { UsageError } from "../cli/usage-error.ts";
 import { callTool, type ToolAnswer, type ToolInput } from "./call-tool.ts";
-import { inputSchema, tools } from "./tools.ts";
+import { annotationsOf, inputSchema, tools } from "./tools.ts";
+import { clientRoots } from "./client-roots.ts";
 
 const instructions = `Talus checks TLA+ specs. Every answer begins with a verdict.
 "unknown" means that nothing was decided: it is never a success. Give a longer timeout, smaller constants, or another tool.
@@ -19,14 +21,25 @@ A trace shows what each step changes.`;
 
 /** `talus mcp`: answers a client on standard input and output until it goes away, or until Ctrl-C. */
 export async function serve(settings: Settings, terminal: Terminal, signals: Signals): Promise<number> {
-  const { fromJsonSchema, McpServer, serveStdio, StdioServerTransport } = await protocol();
+  const absent = settings.allowRead.find((folder) => !existsSync(folder));
+  if (absent !== undefined) throw new UsageError(`--allow-read: there is no folder '${absent}'`);
+  const library = await protocol();
+  const { fromJsonSchema, McpServer, serveStdio, StdioServerTransport } = library;
   const newServer = (): InstanceType<typeof McpServer> => {
     const server = new McpServer({ name: "talus", version }, { instructions });
     for (const [name, tool] of Object.entries(tools))
       server.registerTool(
         name,
-        { description: tool.about, inputSchema: fromJsonSchema<ToolInput>(inputSchema(tool)) },
-        (input, context) => answer(name, input, settings, context),
+        {
+          description: tool.about,
+          inputSchema: fromJsonSchema<ToolInput>(inputSchema(tool)),
+          annotations: annotationsOf(tool),
+        },
+        async (input, context) => {
+          const roots = await clientRoots(library, server, context);
+          if (!Array.isArray(roots)) return roots;
+          return answer(name, input, { ...settings, allowRead: [...settings.allowRead, ...roots] }, context);
+        },
       );
     return server;
   };

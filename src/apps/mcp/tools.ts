@@ -86,6 +86,11 @@ export const tools: Readonly<Record<string, Tool>> = {
   },
 };
 
+/** Returns MCP's hints about the effects of a tool. Only `init` writes outside `.talus`, and never over a file. */
+export function annotationsOf({ command }: Tool): Readonly<Record<string, boolean>> {
+  return { readOnlyHint: command !== "init", destructiveHint: false, idempotentHint: true, openWorldHint: false };
+}
+
 /** The arguments of a tool, as a JSON schema. */
 export function inputSchema({ operands, needs, options: names }: Tool): Readonly<Record<string, unknown>> {
   const texts = Object.entries(operands).map(([name, description]) => [name, { type: "string", description }] as const);

@@ -20,7 +20,10 @@ const dataFunctions: Readonly<Record<string, OutsideFunction>> = {
   CSVRead: csvRead,
   CSVRecords: csvRecords,
   Deserialize: deserialize,
-  IOEnv: (_, { environment }) => environmentRecord(environment),
+  IOEnv: (_, { environment, environmentRefusal }) => {
+    if (environmentRefusal != null) throw new Refusal(environmentRefusal);
+    return environmentRecord(environment);
+  },
   atoi: (args) => integerOf(stringArgument(args, 0, "the argument")),
   ChiSquare: chiSquare,
   SVGElemToString: svgElementText,
@@ -34,6 +37,9 @@ const functions: Readonly<Record<string, OutsideFunction>> = {
 
 /** Whether the function is known never to return a model value. */
 export const returnsPlainData = (name: string): boolean => Object.hasOwn(dataFunctions, name);
+
+/** Whether the function reads a file. */
+export const readsFile = (name: string): boolean => /Deserialize$|^CSVRe/.test(name);
 
 function environmentRecord(environment: ReadonlyMap<string, string>): Value {
   withholdEnvironment(environment);

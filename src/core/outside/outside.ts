@@ -2,12 +2,14 @@ import type { Value } from "../value/value.ts";
 
 /** What a spec may read beyond itself. The same answer to the same question throughout a run. */
 export interface Outside {
-  /** Text of a file, or null where there is none that can be read. */
+  /** Text of a file, or null where there is none that can be read. Throws a Refusal where it may not be read. */
   read(path: string): string | null;
   /** Why a file that is there was not read, in words that follow a colon; null where there is no such file. */
   why(path: string): string | null;
   /** Variables of the environment, for IOEnv. */
   readonly environment: ReadonlyMap<string, string>;
+  /** Why they may not be read, if so. */
+  readonly environmentRefusal?: string | null;
 }
 
 /** No files and no environment. */

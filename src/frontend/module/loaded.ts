@@ -31,6 +31,14 @@ export interface FileHost {
   fullPath?(path: string): string;
   /** How another thread reads the same files; absent: only this one can. */
   readonly shared?: SharedFiles;
+  /** Limits the data that expressions read; absent: no limit. */
+  readonly restriction?: DataRestriction;
+}
+
+/** The reasons why expressions may not read some data; null where they may. */
+export interface DataRestriction {
+  file(path: string): string | null;
+  readonly environment: string | null;
 }
 
 /** Files that several threads can read. */

@@ -1,5 +1,5 @@
 import { directoryOf, inDirectory } from "../../base/path.ts";
-import type { Outside } from "../../core/outside/outside.ts";
+import { type Outside, Refusal } from "../../core/outside/outside.ts";
 import type { FileHost } from "./loaded.ts";
 
 /** What expressions of the spec in `rootPath` read. A file that a spec names is looked for where the command runs, and
@@ -11,9 +11,17 @@ export function outsideOf(rootPath: string, host: FileHost): Outside {
     directory !== "" && isRelative(path) ? [inDirectory(directory, path)] : [];
   const first = <T>(path: string, of: (path: string) => T | null): T | null =>
     of(path) ?? besides(path).map(of)[0] ?? null;
+  const refusal = (file: string): string | null => host.restriction?.file(file) ?? null;
   return {
-    read: (path) => first(path, (file) => host.read(file)),
+    read: (path) => {
+      const text = first(path, (file) => (refusal(file) === null ? host.read(file) : null));
+      // some operators have a value for a missing file, so a refused one must not pass for missing
+      const reason = text === null ? first(path, refusal) : null;
+      if (reason !== null) throw new Refusal(reason);
+      return text;
+    },
     why: (path) => first(path, (file) => host.why?.(file) ?? null),
+    environmentRefusal: host.restriction?.environment,
     environment: host.environment ?? new Map(),
   };
 }
