@@ -10,7 +10,19 @@ inputs:
 runs:
   using: composite
   steps:
+    # setup-node changes PATH for the caller's later steps, so it runs only where there is no Node to displace.
+    - name: Find Node
+      id: node
+      shell: bash
+      run: |
+        if ! command -v node > /dev/null; then
+          echo "missing=true" >> "$GITHUB_OUTPUT"
+        elif ! node -e 'const [a, b] = process.versions.node.split("."); process.exit(a * 100 + +b >= 2019 ? 0 : 1)'; then
+          npm install --prefix "$RUNNER_TEMP/talus-node" node@22 npm@10
+          echo "prefix=$(cd "$RUNNER_TEMP/talus-node/node_modules/.bin" && pwd):" >> "$GITHUB_OUTPUT"
+        fi
     - uses: actions/setup-node@v4
+      if: steps.node.outputs.missing == 'true'
       with:
         node-version: 22
     - uses: actions/cache@v4
@@ -21,11 +33,14 @@ runs:
     - name: Install Talus
       shell: bash
       working-directory: ${{ github.action_path }}
-      run: npm ci
+      env:
+        TALUS_NODE: ${{ steps.node.outputs.prefix }}
+      run: PATH="$TALUS_NODE$PATH" npm ci
     - name: Check the models
       shell: bash
       env:
         TALUS: ${{ github.action_path }}/bin/talus.js
         TALUS_PATHS: ${{ inputs.paths }}
         TALUS_OPTIONS: ${{ inputs.options }}
-      run: node "$TALUS" test $TALUS_PATHS $TALUS_OPTIONS
+        TALUS_NODE: ${{ steps.node.outputs.prefix }}
+      run: PATH="$TALUS_NODE$PATH" node "$TALUS" test $TALUS_PATHS $TALUS_OPTIONS

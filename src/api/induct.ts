@@ -115,6 +115,11 @@ export function findingsOfInduction(model: Model, options: InductOptions): reado
   return posed(model, options).diagnostics;
 }
 
+/** Returns the problem, the candidate and the safety properties of an induction; null if it has errors. */
+export function taskOfInduction(model: Model, options: InductOptions): Task | null {
+  return posed(model, options).task;
+}
+
 function posed(given: Model, options: InductOptions): { readonly model: Model } & ReturnType<typeof taskOf> {
   const { candidate, safety, view } = options;
   const model = including(given, [

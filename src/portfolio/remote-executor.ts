@@ -8,6 +8,8 @@ export type StartEngine = (
   engine: EngineName,
   options: PlainOptions,
   emit: (event: StrategyEvent) => void,
+  /** Resolves when the local run has ended undecided, so that the strategy waits for this one alone. */
+  awaited?: Promise<void>,
 ) => () => Promise<void>;
 
 /** Runs each strategy both locally and remotely. The first result that decides something ends both; otherwise the
@@ -15,14 +17,18 @@ export type StartEngine = (
 export function alsoRemote(local: StrategyExecutor<EngineName>, remote: StartEngine): StrategyExecutor<EngineName> {
   return (request, listener) => {
     const undecided: LastEvent[] = [];
+    let onAwaited = (): void => {};
+    const awaited = new Promise<void>((resolve) => {
+      onAwaited = resolve;
+    });
     const emit = (event: StrategyEvent, at?: number): void => {
       if (!isLast(event) || decides(event)) return listener.emit(event, at);
-      if (undecided.push(event) < 2) return;
+      if (undecided.push(event) < 2) return onAwaited();
       const answers = undecided.filter((one) => one.kind === "answer");
       listener.emit(answers.sort((a, b) => compareResults(a.answer, b.answer)).at(0) ?? event, at);
     };
     const here = local(request, { emit, worked: listener.worked, ended: () => listener.worked(Infinity) });
-    const endRemote = remote(request.strategy.name, request.options, emit);
+    const endRemote = remote(request.strategy.name, request.options, emit, awaited);
     return { ...here, stop: async () => void (await Promise.all([here.stop(), endRemote()])) };
   };
 }

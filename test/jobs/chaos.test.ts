@@ -121,7 +121,7 @@ test.skipIf(!hasRedis).each(seeds)(
       await troubled;
       await queue.end();
       started.splice(0).forEach((worker) => worker.kill("SIGKILL"));
-      server.stop();
+      await server.stop();
     }
   },
   300_000,

@@ -40,7 +40,7 @@ Next == UNCHANGED x
     const job = newJob({ bundle: bundle.hash, request: { spec: "M.tla" }, engine: "explore", options });
     return (await runJob(job, bundle, signal)).verdict;
   };
-  expect(await verdictOf('JsonDeserialize("package" \\o ".json")')).toMatchObject({
+  expect(await verdictOf('JsonDeserialize(IF TLCGet("distinct") # 77 THEN "package.json" ELSE "")')).toMatchObject({
     kind: "unknown",
     detail: 'the spec reads the file "package.json", which jobs do not have',
   });

@@ -32,7 +32,7 @@ describe.skipIf(!hasRedis)("a queue", () => {
   });
   afterAll(() => {
     ends.forEach((end) => end.abort());
-    server.stop();
+    return server.stop();
   });
 
   /** Starts a worker in this process; comes back when it waits for jobs. */
@@ -64,9 +64,9 @@ describe.skipIf(!hasRedis)("a queue", () => {
     expect(wrong.stderr).toContain(`no other machine took part: redis://${address}: the server refuses the password`);
     expect(await refusal(locked.url)).toMatch(/^the server wants a password/);
     expect(await refusal(`redis://:secret@${address}`)).toMatch(/^no worker is connected/);
-    locked.stop();
-    expect(await refusal("redis://127.0.0.1:1")).toBe("no server answers there");
-    expect(await refusal("http://localhost")).toMatch(/^the address has to begin with redis:/);
+    await locked.stop();
+    expect(await refusal(locked.url)).toBe("no server answers there");
+    expect(await refusal(`http://${address}`)).toMatch(/^the address has to begin with redis:/);
   });
 
   test("workers of another version are named", async () => {

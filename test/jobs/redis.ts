@@ -16,7 +16,9 @@ export interface Server {
   readonly url: string;
   /** Kills it, and starts it again after so many milliseconds: with what it had where it `keeps`, else empty. */
   restart(milliseconds: number): Promise<void>;
-  stop(): void;
+  /** Suspends it: it accepts connections, and answers nothing. */
+  suspend(): void;
+  stop(): Promise<void>;
 }
 
 /** Starts a server with these settings on a free port. */
@@ -44,14 +46,15 @@ export async function startRedis(settings: readonly string[] = [], keeps = false
       await new Promise((resolve) => setTimeout(resolve, milliseconds));
       child = await begin();
     },
-    stop: () => {
-      child.kill("SIGKILL");
+    suspend: () => void child.kill("SIGSTOP"),
+    stop: async () => {
+      if (child.kill("SIGKILL")) await new Promise((resolve) => child.once("exit", resolve));
       rmSync(folder, { recursive: true, force: true });
     },
   };
 }
 
-function freePort(): Promise<number> {
+export function freePort(): Promise<number> {
   return new Promise((resolve) => {
     const server = createServer();
     server.listen(0, "127.0.0.1", () => {

@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { afterAll, expect, inject, test } from "vitest";
 import { installed } from "../installed.ts";
+import { tuning } from "../../src/runtime/tuning.ts";
 
 // The templates of the guide: each has to answer every job of a check, as the system that it is for would run it.
 const page = readFileSync("docs/guide/cluster.md", "utf8");
@@ -72,4 +73,27 @@ test("GitHub Actions", () => {
 test.skipIf(!hasParallel)("GNU parallel", () => {
   run((files.get("parallel.sh") ?? "").replace("split Ticket.tla jobs", "$& --engine bounded,explore --parts 2"));
   expect(run("talus merge jobs")).toMatch(proved);
+});
+
+test("the templates request more time and memory than their jobs may use", () => {
+  const numbers = (pattern: RegExp): readonly number[] => (pattern.exec(page) ?? []).slice(1).map(Number);
+  const [seconds, megabytes] = numbers(/--timeout (\d+) --memory (\d+)/);
+  const [hours, minutes] = numbers(/--time=(\d+):(\d+)/);
+  for (const time of [hours * 3600 + minutes * 60, numbers(/activeDeadlineSeconds: (\d+)/)[0]])
+    expect(time).toBeGreaterThan(seconds + 60);
+  for (const pattern of [/--mem=(\d+)G/, /requests: .*memory: (\d+)Gi/])
+    expect(numbers(pattern)[0] * 1024).toBeGreaterThan(megabytes + tuning.memory.overhead + tuning.memory.z3);
+});
+
+test.each([
+  ["a current Node", "", /^$/],
+  ["an old Node", 'node() { return 1; }; npm() { mkdir -p "$3/node_modules/.bin"; }', /^prefix=.*talus-node.*:\n$/],
+  ["no Node", "PATH=", /^missing=true\n$/],
+])("the action runs setup-node only where it displaces nothing: %s", (_, runner, expected) => {
+  const action = readFileSync("action.yml", "utf8");
+  expect(action).toMatch(/setup-node@v\d+\n +if: steps.node.outputs.missing == 'true'/);
+  const output = join(folder, "action-output");
+  writeFileSync(output, "");
+  run(`${runner}\n${/run: \|\n(.*? fi\n)/s.exec(action)?.[1]}`, { GITHUB_OUTPUT: output, RUNNER_TEMP: folder });
+  expect(readFileSync(output, "utf8")).toMatch(expected);
 });

@@ -6,6 +6,8 @@ import { describePlace, visible } from "../../core/diagnostic/index.ts";
 import { version } from "../../api/report/version.ts";
 import { diskHost } from "../../frontend/model/disk-host.ts";
 import { epochMilliseconds } from "../../runtime/clock.ts";
+import { addressRedactor } from "../cluster/queue/address.ts";
+import { buildId } from "../../base/build-id.ts";
 
 /** What is said about a bug of Talus. */
 export interface BugText {
@@ -22,7 +24,7 @@ export function reportBug(error: unknown, argv: readonly string[]): BugText {
   const what = known instanceof InternalError ? `expected: ${known.message}` : `${known.name}: ${known.message}`;
   const report = [
     "Talus bug report",
-    `version  ${version}`,
+    `version  ${buildId}`,
     `node     ${process.version} on ${process.platform} ${process.arch}`,
     `command  talus ${argv.join(" ")}`,
     ...(place === "" ? [] : [`place    ${place}`]),
@@ -31,7 +33,7 @@ export function reportBug(error: unknown, argv: readonly string[]): BugText {
     known.stack ?? "",
     "",
   ].join("\n");
-  const file = writeReport(visible(report));
+  const file = writeReport(visible(addressRedactor(argv)(report)));
   const lines = [
     `talus: this is a bug in Talus ${version}, not in your spec.`,
     `  ${what.split("\n")[0]}`,

@@ -205,7 +205,7 @@ export const commands: Readonly<Record<CommandName, Command>> = {
   replay: {
     summary: "check whether the spec allows a trace: TRACE.itf.json SPEC.tla",
     about: [
-      "Reads a trace in the Informal Trace Format. If the spec does not allow it, shows the first step that is not a step",
+      "Reads a trace in ITF or in TLC's JSON. If the spec does not allow it, shows the first step that is not a step",
       "of Next, and the conjunct that fails in the nearest action. Also lists the invariants and properties that the trace",
       "violates; the exit code is 0 as long as the spec allows the trace.",
     ],
@@ -347,21 +347,21 @@ export const commands: Readonly<Record<CommandName, Command>> = {
       ]);
       return modelOfRun(folderReader(paths[0]));
     },
-    ask: async (model, { paths }, common) => {
+    ask: async (model, { paths, acceptOtherBuilds }, common) => {
       const [{ mergeRun }, { folderReader }] = await Promise.all([
         import("../cluster/merge-run.ts"),
         import("./jobs/folder-reader.ts"),
       ]);
-      return mergeRun(model, folderReader(paths[0]), common);
+      return mergeRun(model, folderReader(paths[0]), { ...common, acceptOtherBuilds });
     },
   },
   worker: {
     summary: "answer jobs of `talus check --cluster`: redis://HOST",
     about: [
       "Waits for jobs on a Redis or Valkey server until Ctrl-C, and gives those under way back then. Jobs are specs, never",
-      "programs, and read no file of this machine. Needs the packages bullmq and ioredis.",
+      "programs, and read no file of this machine. Needs the packages bullmq and ioredis. TALUS_REDIS_PASSWORD holds the password.",
     ],
-    examples: ["talus worker redis://queue.example", "talus worker rediss://talus:PASSWORD@queue.example --workers 8"],
+    examples: ["talus worker redis://queue.example", "talus worker rediss://talus@queue.example --workers 8"],
     run: async (settings, terminal, signals) => (await import("./jobs/worker.ts")).worker(settings, terminal, signals),
   },
   mcp: {

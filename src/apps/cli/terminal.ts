@@ -1,5 +1,6 @@
 import { terminalText } from "../../core/diagnostic/terminal-text.ts";
 import { escapeGithubLog } from "../../base/escape.ts";
+import { addressRedactor } from "../cluster/queue/address.ts";
 
 /** The streams of the process and what they can show. */
 export interface Terminal {
@@ -44,7 +45,9 @@ export function processTerminal(): Terminal {
   };
   const [out, errors] = [quietly(process.stdout), quietly(process.stderr)];
   const [color, errorColor] = [wantsColor(process.stdout), wantsColor(process.stderr)];
-  const escaped: (text: string) => string = process.env.GITHUB_ACTIONS === "true" ? escapeGithubLog : String;
+  const redact = addressRedactor(process.argv.slice(2));
+  const escaped = (text: string): string =>
+    process.env.GITHUB_ACTIONS === "true" ? escapeGithubLog(redact(text)) : redact(text);
   return {
     print: (text) => out(escaped(terminalText(text, color))),
     printCommands: (text) => out(terminalText(text, false)),

@@ -1,12 +1,16 @@
-import type { Model } from "../../frontend/model/index.ts";
+import { type Model, pose } from "../../frontend/model/index.ts";
 import { directoryOf, fileName } from "../../base/path.ts";
 import { isJavaFile } from "../../frontend/module/java-overrides.ts";
 import type { FileHost } from "../../frontend/module/loaded.ts";
-import { reachable } from "../../core/ir/reachable.ts";
 import { hashOf, WatchedEnvironment } from "../suite/inputs.ts";
 import { isObject, jsonIn } from "../suite/read-expectations.ts";
 import { plainJson } from "./plain-json.ts";
 import { isAlwaysBuiltIn } from "../../frontend/module/standard-modules.ts";
+import { type Combination, withConstants } from "../../api/sweep.ts";
+import { readModel } from "../../frontend/model/read-model.ts";
+import { checkAbilities } from "../../portfolio/conclude.ts";
+import type { Induction } from "./job.ts";
+import { readDataFiles } from "./read-data-files.ts";
 
 /** All texts that a model is read from, so that it can be read where its files are not. */
 export interface Bundle {
@@ -15,23 +19,28 @@ export interface Bundle {
   readonly text: string;
 }
 
-/** Modules with operators that read files. */
-const reading: ReadonlySet<string> = new Set(["IOUtils", "Json", "CSV"]);
-
-/** The texts that a model was read from, with the data files that the spec names as strings. Variables of the environment
- *  are not among them: they hold secrets. */
-export function bundleOf(model: Model): Bundle {
-  const program = model.lowered?.program;
-  if (program !== undefined && model.modules.some(({ name }) => reading.has(name)))
-    for (const { body } of program.definitions)
-      for (const e of reachable(body))
-        if (e.kind === "literal" && typeof e.value === "string") program.outside.read(e.value); // `texts` keeps it
+/** The texts that a model was read from, with the data files that the check reads for any of the combinations, or for
+ *  the induction. Variables of the environment are not among them: they hold secrets. */
+export function bundleOf(model: Model, combinations: readonly Combination[] = [], induction?: Induction): Bundle {
+  const requests = combinations.map((constants) => withConstants(model.request, constants));
+  const invariants = induction && [...induction.candidate, ...(induction.safety ?? [])];
+  if (invariants !== undefined) requests.push(...[model.request, ...requests].map((one) => ({ ...one, invariants })));
+  // all of them read through the model's host, which keeps the texts
+  for (const one of [model, ...requests.map((request) => readModel(request, model.host))]) {
+    const { problem } = pose(one, checkAbilities);
+    if (problem !== null) readDataFiles(problem);
+  }
   // absent Java overrides are left out, so that they do not change the hash
   const texts = [...model.texts]
     .filter(([path, text]) => text !== null || !isJavaFile(path))
     .sort(([a], [b]) => (a < b ? -1 : 1));
   const text = plainJson(Object.fromEntries(texts));
   return { hash: hashOf(text), text };
+}
+
+/** Returns the paths of the files that `bundleOf` has packed for this model. */
+export function packedFiles({ texts }: Model): readonly string[] {
+  return [...texts].flatMap(([path, text]) => (text === null ? [] : [path])).sort();
 }
 
 /** The bundle with this text; null where it is not the one that `hash` names. */

@@ -28,6 +28,27 @@ export const jobCatalogue = {
     text: (p: Jobs) => `${p.count} ${p.count === 1 ? "job has" : "jobs have"} reached the time limit: ${listed(p)}`,
     hint: "`talus split --continue DIR` makes smaller jobs of them",
   },
+  W753: {
+    severity: "warning",
+    text: (p: { other: string; own: string }) =>
+      `only the counterexamples of another build count: jobs were answered by ${p.other}, and this is ${p.own}`,
+    hint: "run the jobs again with this build, or trust them with --accept-other-builds",
+  },
+  W754: {
+    severity: "warning",
+    text: (p: { name: string; reason: string }) => `the counterexample of ${p.name} does not replay: ${p.reason}`,
+    hint: "its answer is ignored; run the job again",
+  },
+  W755: {
+    severity: "warning",
+    text: () => "these jobs and answers are in format 1, which does not say which build answered",
+    hint: "their 'no error' is trusted; run the jobs again to replace it",
+  },
+  W756: {
+    severity: "warning",
+    text: (p: { url: string; reason: string }) => `the queue became unavailable: ${p.url}: ${p.reason}`,
+    hint: "this machine has finished the check alone",
+  },
 } as const satisfies Catalogue;
 
 export const jobDiagnostic = diagnosticsOf(jobCatalogue);

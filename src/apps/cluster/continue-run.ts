@@ -31,8 +31,8 @@ export function continueRun(read: ReadFile): readonly OutFile[] | Diagnostic {
   });
   const taken = new Set(run.jobs.map(({ of }) => of));
   const added = run.jobs.flatMap(({ job, combination }, i): readonly ListedJob[] => {
-    const answer = taken.has(i) ? null : readAnswer(jobFile(i + 1), job, read);
-    if (answer === null || !hasReachedItsLimit(answer)) return [];
+    const stored = taken.has(i) ? null : readAnswer(jobFile(i + 1), job, read);
+    if (stored === null || !hasReachedItsLimit(stored.answer)) return [];
     const parts = smallerJobs(job, splitters[combination]);
     return (parts.length === 0 ? [withTwiceTheTime(job)] : parts).map((part) => ({ job: part, combination, of: i }));
   });

@@ -11,14 +11,20 @@ import { type Bundle, bundleWith } from "./bundle.ts";
 import { jobDiagnostic } from "./catalogue.ts";
 import { idOf, type Job, jobOf, requestOf } from "./job.ts";
 import { plainJson } from "./plain-json.ts";
+import { buildId } from "../../base/build-id.ts";
+import { formatVersions, unsupportedFormat } from "../../base/stored-formats.ts";
+import { strengthOf } from "../../portfolio/rank.ts";
+import { unanswered } from "./run-job.ts";
 
 /** Gives the text of a file in the folder of the jobs; null where there is none. */
 export type ReadFile = (name: string) => string | null;
 
+const numbered = (content: object): string => plainJson({ formatVersion: formatVersions.jobs, ...content });
+
 /** The list of a folder with jobs. */
 export const runFile = "run.json";
 export const jobFile = (number: number): string => `job-${number}.json`;
-export const fileOfJob = (number: number, job: Job): OutFile => ({ name: jobFile(number), text: plainJson(job) });
+export const fileOfJob = (number: number, job: Job): OutFile => ({ name: jobFile(number), text: numbered(job) });
 const answerFile = (job: string): string => `answer-of-${job}`;
 
 /** There when a job has found an error: then no other one about the same constants has to be answered. */
@@ -53,6 +59,8 @@ export function readRun(read: ReadFile): SplitRun | Diagnostic {
   const text = read(runFile);
   if (text === null) return wrong(runFile, "cannot be read");
   const run = jsonIn(text);
+  const unsupported = unsupportedFormat("jobs", run);
+  if (unsupported !== null) return wrong(runFile, unsupported);
   const request = isObject(run) ? requestOf(run["request"]) : null;
   const combinations = isObject(run) ? combinationsIn(run["combinations"]) : null;
   const listed = isObject(run) && Array.isArray(run["jobs"]) ? run["jobs"] : [];
@@ -81,13 +89,15 @@ function listedJob(value: unknown, index: number, combinations: number): ListedJ
 
 /** The list as a file. */
 export function fileOfRun(run: SplitRun): OutFile {
-  return { name: runFile, text: plainJson(run) };
+  return { name: runFile, text: numbered(run) };
 }
 
 /** A job with its texts, or a finding that says what is wrong with the files (E750). */
 export function readJob(name: string, read: ReadFile): { readonly job: Job; readonly bundle: Bundle } | Diagnostic {
   const text = read(name);
   if (text === null) return wrong(name, "cannot be read");
+  const unsupported = unsupportedFormat("jobs", jsonIn(text));
+  if (unsupported !== null) return wrong(name, unsupported);
   const job = jobOf(jsonIn(text));
   if (job === null) return wrong(name, "is not a job");
   const bundle = readBundle(job.bundle, read);
@@ -107,11 +117,46 @@ function wrong(path: string, reason: string): Diagnostic {
 
 /** The answer to a job as a file beside it. */
 export function fileOfAnswer(name: string, job: Job, answer: Result): OutFile {
-  return { name: answerFile(name), text: `{"job":"${idOf(job)}","answer":${answerToText(answer)}}` };
+  const text = numbered({ job: idOf(job), build: buildId, answer: jsonIn(answerToText(answer)) });
+  return { name: answerFile(name), text };
+}
+
+/** An answer with the build that gave it; null in format 1. */
+export interface StoredAnswer {
+  readonly answer: Result;
+  readonly build: string | null;
 }
 
 /** The answer to the job in this file; null where there is none, or one to another job. */
-export function readAnswer(name: string, job: Job, read: ReadFile): Result | null {
-  const answered = jsonIn(read(answerFile(name)) ?? "");
-  return isObject(answered) && answered["job"] === idOf(job) ? answerIn(plainJson(answered["answer"])) : null;
+export function readAnswer(name: string, job: Job, read: ReadFile): StoredAnswer | null {
+  const stored = jsonIn(read(answerFile(name)) ?? "");
+  if (!isObject(stored) || stored["job"] !== idOf(job)) return null;
+  const unsupported = unsupportedFormat("jobs", stored);
+  const answer =
+    unsupported === null
+      ? answerIn(plainJson(stored["answer"] ?? null))
+      : unanswered("incomplete", `${answerFile(name)} ${unsupported}`);
+  return answer && { answer, build: typeof stored["build"] === "string" ? stored["build"] : null };
+}
+
+/** Whether this build has found an error in another job of the folder. The stop file alone may be of an earlier run. */
+export function isStopped(name: string, job: Job, read: ReadFile): boolean {
+  const finder = read(stopFileOf(job))?.trim();
+  if (finder === undefined || finder === name) return false;
+  const other = jobOf(jsonIn(read(finder) ?? ""));
+  const stored = other?.bundle === job.bundle ? readAnswer(finder, other, read) : null;
+  return stored?.build === buildId && strengthOf(stored.answer.verdict) === "violated";
+}
+
+/** Returns the files of the folder's run that are obsolete once `files` replace it. An unchanged job keeps its answer. */
+export function obsoleteFiles(read: ReadFile, files: readonly OutFile[]): readonly string[] {
+  const run = readRun(read);
+  if ("code" in run) return [];
+  const texts = new Map(files.map(({ name, text }) => [name, text]));
+  const ofJobs = run.jobs.flatMap(({ job }, i) => {
+    const { name, text } = fileOfJob(i + 1, job);
+    return texts.get(name) === text ? [] : [name, answerFile(name), stopFileOf(job)];
+  });
+  const isHash = /^[0-9a-f]+$/.test(run.bundle); // anything else could name a file outside the folder
+  return [...ofJobs, ...(isHash ? [textsFile(run.bundle)] : [])].filter((name) => !texts.has(name));
 }

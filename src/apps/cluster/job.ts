@@ -6,12 +6,14 @@ import type { InductOptions } from "../../api/induct.ts";
 import type { PlainOptions } from "../../portfolio/strategy.ts";
 import { hashOf } from "../suite/inputs.ts";
 import { isObject } from "../suite/read-expectations.ts";
+import { buildId } from "../../base/build-id.ts";
 
 /** A question that can be answered anywhere: one engine of `check` or obligations of `induct`, a part of the model, and a
  *  limit. Plain data that JSON can hold. */
 export interface Job {
-  /** The version of Talus that may answer. */
+  /** The version of Talus that made the job, and its build; format 1 has no build. */
   readonly talus: string;
+  readonly build?: string;
   /** Hash of the texts that the model is read from, see `Bundle`. */
   readonly bundle: string;
   /** The part: its invariants, constants and first actions. */
@@ -47,7 +49,7 @@ export function idOf(job: Job): string {
 
 /** A job of this version of Talus with this text. */
 export function newJob(job: Omit<Job, "talus">): Job {
-  return { talus: version, ...job };
+  return { talus: version, build: buildId, ...job };
 }
 
 /** What an engine is told, as far as a job can have it; walks without an end are many. */
@@ -105,12 +107,13 @@ const optionFields: Readonly<Record<keyof JobOptions, Kind>> = {
 /** A value as a job; null where it is not one. It may come from anywhere, so only what a job can have is taken. */
 export function jobOf(value: unknown): Job | null {
   if (!isObject(value)) return null;
-  const { talus, bundle, options } = value;
+  const { talus, build, bundle, options } = value;
   const engine = [...engineNames, "induction" as const].find((name) => name === value["engine"]);
   const request = requestOf(value["request"]);
   if (typeof talus !== "string" || typeof bundle !== "string" || engine === undefined || request === null) return null;
   if (!hasOnly(options, optionFields) || options.timeoutSeconds === undefined) return null;
-  return { talus, bundle, request, engine, options: { ...options, timeoutSeconds: options.timeoutSeconds } };
+  const maker = typeof build === "string" ? { talus, build } : { talus };
+  return { ...maker, bundle, request, engine, options: { ...options, timeoutSeconds: options.timeoutSeconds } };
 }
 
 /** A value as a request for a model; null where it is not one. */

@@ -24,6 +24,7 @@ import { reportBound } from "../../portfolio/commands/length-bound.ts";
 import { markSampled } from "../../portfolio/run/mark-sampled.ts";
 import { decideObligations } from "../../portfolio/obligations/decide-obligations.ts";
 import { listObligations } from "../../portfolio/obligations/list-obligations.ts";
+import { admitAnswer } from "./admit-answer.ts";
 
 /** The model that the jobs of a folder are about, read from their texts; with E750 where there are none. */
 export function modelOfRun(read: ReadFile): Model {
@@ -33,21 +34,34 @@ export function modelOfRun(read: ReadFile): Model {
   return "code" in bundle ? unreadModel(run.request, [bundle]) : readModel(run.request, bundleHost(bundle).host);
 }
 
+export interface MergeOptions extends RunOptions {
+  /** Trust answers from other builds; see `admitAnswer`. Default false. */
+  readonly acceptOtherBuilds?: boolean;
+}
+
 /** The strongest answer that the jobs of a folder give together, for each combination of constants. A job without an answer
  *  counts as `unknown` (W750). Throws `InternalError` if the cross-check refuted a job and no job has a counterexample. */
-export async function mergeRun(model: Model, read: ReadFile, options: RunOptions = {}): Promise<Checked> {
+export async function mergeRun(model: Model, read: ReadFile, options: MergeOptions = {}): Promise<Checked> {
   const run = begin(options);
   const listed = readRun(read);
   if ("code" in listed) return mergeJobs(model, [], run);
   const none = unanswered("incomplete", "a job has no answer");
-  const answers = listed.jobs.map(({ job }, i) => readAnswer(jobFile(i + 1), job, read));
+  const models = listed.combinations.map((constants) =>
+    constants.length === 0 ? model : readModel(withConstants(model.request, constants), model.host),
+  );
+  const admitted = listed.jobs.map(({ job, combination }, i) => {
+    const name = jobFile(i + 1);
+    const stored = readAnswer(name, job, read);
+    return stored && admitAnswer(models[combination], { name, job }, stored, options.acceptOtherBuilds ?? false);
+  });
+  const answers = admitted.map((one) => one?.answer ?? null);
   const whole = (i: number, about: Model): Result => {
     const own = withObligations(answers[i] ?? none, listed.jobs[i].job, about);
     const parts = listed.jobs.flatMap(({ job, of }, part) => (of === i ? [{ job, answer: whole(part, about) }] : []));
     return parts.length === 0 ? own : strongerOf(own, joinAnswers(parts));
   };
   const merging = listed.combinations.map(async (constants, combination): Promise<Swept> => {
-    const own = constants.length === 0 ? model : readModel(withConstants(model.request, constants), model.host);
+    const own = models[combination];
     const jobs = listed.jobs.flatMap((one, i) =>
       one.combination === combination && one.of === null ? [{ job: one.job, answer: whole(i, own) }] : [],
     );
@@ -58,7 +72,9 @@ export async function mergeRun(model: Model, read: ReadFile, options: RunOptions
   const refuted = answers.flatMap((one) => disagreementIn(one ?? none) ?? []).at(0);
   if (refuted !== undefined && !isCounterexample(answer.verdict)) throw new InternalError(refuted);
   const isOpen = merged.some(({ answer: { verdict } }) => ["bounded", "unknown"].includes(strengthOf(verdict)));
-  return isOpen ? { ...answer, warnings: [...answer.warnings, ...openJobs(listed.jobs, answers)] } : answer;
+  const doubts = new Map(admitted.flatMap((one) => one?.warning ?? []).map((warning) => [warning.message, warning]));
+  const open = isOpen ? openJobs(listed.jobs, answers) : [];
+  return { ...answer, warnings: [...answer.warnings, ...doubts.values(), ...open] };
 }
 
 /** The answer with the obligations of its job. They are derived here and not read from the file, so a missing answer and

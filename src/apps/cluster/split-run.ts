@@ -29,7 +29,7 @@ const walks = 10_000;
  *  `mergeRun` makes one answer of theirs. */
 export function splitRun(model: Model, options: SplitOptions = {}): readonly OutFile[] {
   const { combinations = [] } = options;
-  const bundle = bundleOf(model);
+  const bundle = bundleOf(model, combinations, options.induction);
   const { request } = model;
   const all = combinations.length === 0 ? [[]] : combinations;
   const jobs = all.flatMap((constants, combination) => {

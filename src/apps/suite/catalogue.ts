@@ -18,6 +18,7 @@ export const suiteCatalogue = {
     hint: "keep one of them",
   },
   E746: { text: (p: { path: string }) => `there is no such file or folder: '${p.path}'` },
+  E749: { text: (p: { reason: string }) => `this file ${p.reason}` },
   W740: { severity: "warning", text: (p: { path: string; reason: string }) => `'${p.path}' was left out: ${p.reason}` },
   W741: {
     severity: "warning",

@@ -5,6 +5,7 @@ import type { CaseOrder } from "./case-messages.ts";
 import { areSame, hashOf } from "./inputs.ts";
 import { isObject, jsonIn } from "./read-expectations.ts";
 import type { CaseRun } from "./run-case.ts";
+import { formatVersions, unsupportedFormat } from "../../base/stored-formats.ts";
 
 /** The last run of a model. */
 interface Known {
@@ -22,7 +23,8 @@ export class KnownResults {
    *  what is not such a text counts as none. `code`: of the thread that checks a model, which tells one Talus from another. */
   constructor(text: string | null, code: string) {
     this.#talus = `${version} ${hashOf(code)}`;
-    const read = text === null ? null : jsonIn(text);
+    const stored = text === null ? null : jsonIn(text);
+    const read = unsupportedFormat("results", stored) === null ? stored : null;
     const results = isObject(read) && isObject(read["results"]) ? Object.entries(read["results"]) : [];
     const isOwn =
       isObject(read) && read["talus"] === this.#talus && read["hash"] === hashOf(json(read["results"] ?? null));
@@ -66,7 +68,7 @@ export class KnownResults {
   /** All results as one JSON object. */
   toText(): string {
     const results = Object.fromEntries([...this.#known].sort(([a], [b]) => (a < b ? -1 : 1)));
-    return `${json({ talus: this.#talus, hash: hashOf(json(results)), results })}\n`;
+    return `${json({ formatVersion: formatVersions.results, talus: this.#talus, hash: hashOf(json(results)), results })}\n`;
   }
 }
 

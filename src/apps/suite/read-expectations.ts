@@ -4,6 +4,7 @@ import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { suiteDiagnostic } from "./catalogue.ts";
 import { contradictionIn, type Expectation, fields } from "./expectation.ts";
 import { canonical, folderOf } from "./find-files.ts";
+import { unsupportedFormat } from "../../base/stored-formats.ts";
 
 /** Name of the files that hold expectations. */
 export const expectationFile = "talus.json";
@@ -15,7 +16,7 @@ export interface Expectations {
   readonly models: ReadonlyMap<string, { readonly expected: Expectation; readonly span: Span }>;
 }
 
-/** Reads a `talus.json`. Raises E741 to E745, each at its place. */
+/** Reads a `talus.json`. Raises E741 to E745 and E749, each at its place. */
 export function readExpectations(
   path: string,
   text: string,
@@ -29,6 +30,8 @@ export function readExpectations(
   } catch (error) {
     return answer(suiteDiagnostic("E741", { reason: error instanceof Error ? error.message : String(error) }, start));
   }
+  const reason = unsupportedFormat("expectations", read);
+  if (reason !== null) return answer(suiteDiagnostic("E749", { reason }, start));
   const listed = isObject(read) ? read["models"] : null;
   if (!isObject(listed))
     return answer(suiteDiagnostic("E742", { field: "models", words: "an object with an entry for each model" }, start));

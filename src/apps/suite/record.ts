@@ -4,6 +4,7 @@ import { contains, folderOf } from "./find-files.ts";
 import type { Found } from "./found.ts";
 import { expectationFile, isObject } from "./read-expectations.ts";
 import type { Suite, Tested } from "./suite.ts";
+import { formatVersions } from "../../base/stored-formats.ts";
 
 /** A `talus.json` with what a run has found. */
 export interface RecordedFile {
@@ -49,7 +50,11 @@ function recordedFile(path: string, before: string | null, found: readonly Teste
     models.set(name, entry);
   }
   const sorted = Object.fromEntries([...models].sort(([a], [b]) => (a < b ? -1 : 1)));
-  return { path, text: `${JSON.stringify({ ...whole, models: sorted }, null, 2)}\n`, changed };
+  return {
+    path,
+    text: `${JSON.stringify({ formatVersion: formatVersions.expectations, ...whole, models: sorted }, null, 2)}\n`,
+    changed,
+  };
 }
 
 /** The expectation that a run meets exactly, with its fields in their order. */

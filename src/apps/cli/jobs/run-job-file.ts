@@ -1,15 +1,13 @@
-import { existsSync } from "node:fs";
-import { basename, dirname, join } from "node:path";
+import { basename, dirname } from "node:path";
 import { exitCodes } from "../../../answer/exit-code.ts";
-import { version } from "../../../api/report/version.ts";
+import { buildId } from "../../../base/build-id.ts";
 import { renderDiagnostic } from "../../../core/diagnostic/index.ts";
-import { fileOfAnswer, readJob, stopFileOf } from "../../cluster/job-files.ts";
+import { fileOfAnswer, isStopped, readJob, stopFileOf } from "../../cluster/job-files.ts";
 import { runJob } from "../../cluster/run-job.ts";
 import { strengthOf } from "../../../portfolio/rank.ts";
 import type { Settings } from "../settings.ts";
 import type { Signals } from "../signals.ts";
 import type { Terminal } from "../terminal.ts";
-import { UsageError } from "../usage-error.ts";
 import { sentenceOf } from "./sentence-of.ts";
 import { writeInto } from "../write-files.ts";
 import { folderReader } from "./folder-reader.ts";
@@ -29,12 +27,12 @@ export async function runJobFile({ paths, json }: Settings, terminal: Terminal, 
     return exitCodes.usage.code;
   }
   const { job, bundle } = read;
-  if (job.talus !== version) throw new UsageError(`'${path}' is for Talus ${job.talus}, and this is ${version}`);
+  if (job.build !== buildId)
+    terminal.tell(`${name} was made by Talus ${job.build ?? job.talus}; this answer comes from ${buildId}.\n`);
   const stopFile = stopFileOf(job);
   const ended = new AbortController();
-  const isStopped = (): boolean => existsSync(join(folder, stopFile));
   const look = (): void => {
-    if (signals.soon.aborted || isStopped()) ended.abort();
+    if (signals.soon.aborted || isStopped(name, job, folderReader(folder))) ended.abort();
   };
   look();
   signals.soon.addEventListener("abort", look, { once: true });

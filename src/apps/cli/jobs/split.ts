@@ -1,3 +1,5 @@
+import { rmSync } from "node:fs";
+import { join } from "node:path";
 import { exitCodeOfErrors, exitCodes } from "../../../answer/exit-code.ts";
 import { type Diagnostic, hasErrors, renderDiagnostics, type Sources } from "../../../core/diagnostic/index.ts";
 import type { OutFile } from "../../../api/report/index.ts";
@@ -14,6 +16,8 @@ import { requestOf } from "../request-of.ts";
 import type { Settings } from "../settings.ts";
 import type { Terminal } from "../terminal.ts";
 import { writeInto } from "../write-files.ts";
+import { packedFiles } from "../../cluster/bundle.ts";
+import { obsoleteFiles } from "../../cluster/job-files.ts";
 
 /** `talus split`: writes the jobs of a check, and comes back with the exit code. */
 export async function split(settings: Settings, terminal: Terminal): Promise<number> {
@@ -37,7 +41,11 @@ export async function split(settings: Settings, terminal: Terminal): Promise<num
     ...(timeoutSeconds === null ? {} : { timeoutSeconds }),
     ...(memoryMegabytes === null ? {} : { memoryMegabytes }),
   });
-  return write(files, settings, terminal);
+  const [folder] = settings.paths;
+  const obsolete = obsoleteFiles(folderReader(folder), files);
+  const code = write(files, settings, terminal, packedFiles(model));
+  if (code === exitCodes.ok.code) for (const name of obsolete) rmSync(join(folder, name), { force: true });
+  return code;
 }
 
 /** The induction that `--induct` asks for; null without it. */
@@ -53,7 +61,12 @@ function splitFurther(settings: Settings, terminal: Terminal): number {
   return exitCodes.usage.code;
 }
 
-function write(files: readonly OutFile[], { paths: [folder], json }: Settings, terminal: Terminal): number {
+function write(
+  files: readonly OutFile[],
+  { paths: [folder], json }: Settings,
+  terminal: Terminal,
+  packed?: readonly string[],
+): number {
   const unwritten = writeInto(folder, files);
   if (unwritten !== null) {
     tell(terminal, [unwritten]);
@@ -61,9 +74,10 @@ function write(files: readonly OutFile[], { paths: [folder], json }: Settings, t
   }
   const jobs = files.map(({ name }) => name).filter((name) => name.startsWith("job-"));
   const names = jobs.length < 2 ? jobs.join("") : `${jobs[0]} to ${jobs[jobs.length - 1]}`;
-  if (json) terminal.print(`${JSON.stringify({ folder, jobs: jobs.length, names: jobs })}\n`);
+  if (json) terminal.print(`${JSON.stringify({ folder, jobs: jobs.length, names: jobs, packed })}\n`);
   else if (jobs.length === 0) terminal.print("No job has reached its time limit.\n");
   else terminal.print(`Written to ${folder}: ${jobs.length} ${jobs.length === 1 ? "job" : "jobs"}, ${names}\n`);
+  if (!json && packed !== undefined) terminal.print(`Packed: ${packed.join(", ")}\n`);
   return exitCodes.ok.code;
 }
 

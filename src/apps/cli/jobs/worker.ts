@@ -1,7 +1,6 @@
 import { availableParallelism } from "node:os";
 import { exitCodes } from "../../../answer/exit-code.ts";
-import { version } from "../../../api/report/version.ts";
-import { NoQueue, shownUrl } from "../../cluster/queue/connect.ts";
+import { NoQueue } from "../../cluster/queue/connect.ts";
 import { work } from "../../cluster/queue/work.ts";
 import { runJob } from "../../cluster/run-job.ts";
 import type { Settings } from "../settings.ts";
@@ -10,6 +9,8 @@ import type { Terminal } from "../terminal.ts";
 import { sentenceOf } from "./sentence-of.ts";
 import { UsageError } from "../usage-error.ts";
 import { megabytesOfProcess, processesWithin } from "../../../runtime/memory.node.ts";
+import { shownUrl } from "../../cluster/queue/address.ts";
+import { buildId } from "../../../base/build-id.ts";
 
 /** `talus worker`: answers jobs of a queue until Ctrl-C, and comes back with the exit code. */
 export async function worker(settings: Settings, terminal: Terminal, signals: Signals): Promise<number> {
@@ -27,7 +28,8 @@ export async function worker(settings: Settings, terminal: Terminal, signals: Si
       const megabytes = Math.min(job.options.memoryMegabytes ?? Infinity, memoryMegabytes);
       return runJob({ ...job, options: { ...job.options, memoryMegabytes: megabytes } }, bundle, signal);
     },
-    onReady: () => tell(`Talus ${version} waits for jobs of ${shownUrl(url)}, ${places} at a time; Ctrl-C ends.`),
+    onReady: () => tell(`Talus ${buildId} waits for jobs of ${shownUrl(url)}, ${places} at a time; Ctrl-C ends.`),
+    onNote: (text) => terminal.tell(`${text}\n`),
     onAnswered: ({ engine, request }, answer) => tell(`${request.spec}, ${engine}: ${sentenceOf(answer)}`),
   });
   const now = new Promise<void>((resolve) => signals.now.addEventListener("abort", () => resolve(), { once: true }));

@@ -1,7 +1,7 @@
 import type { Checked } from "../../../answer/index.ts";
 import { noSpan } from "../../../base/span.ts";
 import { jobDiagnostic } from "../catalogue.ts";
-import { shownUrl } from "./connect.ts";
+import { shownUrl } from "./address.ts";
 
 /** A reason not to ask other machines. */
 export const forThisMachine = "one of the options is for this machine alone";

@@ -1,9 +1,11 @@
 import type { Redis } from "ioredis";
-import { version } from "../../../api/report/version.ts";
 import { within } from "../../../runtime/within.ts";
+import { buildId } from "../../../base/build-id.ts";
+import { tuning } from "../../../runtime/tuning.ts";
+import { parseAddress } from "./address.ts";
 
-/** Jobs of one version of Talus: workers of another one leave them alone. */
-export const queueName = `jobs-${version}`;
+/** Jobs of one build of Talus: workers of another one leave them alone. */
+export const queueName = `jobs-${buildId}`;
 
 /** Where things are on the server, which others may use too. */
 export const prefix = "talus";
@@ -40,10 +42,15 @@ export type Connection = Awaited<ReturnType<typeof packages>> & { readonly redis
  *  connection comes back by itself. Throws `NoQueue` where the server does not answer or refuses. */
 export async function connect(url: string): Promise<Connection> {
   if (!/^rediss?:\/\/./.test(url)) throw new NoQueue("the address has to begin with redis:// or rediss://");
+  const address = parseAddress(url, process.env.TALUS_REDIS_PASSWORD);
+  if (address === null)
+    throw new NoQueue(
+      "expected redis://USER:PASSWORD@HOST:PORT; percent-encode the password, or set TALUS_REDIS_PASSWORD",
+    );
   const loaded = await packages();
   let wasReady = false;
   let reason = "";
-  const redis = new loaded.Redis(url, {
+  const redis = new loaded.Redis(address.href, {
     lazyConnect: true,
     connectTimeout: 5_000,
     maxRetriesPerRequest: null,
@@ -53,22 +60,46 @@ export async function connect(url: string): Promise<Connection> {
     reason = error.message;
   });
   try {
-    await redis.connect();
-    await redis.ping();
+    await replyTo(redis.connect().then(() => redis.info("server"))); // BullMQ needs INFO, and spins if it is refused
   } catch (error) {
     redis.disconnect();
-    throw new NoQueue(reasonOf(reason === "" && error instanceof Error ? error.message : reason));
+    throw new NoQueue(reasonOf(reason === "" ? error : reason));
   }
   wasReady = true;
   return { ...loaded, redis };
 }
 
-function reasonOf(message: string): string {
+export const noReply = "the server does not answer";
+
+/** Returns the result of a request. Throws `NoQueue` if the server is silent for some seconds. */
+export async function replyTo<T>(request: Promise<T>): Promise<T> {
+  const replying = request.then((value) => ({ value }));
+  for (let i = 0; i < tuning.queue.replyTimers; i++) {
+    const reply = await within(tuning.queue.replyTimerMilliseconds, replying, null);
+    if (reply !== null) return reply.value;
+  }
+  throw new NoQueue(noReply);
+}
+
+const missingRight = /NOPERM|user executing the script|ACL failure/;
+
+/** Whether the server refuses the user, so that trying again cannot help. */
+export const isDenial = (error: unknown): boolean =>
+  missingRight.test(String(error)) || /WRONGPASS|NOAUTH/.test(String(error));
+
+/** Returns the cause of a failed request, as a phrase that follows a colon. */
+export function reasonOf(error: unknown): string {
+  // Redis quotes the arguments of a command that it does not know, and they may include the password
+  const message = (error instanceof Error ? error.message : String(error)).replace(/, with args .*/s, "");
+  if (missingRight.test(message))
+    return `the Redis user lacks a right (${message}); it needs ~talus:* &talus:* +@all -@dangerous +info`;
+  if (/\bOOM\b/.test(message)) return "the server's memory is full";
+  if (/certificate/.test(message)) return `${message} (NODE_EXTRA_CA_CERTS names a file of certificates to trust)`;
   if (/WRONGPASS|invalid password/.test(message)) return "the server refuses the password";
-  if (/NOAUTH/.test(message)) return "the server wants a password (redis://:PASSWORD@HOST)";
+  if (/NOAUTH/.test(message)) return "the server wants a password (set TALUS_REDIS_PASSWORD)";
   if (/ECONNREFUSED/.test(message)) return "no server answers there";
   if (/ENOTFOUND|EAI_AGAIN/.test(message)) return "there is no such host";
-  if (/ETIMEDOUT|ECONNRESET/.test(message)) return "the server does not answer";
+  if (/ETIMEDOUT|ECONNRESET/.test(message)) return noReply;
   return message;
 }
 
@@ -79,11 +110,6 @@ export function leave(inOrder: () => Promise<unknown>): Promise<void> {
     () => {},
   );
   return within(3_000, left, undefined);
-}
-
-/** The address without its password. */
-export function shownUrl(url: string): string {
-  return url.replace(/\/\/[^@/]*@/, "//");
 }
 
 /** Seconds since 1970 by the server's clock, which all machines share. */

@@ -1,14 +1,30 @@
 import { randomUUID } from "node:crypto";
 import type { Result } from "../../../portfolio/result.ts";
-import { version } from "../../../api/report/version.ts";
 import { answerIn } from "../answer-text.ts";
 import type { Bundle } from "../bundle.ts";
 import { idOf, type Job } from "../job.ts";
 import { plainJson } from "../plain-json.ts";
 import { unanswered } from "../run-job.ts";
 import type { Runner } from "../start-jobs.ts";
-import { connect, type Connection, keys, leave, lifetime, NoQueue, prefix, queueName, serverTime } from "./connect.ts";
+import {
+  connect,
+  type Connection,
+  keys,
+  leave,
+  lifetime,
+  NoQueue,
+  prefix,
+  queueName,
+  reasonOf,
+  replyTo,
+  noReply,
+  serverTime,
+} from "./connect.ts";
 import { callAfter } from "../../../runtime/timers.node.ts";
+import { buildId } from "../../../base/build-id.ts";
+import { tuning } from "../../../runtime/tuning.ts";
+import { Availability } from "./availability.ts";
+import { renewExpiry } from "./renew-expiry.ts";
 
 /** A job that somebody waits for. */
 interface Pending {
@@ -25,30 +41,43 @@ const lookMilliseconds = 3_000;
 /** Failures after which a job has no answer. */
 const mostFailures = 3;
 
-/** Seconds that texts and answers stay on the server. */
-const keptSeconds = 3600;
+const { keptSeconds } = tuning.queue;
 
 /** A runner on all workers of a queue. */
 export interface Queued extends Runner {
+  /** Returns why the queue cannot answer jobs at present; null if it can. */
+  readonly outage: () => string | null;
   /** Says that nobody waits any more, which ends all jobs of this run, and leaves the server. */
   readonly end: () => Promise<void>;
 }
 
 /** Joins the queue on a server. `tell` takes what is worth knowing later. Throws `NoQueue` where there is no server, or no
  *  worker of this version. */
-export async function joinQueue(url: string, bundle: Bundle, tell: (text: string) => void): Promise<Queued> {
+export async function joinQueue(
+  url: string,
+  bundle: Bundle,
+  tell: (text: string) => void,
+  pollMilliseconds: number = lookMilliseconds,
+): Promise<Queued> {
   const connection = await connect(url);
   const { redis } = connection;
   try {
-    const places = await placesOf(connection);
+    const places = await replyTo(placesOf(connection));
     const run = randomUUID().slice(0, 8);
     const queued = new Waiting(connection, bundle, run, tell);
-    await queued.begin();
-    return { places, run: (job, signal) => queued.run(job, signal), end: () => queued.end() };
+    await replyTo(queued.begin());
+    queued.poll(pollMilliseconds);
+    return {
+      places,
+      run: (job, signal) => queued.run(job, signal),
+      end: () => queued.end(),
+      outage: () => queued.availability.outage,
+      whenUnavailable: () => queued.availability.whenUnavailable(),
+    };
   } catch (error) {
     redis.disconnect();
     if (error instanceof NoQueue) throw error;
-    throw new NoQueue(refusalOf(error));
+    throw new NoQueue(reasonOf(error));
   }
 }
 
@@ -71,23 +100,19 @@ export async function joinOrReason(
 async function placesOf({ redis }: Connection): Promise<number> {
   const seen = await redis.zrangebyscore(keys.workers, (await serverTime(redis)) - lifetime, "+inf");
   const workers = seen.map((text) => text.split(" "));
-  const own = workers.filter(([, talus]) => talus === version);
+  const own = workers.filter(([, talus]) => talus === buildId);
   if (own.length > 0) return own.reduce((sum, [, , places]) => sum + Number(places), 0);
   const [other] = workers;
   throw new NoQueue(
     other === undefined
       ? `no worker is connected (talus worker ${"redis://HOST"} starts one)`
-      : `its workers have another version: ${other[0]} has ${other[1]}, and this is ${version}`,
+      : `its workers have another version: ${other[0]} has ${other[1]}, and this is ${buildId}`,
   );
-}
-
-function refusalOf(error: unknown): string {
-  const message = error instanceof Error ? error.message : String(error);
-  return message.startsWith("OOM") ? "the server's memory is full" : message;
 }
 
 /** The jobs of one run. Each has one answer, whatever workers and the server lose or do twice. */
 class Waiting {
+  readonly availability: Availability;
   readonly #connection: Connection;
   readonly #bundle: Bundle;
   readonly #run: string;
@@ -103,6 +128,7 @@ class Waiting {
     this.#bundle = bundle;
     this.#run = run;
     this.#tell = tell;
+    this.availability = new Availability(tell);
     const options = { connection: connection.redis, prefix };
     this.#queue = new connection.Queue(queueName, options);
     this.#events = new connection.QueueEvents(queueName, options);
@@ -115,7 +141,6 @@ class Waiting {
   async begin(): Promise<void> {
     await this.#events.waitUntilReady();
     await this.#keep();
-    this.#look();
   }
 
   run(job: Job, signal: AbortSignal): Promise<Result> {
@@ -140,12 +165,14 @@ class Waiting {
     const { redis } = this.#connection;
     const open = [...this.#pending.keys()];
     for (const id of open) this.#settle(id, unanswered("interrupted", ""));
-    await leave(async () => {
+    const leaving = leave(async () => {
       await redis.publish(keys.ended, this.#run);
       await redis.del(keys.run(this.#run));
       await Promise.allSettled(open.map((id) => this.#queue.remove(id)));
+      await renewExpiry(this.#connection);
       await Promise.allSettled([this.#events.close(), this.#queue.close()]);
     });
+    if (this.availability.outage !== noReply) await leaving;
     redis.disconnect();
   }
 
@@ -162,9 +189,10 @@ class Waiting {
     const removeOnComplete = { age: keptSeconds };
     try {
       await this.#queue.add("job", pending.text, { jobId: id, removeOnComplete, removeOnFail: true });
+      await renewExpiry(this.#connection, [id]);
     } catch (error) {
       if (this.#connection.redis.status !== "ready") return; // it is looked for later
-      const reason = refusalOf(error);
+      const reason = reasonOf(error);
       this.#tell(`The queue does not take jobs: ${reason}. The check goes on here.`);
       this.#settle(id, unanswered("incomplete", `the queue does not take jobs: ${reason}`));
     }
@@ -197,13 +225,14 @@ class Waiting {
     await redis.set(keys.run(this.#run), "", "EX", lifetime);
     const texts = keys.texts(this.#bundle.hash);
     if ((await redis.expire(texts, keptSeconds)) === 0) await redis.set(texts, this.#bundle.text, "EX", keptSeconds);
+    await renewExpiry(this.#connection);
   }
 
   /** Now and then: asks for the jobs that wait, since a server that was started again may have forgotten them, and events
-   *  may have been lost. */
-  #look(): void {
+   *  may have been lost. Also notices a silent server, or that the last worker is gone. */
+  poll(milliseconds: number): void {
     const look = async (): Promise<void> => {
-      if (this.#connection.redis.status !== "ready") return;
+      if (this.#connection.redis.status !== "ready") throw new NoQueue(noReply);
       await this.#keep();
       await Promise.all(
         [...this.#pending.keys()].map(async (id) => {
@@ -212,12 +241,14 @@ class Waiting {
           else if (job.finishedOn !== undefined && job.returnvalue !== null) this.#receive(id, job.returnvalue);
         }),
       );
+      await placesOf(this.#connection);
     };
-    this.#cancelLook = callAfter(lookMilliseconds, () => {
-      void look()
-        .catch(() => {}) // the next time
+    this.#cancelLook = callAfter(milliseconds, () => {
+      void replyTo(look())
+        .then(() => this.availability.succeed())
+        .catch((error: unknown) => this.availability.fail(reasonOf(error)))
         .finally(() => {
-          if (!this.#isOver) this.#look();
+          if (!this.#isOver) this.poll(milliseconds);
         });
     });
   }

@@ -9,6 +9,8 @@ import { jobStarter, type Runner } from "../start-jobs.ts";
 import { NoQueue } from "./connect.ts";
 import { alone, forThisMachine } from "./alone.ts";
 import { joinOrReason } from "./join-queue.ts";
+import { deadlineIn } from "../../../runtime/clock.ts";
+import { leaveQueue } from "./leave-queue.ts";
 
 /** Places that the engines of one check can use well. */
 const leastPlaces = 4;
@@ -23,24 +25,21 @@ export async function sweepOnCluster(
 ): Promise<Checked> {
   if (isForBounded(options)) return alone(await sweep(model, combinations, options, check), url, forThisMachine);
   const run = begin(options);
-  const bundle = bundleOf(model);
+  const bundle = bundleOf(model, combinations);
   const joined = await joinOrReason(url, bundle, (text) => options.onNote?.(text));
   const rest = { ...options, timeoutSeconds: run.left() ?? undefined };
   if (joined instanceof NoQueue) return alone(await sweep(model, combinations, rest, check), url, joined.message);
   const atOnce = Math.min(combinations.length, Math.max(1, Math.floor(joined.places / leastPlaces)));
-  const runner: Runner = { run: joined.run, places: Math.ceil(joined.places / atOnce) };
+  const runner: Runner = { ...joined, places: Math.ceil(joined.places / atOnce) };
   const here = new Slots(1);
   const ask = async (one: Model, own: CheckOptions): Promise<Checked> => {
+    const { left } = deadlineIn(own.timeoutSeconds ?? null);
     const turn = here.take();
     try {
-      return await check(one, { ...own, elsewhere: jobStarter(one, bundle.hash, runner), turn });
+      return await check(one, { ...own, elsewhere: jobStarter(one, bundle.hash, runner, left), turn });
     } finally {
       void turn.then(() => here.release());
     }
   };
-  try {
-    return await sweep(model, combinations, rest, ask, atOnce);
-  } finally {
-    await joined.end();
-  }
+  return leaveQueue(sweep(model, combinations, rest, ask, atOnce), Promise.resolve(joined), url, run);
 }

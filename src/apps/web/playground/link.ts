@@ -1,3 +1,5 @@
+import { formatVersions, unsupportedFormat } from "../../../base/stored-formats.ts";
+
 /** Everything that the playground shows, as a link holds it. */
 export interface Draft {
   readonly files: Readonly<Record<string, string>>;
@@ -8,7 +10,8 @@ export interface Draft {
 
 /** The draft as a text for the end of an address: raw deflate in Base64, with characters that addresses may have. */
 export async function toLink(draft: Draft): Promise<string> {
-  const bytes = await through(new CompressionStream("deflate-raw"), new TextEncoder().encode(JSON.stringify(draft)));
+  const stored = { formatVersion: formatVersions.link, ...draft };
+  const bytes = await through(new CompressionStream("deflate-raw"), new TextEncoder().encode(JSON.stringify(stored)));
   const text = Array.from(bytes, (byte) => String.fromCharCode(byte)).join("");
   return btoa(text).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
 }
@@ -20,7 +23,8 @@ export async function fromLink(link: string): Promise<Draft | null> {
     const packed = Uint8Array.from(text, (character) => character.charCodeAt(0));
     const bytes = await through(new DecompressionStream("deflate-raw"), packed);
     const read: unknown = JSON.parse(new TextDecoder().decode(bytes));
-    return isDraft(read) ? read : null;
+    if (unsupportedFormat("link", read) !== null || !isDraft(read)) return null;
+    return { files: read.files, spec: read.spec, config: read.config };
   } catch {
     return null;
   }
