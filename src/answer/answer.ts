@@ -11,6 +11,7 @@ import type { Certificate } from "../certificate/invariant/certificate-module.ts
 import type { TheoremModule } from "../certificate/tlaps/theorem-module.ts";
 import type { TraceReplay } from "../eval/replay/index.ts";
 import type { Restriction } from "../eval/verdict/restriction.ts";
+import type { Coverage } from "../eval/verdict/coverage.ts";
 import type { Untaken } from "../eval/verdict/untaken.ts";
 import type { Counterexample, Verdict } from "../eval/verdict/verdict.ts";
 import type { NamedExpr, Problem } from "../core/ir/ir.ts";
@@ -97,6 +98,8 @@ export interface Details {
     readonly generated: number;
     readonly seed: number;
   };
+  /** Of `simulate` and `check`: how much the walks have seen. */
+  readonly coverage?: Coverage;
   /** Actions that were not taken, where that is known. */
   readonly untaken?: readonly Untaken[];
   /** What holds for each of several combinations of constants. The rest of the answer is about one of them. */

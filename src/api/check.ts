@@ -112,7 +112,9 @@ export function ordersFor(options: CheckOptions): Readonly<Record<EngineName, Pl
   // without the bounded search, nothing else would end the run at the bound
   const limit = bound === undefined ? {} : { bound, looksBeyond: options.engines?.includes("bounded") ?? true };
   const common = { ...limit, seed, encoding, crossCheck: options.crossCheck, besideOthers: true };
-  const free = Math.max(0, workers - engineNames.length); // for the two engines that can use more than one thread
+  const spare = Math.max(0, workers - engineNames.length); // for the engines that can use more than one thread
+  const forWalks = bound === undefined ? Math.floor(spare / 4) : 0;
+  const free = spare - forWalks;
   return {
     bounded: { ...common, length, view, solver, findVacuous },
     explore: {
@@ -123,7 +125,7 @@ export function ordersFor(options: CheckOptions): Readonly<Record<EngineName, Pl
       workers: 1 + Math.ceil(free / 2),
       memoryMegabytes: (options.memoryMegabytes ?? defaultMegabytes()) / 4,
     },
-    walks: { ...limit, seed, walks: Infinity, besideSearch: true },
+    walks: { ...limit, seed, walks: Infinity, besideSearch: true, workers: 1 + forWalks },
     proof: { ...common, workers: 1 + Math.floor(free / 2) },
   };
 }

@@ -1,5 +1,7 @@
 import type { Checked } from "../answer/index.ts";
 import { searchDepthFirst } from "../engines/dfs/search-depth-first.ts";
+import { minimizeReport } from "../engines/simulation/minimize-verdict.ts";
+import { Limits } from "../eval/verdict/limits.ts";
 import { type Model, pose } from "../frontend/model/index.ts";
 import { checked } from "../portfolio/run/checked.ts";
 import { judge, refusalsOf } from "../portfolio/run/judge.ts";
@@ -11,14 +13,16 @@ export interface DfsOptions extends RunOptions {
   readonly length?: number;
 }
 
-/** Looks for an error depth first: deep ones are found soon, and traces are seldom shortest. */
+/** Looks for an error depth first: deep ones are found soon, and traces are minimized but not always shortest. */
 export async function dfs(model: Model, options: DfsOptions = {}): Promise<Checked> {
   const run = begin(options);
   const { problem, diagnostics } = pose(model);
   if (problem === null) return refused("dfs", model, diagnostics, run);
   const { length = 100 } = options;
-  const report = await run.engine(problem.program, (common) =>
-    searchDepthFirst(problem, { ...common, length }, run.reporter),
-  );
+  const report = await run.engine(problem.program, async (common) => {
+    const limits = new Limits(common);
+    const found = await searchDepthFirst(problem, { ...common, length }, run.reporter);
+    return minimizeReport(problem, found, limits, "dfs");
+  });
   return checked("dfs", model, problem, judge(report, refusalsOf(problem)), diagnostics, run);
 }

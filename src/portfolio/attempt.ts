@@ -62,7 +62,7 @@ export function afterEvent<Name extends string>(
     case "bound":
       return strengthOf(event.answer.verdict) === "unknown"
         ? { ...state, beyond: event.answer.details.beyond ?? state.beyond }
-        : { ...state, answer: event.answer, seconds };
+        : { ...state, answer: event.answer, seconds: isViolated(state) ? state.seconds : seconds };
     case "answer": {
       const { answer } = event;
       const { verdict } = answer;
@@ -83,6 +83,13 @@ export function afterEvent<Name extends string>(
     }
   }
 }
+
+const isViolated = ({ answer }: Attempt<string>): boolean =>
+  answer !== null && strengthOf(answer.verdict) === "violated";
+
+/** Whether the strategy is a guided search that still finds new cells. */
+export const isGrowing = ({ isRunning, progress }: Attempt): boolean =>
+  isRunning && progress?.coverage?.guided?.isGrowing === true;
 
 /** Whether the engine has found no error up to a bound. */
 export const isBounded = ({ answer }: Attempt): boolean => answer !== null && strengthOf(answer.verdict) === "bounded";

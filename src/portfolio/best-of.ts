@@ -24,12 +24,15 @@ export function bestOf(states: readonly Attempt[], cut: Cut): Result {
   const best = violated ?? complete ?? ranked(states, "bounded").at(0);
   const answer = asFarAsSeen(best?.answer ?? undecided(states, cut), states);
   const shortest = violated === undefined ? {} : { isShortest: isShortest(violated, states) };
+  const walks = states.find(({ engine }) => engine === "walks");
+  const coverage = walks?.answer?.details.coverage ?? walks?.progress?.coverage;
   return {
     ...answer,
     warnings: violated === undefined ? findingsOf(answer, states) : answer.warnings,
     details: {
       ...answer.details,
       ...shortest,
+      ...(coverage === undefined || (violated ?? complete) !== undefined ? {} : { coverage }),
       ...(beyond === undefined ? {} : { beyond }),
       engines: states.map(summaryOf),
     },

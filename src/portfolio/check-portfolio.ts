@@ -2,8 +2,8 @@ import { type EngineName, headline } from "../answer/index.ts";
 import type { Reporter } from "../eval/verdict/report.ts";
 import { defaultLength, type Run } from "./run/options.ts";
 import { tuning } from "../runtime/index.ts";
-import { type Attempt, isBounded, isShortest, lengthOf, newAttempt, violationsIn } from "./attempt.ts";
-import { checkWeight } from "./check-weight.ts";
+import { type Attempt, isBounded, isGrowing, isShortest, lengthOf, newAttempt, violationsIn } from "./attempt.ts";
+import { checkWeight, guidedWeight } from "./check-weight.ts";
 import { endOfRun } from "./end-of-run.ts";
 import type { Request, StrategyExecutor } from "./executors.ts";
 import { type Policy, Portfolio } from "./portfolio.ts";
@@ -26,9 +26,13 @@ export function runCheckPortfolio(options: CheckPortfolioOptions): Promise<reado
   const { requests, run, workers } = options;
   const length = requests.find((r) => r.options.length !== undefined)?.options.length ?? defaultLength;
   const [report, shorten] = [progressReporter(run.reporter), traceShortener(requests, run.reporter)];
+  // a user who gives a length has said how far to look
+  const isOpenEnded = length === defaultLength && requests.every((r) => r.options.bound === undefined);
+  const isGuided = (attempts: readonly Attempt[]): boolean => isOpenEnded && attempts.some(isGrowing);
   const policy: Policy<EngineName> = {
-    endsAt: ({ attempts }) => endOfRun(attempts, length, run.left() !== null),
-    weight: ({ attempts, seconds }, { name }) => checkWeight(name, attempts, seconds, length),
+    endsAt: ({ attempts }) => endOfRun(attempts, length, run.left() !== null, isGuided(attempts)),
+    weight: ({ attempts, seconds }, { name }) =>
+      (isGuided(attempts) ? guidedWeight : checkWeight)(name, attempts, seconds, length),
     react: (portfolio, attempt, event) => {
       if ("answer" in event) {
         if (event.kind === "bound" && isBounded(attempt)) portfolio.cancel("bounded"); // it has the same answer

@@ -6,9 +6,10 @@ import { isRefuted } from "./failures.ts";
 
 /** Returns the second of the schedule at which `check` ends: 0 for now, `Infinity` for not yet. It ends with a complete
  *  answer, with a shortest counterexample, or when all strategies have. Otherwise they get the whole time limit if there
- *  is one, else a counted budget after the search to `length` steps. */
-export function endOfRun(states: readonly Attempt[], length: number, hasTimeLimit: boolean): number {
-  const { minBeyondBound, maxBeyondBound, maxShortening } = tuning.check;
+ *  is one, else a counted budget after the search to `length` steps, which is longer while `isGuided`: guided search
+ *  still finds new cells. */
+export function endOfRun(states: readonly Attempt[], length: number, hasTimeLimit: boolean, isGuided = false): number {
+  const { minBeyondBound, maxBeyondBound, maxShortening, maxGuided } = tuning.check;
   const violations = violationsIn(states);
   if (states.every((s) => !s.isRunning) || refusalIn(states) !== undefined) return 0;
   if (violations.length > 0) {
@@ -34,7 +35,7 @@ export function endOfRun(states: readonly Attempt[], length: number, hasTimeLimi
   const bounded = states.find((s) => s.engine === "bounded") ?? searched ?? lastBesideWalks(states);
   if (bounded === undefined || bounded.isRunning) return Infinity;
   const rest = states.some(isBounded) && !awaitsSearch ? Math.max(minBeyondBound, bounded.seconds) : maxBeyondBound;
-  return bounded.seconds + Math.min(maxBeyondBound, rest);
+  return Math.max(bounded.seconds + Math.min(maxBeyondBound, rest), isGuided ? maxGuided : 0);
 }
 
 /** The strategy that ended last, once only the walks are left: they never end by themselves. */

@@ -11,6 +11,9 @@ export const ticks = {
   variable: 3,
   /** One lookup in the file of spilled fingerprints, from the page cache. */
   diskRead: 80,
+  /** Guided search: one random choice of an action, and one visit of a cell in the archive. */
+  choice: 6,
+  cell: 5,
   /** One character of a module that is parsed, and one expression that is lowered. */
   character: 60,
   lowering: 1500,
@@ -144,6 +147,59 @@ export const tuning = {
     share: 0.1,
   },
 
+  simulate: {
+    /** Uniform walks measure no coverage, so their default budget is fixed. */
+    uniformWalks: 1000,
+    /** Guided search takes about as many steps as those, and then goes on while coverage grows, for about a minute. */
+    minWalks: 10_000,
+    maxSeconds: 55,
+    /** Fewer walks do not repay the start of a worker and a second archive. */
+    walksPerThread: 50_000,
+  },
+
+  guided: {
+    /** Next is split below so many conjunctions, into at most so many actions: each repeats the guards above it. */
+    maxNesting: 3,
+    maxActions: 512,
+    /** Elements that one attempt at an action may try: enough for a few nodes and messages; about 0.1 s at most. */
+    minChoices: 512,
+    maxChoices: 131_072,
+    /** Half of the actions dominate a walk, a quarter are rare, and a quarter are taken only if nothing else is enabled. */
+    weights: [1, 32, 1024, 1024],
+    /** A restart redraws one weight in so many: the others have led to a rare state. */
+    redrawEvery: 5,
+    /** Steps after a restart: longer walks drift back to common states. One of a feature's `firstCells` renews them. */
+    span: 12,
+    firstCells: 4,
+    /** Full-length walks from an initial state seed the archive, and later bring in new weights and initial states. */
+    firstFresh: 5,
+    freshEvery: 32,
+    /** Groups, and cells of each, that compete for a restart. */
+    tournament: 16,
+    /** Added to the depth in a cell's score, so that the first few steps do not dominate it. */
+    depthOffset: 10,
+    /** A feature with more values makes every state novel. */
+    maxGroup: 2000,
+    /** Keeps the archive of a Raft-sized spec within a few hundred megabytes. */
+    maxCells: 200_000,
+    /** Fields count as variables up to this many in all: the cost of pairs is quadratic. */
+    components: 32,
+    /** Deeper parts of a value are ignored, since shared structure can be exponentially large. */
+    maxValueDepth: 6,
+    /** Ticks to evaluate a domain in Init: a set of nodes is small. */
+    domainTicks: 100_000,
+    /** Coverage grows if doubling the walks has multiplied the cells by `factor`; sampled every `interval` walks. */
+    growth: { factor: 1.02, interval: 64 },
+  },
+
+  minimize: {
+    /** For dropping steps, and for the search below the trace's length. The error is known, so the wait must be short. */
+    reduce: 2,
+    search: 5,
+    /** That search ends after so many failures in a row for each step: a short trace has little to gain. */
+    attemptsPerStep: 30,
+  },
+
   ic3: {
     /** Each search begins in one thread, also late in a proof: many are over by then. */
     minAlone: 0.3,
@@ -240,6 +296,11 @@ export const tuning = {
     /** After the bound, the others get as long again, within these: a user waits for a stronger answer, but not long. */
     minBeyondBound: 5,
     maxBeyondBound: 60,
+    /** While its coverage grows, guided search keeps an undecided run going until here, and leads the extra time. */
+    maxGuided: 55,
+    guidedLeads: { walks: 2, proof: 1, explore: 0.5, bounded: 0.2 },
+    /** Its least weight from `after` on, by when most complete answers are known: about half a processor of two. */
+    guidedShare: { after: 10, weight: 0.7 },
     /** For a shorter trace. The error is known by then, so the wait must be short. */
     maxShortening: 10,
   },

@@ -1,5 +1,5 @@
 import { createEvaluator, type Evaluator, type EvaluatorOptions } from "../eval/explicit/index.ts";
-import type { Problem } from "../core/ir/ir.ts";
+import type { Problem, Program } from "../core/ir/ir.ts";
 import { type Facts, factValue, newFacts } from "./facts.ts";
 import { interchangeOf } from "../transforms/symmetry/group-interchange.ts";
 import type { SharedSearch } from "./shared-search.ts";
@@ -10,6 +10,8 @@ import type { Permutation } from "../transforms/symmetry/symmetry.ts";
 export interface SearchTools {
   readonly problem: Problem;
   readonly evaluator: Evaluator;
+  /** Makes a further evaluator with the same facts and output, but registers of its own. */
+  readonly evaluatorFor: (program: Program, options: Pick<EvaluatorOptions, "sampler" | "onTest">) => Evaluator;
   readonly identity: StateIdentity;
   readonly facts: Facts;
   /** Evaluates something a second time, without repeating its Print output. */
@@ -36,13 +38,23 @@ export function searchTools(problem: Problem, settings: ToolSettings): SearchToo
       mutes--;
     }
   };
-  const evaluator = createEvaluator(problem.program, {
-    ...surroundings,
-    print: (text) => {
-      if (mutes === 0) settings.print?.(text);
-    },
-    interchange: interchangeOf(symmetry),
-    statistic: (name, registers) => factValue(facts, name, registers),
-  });
-  return { problem, evaluator, facts, muted, identity: new StateIdentity(evaluator, problem.view, symmetry) };
+  const evaluatorFor: SearchTools["evaluatorFor"] = (program, options) =>
+    createEvaluator(program, {
+      ...surroundings,
+      ...options,
+      print: (text) => {
+        if (mutes === 0) settings.print?.(text);
+      },
+      interchange: interchangeOf(symmetry),
+      statistic: (name, registers) => factValue(facts, name, registers),
+    });
+  const evaluator = evaluatorFor(problem.program, {});
+  return {
+    problem,
+    evaluator,
+    evaluatorFor,
+    facts,
+    muted,
+    identity: new StateIdentity(evaluator, problem.view, symmetry),
+  };
 }

@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import type { EngineName } from "../../src/answer/index.ts";
 import { noSpan } from "../../src/base/span.ts";
+import { noCoverage } from "../../src/eval/verdict/coverage.ts";
 import { silentReporter } from "../../src/eval/verdict/report.ts";
 import type { Verdict } from "../../src/eval/verdict/verdict.ts";
 import { bestOf } from "../../src/portfolio/best-of.ts";
@@ -61,6 +62,10 @@ function eventOf(text: string): StrategyEvent {
   const [what, number] = text.split(" ");
   if (what === "step")
     return { kind: "progress", progress: { depth: Number(number), done: true, seconds: 0, terms: 0 } };
+  if (what === "growing" || what === "levelled") {
+    const coverage = { ...noCoverage, guided: { cells: 1, isGrowing: what === "growing" } };
+    return { kind: "progress", progress: { depth: 0, seconds: 0, terms: 0, coverage } };
+  }
   if (what === "memory" || what === "bug") return { kind: "failure", failure: what, message: "" };
   const error = verdictOf(`wrong ${number}`);
   const answer: Result = {
@@ -102,6 +107,7 @@ async function run(
   limit: number | null = null,
   interrupt = Infinity,
   hasView = false,
+  bound?: number,
 ): Promise<Outcome> {
   const left = Object.fromEntries(Object.entries(script).map(([engine, lines]) => [engine, [...lines]]));
   const asked: string[] = [];
@@ -135,7 +141,7 @@ async function run(
   const attempts = await runCheckPortfolio({
     requests: checkStrategies.map((strategy) => ({
       strategy,
-      options: strategy.name === "bounded" ? { length: 10 } : {},
+      options: strategy.name === "bounded" ? { length: 10, bound } : {},
     })),
     hidesStates: hasView,
     executor,
@@ -324,6 +330,23 @@ test.each<{ readonly what: string; readonly script: Script; readonly verdict: st
   },
 ])("without an error: $what", async ({ script, verdict, seconds }) => {
   expect(await run({ ...slow, ...script })).toEqual({ verdict, seconds, asked: [] });
+});
+
+test("growing coverage extends only an undecided run without a length, and up to a cap", async () => {
+  const growing: Script = { ...slow, bounded: [[1, "bounded 10"]], walks: [[1, "growing"]] };
+  const outcomes = [
+    await run(growing),
+    await run({
+      ...growing,
+      walks: [
+        [1, "growing"],
+        [20, "levelled"],
+      ],
+    }),
+    await run({ ...growing, proof: [[3, "proved"]] }),
+    await run(growing, null, Infinity, false, 10),
+  ];
+  expect(outcomes.map(({ seconds }) => seconds)).toEqual([tuning.check.maxGuided, 20, 3, 6]);
 });
 
 test("a VIEW hides states from the explicit search, whose steps then say nothing", async () => {

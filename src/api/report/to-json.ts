@@ -190,6 +190,7 @@ function detailFields({ details, model }: Checked): Partial<Report> {
   return {
     ...(sweep === undefined ? {} : { sweep: sweep.map(sweptJson) }),
     ...(engines === undefined ? {} : { engines: engines.map(engineJson) }),
+    ...(details.coverage === undefined ? {} : { coverage: coverageJson(details.coverage) }),
     ...(isShortest === undefined ? {} : { shortest: isShortest }),
     ...(fair === undefined ? {} : { fairness: fairnessSentences(fair) }),
     ...(induction === undefined ? {} : { obligations: obligationsJson(induction), missing: induction.missing }),
@@ -216,6 +217,17 @@ function sweptJson({
     reason: reasonOf(verdict),
     ...checksField(obligations),
   };
+}
+
+function coverageJson({
+  walks,
+  generated,
+  longest,
+  untaken,
+  guided,
+}: NonNullable<Checked["details"]["coverage"]>): unknown {
+  const growth = { cells: guided?.cells ?? null, growing: guided?.isGrowing ?? null };
+  return { walks, generated, depth: longest, neverTaken: untaken.map(({ name }) => name), ...growth };
 }
 
 function engineJson({ engine, verdict, depth, seconds, states, walks, failure }: EngineSummary): unknown {

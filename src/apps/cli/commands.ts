@@ -35,6 +35,14 @@ export interface Common extends RunOptions, Pick<ProfileOptions, "onProfile"> {
   readonly onDraft: (answer: Answer) => void;
 }
 
+const askSimulate: Question["ask"] = async (model, { walks, walkLength, seed, profile, uniform, workers }, common) => {
+  const options = { ...common, walks, length: walkLength, seed, profile, uniform, workers: workers ?? undefined };
+  return (await import("../../portfolio/commands/simulate.ts")).simulate(model, {
+    ...options,
+    onFound: common.onDraft,
+  });
+};
+
 /** The commands that exist, in the order of the help. */
 export const commands: Readonly<Record<CommandName, Command>> = {
   check: {
@@ -44,8 +52,8 @@ export const commands: Readonly<Record<CommandName, Command>> = {
       "property, a deadlock, a failing Assert, an expression that cannot be evaluated. The explicit evaluator replays",
       "the solver's counterexamples. The engines of `talus explore`, `talus simulate` and `talus prove` run beside this",
       "bounded search, and the strongest answer counts. Without --timeout, they get as much work again as the bounded search",
-      "took, worth 5 to 60 idle seconds. A trace is a shortest one unless the answer says otherwise. With --length,",
-      "only an error within that bound is the verdict, and a longer one is a warning; without it, any error is the verdict.",
+      "took, worth 5 to 60 idle seconds, or a minute while the walks find new states. A trace is a shortest one unless the",
+      "answer says otherwise. With --length, only an error within that bound is the verdict, and a longer one is a warning.",
     ],
     examples: [
       "talus check Spec.tla",
@@ -134,11 +142,8 @@ export const commands: Readonly<Record<CommandName, Command>> = {
       "talus explore Spec.tla --depth 10 --timeout 60 --json",
     ],
     ask: async (model, settings, common) => {
-      const { depth, workers, seed, profile, graph, walks, walkLength, coverage } = settings;
-      if (settings.simulate) {
-        const { simulate } = await import("../../portfolio/commands/simulate.ts");
-        return simulate(model, { ...common, walks, length: depth ?? walkLength, seed, profile });
-      }
+      const { depth, workers, seed, profile, graph, walkLength, coverage } = settings;
+      if (settings.simulate) return askSimulate(model, { ...settings, walkLength: depth ?? walkLength }, common);
       const { explore } = await import("../../portfolio/commands/explore.ts");
       // which action finds a state first is chance where several threads search
       return explore(model, {
@@ -153,17 +158,14 @@ export const commands: Readonly<Record<CommandName, Command>> = {
     },
   },
   simulate: {
-    summary: "look for an error on random walks",
+    summary: "look for deep errors by guided random walks",
     about: [
-      "Takes --walks walks of up to --length steps, each step to a successor chosen at random, and checks all",
-      "successors on the way. The same seed takes the same walks. Walks are not a proof: without a violation the",
-      "verdict is 'unknown'.",
+      "Takes short random walks that restart from rare states, up to --length steps from an initial state, and minimizes",
+      "the trace of an error. The same seed and --workers take the same walks. Walks are not a proof: without a violation",
+      "the verdict is 'unknown', with the depth reached, the actions never taken, and whether coverage was still growing.",
     ],
     examples: ["talus simulate Spec.tla", "talus simulate Spec.tla --walks 100000 --length 200 --seed 7"],
-    ask: async (model, { walks, walkLength: length, seed, profile }, common) => {
-      const { simulate } = await import("../../portfolio/commands/simulate.ts");
-      return simulate(model, { ...common, walks, length, seed, profile });
-    },
+    ask: askSimulate,
   },
   dfs: {
     summary: "search depth-first: finds errors far from the initial states",

@@ -58,12 +58,22 @@ function followUp(answer: Answer, directory: string | null): string {
   const { request } = answer.model;
   const given = optionsOfRequest(request);
   if (isCounterexample(answer.verdict)) return afterTrace(answer, given, directory);
+  if (isWorthMoreTime(answer)) {
+    const command = answer.command === "simulate" ? "simulate" : "check";
+    const timeout = String(600 * Math.ceil(Math.max(1, answer.stats["wallSeconds"] ?? 0) / 150));
+    return `Coverage was still growing. To run longer: ${commandLine(command, [request.spec], [...given, ["timeout", timeout]])}`;
+  }
   const next = candidates(answer).find((command) => takesAll(command, given));
   if (next === undefined) return "";
   // no other command knows more than `check` with all its engines
   if (answer.details.engines !== undefined)
     return `To look further for ten minutes: ${commandLine("check", [request.spec], [...given, ["timeout", "600"]])}`;
   return `${purposes[next]}: ${commandLine(next, [request.spec], given)}`;
+}
+
+function isWorthMoreTime({ verdict, details }: Checked): boolean {
+  const isOpen = verdict.kind === "holds" || (verdict.kind === "unknown" && verdict.reason !== "memory");
+  return isOpen && details.beyond === undefined && details.coverage?.guided?.isGrowing === true;
 }
 
 /** A command that does not take all of the options would check something else. */

@@ -241,8 +241,15 @@ export const options = {
   walks: {
     group: "How",
     value: "N",
-    text: "take N random walks (explore: with --simulate)",
-    default: "1000",
+    text: "take N walks (default: while coverage grows, up to --timeout or about a minute; 1000 with --uniform; explore: with --simulate)",
+    default: null,
+    commands: ["explore", "simulate"],
+  },
+  uniform: {
+    group: "How",
+    value: null,
+    text: "take plain random walks from the initial states instead of guided ones (explore: with --simulate)",
+    default: null,
     commands: ["explore", "simulate"],
   },
   workers: {
@@ -250,7 +257,7 @@ export const options = {
     value: "N",
     text: "number of threads; of test and worker: models or jobs to check at a time (default: one for each processor)",
     default: null,
-    commands: ["check", "explain", "prove", "induct", "explore", "test", "worker"],
+    commands: ["check", "explain", "prove", "induct", "explore", "simulate", "test", "worker"],
   },
   tlc: {
     group: "How",

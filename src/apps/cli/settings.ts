@@ -41,7 +41,8 @@ export interface Settings extends Operands {
   /** Of `explore`: walks in place of the search. */
   readonly simulate: boolean;
   /** Of `simulate`. */
-  readonly walks: number;
+  readonly walks: number | undefined;
+  readonly uniform: boolean;
   readonly walkLength: number;
   readonly coverage: boolean;
   readonly profile: boolean;

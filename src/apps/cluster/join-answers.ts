@@ -1,3 +1,4 @@
+import { joinCoverage } from "../../eval/verdict/coverage.ts";
 import type { Details } from "../../answer/answer.ts";
 import type { Restriction } from "../../eval/verdict/restriction.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
@@ -60,7 +61,9 @@ function walksIn(answers: readonly Result[]): Details {
   const all = answers.flatMap(({ details: { walks } }) => (walks === undefined ? [] : [walks]));
   if (all.length === 0) return {};
   const sum = (count: (one: (typeof all)[number]) => number): number => all.reduce((n, one) => n + count(one), 0);
+  const coverages = answers.flatMap(({ details }) => details.coverage ?? []);
   return {
+    ...(coverages.length === 0 ? {} : { coverage: joinCoverage(coverages) }),
     walks: {
       walks: sum((one) => one.walks),
       generated: sum((one) => one.generated),

@@ -22,8 +22,8 @@ export interface SplitOptions extends Pick<CheckOptions, "engines" | "length" | 
   readonly memoryMegabytes?: number;
 }
 
-/** Random walks that one job takes. */
-const walks = 10_000;
+/** Guided walks that one job takes: about a million steps. */
+const walks = 100_000;
 
 /** A check of a model without errors, as files: the jobs, counted from 1, the texts that they are about, and a list of them.
  *  `mergeRun` makes one answer of theirs. */

@@ -27,6 +27,8 @@ serveSupervisor<CaseOrder, CaseRun, CaseResult>(async (order, { emit }) => {
       onDraft: (draft) => {
         if (isCounterexample(draft.verdict)) emit({ found: foundOf(draft), engine, inputs: null, certificate: null });
       },
+      uniform: true, // recorded expectations are about these walks and their traces
+      minimize: "none",
       workers: 1, // other models have the other processors
       ...(order.length === null
         ? {}

@@ -1,24 +1,31 @@
+import { formatCount } from "../../base/format-count.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
-import { randomFrom } from "../../eval/explicit/runtime/random.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Profiler } from "../../core/profile/index.ts";
-import { engineDiagnostic } from "../../eval/verdict/catalogue.ts";
 import { checkAssumptions } from "../../eval/verdict/check-assumptions.ts";
+import { type Coverage, noCoverage } from "../../eval/verdict/coverage.ts";
 import { LimitReached, Limits } from "../../eval/verdict/limits.ts";
-import type { CheckReport, Reporter } from "../../eval/verdict/report.ts";
 import { noStates } from "../../eval/verdict/no-states.ts";
-import { constraintsOf, restricted, restrictionText } from "../../eval/verdict/restriction.ts";
-import type { Untaken } from "../../eval/verdict/untaken.ts";
+import type { Reporter, StepProgress } from "../../eval/verdict/report.ts";
+import { constraintsOf, restricted } from "../../eval/verdict/restriction.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
-import { RandomWalker } from "./random-walk.ts";
+import { every, tuning, workwatch } from "../../runtime/index.ts";
 import { searchTools } from "../../search/search-tools.ts";
 import { SharedSearch } from "../../search/shared-search.ts";
-import { untakenBy } from "../../search/vacuity-of.ts";
+import { isResumable } from "./is-resumable.ts";
+import { missReport, reportOf, type SimulateReport } from "./report.ts";
+import { guidedSimulation, type Minimization, type Simulation, uniformSimulation } from "./simulations.ts";
 
 export interface SimulateOptions {
-  /** Random walks to take. */
-  readonly walks: number;
-  /** Steps of a walk at most. */
+  /** Walks to take; absent: see `tuning.simulate`. */
+  readonly walks?: number;
+  /** Plain random walks, even where guided search applies. */
+  readonly uniform?: boolean;
+  /** Default "full". */
+  readonly minimize?: Minimization;
+  /** Takes a counterexample that may still get shorter. */
+  readonly onFound?: (report: SimulateReport) => void;
+  /** Greatest number of steps from an initial state. */
   readonly length: number;
   /** What TLCGet("config").mode is; default "generate". */
   readonly mode?: "bfs" | "generate";
@@ -34,24 +41,16 @@ export interface SimulateOptions {
   readonly profiler?: Profiler;
 }
 
-export interface SimulateReport extends CheckReport {
-  readonly walks: number;
-  readonly generated: number;
-  /** Steps of the longest walk. */
-  readonly longest: number;
-}
-
-/** Takes random walks until one of them finds something wrong. When none does, the verdict is `unknown`: walks are
- *  not a proof. */
+/** Takes walks until one of them finds an error, and minimizes its trace. When none does, the verdict is `unknown`: walks
+ *  are not a proof. */
 export async function simulate(
   problem: Problem,
   options: SimulateOptions,
   reporter: Reporter,
 ): Promise<SimulateReport> {
   const warnings: Diagnostic[] = [];
-  const { seed, now, profiler, mode = "generate" } = options;
+  const { seed, now, profiler, mode = "generate", minimize = "full" } = options;
   let walks = 0;
-  let longest = 0;
   const tools = searchTools(problem, {
     mode,
     shared: new SharedSearch(1),
@@ -60,57 +59,51 @@ export async function simulate(
     profiler,
     salt: () => walks,
     print: mode === "bfs" ? undefined : (text) => reporter.note(text), // beside a search, that search prints
-    warn: (warning) => warnings.push(warning),
+    warn: (warning) => {
+      if (!warnings.some(({ code, span }) => code === warning.code && span === warning.span)) warnings.push(warning);
+    },
   });
   const limits = new Limits(options);
-  const walker = new RandomWalker(tools, randomFrom(seed), () => limits.look(0));
-  const report = (verdict: Verdict): SimulateReport => {
-    const { generated } = walker.expander;
-    const stats = { solverSeconds: 0, terms: 0, generated, walks };
-    const engine = { engine: "random-walks", solver: "none" };
-    return { verdicts: [verdict], warnings, depth: longest, ...engine, walks, generated, longest, stats };
-  };
   const wrong = checkAssumptions(problem, tools.evaluator);
-  if (wrong !== null) return report(wrong);
-  if (problem.init === null || problem.next === null) return report({ kind: "holds", depth: 0, complete: true });
+  if (wrong !== null || problem.init === null || problem.next === null)
+    return reportOf(wrong ?? { kind: "holds", depth: 0, complete: true }, noCoverage, warnings);
+  const coverage = (): Coverage => ({ ...simulation.coverage(), walks });
+  const report = (verdict: Verdict): SimulateReport => reportOf(verdict, { ...coverage(), walks: walks + 1 }, warnings);
+  const settings = { tools, limits, minimize, onFound: (found: Verdict) => options.onFound?.(report(found)) };
+  const guided = options.uniform !== true && isResumable(problem) ? guidedSimulation(settings) : null;
+  const simulation: Simulation = guided ?? uniformSimulation(settings);
+  const [goesOn, isProgressDue] = [budgetFor(options, guided), every(tuning.progress)];
   try {
-    while (walks < options.walks) {
-      const verdict = walker.walk(options.length);
-      walks++;
-      longest = Math.max(
-        longest,
-        verdict !== null && "trace" in verdict ? verdict.trace.states.length - 1 : walker.steps,
-      );
-      if (verdict !== null) return report(verdict);
-      const { generated } = walker.expander;
-      if (walker.starts === 0) {
-        warnings.push(noStates(problem, generated === 0 ? "initial" : "expanded"));
-        const depth = generated === 0 ? -1 : 0;
-        return report(restricted({ kind: "holds", depth, complete: true }, constraintsOf(problem)));
+    while (goesOn(walks)) {
+      const ended = simulation.walk(options.length);
+      if (ended === "no initial state") {
+        const isEmpty = coverage().generated === 0;
+        warnings.push(noStates(problem, isEmpty ? "initial" : "expanded"));
+        return report(restricted({ kind: "holds", depth: isEmpty ? -1 : 0, complete: true }, constraintsOf(problem)));
       }
-      if (!limits.due) continue;
-      await limits.pause(0);
-      const states = { generated, distinct: 0, queue: 0 };
-      reporter.step({ depth: longest, seconds: tools.facts.duration(), terms: 0, states, phase: `${walks} walks` });
+      if (ended !== null) return report(await ended);
+      walks++;
+      if (isProgressDue()) reporter.step(walksProgress(coverage(), tools.facts.duration()));
+      if (limits.due) await limits.pause(0);
     }
   } catch (error) {
-    if (error instanceof LimitReached) return report(error.verdict(-1));
+    if (error instanceof LimitReached) return missReport(problem, error.limit, coverage(), warnings);
     throw error;
   }
-  const untaken = untakenBy(problem, walker.expander.counts.actions, 0);
-  warnings.push(...notWalked(untaken));
-  return { ...report(noError(problem, walks)), untaken };
+  return missReport(problem, null, coverage(), warnings);
 }
 
-function notWalked(untaken: readonly Untaken[]): readonly Diagnostic[] {
-  return untaken.length === 0
-    ? []
-    : [engineDiagnostic("W608", { names: untaken.map(({ name }) => name) }, untaken[0].span)];
+/** Returns the progress report of walks with this coverage. */
+export function walksProgress(coverage: Coverage, seconds: number): StepProgress {
+  const { walks, generated, longest } = coverage;
+  const states = { generated, distinct: 0, queue: 0 };
+  return { depth: longest, seconds, terms: 0, states, coverage, phase: `${formatCount(walks)} walks` };
 }
 
-function noError(problem: Problem, walks: number): Verdict {
-  const constraints = constraintsOf(problem);
-  const within = constraints.length === 0 ? "" : ` within ${restrictionText(constraints)}`;
-  const detail = `no error in ${walks} random ${walks === 1 ? "walk" : "walks"}${within} (this is not a proof)`;
-  return { kind: "unknown", depth: -1, reason: "incomplete", detail };
+/** Returns a function that tells whether to go on after so many walks. */
+function budgetFor({ walks, timeoutSeconds }: SimulateOptions, guided: Simulation | null): (taken: number) => boolean {
+  const { uniformWalks, minWalks, maxSeconds } = tuning.simulate;
+  if (walks !== undefined || guided === null) return (taken) => taken < (walks ?? uniformWalks);
+  const worked = workwatch();
+  return (taken) => (taken < minWalks || guided.isGrowing()) && (timeoutSeconds !== null || worked() < maxSeconds);
 }

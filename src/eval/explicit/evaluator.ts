@@ -25,6 +25,8 @@ export interface EvaluatorOptions extends Partial<Surroundings> {
   readonly interchange?: Interchange | undefined;
   /** Searches find some of the states, in random order. */
   readonly sampler?: Sampler;
+  /** Called with the outcome of each Boolean operand and a small number that identifies it; must return the outcome. */
+  readonly onTest?: (test: number, truth: boolean) => boolean;
 }
 
 /** A state that an action leads to. */
@@ -102,6 +104,7 @@ class CompiledEvaluator implements Evaluator {
     this.#machine.profiler = options.profiler ?? null;
     this.#machine.interchange = options.interchange ?? null;
     this.#machine.sampler = options.sampler ?? null;
+    if (options.onTest !== undefined) this.#base.testObserver = this.#base.object(options.onTest);
     this.#machine.profiled = this.#base.profiled ?? [];
     this.#code = new CompiledCode(this.#base, this.#machine);
   }

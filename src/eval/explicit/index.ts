@@ -20,4 +20,5 @@ export { Judge, type Tell, truthOf } from "./judge.ts";
 export { replay, type Replayed } from "./replay.ts";
 export { type Interchange, Asymmetry } from "./runtime/interchange.ts";
 export { witnessesIn } from "./witnesses.ts";
+export { type Choices, StepSampler } from "./runtime/step-sampler.ts";
 export { Sampler } from "./runtime/sampler.ts";

@@ -1,6 +1,7 @@
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import type { NamedExpr } from "../../core/ir/ir.ts";
 import type { Profiler } from "../../core/profile/index.ts";
+import type { Coverage } from "./coverage.ts";
 import type { Untaken } from "./untaken.ts";
 import type { Verdict } from "./verdict.ts";
 
@@ -50,6 +51,8 @@ export interface StepProgress {
   readonly solver?: string;
   /** Of a search through states: how many so far. */
   readonly states?: StateProgress;
+  /** Of walks: how much they have seen. */
+  readonly coverage?: Coverage;
   /** True when the step is finished: no violation up to and including `depth`. */
   readonly done?: boolean;
   /** Of a proof: Next alone has not bounded the variables so far. */

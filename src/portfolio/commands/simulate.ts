@@ -1,35 +1,67 @@
 import type { Checked } from "../../answer/index.ts";
+import { isResumable } from "../../engines/simulation/is-resumable.ts";
+import type { SimulateReport } from "../../engines/simulation/report.ts";
 import { simulate as simulateProblem } from "../../engines/simulation/simulate.ts";
-import { type Model, pose } from "../../frontend/model/index.ts";
+import { copyOf, type Model, pose } from "../../frontend/model/index.ts";
+import { tuning } from "../../runtime/index.ts";
 import { checked } from "../run/checked.ts";
 import { judge, refusalsOf } from "../run/judge.ts";
 import { begin, type ProfileOptions, type RunOptions } from "../run/options.ts";
 import { refused } from "../run/refused.ts";
+import { workersFor } from "../run/workers.ts";
 
 export interface SimulateOptions extends RunOptions, ProfileOptions {
-  /** Random walks to take. Default 1000. */
+  /** Walks to take, in all threads together. Default: 1000 uniform walks; guided ones while coverage grows, up to the time
+   *  limit or else about a minute's work. */
   readonly walks?: number;
-  /** Steps of a walk at most. Default 100. */
+  /** Greatest number of steps from an initial state. Default 100. */
   readonly length?: number;
-  /** The same seed takes the same walks. Default 1. */
+  /** The same seed and number of workers take the same walks. Default 1. */
   readonly seed?: number;
+  /** Plain random walks instead of guided search. Specs that use registers, statistics or random values always get them.
+   *  Default false. */
+  readonly uniform?: boolean;
+  /** Threads, each with its own seed. Default: one at first, then one for each processor. */
+  readonly workers?: number;
+  /** Memory for all threads. Default: most of the machine's. */
+  readonly memoryMegabytes?: number;
+  /** "quick" cuts the loops and needless steps of a counterexample; "full", the default, also searches for a shorter one. */
+  readonly minimize?: "none" | "quick" | "full";
+  /** Takes the counterexample before that search. */
+  readonly onFound?: (answer: Checked) => void;
   /** Whether the walks run beside a breadth-first search: then `TLCGet("config").mode` is "bfs", as there. Default
    *  false. */
   readonly besideSearch?: boolean;
 }
 
-/** Looks for a violation on random walks. Without one the verdict is `unknown`, since walks are not a proof. */
+/** Looks for a violation by guided search, and minimizes its trace. Without one the verdict is `unknown`, since walks are
+ *  not a proof, and `details.coverage` says how much they have seen. */
 export async function simulate(model: Model, options: SimulateOptions = {}): Promise<Checked> {
   const run = begin(options);
   const { problem, diagnostics } = pose(model);
   if (problem === null) return refused("simulate", model, diagnostics, run);
-  const { walks = 1000, length = 100, seed = 1, besideSearch = false } = options;
+  const { walks, length = 100, seed = 1, uniform, minimize, besideSearch = false } = options;
+  const refusals = refusalsOf({ ...problem, postcondition: null });
+  const answerOf = ({ coverage, ...report }: SimulateReport): Checked =>
+    checked("simulate", model, problem, judge(report, refusals), diagnostics, run, {
+      walks: { walks: coverage.walks, longest: coverage.longest, generated: coverage.generated, seed },
+      coverage,
+    });
   const mode = besideSearch ? "bfs" : "generate";
-  const report = await run.engine(problem.program, (common) =>
-    simulateProblem(problem, { ...common, walks, length, seed, mode }, run.reporter),
-  );
-  const judged = judge(report, refusalsOf({ ...problem, postcondition: null }));
-  return checked("simulate", model, problem, judged, diagnostics, run, {
-    walks: { walks: report.walks, longest: report.longest, generated: report.generated, seed },
+  const onFound = (report: SimulateReport): void => options.onFound?.(answerOf(report));
+  const threads = isResumable(problem) ? threadsFor(options) : 1;
+  const copy = threads > 1 ? copyOf(model) : null;
+  const report = await run.engine(problem.program, async (common) => {
+    const own = { ...common, walks, length, seed, mode, uniform, minimize, onFound } as const;
+    if (copy === null) return simulateProblem(problem, own, run.reporter);
+    const { simulateInParallel } = await import("./simulate-in-parallel.ts");
+    return simulateInParallel(problem, own, run.reporter, { copy, threads, megabytes: options.memoryMegabytes });
   });
+  return answerOf(report);
+}
+
+function threadsFor({ workers, memoryMegabytes, walks, uniform, profile }: SimulateOptions): number {
+  const total = walks ?? (uniform === true ? tuning.simulate.uniformWalks : Infinity);
+  const useful = workers === undefined ? Math.ceil(total / tuning.simulate.walksPerThread) : total;
+  return profile === true ? 1 : Math.min(workersFor(workers, memoryMegabytes), useful);
 }

@@ -1,6 +1,7 @@
 import { checksOf } from "../../../src/core/ir/checks-of.ts";
 import { expect, test } from "vitest";
-import { simulate, type SimulateReport } from "../../../src/engines/simulation/simulate.ts";
+import type { SimulateReport } from "../../../src/engines/simulation/report.ts";
+import { type SimulateOptions, simulate } from "../../../src/engines/simulation/simulate.ts";
 import { silentReporter } from "../../../src/eval/verdict/report.ts";
 import { createEvaluator, replay } from "../../../src/eval/explicit/index.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
@@ -9,7 +10,7 @@ import { cases, moduleText } from "./cases.ts";
 
 function walks(
   problem: Parameters<typeof simulate>[0],
-  options: { readonly walks?: number; readonly length?: number; readonly seed?: number } = {},
+  options: Partial<SimulateOptions> = {},
 ): Promise<SimulateReport> {
   return simulate(
     problem,
@@ -31,10 +32,12 @@ const outcomes = cases.filter(
   (c) => !/TLCGet|TLCSet|VIEW|_POSSIBLE/.test(moduleText(c) + c.config) && !c.name.startsWith("a deadlock before"),
 );
 
-test.each(outcomes)("walks find in $name what a search finds", async (c) => {
+const runs = outcomes.flatMap((c) => [false, true].map((uniform) => ({ ...c, uniform })));
+
+test.each(runs)("walks (uniform: $uniform) find in $name what a search finds", async (c) => {
   const {
     verdicts: [verdict],
-  } = await walks(problemOf(moduleText(c), c.config));
+  } = await walks(problemOf(moduleText(c), c.config), { uniform: c.uniform });
   const found =
     verdict.kind === "unknown" ? "holds" : verdict.kind === "violated" ? `violated ${verdict.property}` : verdict.kind;
   expect(found).toBe(c.expected.split(/[,;]/)[0]);
@@ -51,8 +54,8 @@ test("the same seed takes the same walks, and the spec allows the trace", async 
     await walks(problem, { seed: 6 }),
   ];
   expect(again.verdicts).toEqual(once.verdicts);
-  expect([again.walks, again.generated]).toEqual([once.walks, once.generated]);
-  expect(other.generated).not.toBe(once.generated);
+  expect(again.coverage).toEqual(once.coverage);
+  expect(other.coverage.generated).not.toBe(once.coverage.generated);
   const [verdict] = once.verdicts;
   const invariant = checksOf(problem, "required", "state").find((p) => p.name === "NoSplitBrain");
   if (verdict.kind !== "violated" || invariant === undefined) throw new Error(verdict.kind);
@@ -64,5 +67,5 @@ test("the same seed takes the same walks, and the spec allows the trace", async 
 
 test("walks end after their length", async () => {
   const report = await walks(specProblem("small/Counter.tla", "small/Counter_Unbounded.cfg"), { walks: 10, length: 7 });
-  expect([report.walks, report.longest, report.verdicts[0].kind]).toEqual([10, 7, "unknown"]);
+  expect([report.coverage.walks, report.coverage.longest, report.verdicts[0].kind]).toEqual([10, 7, "unknown"]);
 });

@@ -4,6 +4,8 @@ import type { EngineName } from "../../../answer/engine-names.ts";
 import { steps } from "../../../answer/headline.ts";
 import type { Style } from "./style.ts";
 import { formatCount } from "../../../base/format-count.ts";
+import type { Coverage } from "../../../eval/verdict/coverage.ts";
+import { coverageText } from "./walks-text.ts";
 
 const names: Readonly<Record<EngineName, string>> = {
   bounded: "bounded search",
@@ -19,6 +21,7 @@ export function enginesText(
   isShortest: boolean | undefined,
   { color, brief = false }: Style & { readonly brief?: boolean },
   hasLonger = false,
+  coverage?: Coverage,
 ): string {
   const { faint } = paintFor(color);
   if (isShortest === true) return "";
@@ -29,7 +32,11 @@ export function enginesText(
   }
   if (brief) return "";
   const width = Math.max(...engines.map(({ engine }) => names[engine].length));
-  return engines.map((e) => `${faint(`  ${names[e.engine].padEnd(width)}  ${finding(e, hasLonger)}`)}\n`).join("");
+  const covered = ({ engine }: EngineSummary): string =>
+    engine === "walks" && coverage !== undefined && !hasLonger ? coverageText(coverage) : "";
+  return engines
+    .map((e) => `${faint(`  ${names[e.engine].padEnd(width)}  ${finding(e, hasLonger)}${covered(e)}`)}\n`)
+    .join("");
 }
 
 /** Whether the depth of an engine speaks for all behaviours. */

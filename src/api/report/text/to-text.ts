@@ -9,6 +9,7 @@ import { layoutValue } from "../../../core/trace/index.ts";
 import { recordOf } from "../record.ts";
 import { comparisonText } from "./comparison-text.ts";
 import { coverText } from "./cover-text.ts";
+import { walksText } from "./walks-text.ts";
 import { enginesText } from "./engines-text.ts";
 import { explanationText, pathText } from "./explain-text.ts";
 import { followText } from "./follow-text.ts";
@@ -113,7 +114,7 @@ function mainText(answer: Checked, options: TextOptions): string {
       : `${text}\n${explanationText(explanation, options, model.sources)}\n`;
   if (problem?.init === null) return text;
   if (details.engines !== undefined)
-    return `${text}${enginesText(details.engines, details.isShortest, options, details.beyond !== undefined)}`;
+    return `${text}${enginesText(details.engines, details.isShortest, options, details.beyond !== undefined, details.coverage)}`;
   if (search !== undefined) {
     const lines = stateReport(search, {
       coverage: options.coverage === true,
@@ -122,13 +123,9 @@ function mainText(answer: Checked, options: TextOptions): string {
     });
     return `${text}\n${lines.join("\n")}\n`;
   }
-  if (walks !== undefined) return `${text}\n${walksText(walks)}\n`;
+  if (walks !== undefined) return `${text}\n${walksText(walks, details.coverage, isCounterexample(verdict))}\n`;
   const proof = [verdict, ...answer.others].find((v) => v.kind === "proved");
   return proof === undefined ? text : `${text}${proofText(proof, details.liveness ?? [], options)}`;
-}
-
-function walksText({ walks, longest, generated, seed }: NonNullable<Checked["details"]["walks"]>): string {
-  return `${formatCount(walks)} random ${walks === 1 ? "walk" : "walks"} of up to ${steps(longest)}, ${formatCount(generated)} ${generated === 1 ? "state" : "states"} generated, seed ${seed}.`;
 }
 
 /** Certificates of up to so many lines are shown. */

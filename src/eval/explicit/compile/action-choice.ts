@@ -13,7 +13,7 @@ export function disjunctBlocks(count: number, context: ActionContext): readonly 
   const indices = Array.from({ length: count }, (_, i) => i);
   if (!isSampled(context)) return indices.map(() => context.block.braced(""));
   const name = context.unit.base.fresh("i");
-  const loop = context.block.braced(`for (const ${name} of R.sampler.shuffled([${indices.join(", ")}]))`);
+  const loop = context.block.braced(`for (const ${name} of R.sampler.branches([${indices.join(", ")}]))`);
   return indices.map((i) => loop.braced(`if (${name} === ${i})`));
 }
 

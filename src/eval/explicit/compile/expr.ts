@@ -192,8 +192,10 @@ export function fail(context: CompileContext, helper: string, args: readonly str
 
 /** A Boolean JavaScript expression for an operand of `operator`. */
 export function condition(e: Expr, context: CompileContext, operator: string): string {
-  const piece = compile(e, context);
-  return asBoolean(piece, context, operator, e);
+  const { unit } = context;
+  const test = asBoolean(compile(e, context), context, operator, e);
+  const observer = unit.base.testObserver;
+  return observer === null ? test : `${unit.constantName(observer)}(${unit.base.site(e.span)}, ${test})`;
 }
 
 export function asBoolean(piece: Piece, context: CompileContext, operator: string, e: Expr): string {

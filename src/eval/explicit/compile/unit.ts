@@ -34,6 +34,8 @@ export class CodeBase {
   readonly watched: boolean;
   /** Whether the code leaves the choices of actions to a sampler. */
   readonly sampled: boolean;
+  /** The index among the constants of `EvaluatorOptions.onTest`, if it is given. */
+  testObserver: number | null = null;
   readonly #constantIndex = new Map<number, number[]>();
   readonly #fieldLists = new Map<string, readonly string[]>();
   readonly #shared = new Map<object, number>();

@@ -62,14 +62,19 @@ export class Sampler {
     }
   }
 
-  /** Yields the values to try for a choice from `set`. */
-  choices(set: AnySet, site: Site): Iterable<Value> {
-    if (set.kind === "set" || set.size <= maxEnumerated) return this.shuffled(elementsOf(set, site));
-    this.sampledSets++;
-    return this.#draws(set, maxDraws, site);
+  /** Yields the indices of the disjuncts to try. It may reorder `indices`. */
+  branches(indices: number[]): Iterable<number> {
+    return this.shuffled(indices);
   }
 
-  *#draws(set: AnySet, attempts: number, site: Site): Iterable<Value> {
+  /** Yields the values to try for a choice from `set`. */
+  choices(set: AnySet, site: Site): Iterable<Value> {
+    if (isNarrow(set)) return this.shuffled(elementsOf(set, site));
+    this.sampledSets++;
+    return this.draws(set, site);
+  }
+
+  protected *draws(set: AnySet, site: Site, attempts: number = maxDraws): Iterable<Value> {
     for (let i = 0; i < attempts; i++) {
       const value = this.#draw(set, site);
       if (value !== undefined) yield value;
@@ -104,7 +109,7 @@ export class Sampler {
   }
 
   #few(set: AnySet, site: Site): Value[] {
-    return [...this.#draws(set, this.below(maxElements + 1), site)];
+    return [...this.draws(set, site, this.below(maxElements + 1))];
   }
 
   #subset(base: AnySet, site: Site): Value {
@@ -131,7 +136,10 @@ export class Sampler {
   }
 }
 
-const elementsOf = (set: AnySet, site: Site): readonly Value[] => finiteSet(set, "\\in", site).elements;
+/** Whether a choice from the set enumerates it. */
+export const isNarrow = (set: AnySet): boolean => set.kind === "set" || set.size <= maxEnumerated;
+
+export const elementsOf = (set: AnySet, site: Site): readonly Value[] => finiteSet(set, "\\in", site).elements;
 
 /** Sets whose union includes `set`; empty where none are known. */
 function coverOf(set: AnySet): readonly AnySet[] {

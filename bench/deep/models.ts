@@ -1,0 +1,64 @@
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { basename, join } from "node:path";
+
+/** A row of `models.tsv`, in which "-" stands for none. */
+export interface DeepModel {
+  readonly name: string;
+  /** "development", or "held-out": chosen after the parameters of the search were fixed. */
+  readonly set: string;
+  /** Below the checkouts, each of which is named `<repository>-<first 7 digits of the revision>`. */
+  readonly folder: string;
+  readonly module: string;
+  readonly config: string;
+  /** `Name=value`, replacing the configuration's. */
+  readonly constants: readonly string[];
+  /** A violation of any of these counts. */
+  readonly properties: readonly string[];
+  readonly publishedDepth: number | null;
+  /** `File.tla:first-last`: the lines of a conjunct that becomes TRUE. */
+  readonly removedGuards: readonly string[];
+}
+
+export function readModels(file: string): readonly DeepModel[] {
+  const list = (cell: string): readonly string[] => (cell === "-" ? [] : cell.split(","));
+  const [, ...rows] = readFileSync(file, "utf8").trim().split("\n");
+  return rows.map((row) => {
+    const [name, set, repository, revision, folder, module, config, constants, property, depth, guard] =
+      row.split("\t");
+    return {
+      name,
+      set,
+      folder: join(`${basename(repository)}-${revision.slice(0, 7)}`, folder),
+      module,
+      config,
+      constants: list(constants),
+      properties: list(property),
+      publishedDepth: depth === "-" ? null : Number(depth),
+      removedGuards: list(guard),
+    };
+  });
+}
+
+/** Copies the model to `directory` with its edits, so that Talus and TLC read the same files. */
+export function prepareModel(model: DeepModel, checkouts: string, directory: string): void {
+  const source = join(checkouts, model.folder);
+  mkdirSync(directory, { recursive: true });
+  for (const file of readdirSync(source).filter((name) => name.endsWith(".tla"))) {
+    const lines = readFileSync(join(source, file), "utf8").split("\n");
+    for (const guard of model.removedGuards.filter((one) => one.startsWith(`${file}:`))) {
+      const [first, last = first] = guard.split(":")[1].split("-").map(Number);
+      if (!lines[first - 1].includes("/\\")) throw new Error(`${model.name}: no conjunct begins at ${guard}`);
+      lines[first - 1] = lines[first - 1].replace(/\/\\.*/, "/\\ TRUE");
+      lines.fill("", first, last);
+    }
+    writeFileSync(join(directory, file), lines.join("\n"));
+  }
+  const config = model.constants.reduce(
+    (text, constant) => {
+      const old = new RegExp(`^\\s*${constant.split("=")[0]}\\s*=\\s*\\w+`, "m");
+      return old.test(text) ? text.replace(old, constant) : `${text}\nCONSTANT ${constant}\n`;
+    },
+    readFileSync(join(source, model.config), "utf8"),
+  );
+  writeFileSync(join(directory, model.config), config);
+}

@@ -1,0 +1,94 @@
+import type { Problem } from "../../core/ir/ir.ts";
+import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
+import { domainList, hashValue, isFunction, rangeList, type Value } from "../../core/value/index.ts";
+import { constantValues } from "../../eval/problem/constant-values.ts";
+import { metered, spend, ticks, tuning } from "../../runtime/index.ts";
+import type { State } from "../../search/expander.ts";
+import { mix } from "./mix.ts";
+
+/** Hashes values without the names of nodes, so that symmetric states are not novel. Nodes are the model values and
+ *  strings that index the functions of the initial state; without any, the most common domain of numbers. This is a
+ *  heuristic: a wrong guess changes which states are preferred, and no verdict. */
+export class Abstraction {
+  readonly #names: ReadonlySet<Value>;
+  readonly #numbers: readonly Value[];
+  /** Hashing a string again costs more than a lookup. */
+  readonly #hashes = new Map<Value, number>();
+
+  constructor(problem: Problem, initial: State) {
+    const domains = initial.map(keysOf).filter((keys) => keys.length > 1);
+    const models = domains.flat().filter((key) => typeof key === "object" && key.kind === "model");
+    const strings = stringDomains(problem);
+    this.#names = new Set([...models, ...domains.flat().filter((key) => strings.has(key))]);
+    const numeric = this.#names.size > 0 ? [] : domains.filter((keys) => typeof keys[0] === "number");
+    const uses = (keys: readonly Value[]): number => numeric.filter((other) => sameKeys(keys, other)).length;
+    this.#numbers = numeric.toSorted((a, b) => uses(b) - uses(a)).at(0) ?? [];
+  }
+
+  /** Whether the value is a record with fields, as opposed to a function on nodes that are strings. */
+  isRecord(value: Value): value is Extract<Value, { kind: "record" }> {
+    return typeof value === "object" && value.kind === "record" && !this.#names.has(value.fields[0]);
+  }
+
+  /** Counts the outer levels of an initial value that are indexed by numbered nodes. Elsewhere a node's number cannot be
+   *  told from a counter, and is kept. */
+  numberedLevels(value: Value): number {
+    const isIndexed = this.#numbers.length > 0 && sameKeys(keysOf(value), this.#numbers);
+    return isIndexed ? 1 + this.numberedLevels(partsOf(value)[0]) : 0;
+  }
+
+  /** Returns a hash that no permutation of the nodes changes. With `field`, the outermost records count by it alone. */
+  hash(value: Value, numberedLevels = 0, field: string | null = null, depth = 0): number {
+    if (typeof value !== "object" || value.kind === "model") return this.#hashScalar(value);
+    const parts = partsOf(value);
+    if (field !== null && this.isRecord(value))
+      return this.hash(parts[value.fields.indexOf(field)] ?? false, 0, null, depth + 1);
+    if (depth > tuning.guided.maxValueDepth) return parts.length;
+    spend((1 + parts.length) * ticks.element);
+    const isOrdered = numberedLevels <= 0 && (value.kind === "tuple" || this.isRecord(value));
+    const keys = numberedLevels <= 0 && value.kind === "function" ? value.keys : null;
+    let sum = 0;
+    for (let i = 0; i < parts.length; i++) {
+      const key = isOrdered ? i : keys === null ? -1 : this.hash(keys[i], 0, null, depth + 1);
+      sum = (sum + mix(key, this.hash(parts[i], numberedLevels - 1, field, depth + 1))) | 0;
+    }
+    return mix(sum, parts.length);
+  }
+
+  #hashScalar(value: Value): number {
+    if (typeof value !== "string" && typeof value !== "object") return hashValue(value) >> 2;
+    const known = this.#hashes.get(value);
+    if (known !== undefined) return known;
+    if (typeof value === "string") spend(value.length);
+    const hash = this.#names.has(value) ? 1 : hashValue(value) >> 2;
+    if (this.#hashes.size < tuning.guided.maxGroup) this.#hashes.set(value, hash);
+    return hash;
+  }
+}
+
+const none: readonly Value[] = [];
+
+/** Returns the elements of a set or the values of a function; none for a scalar. */
+export function partsOf(value: Value): readonly Value[] {
+  if (typeof value !== "object" || value.kind === "model") return none;
+  return value.kind === "set" ? value.elements : rangeList(value);
+}
+
+const keysOf = (value: Value): readonly Value[] =>
+  typeof value === "object" && isFunction(value) ? domainList(value) : none;
+
+const sameKeys = (a: readonly Value[], b: readonly Value[]): boolean =>
+  a.length === b.length && a.every((key, i) => key === b[i]);
+
+/** The strings in each constant S of `[n \in S |-> e]` and `[S -> T]` in Init: as values, these functions are records. */
+function stringDomains({ program, init }: Problem): ReadonlySet<Value> {
+  const valueOf = constantValues(program);
+  const sets = [...(init === null ? [] : reachable(init, (e) => evaluatedParts(e, program)))].flatMap((e) => {
+    if (e.kind === "function") return [e.bindings[0].set];
+    return e.kind === "builtin" && e.operator === "->" ? [e.arguments[0]] : [];
+  });
+  const elements = sets.flatMap((e) =>
+    e.kind === "lambda" ? [] : partsOf(metered(tuning.guided.domainTicks, () => valueOf(e)).result ?? false),
+  );
+  return new Set(elements.filter((element) => typeof element === "string"));
+}

@@ -1,0 +1,106 @@
+import { spend, ticks, tuning } from "../../runtime/index.ts";
+
+/** A class of states, with the shallowest entry that has reached it. */
+interface Cell<Entry> {
+  readonly key: number;
+  visits: number;
+  depth: number;
+  entry: Entry;
+}
+
+/** The cells of one feature, such as a pair of variables. */
+interface Group<Entry> {
+  readonly byKey: Map<number, Cell<Entry>>;
+  readonly cells: Cell<Entry>[];
+}
+
+/** The states from which walks restart (novelty search). Features come in families, each of which gets the same share of
+ *  the restarts. Invariant: at most `maxCells` cells; beyond that, the largest groups are halved. */
+export class Archive<Entry extends { readonly depth: number }> {
+  /** Cells ever added. */
+  discovered = 0;
+  /** Those among them that were one of the first few of their feature. */
+  breakthroughs = 0;
+  size = 0;
+  readonly #maxCells: number;
+  #maxGroup: number = tuning.guided.maxGroup;
+  readonly #byFeature: (Group<Entry> | undefined)[][] = [];
+  readonly #families: Group<Entry>[][] = [];
+
+  constructor(maxCells: number) {
+    this.#maxCells = maxCells;
+  }
+
+  /** Whether the feature has been visited, and has few enough values to tell rare states from common ones. */
+  isInformative(family: number, feature: number): boolean {
+    const group = this.#byFeature[family]?.[feature];
+    return group !== undefined && group.cells.length < this.#maxGroup;
+  }
+
+  /** Counts a visit of the cell in which the feature has the value `key`. */
+  visit(family: number, feature: number, key: number, entry: Entry): void {
+    spend(ticks.cell);
+    const { byKey, cells } = this.#byFeature[family]?.[feature] ?? this.#addGroup(family, feature);
+    const known = byKey.get(key);
+    if (known !== undefined) {
+      known.visits++;
+      if (entry.depth > known.depth) return;
+      known.depth = entry.depth;
+      known.entry = entry;
+    } else if (cells.length < this.#maxGroup) {
+      const cell: Cell<Entry> = { key, visits: 1, depth: entry.depth, entry };
+      byKey.set(key, cell);
+      if (cells.push(cell) <= tuning.guided.firstCells) this.breakthroughs++;
+      this.discovered++;
+      for (this.size++; this.size > this.#maxCells; ) this.#shrink();
+    }
+  }
+
+  /** Returns an entry of fewer than `maxDepth` steps, by a tournament that prefers rare cells, small groups and shallow
+   *  states; otherwise a growing log would be novel for ever. Null if the tournament has none. */
+  draw(below: (limit: number) => number, maxDepth: number): Entry | null {
+    const { tournament, depthOffset } = tuning.guided;
+    const families = this.#families.filter((groups) => groups.length > 0);
+    if (families.length === 0) return null;
+    const groups = families[below(families.length)];
+    let best: Cell<Entry> | null = null;
+    let minScore = Infinity;
+    for (let round = 0; round < tournament; round++) {
+      const { cells } = groups[below(groups.length)];
+      const count = Math.min(tournament, cells.length);
+      spend(count * ticks.element);
+      for (let i = 0; i < count; i++) {
+        const cell = cells[count === cells.length ? i : below(cells.length)];
+        const score = cell.visits * cells.length * (cell.depth + depthOffset) ** 2;
+        if (score >= minScore || cell.depth >= maxDepth) continue;
+        best = cell;
+        minScore = score;
+      }
+    }
+    if (best === null) return null;
+    best.visits++;
+    return best.entry;
+  }
+
+  #addGroup(family: number, feature: number): Group<Entry> {
+    const group: Group<Entry> = { byKey: new Map(), cells: [] };
+    while (this.#families.length <= family) {
+      this.#families.push([]);
+      this.#byFeature.push([]);
+    }
+    const byFeature = this.#byFeature[family];
+    while (byFeature.length <= feature) byFeature.push(undefined); // V8 makes a sparse array a hash table
+    byFeature[feature] = group;
+    this.#families[family].push(group);
+    return group;
+  }
+
+  #shrink(): void {
+    this.#maxGroup >>= 1;
+    for (const { byKey, cells } of this.#families.flat())
+      for (const { key } of cells.splice(this.#maxGroup)) {
+        byKey.delete(key);
+        this.size--;
+      }
+  }
+}

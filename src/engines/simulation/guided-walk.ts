@@ -1,0 +1,99 @@
+import { spend, tuning } from "../../runtime/index.ts";
+import { Archive } from "./archive.ts";
+import { type Entry, Features } from "./features.ts";
+import type { Path, Violation } from "./path.ts";
+import type { Stepped, Stepper } from "./stepper.ts";
+
+/** Takes short walks from rare states of its archive. Each walk has random action weights (swarm testing), most of them
+ *  inherited from the walk that found its first state. See docs/internals/guided-search.md. */
+export class GuidedWalker {
+  readonly archive = new Archive<Entry>(tuning.guided.maxCells);
+  /** The greatest depth so far. */
+  longest = 0;
+  readonly #stepper: Stepper;
+  readonly #features: Features;
+  readonly #look: () => void;
+  readonly #untried: Uint16Array;
+  #start: Path;
+  /** The cells discovered after each `growth.interval` walks. */
+  readonly #history: number[] = [];
+  #walks = 0;
+
+  /** `start`: any initial state. `look` is called at each step, and may throw. */
+  constructor(stepper: Stepper, start: Path, look: () => void) {
+    this.#stepper = stepper;
+    this.#features = new Features(stepper.tools.problem, start.state, this.archive);
+    this.#look = look;
+    this.#untried = new Uint16Array(stepper.actions.length);
+    this.#start = start;
+  }
+
+  /** Whether the later half of the walks has found a noticeable share of the cells. */
+  get isGrowing(): boolean {
+    const earlier = this.#history.at((this.#history.length - 1) >> 1) ?? 0;
+    return this.archive.discovered > earlier * tuning.guided.growth.factor;
+  }
+
+  /** Takes one walk that ends at most `length` steps from an initial state. */
+  walk(length: number): Violation | null {
+    const { freshEvery, firstFresh, span, growth } = tuning.guided;
+    if (this.#walks % growth.interval === 0) this.#history.push(this.archive.discovered);
+    const isFresh = ++this.#walks <= firstFresh || this.#walks % freshEvery === 0;
+    const origin = isFresh ? null : this.archive.draw(this.#below, length);
+    const weights = this.#weights(origin);
+    let path = origin?.path ?? this.#initial(weights);
+    for (let left = origin === null ? length : span; path.kind === "path"; left--) {
+      if (left <= 0 || path.depth >= length) return null;
+      this.#look();
+      const stepped = this.#step(path, weights);
+      if (stepped === null) return null;
+      const { breakthroughs } = this.archive;
+      if (stepped.kind === "path") this.#record(stepped, weights);
+      if (this.archive.breakthroughs > breakthroughs) left = Math.max(left, span);
+      path = stepped;
+    }
+    this.longest = Math.max(this.longest, path.path?.depth ?? 0);
+    return path;
+  }
+
+  readonly #below = (limit: number): number => this.#stepper.sampler.below(limit);
+
+  #weights(origin: Entry | null): Uint16Array {
+    const { weights, redrawEvery } = tuning.guided;
+    spend(this.#untried.length);
+    return this.#untried.map((_, action) =>
+      origin !== null && this.#below(redrawEvery) > 0 ? origin.weights[action] : weights[this.#below(weights.length)],
+    );
+  }
+
+  #initial(weights: Uint16Array): Path | Violation {
+    const start = this.#stepper.random(null, 0);
+    if (start?.kind !== "path") return start ?? this.#start;
+    this.#record(start, weights);
+    this.#start = start;
+    return start;
+  }
+
+  #record(path: Path, weights: Uint16Array): void {
+    this.longest = Math.max(this.longest, path.depth);
+    this.#features.record({ path, depth: path.depth, weights }, this.#stepper.checker.signatures);
+  }
+
+  /** Tries the actions in weighted random order until one has a successor. */
+  #step(path: Path, weights: Uint16Array): Stepped {
+    const [stepper, untried] = [this.#stepper, this.#untried];
+    const { generated } = stepper;
+    untried.set(weights);
+    let total = 0;
+    for (let action = 0; action < weights.length; action++) total += weights[action];
+    while (total > 0) {
+      let action = 0;
+      for (let rest = this.#below(total); rest >= untried[action]; action++) rest -= untried[action];
+      total -= untried[action];
+      untried[action] = 0;
+      const stepped = stepper.random(path, action);
+      if (stepped !== null) return stepped;
+    }
+    return stepper.generated === generated ? stepper.deadlock(path) : null;
+  }
+}

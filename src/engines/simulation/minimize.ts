@@ -1,0 +1,134 @@
+import { hashValue } from "../../core/value/hash.ts";
+import { LimitReached, type Limits } from "../../eval/verdict/limits.ts";
+import { tuning, workwatch } from "../../runtime/index.ts";
+import type { GuidedWalker } from "./guided-walk.ts";
+import { mix } from "./mix.ts";
+import { type Path, prefixesOf, type Step, type Violation } from "./path.ts";
+import type { Stepper } from "./stepper.ts";
+
+/** Work in small pieces, between which the caller checks its limits. */
+type Pieces = Generator<void, void>;
+
+const depthOf = ({ path }: Violation): number => path?.depth ?? 0;
+
+/** Shortens a counterexample on a counted budget. Invariant: `best` is a behaviour that ends in the same error as the
+ *  first one, because every candidate is executed. A time limit or Ctrl-C leaves the best so far. */
+export class Minimizer {
+  best: Violation;
+  readonly #stepper: Stepper;
+  readonly #limits: Limits;
+
+  constructor(stepper: Stepper, limits: Limits, found: Violation) {
+    this.#stepper = stepper;
+    this.#limits = limits;
+    this.best = found;
+  }
+
+  /** Cuts loops and drops steps. */
+  reduce(): Promise<void> {
+    return this.#run(this.#reduce(this.best), tuning.minimize.reduce);
+  }
+
+  /** Searches below the best length, until many walks and mutations in a row have found no shorter trace. */
+  searchAgain(walker: GuidedWalker): Promise<void> {
+    return this.#run(this.#search(walker), tuning.minimize.search);
+  }
+
+  async #run(pieces: Pieces, seconds: number): Promise<void> {
+    const worked = workwatch();
+    try {
+      while (worked() < seconds && this.#stepper.tools.muted(() => pieces.next()).done !== true)
+        if (this.#limits.due) await this.#limits.pause(0);
+    } catch (error) {
+      if (!(error instanceof LimitReached)) throw error;
+    }
+  }
+
+  *#search(walker: GuidedWalker): Pieces {
+    // a deadlock or an error of Next shows only when the last state is expanded
+    const expansion = Number(this.best.claim.kind === "deadlock" || this.best.failing !== undefined);
+    for (let failures = 0; failures < tuning.minimize.attemptsPerStep * depthOf(this.best); failures++) {
+      const depth = depthOf(this.best);
+      const found = walker.walk(depth - 1 + expansion);
+      if (this.#accept(found)) yield* this.#reduce(found);
+      this.#accept(this.#mutate(this.best));
+      if (depthOf(this.best) < depth) failures = 0;
+      yield;
+    }
+  }
+
+  /** Delta debugging on the steps, in chunks of halving size, until no single step can be dropped. */
+  *#reduce(found: Violation): Pieces {
+    const prefixes = prefixesOf(found.path);
+    if (prefixes.length < 2) return;
+    this.#accept(this.#execute(prefixes[0], withoutLoops(prefixes)));
+    for (let size = Math.max(1, depthOf(this.best) >> 1); size > 0; ) {
+      const depth = depthOf(this.best);
+      for (let at = depth - size; at >= 0; at = Math.min(at, depthOf(this.best)) - size) {
+        const all = prefixesOf(this.best.path);
+        this.#accept(this.#execute(all[at], all.slice(at + 1 + size)));
+        yield;
+      }
+      if (size > 1 || depthOf(this.best) === depth) size >>= 1;
+    }
+  }
+
+  /** Drops, moves or redraws a few random steps. Traces of equal length are accepted too, which leaves local minima. */
+  #mutate({ path }: Violation): Violation | null {
+    const { sampler, actions } = this.#stepper;
+    const prefixes = prefixesOf(path);
+    if (prefixes.length < 2) return null;
+    const at = sampler.below(prefixes.length - 1);
+    const steps: Step[] = prefixes.slice(at + 1);
+    for (let index = 0; steps.length > 0; index = sampler.below(steps.length)) {
+      const [step] = steps.splice(index, 1);
+      const edit = sampler.below(4);
+      const action = edit === 1 ? step.action : sampler.below(actions.length);
+      if (edit === 0) steps.splice(sampler.below(steps.length + 1), 0, step);
+      else if (edit < 3) steps.splice(index, 0, { action, choices: { values: [], branches: [] } });
+      if (sampler.below(2) === 0) break;
+    }
+    return this.#execute(prefixes[at], steps);
+  }
+
+  /** Takes the steps after `start`, and skips those that are disabled: they depended on a dropped one. */
+  #execute(start: Path, steps: readonly Step[]): Violation | null {
+    const { claim, failing } = this.best;
+    let path = start;
+    for (const step of failing === undefined ? steps : [...steps, failing]) {
+      const stepped = this.#stepper.imitate(path, step);
+      if (stepped?.kind === "violation") return stepped;
+      path = stepped ?? path;
+    }
+    return claim.kind === "deadlock" ? this.#stepper.deadlock(path) : null;
+  }
+
+  #accept(found: Violation | null): found is Violation {
+    if (found === null || depthOf(found) > depthOf(this.best) || !isSameError(found, this.best)) return false;
+    this.best = found;
+    return true;
+  }
+}
+
+function isSameError(a: Violation, b: Violation): boolean {
+  const [left, right] = [a, b].map(({ claim, failing }) => [
+    claim.kind,
+    claim.kind === "deadlock" ? null : claim.check,
+    failing?.diagnostic.code,
+    failing?.diagnostic.span.start,
+  ]);
+  return left.every((part, i) => part === right[i]);
+}
+
+/** Returns the steps without those between two visits of a state. The last step stays: it may be the violation. A hash
+ *  collision only makes a candidate that fails. */
+function withoutLoops(prefixes: readonly Path[]): readonly Step[] {
+  const hashes = prefixes.slice(0, -1).map(({ state }) => state.reduce<number>((h, v) => mix(h, hashValue(v)), 0));
+  const lastVisit = new Map(hashes.map((hash, i) => [hash, i]));
+  const steps: Step[] = [];
+  for (let at = 0; at < hashes.length; ) {
+    at = (lastVisit.get(hashes[at]) ?? at) + 1;
+    steps.push(prefixes[at]);
+  }
+  return steps;
+}

@@ -1,0 +1,36 @@
+import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
+import type { Wrong } from "../../core/ir/wrong.ts";
+import { equalValues } from "../../core/value/compare.ts";
+import type { Choices } from "../../eval/explicit/index.ts";
+import type { State } from "../../search/expander.ts";
+
+/** How a state was generated. `action` indexes the split actions, and is unused for an initial state. */
+export interface Step {
+  readonly action: number;
+  readonly choices: Choices;
+}
+
+/** A behaviour, as its last state and a link to its prefix. `depth` counts steps. */
+export interface Path extends Step {
+  readonly kind: "path";
+  readonly state: State;
+  readonly prefix: Path | null;
+  readonly depth: number;
+}
+
+/** An error at the end of a path; without a path, in Init. `failing`: the step on which Init or Next has no value. */
+export interface Violation {
+  readonly kind: "violation";
+  readonly path: Path | null;
+  readonly claim: Wrong;
+  readonly failing?: Step & { readonly diagnostic: Diagnostic };
+}
+
+/** Returns all non-empty prefixes, indexed by depth. */
+export function prefixesOf(path: Path | null): readonly Path[] {
+  const all: Path[] = [];
+  for (let at = path; at !== null; at = at.prefix) all.push(at);
+  return all.reverse();
+}
+
+export const equalStates = (a: State, b: State): boolean => a.every((v, i) => v === b[i] || equalValues(v, b[i]));

@@ -1,0 +1,46 @@
+import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
+import type { Problem } from "../../core/ir/ir.ts";
+import { type Coverage, coverageWarnings } from "../../eval/verdict/coverage.ts";
+import { type Limit, LimitReached } from "../../eval/verdict/limits.ts";
+import type { CheckReport } from "../../eval/verdict/report.ts";
+import { constraintsOf, restrictionText } from "../../eval/verdict/restriction.ts";
+import { isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
+
+export interface SimulateReport extends CheckReport {
+  readonly coverage: Coverage;
+  /** Whether the walks ran until their budget or a limit ended them, without an error. */
+  readonly isMiss: boolean;
+}
+
+/** Returns the report of walks that ended with this verdict. */
+export function reportOf(verdict: Verdict, coverage: Coverage, warnings: readonly Diagnostic[]): SimulateReport {
+  const { walks, generated, longest } = coverage;
+  const stats = { solverSeconds: 0, terms: 0, generated, walks };
+  const depth = isCounterexample(verdict) ? verdict.trace.states.length - 1 : longest;
+  return {
+    verdicts: [verdict],
+    warnings,
+    depth,
+    engine: "random-walks",
+    solver: "none",
+    stats,
+    coverage,
+    isMiss: false,
+  };
+}
+
+/** Returns the report of walks that found no error. `limit`: null if they used their whole budget. */
+export function missReport(
+  problem: Problem,
+  limit: Limit | null,
+  coverage: Coverage,
+  warnings: readonly Diagnostic[],
+): SimulateReport {
+  const { walks, untaken } = coverage;
+  const constraints = constraintsOf(problem);
+  const within = constraints.length === 0 ? "" : ` within ${restrictionText(constraints)}`;
+  const detail = `no error in ${walks} random ${walks === 1 ? "walk" : "walks"}${within} (this is not a proof)`;
+  const verdict: Verdict =
+    limit === null ? { kind: "unknown", depth: -1, reason: "incomplete", detail } : new LimitReached(limit).verdict(-1);
+  return { ...reportOf(verdict, coverage, [...warnings, ...coverageWarnings(coverage)]), untaken, isMiss: true };
+}

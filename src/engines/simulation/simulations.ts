@@ -1,0 +1,98 @@
+import { randomFrom } from "../../eval/explicit/runtime/random.ts";
+import type { Coverage } from "../../eval/verdict/coverage.ts";
+import type { Limits } from "../../eval/verdict/limits.ts";
+import { isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
+import { tuning } from "../../runtime/index.ts";
+import type { SearchTools } from "../../search/search-tools.ts";
+import { untakenBy } from "../../search/vacuity-of.ts";
+import { GuidedWalker } from "./guided-walk.ts";
+import { Minimizer } from "./minimize.ts";
+import { minimizeVerdict } from "./minimize-verdict.ts";
+import type { Violation } from "./path.ts";
+import { RandomWalker } from "./random-walk.ts";
+import { Stepper } from "./stepper.ts";
+
+/** A way to take walks. */
+export interface Simulation {
+  /** Takes one walk. Returns null if it met no error, else the verdict with a minimized trace. */
+  readonly walk: (length: number) => Promise<Verdict> | "no initial state" | null;
+  readonly isGrowing: () => boolean;
+  /** Describes the walks up to the first error, without the work of minimization. */
+  readonly coverage: () => Omit<Coverage, "walks">;
+}
+
+/** "quick" cuts loops and drops steps; "full" also searches below the length of the trace. */
+export type Minimization = "none" | "quick" | "full";
+
+export interface SimulationSettings {
+  readonly tools: SearchTools;
+  readonly limits: Limits;
+  readonly minimize: Minimization;
+  /** Takes a counterexample that may still get shorter. */
+  readonly onFound: (verdict: Verdict) => void;
+}
+
+/** Walks that begin in an initial state and choose uniformly among all successors. */
+export function uniformSimulation({ tools, limits, minimize, onFound }: SimulationSettings): Simulation {
+  const { problem, facts } = tools;
+  const walker = new RandomWalker(tools, randomFrom(facts.seed), () => limits.look(0));
+  let longest = 0;
+  return {
+    walk: (length) => {
+      const verdict = walker.walk(length);
+      longest = Math.max(longest, walker.steps);
+      if (verdict === null) return walker.starts === 0 ? "no initial state" : null;
+      if (!isCounterexample(verdict)) return Promise.resolve(verdict);
+      longest = Math.max(longest, verdict.trace.states.length - 1);
+      if (minimize === "none") return Promise.resolve(verdict);
+      onFound(verdict);
+      return minimizeVerdict(problem, verdict, limits, facts, minimize);
+    },
+    isGrowing: () => false,
+    coverage: () => {
+      const { generated, actions } = walker.expander.counts;
+      return { generated, longest: Math.max(longest, walker.steps), untaken: untakenBy(problem, actions, 0) };
+    },
+  };
+}
+
+/** Guided search; null if sampling finds no initial state, so that Init must be enumerated. */
+export function guidedSimulation({ tools, limits, minimize, onFound }: SimulationSettings): Simulation | null {
+  const stepper = new Stepper(tools, tools.facts.seed);
+  const start = stepper.random(null, 0, tuning.guided.maxChoices);
+  if (start === null) return null;
+  // a walk says nothing about other behaviours of its length
+  const verdictOf = (found: Violation): Verdict => {
+    const verdict = stepper.replayer.verdictOf(found);
+    return verdict.kind === "unknown" ? { ...verdict, depth: -1 } : verdict;
+  };
+  if (start.kind === "violation") {
+    const coverage = { generated: stepper.generated, longest: 0, untaken: stepper.untaken() };
+    return { walk: async () => verdictOf(start), isGrowing: () => false, coverage: () => coverage };
+  }
+  const walker = new GuidedWalker(stepper, start, () => limits.look(0));
+  let atError: Omit<Coverage, "walks"> | undefined;
+  const coverage: Simulation["coverage"] = () =>
+    atError ?? {
+      generated: stepper.generated,
+      longest: walker.longest,
+      untaken: stepper.untaken(),
+      guided: { cells: walker.archive.discovered, isGrowing: walker.isGrowing },
+    };
+  const conclude = async (found: Violation): Promise<Verdict> => {
+    atError = coverage();
+    const minimizer = new Minimizer(stepper, limits, found);
+    if (minimize !== "none") await minimizer.reduce();
+    const verdict = verdictOf(minimizer.best);
+    if (minimize !== "full" || !isCounterexample(verdict)) return verdict;
+    onFound(verdict);
+    await minimizer.searchAgain(walker);
+    const last = verdictOf(minimizer.best);
+    return last.kind === verdict.kind ? last : verdict;
+  };
+  const walk: Simulation["walk"] = (length) => {
+    const found = walker.walk(length);
+    return found && conclude(found);
+  };
+  return { walk, isGrowing: () => walker.isGrowing, coverage };
+}

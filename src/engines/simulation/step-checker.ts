@@ -1,0 +1,73 @@
+import { checksOf } from "../../core/ir/checks-of.ts";
+import type { Check } from "../../core/ir/ir.ts";
+import { mentionedVariables } from "../../core/ir/mentioned-variables.ts";
+import type { Wrong } from "../../core/ir/wrong.ts";
+import { type Evaluator, truthOf } from "../../eval/explicit/index.ts";
+import { spend, ticks } from "../../runtime/index.ts";
+import type { SearchTools } from "../../search/search-tools.ts";
+import { readsLevel } from "./is-resumable.ts";
+import { mix } from "./mix.ts";
+import type { Path } from "./path.ts";
+
+/** Evaluates the constraints and properties on the last step of a path, in the order of `Expander`. Precondition: the
+ *  prefix has passed, so a state predicate is skipped if none of its variables has changed. */
+export class StepChecker {
+  /** For each property that the last `check` evaluated: a hash of how often each test in it was true and false, in powers
+   *  of two, like AFL's hit counts. A new signature often means that one more premise of the property holds. */
+  signatures: (readonly [property: number, hash: number])[] = [];
+  readonly #tools: SearchTools;
+  readonly #evaluator: Evaluator;
+  readonly #checks: readonly { readonly check: Check; readonly reads: readonly number[] | null }[];
+  readonly #hits: number[] = [];
+  readonly #touched: number[] = [];
+
+  constructor(tools: SearchTools) {
+    const { problem } = tools;
+    this.#tools = tools;
+    this.#evaluator = tools.evaluatorFor(problem.program, { onTest: this.#count });
+    this.#checks = (["restriction", "required"] as const)
+      .flatMap((role) => (["state", "initial state", "step"] as const).flatMap((on) => checksOf(problem, role, on)))
+      .map((check) => {
+        const isOfState = check.about === "state" && !readsLevel(problem.program, check.expr);
+        return { check, reads: isOfState ? [...mentionedVariables(problem.program, check.expr)] : null };
+      });
+  }
+
+  /** Returns the first error, or else whether the step is within the constraints. */
+  check({ state, prefix, depth }: Path): Wrong | boolean {
+    let isWithin = true;
+    this.signatures = [];
+    for (let i = 0; i < this.#checks.length; i++) {
+      const { check, reads } = this.#checks[i];
+      if (check.about === (prefix === null ? "step" : "initial state")) continue;
+      if (check.role === "restriction" && !isWithin) continue;
+      if (prefix !== null && reads?.every((v) => state[v] === prefix.state[v])) continue;
+      spend(ticks.state + state.length);
+      const isStep = prefix !== null && check.about === "step";
+      this.#tools.facts.level = isStep ? depth : depth + 1;
+      const truth = truthOf(this.#evaluator, check, isStep ? prefix.state : state, isStep ? state : null);
+      const signature = this.#takeSignature();
+      if (typeof truth !== "boolean") return { kind: "evaluation-error", check };
+      if (check.role === "restriction") isWithin = truth;
+      else if (truth) this.signatures.push([i, signature]);
+      else return { kind: "violated", check };
+    }
+    return isWithin;
+  }
+
+  readonly #count = (test: number, truth: boolean): boolean => {
+    const outcome = 2 * test + (truth ? 1 : 0);
+    while (this.#hits.length <= outcome) this.#hits.push(0);
+    if (this.#hits[outcome]++ === 0) this.#touched.push(outcome);
+    return truth;
+  };
+
+  #takeSignature(): number {
+    let sum = 0;
+    for (let outcome = this.#touched.pop(); outcome !== undefined; outcome = this.#touched.pop()) {
+      sum ^= mix(outcome, Math.clz32(this.#hits[outcome]));
+      this.#hits[outcome] = 0;
+    }
+    return sum;
+  }
+}

@@ -1,0 +1,127 @@
+import { invariant } from "../../base/invariant.ts";
+import type { Expr } from "../../core/ir/ir.ts";
+import { EvaluationError, type Evaluator, StepSampler } from "../../eval/explicit/index.ts";
+import type { Untaken } from "../../eval/verdict/untaken.ts";
+import { spend, ticks, tuning } from "../../runtime/index.ts";
+import { searchedExpressions } from "../../search/aspect.ts";
+import type { State } from "../../search/expander.ts";
+import type { SearchTools } from "../../search/search-tools.ts";
+import { untakenBy } from "../../search/vacuity-of.ts";
+import { readsLevel } from "./is-resumable.ts";
+import { equalStates, type Path, type Step, type Violation } from "./path.ts";
+import { Replayer } from "./replayer.ts";
+import { splitActions } from "./split-actions.ts";
+import { StepChecker } from "./step-checker.ts";
+
+/** A longer path, an error, or null if the action gave no new state within the constraints. */
+export type Stepped = Path | Violation | null;
+
+/** Extends paths lazily: one action at a time, up to its first successor that changes the state and satisfies the
+ *  constraints. The null path is extended by Init. Precondition: `isResumable`. */
+export class Stepper {
+  readonly tools: SearchTools;
+  readonly sampler: StepSampler;
+  readonly checker: StepChecker;
+  readonly replayer: Replayer;
+  readonly actions: readonly Expr[];
+  /** States evaluated so far, including the rejected ones. */
+  generated = 0;
+  readonly #init: Expr;
+  readonly #evaluator: Evaluator;
+  readonly #skipsStuttering: boolean;
+  readonly #taken: number[] = [];
+
+  constructor(tools: SearchTools, seed: number) {
+    const { program, init, next } = tools.problem;
+    invariant(init !== null && next !== null, "a walk has Init and Next");
+    const split = splitActions(program, next);
+    this.tools = tools;
+    this.sampler = new StepSampler(Math.imul(seed, 0x9e3779b1));
+    this.checker = new StepChecker(tools);
+    this.replayer = new Replayer(tools, init, next);
+    this.actions = split.actions;
+    this.#init = init;
+    this.#evaluator = tools.evaluatorFor(split.program, { sampler: this.sampler });
+    this.#skipsStuttering = !searchedExpressions(tools.problem).some((e) => readsLevel(program, e));
+  }
+
+  /** Returns the named actions that have not produced a successor. */
+  untaken(): readonly Untaken[] {
+    const { labels } = this.#evaluator;
+    const counts = labels.map(({ name, defined }, i) => ({ name, span: defined, taken: this.#taken[i] ?? 0 }));
+    return untakenBy(this.tools.problem, counts, 0);
+  }
+
+  /** Takes the action with random choices. Their default limit is heavy-tailed: every order of magnitude gets the same
+   *  share of the work, so a wide disabled action is cheap and a rarely satisfied guard is still reached. */
+  random(path: Path | null, action: number, limit?: number): Stepped {
+    const { minChoices, maxChoices } = tuning.guided;
+    this.sampler.begin(limit ?? Math.floor(maxChoices / (1 + this.sampler.below(maxChoices / minChoices))));
+    return this.#extend(path, action);
+  }
+
+  /** Takes a step from another path again, as closely as this state allows. */
+  imitate(path: Path, { action, choices }: Step): Stepped {
+    this.sampler.imitate(choices, tuning.guided.minChoices);
+    return this.#extend(path, action);
+  }
+
+  /** Looks for a step to `target`, or without one for an error of Next. */
+  towards(path: Path | null, target: State | null): Stepped {
+    for (let action = 0; action < (path === null ? 1 : this.actions.length); action++) {
+      this.sampler.begin(tuning.guided.maxChoices);
+      const stepped = this.#extend(path, action, (state) => target !== null && equalStates(state, target));
+      if (stepped !== null) return stepped;
+    }
+    return null;
+  }
+
+  /** Returns the violation if the path ends in a deadlock that the model forbids. */
+  deadlock(path: Path): Violation | null {
+    const isDeadlock = this.tools.problem.checkDeadlock && this.replayer.isDeadlock(path);
+    return isDeadlock ? { kind: "violation", path, claim: { kind: "deadlock" } } : null;
+  }
+
+  #extend(prefix: Path | null, action: number, isWanted?: (state: State) => boolean): Stepped {
+    const { sampler, tools } = this;
+    const depth = prefix === null ? 0 : prefix.depth + 1;
+    let result: Stepped = null;
+    let accepted = 0;
+    const visit = (values: State, label: number): void => {
+      spend(ticks.state + values.length * ticks.variable);
+      this.generated++;
+      this.#taken[label] = 1;
+      if (result?.kind === "violation" || isWanted?.(values) === false) return;
+      // an action composition is not sampled and visits all its states: reservoir sampling picks one
+      if (accepted > 0 && sampler.below(++accepted) > 0) return;
+      const path: Path = { kind: "path", state: values.slice(), prefix, depth, action, choices: sampler.recorded() };
+      const checked = this.checker.check(path);
+      tools.facts.level = depth;
+      if (checked === false || (checked === true && isWanted === undefined && this.#stutters(path))) return;
+      result = checked === true ? path : { kind: "violation", path, claim: checked };
+      accepted ||= 1;
+      sampler.stop();
+    };
+    spend(ticks.state + (prefix?.state.length ?? 0));
+    tools.facts.level = depth;
+    try {
+      if (prefix === null) this.#evaluator.visitInitial(this.#init, visit);
+      else this.#evaluator.visitSuccessors(this.actions[action], prefix.state, visit);
+      return result;
+    } catch (error) {
+      if (!(error instanceof EvaluationError)) throw error;
+      return this.#failure(prefix, { action, choices: sampler.recorded() }) ?? result;
+    }
+  }
+
+  #stutters({ state, prefix }: Path): boolean {
+    return this.#skipsStuttering && prefix !== null && equalStates(state, prefix.state);
+  }
+
+  #failure(path: Path | null, step: Step): Violation | null {
+    const diagnostic = this.replayer.errorOf(path, step)?.diagnostic;
+    if (diagnostic === undefined) return null;
+    const claim = { kind: "evaluation-error", check: null } as const;
+    return { kind: "violation", path, claim, failing: { ...step, diagnostic } };
+  }
+}

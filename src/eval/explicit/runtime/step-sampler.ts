@@ -1,0 +1,134 @@
+import { equalValues } from "../../../core/value/compare.ts";
+import { isFunction, rangeList } from "../../../core/value/apply.ts";
+import type { Value } from "../../../core/value/value.ts";
+import { spend, ticks } from "../../../runtime/index.ts";
+import { attempt } from "./demand.ts";
+import type { Site } from "./failure.ts";
+import type { AnySet } from "./lazy-sets.ts";
+import { elementsOf, isNarrow, Sampler } from "./sampler.ts";
+
+/** The choices on one path through an action, outermost first: elements of sets, and indices of disjuncts. */
+export interface Choices {
+  readonly values: readonly Value[];
+  readonly branches: readonly number[];
+}
+
+const noChoices: Choices = { values: [], branches: [] };
+
+/** A sampler that records its choices, can repeat them, and limits the work of one search for a successor. Call `begin`,
+ *  `imitate` or `repeat` before each search. In every mode it yields only members of the set. */
+export class StepSampler extends Sampler {
+  #values: Value[] = [];
+  #branches: number[] = [];
+  #given = noChoices;
+  #isExact = false;
+  #choicesLeft = 0;
+  #isStopped = false;
+
+  /** The next search tries up to so many random elements, over all its sets. */
+  begin(maxChoices: number): void {
+    this.#values = [];
+    this.#branches = [];
+    this.#given = noChoices;
+    this.#isExact = false;
+    this.#choicesLeft = maxChoices;
+    this.#isStopped = false;
+  }
+
+  /** The next search makes these choices where it can, and similar ones elsewhere. */
+  imitate(choices: Choices, maxChoices: number): void {
+    this.begin(maxChoices);
+    this.#given = choices;
+  }
+
+  /** The next search tries all disjuncts in order with exactly these elements; `maxChoices` is for sets beyond them. */
+  repeat(choices: Choices, maxChoices: number): void {
+    this.imitate(choices, maxChoices);
+    this.#isExact = true;
+  }
+
+  /** Ends all open choices, which is much cheaper than an exception through the generated code. */
+  stop(): void {
+    this.#isStopped = true;
+  }
+
+  /** Returns the choices that led to the state being visited, or to the error that ended the search. */
+  recorded(): Choices {
+    return { values: this.#values.slice(), branches: this.#branches.slice() };
+  }
+
+  override *branches(indices: number[]): Iterable<number> {
+    const given = this.#given.branches.at(this.#branches.length) ?? indices.length;
+    for (let i = 0; i < indices.length && !this.#isStopped; i++) {
+      spend(ticks.choice);
+      const at = this.#isExact ? i : i === 0 && given < indices.length ? given : i + this.below(indices.length - i);
+      this.#branches.push(indices[at]);
+      yield indices[at];
+      this.#branches.pop();
+      indices[at] = indices[i];
+    }
+  }
+
+  override choices(set: AnySet, site: Site): Iterable<Value> {
+    const given = this.#given.values.at(this.#values.length);
+    if (given !== undefined) return this.#record(this.#substitutes(given, set, site));
+    if (this.#choicesLeft > 0) return isNarrow(set) ? this.#shuffle(elementsOf(set, site)) : this.#sample(set, site);
+    this.sampledSets++;
+    return [];
+  }
+
+  #substitutes(given: Value, set: AnySet, site: Site): readonly Value[] {
+    if (isMember(given, set, site)) return [given];
+    if (this.#isExact || !isNarrow(set)) return [];
+    const ranked = elementsOf(set, site).map((value) => ({ value, shared: sharedParts(value, given) }));
+    const best = ranked.reduce((max, { shared }) => Math.max(max, shared), 0);
+    return ranked.filter(({ shared }) => shared === best).map(({ value }) => value);
+  }
+
+  *#record(values: Iterable<Value>): Iterable<Value> {
+    for (const value of values) {
+      if (this.#isStopped) return;
+      spend(ticks.choice);
+      this.#choicesLeft--;
+      this.#values.push(value);
+      yield value;
+      this.#values.pop();
+    }
+  }
+
+  *#shuffle(elements: readonly Value[]): Iterable<Value> {
+    spend(ticks.choice + (elements.length >> 3));
+    const rest = elements.slice();
+    for (let left = rest.length; left > 0 && !this.#isStopped; left--) {
+      if (this.#choicesLeft-- <= 0) return void this.sampledSets++;
+      const i = this.below(left);
+      this.#values.push(rest[i]);
+      yield rest[i];
+      this.#values.pop();
+      rest[i] = rest[left - 1];
+    }
+  }
+
+  /** A few draws usually succeed. Enumeration follows if it is affordable, for guards that few elements satisfy. */
+  *#sample(set: AnySet, site: Site): Iterable<Value> {
+    yield* this.#record(this.draws(set, site));
+    if (this.#isStopped) return;
+    if (set.kind === "set" || set.size <= this.#choicesLeft) yield* this.#shuffle(elementsOf(set, site));
+    else this.sampledSets++;
+  }
+}
+
+function isMember(value: Value, set: AnySet, site: Site): boolean {
+  if (set.kind === "set") return set.elements.some((element) => equalValues(element, value));
+  return attempt(
+    () => set.has(value, site),
+    () => false, // a value of another kind
+  );
+}
+
+/** Counts the equal fields of two records or tuples, such as two messages that differ only in their term. */
+function sharedParts(a: Value, b: Value): number {
+  if (typeof a !== "object" || typeof b !== "object" || !isFunction(a) || !isFunction(b)) return 0;
+  const [left, right] = [rangeList(a), rangeList(b)];
+  return left.length === right.length ? left.filter((part, i) => equalValues(part, right[i])).length : 0;
+}

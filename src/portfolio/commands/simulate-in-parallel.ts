@@ -1,0 +1,109 @@
+import { InternalError, invariant } from "../../base/invariant.ts";
+import type { Problem } from "../../core/ir/ir.ts";
+import { missReport, reportOf, type SimulateReport } from "../../engines/simulation/report.ts";
+import { type SimulateOptions, simulate, walksProgress } from "../../engines/simulation/simulate.ts";
+import { type Coverage, joinCoverage, noCoverage } from "../../eval/verdict/coverage.ts";
+import type { Reporter } from "../../eval/verdict/report.ts";
+import { isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
+import type { ModelCopy } from "../../frontend/model/index.ts";
+import type { Listener, Running } from "../../runtime/executor.ts";
+import { deadlineIn, stopwatch, tuning } from "../../runtime/index.ts";
+import { heapOfWorker } from "../../runtime/memory.node.ts";
+import { runInline } from "../../runtime/run-inline.ts";
+import { Scheduler } from "../../runtime/scheduler.ts";
+import { workerExecutor } from "../executors.ts";
+import { bareResult, type Result } from "../result.ts";
+import { checkStrategies } from "../strategies.ts";
+import { emitEvents, type Failure, type StrategyEvent } from "../strategy.ts";
+
+interface Threads {
+  readonly copy: ModelCopy;
+  readonly threads: number;
+  readonly megabytes: number | undefined;
+}
+
+/** Jobs count their seeds up by one, so those of threads lie far apart. */
+const seedDistance = 1_000_003;
+
+/** Runs independent searches with different seeds: the first in this thread, the others in workers. The first error in
+ *  counted work wins, so load does not change it. Without a number of walks, all end with the first search. */
+export async function simulateInParallel(
+  problem: Problem,
+  options: SimulateOptions,
+  reporter: Reporter,
+  threads: Threads,
+): Promise<SimulateReport> {
+  const [deadline, elapsed] = [deadlineIn(options.timeoutSeconds), stopwatch()];
+  const scheduler = new Scheduler<StrategyEvent>({ workers: threads.threads, signal: options.signal, deadline });
+  const walks = options.walks ?? (options.uniform === true ? tuning.simulate.uniformWalks : undefined);
+  const isDivided = Number.isFinite(walks);
+  const coverages = new Map<number, Coverage>([[0, noCoverage]]);
+  const coverage = (): Coverage => joinCoverage([...coverages.values()]);
+  const known: { own?: SimulateReport; found?: Verdict; failure?: Failure; isOver?: boolean } = {};
+  const receive = (thread: number, event: StrategyEvent): void => {
+    if (event.kind === "note") return reporter.note(event.text);
+    if (event.kind === "failure") return void (known.failure ??= event);
+    const latest = event.kind === "progress" ? event.progress.coverage : event.answer.details.coverage;
+    if (latest !== undefined) coverages.set(thread, latest);
+    if (event.kind === "progress")
+      return thread === 0 ? reporter.step(walksProgress(coverage(), elapsed())) : undefined;
+    if (isCounterexample(event.answer.verdict)) {
+      known.found = event.answer.verdict;
+      for (const cancel of cancels.toSpliced(thread, 1)) cancel();
+      if (event.kind === "bound") options.onFound?.(reportOf(known.found, coverage(), []));
+    } else if (thread === 0) known.isOver = !isDivided || known.own?.isMiss !== true;
+  };
+  const cancels: readonly (() => void)[] = Array.from({ length: threads.threads }, (_, thread) => {
+    const share = walks === undefined ? undefined : Math.ceil((walks - thread) / threads.threads);
+    const own = { ...options, walks: share, seed: options.seed + thread * seedDistance };
+    return scheduler.add({
+      delay: thread === 0 ? 0 : tuning.secondsAlone,
+      weight: () => 1,
+      onEvent: (event) => receive(thread, event),
+      start: (listener) =>
+        thread === 0
+          ? startHere(problem, own, listener, (own) => (known.own = own))
+          : startWorker(own, threads, listener),
+    });
+  });
+  await scheduler.run(() => (known.isOver === true || known.failure !== undefined ? 0 : Infinity));
+  const { own, found, failure } = known;
+  const warnings = own?.warnings.filter(({ code }) => code !== "W608") ?? [];
+  if (found !== undefined) return reportOf(found, coverage(), warnings);
+  if (failure !== undefined && failure.failure !== "memory") throw failure.error ?? new InternalError(failure.message);
+  if (own !== undefined && !own.isMiss) return own;
+  const cut = options.signal.aborted ? "interrupted" : deadline.expired() ? "timeout" : null;
+  return missReport(problem, failure === undefined ? cut : "memory", coverage(), warnings);
+}
+
+const resultOf = ({ verdicts, coverage }: SimulateReport): Result => ({
+  ...bareResult(verdicts[0]),
+  details: { coverage },
+});
+
+function startHere(
+  problem: Problem,
+  options: SimulateOptions,
+  listener: Listener<StrategyEvent>,
+  onReport: (report: SimulateReport) => void,
+): Running {
+  const body = (emit: (event: StrategyEvent) => void, signal: AbortSignal): Promise<void> =>
+    emitEvents(emit, async (reporter, onPartial) => {
+      const onFound = (found: SimulateReport): void => onPartial(resultOf(found));
+      const report = await simulate(problem, { ...options, signal, onFound }, reporter);
+      onReport(report);
+      return resultOf(report);
+    });
+  return runInline(body, listener, options.signal);
+}
+
+function startWorker(
+  { walks = Infinity, length, seed, uniform, minimize, mode }: SimulateOptions,
+  { copy, threads, megabytes }: Threads,
+  listener: Listener<StrategyEvent>,
+): Running {
+  const strategy = checkStrategies.find(({ name }) => name === "walks");
+  invariant(strategy !== undefined, "walks are a strategy of the table");
+  const options = { walks, walkLength: length, seed, uniform, minimize, besideSearch: mode === "bfs", workers: 1 };
+  return workerExecutor(copy, heapOfWorker(megabytes, threads))({ strategy, options }, listener);
+}

@@ -1,0 +1,152 @@
+import { expect, test } from "vitest";
+import type { Checked } from "../../../src/answer/index.ts";
+import { dfs } from "../../../src/api/dfs.ts";
+import { toJson } from "../../../src/api/report/index.ts";
+import { nextCommand } from "../../../src/apps/cli/next-command.ts";
+import { Abstraction } from "../../../src/engines/simulation/abstraction.ts";
+import { Archive } from "../../../src/engines/simulation/archive.ts";
+import { createEvaluator } from "../../../src/eval/explicit/index.ts";
+import { type Model, pose } from "../../../src/frontend/model/index.ts";
+import { type SimulateOptions, simulate } from "../../../src/portfolio/commands/simulate.ts";
+import { modelOfLines, nodes } from "../../soundness/model-of-lines.ts";
+
+/** `x` starts at 0 and `log` empty. `Note` is a wide action that is always enabled. */
+function model(text: string, config = "INVARIANT P"): Model {
+  const note = "Note == \\E n \\in 1..40 : log' = Append(log, n) /\\ UNCHANGED x";
+  const head = ["VARIABLES x, log", "Init == x = 0 /\\ log = <<>>", note, "To(n) == x' = n /\\ UNCHANGED log"];
+  return modelOfLines([...head, text], `INIT Init NEXT Next ${config}`);
+}
+
+const search = (given: Model, options: SimulateOptions = {}): Promise<Checked> =>
+  simulate(given, { workers: 1, walks: 300, ...options });
+
+const outcomeOf = ({ verdict }: Checked): string =>
+  "trace" in verdict ? `${verdict.kind} ${verdict.trace.states.length - 1}` : verdict.kind;
+
+const counting = "Next == Note \\/ To(x + 1)\n";
+const lock = `Next == \\E k \\in 0..3 : log' = Append(log, k) /\\ x' = IF k = (x * x + x \\div 3) % 4 THEN x + 1 ELSE 0
+P == x < 24`;
+const huge = "1..4000000000";
+
+test.each([
+  ["a narrow action beside a wide one", `${counting}P == x < 25`, undefined, "violated 25"],
+  ["an action property", `${counting}P == [][x' < 9]_x`, "PROPERTY P", "violated 9"],
+  ["an assertion", `Next == Note \\/ (Assert(x < 9, "high") /\\ To(x + 1))`, "", "assert 9"],
+  ["an error in Next", "Next == Note \\/ To(x + <<1, 1, 1>>[x + 1])", "", "evaluation-error 3"],
+  ["an error in an invariant", `${counting}P == 9 \\div (9 - x) > 0`, undefined, "evaluation-error 9"],
+  ["a deadlock", "Next == x < 9 /\\ (Note \\/ To(x + 1))", "", "deadlock 9"],
+  ["a deadlock behind a wide choice", "Next == \\E n \\in 1..5000 : x < 2 /\\ To(x + 1)", "", "deadlock 2"],
+  ["no deadlock where sampling misses", `Next == \\E n \\in ${huge} : n = 123456789 /\\ To(n)`, "", "unknown"],
+  ["no deadlock where a state stutters", "Next == To(x)", "", "unknown"],
+  ["no error that Next short-circuits", "Next == To(1) /\\ (x' = 1 \\/ x' \\div 0 = 1)", "", "unknown"],
+  ["the end of a huge interval", `Next == \\E n \\in ${huge} : To(n)\nP == x # 4000000000`, undefined, "violated 1"],
+  [
+    "a step after a huge disabled choice",
+    `Next == (\\E n \\in ${huge} : n < 0 /\\ To(n)) \\/ To(x + 1)\nP == x < 3`,
+    undefined,
+    "violated 3",
+  ],
+  [
+    "a large subset",
+    "Next == \\E s \\in SUBSET (1..60) : Cardinality(s) > 50 /\\ To(x + 1)\nP == x < 5",
+    undefined,
+    "violated 5",
+  ],
+  ["one element of a wide set", "Next == \\E n \\in 1..3000 : n = 1234 /\\ To(n)\nP == x = 0", undefined, "violated 1"],
+  ["nothing beyond a constraint", `${counting}C == x < 4\nP == x < 5`, "INVARIANT P CONSTRAINT C", "unknown"],
+  ["the first state outside it", `${counting}C == x < 4\nP == x < 4`, "INVARIANT P CONSTRAINT C", "violated 4"],
+  [
+    "nothing beyond an action constraint",
+    `${counting}C == x' = x\nP == x < 2`,
+    "INVARIANT P ACTION_CONSTRAINT C",
+    "unknown",
+  ],
+  ["the level of a stuttering step", `Next == To(x)\nP == TLCGet("level") < 5`, undefined, "violated 4"],
+  ["a shortcut", "Next == To(x + 1) \\/ (x = 2 /\\ To(30))\nP == x < 30", undefined, "violated 3"],
+])("guided search finds %s", async (_, text, config, expected) => {
+  expect(outcomeOf(await search(model(text, config)))).toBe(expected);
+});
+
+test("restarts open a combination lock that uniform walks do not, within the length", async () => {
+  expect(outcomeOf(await search(model(lock), { walks: undefined }))).toBe("violated 24");
+  expect(outcomeOf(await search(model(lock), { uniform: true }))).toBe("unknown");
+  const short = await search(model(`${counting}P == x < 25`), { length: 24, walks: 50 });
+  expect([outcomeOf(short), short.details.coverage]).toMatchObject(["unknown", { walks: 50, longest: 24 }]);
+});
+
+test("the traces of uniform walks and of depth-first search are minimized too", async () => {
+  const noisy = model("Next == (Len(log) < 20 /\\ Note) \\/ To(x + 1)\nP == x < 6");
+  const unminimized = await search(noisy, { uniform: true, minimize: "none" });
+  const all = [unminimized, await search(noisy, { uniform: true }), await dfs(noisy)];
+  expect(all.map(outcomeOf)).toEqual(["violated 26", "violated 6", "violated 6"]);
+});
+
+test("an interruption during minimization keeps the counterexample", async () => {
+  const abort = new AbortController();
+  const options = { signal: abort.signal, onFound: () => abort.abort() };
+  expect(outcomeOf(await search(model(`${counting}P == x < 40`), options))).toBe("violated 40");
+  expect(abort.signal.aborted).toBe(true);
+});
+
+test.each([
+  ["ASSUME TLCSet(1, 0)\nNext == TLCSet(1, TLCGet(1) + 1) /\\ To(1 - x)", false],
+  [`Next == TLCGet("stats").generated >= 0 /\\ To(1 - x)`, false],
+  ["Next == To(RandomElement(1..9))", false],
+  [`Next == TLCSet("exit", TLCGet("duration") > 300) /\\ To(1 - x)`, true],
+])("whether %s is guided", async (text, isGuided) => {
+  const { coverage } = (await search(model(text, ""), { walks: 3 })).details;
+  expect([coverage?.walks, coverage?.guided !== undefined]).toEqual([3, isGuided]);
+});
+
+const idle = model(
+  "Spin == x' = (x + 1) % 5 /\\ UNCHANGED log\nCommit == x = 7 /\\ To(8)\nNext == Spin \\/ Commit",
+  "",
+);
+
+test.each([1, 2])("a miss reports its coverage when %i threads are interrupted", async (workers) => {
+  const abort = new AbortController();
+  const answer = await search(idle, { workers, walks: 1e9, signal: abort.signal, onProgress: () => abort.abort() });
+  expect(answer.verdict).toMatchObject({ kind: "unknown", reason: "interrupted" });
+  expect(answer.warnings.map(({ code }) => code)).toEqual(["W608"]);
+  expect(toJson(answer)["coverage"]).toMatchObject({ depth: 100, neverTaken: ["Commit"], growing: false });
+});
+
+test("the advice is to run longer only while coverage grows", async () => {
+  expect(nextCommand(await search(model(counting, ""), { walks: 20 }), null)).toContain(
+    "simulate Spec.tla --timeout 600",
+  );
+  expect(nextCommand(await search(idle, { walks: undefined }), null)).toContain("talus check");
+});
+
+test("threads share the walks, and the error of another seed counts", async () => {
+  expect((await search(idle, { workers: 2, walks: 7 })).details.walks?.walks).toBe(7);
+  const seeded = model(`${counting}P == x < 3 \\/ TLCGet("config").seed = 1`);
+  expect([await search(seeded), await search(seeded, { workers: 2 })].map(outcomeOf)).toEqual([
+    "unknown",
+    "violated 3",
+  ]);
+});
+
+test.each([nodes(3), `Node = {"a", "b", "c"}`, "Node = {1, 2, 3}", "Node = {0, 1, 2}"])(
+  "states that differ only in the names of %s share a cell",
+  (constant) => {
+    const lines = ["CONSTANT Node", "VARIABLE f", "Init == f = [n \\in Node |-> 0]"];
+    const next = "Next == \\E n \\in Node, v \\in 1..2 : f' = [f EXCEPT ![n] = v]";
+    const { problem } = pose(modelOfLines([...lines, next], `CONSTANT ${constant} INIT Init NEXT Next`));
+    if (problem?.init == null || problem.next === null) throw new Error("no problem");
+    const evaluator = createEvaluator(problem.program);
+    const [{ values }] = evaluator.initialStates(problem.init);
+    const abstraction = new Abstraction(problem, values);
+    const levels = abstraction.numberedLevels(values[0]);
+    const hashes = evaluator.successors(problem.next, values).map((state) => abstraction.hash(state.values[0], levels));
+    expect([hashes.length, new Set(hashes).size]).toEqual([6, 2]);
+  },
+);
+
+test("a full archive gives up its largest groups", () => {
+  const archive = new Archive(100);
+  archive.visit(0, 0, 0, { depth: 1 });
+  for (let key = 0; key < 5000; key++) archive.visit(0, 1 + (key % 5), key, { depth: 2 });
+  expect(archive.size).toBeLessThanOrEqual(100);
+  expect([archive.isInformative(0, 0), archive.isInformative(0, 1)]).toEqual([true, false]);
+});
