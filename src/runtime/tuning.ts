@@ -188,8 +188,8 @@ export const tuning = {
     maxValueDepth: 6,
     /** Ticks to evaluate a domain in Init: a set of nodes is small. */
     domainTicks: 100_000,
-    /** Coverage grows if doubling the walks has multiplied the cells by `factor`; sampled every `interval` walks. */
-    growth: { factor: 1.02, interval: 64 },
+    /** Coverage grows if doubling the walks has multiplied the cells by `factor`. They are counted every 5 % of the walks. */
+    growth: { factor: 1.02, resolution: 1.05 },
   },
 
   minimize: {

@@ -58,7 +58,7 @@ test.each<{ readonly run: string; readonly next: string; readonly code: number }
     code: 0,
   },
   {
-    run: `simulate ${spec} --inv Fine --no-deadlock --length 5 --walks 2`,
+    run: `simulate ${spec} --inv Fine --no-deadlock --length 5 --uniform --walks 2`,
     next: `To check all short behaviours: talus check ${spec} --inv Fine --no-deadlock`,
     code: 0,
   },

@@ -57,7 +57,7 @@ export class Archive<Entry extends { readonly depth: number }> {
   }
 
   /** Returns an entry of fewer than `maxDepth` steps, by a tournament that prefers rare cells, small groups and shallow
-   *  states; otherwise a growing log would be novel for ever. Null if the tournament has none. */
+   *  states; otherwise a growing log would be novel forever. Null if the tournament has none. */
   draw(below: (limit: number) => number, maxDepth: number): Entry | null {
     const { tournament, depthOffset } = tuning.guided;
     const families = this.#families.filter((groups) => groups.length > 0);

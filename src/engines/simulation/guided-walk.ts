@@ -15,8 +15,8 @@ export class GuidedWalker {
   readonly #look: () => void;
   readonly #untried: Uint16Array;
   #start: Path;
-  /** The cells discovered after each `growth.interval` walks. */
-  readonly #history: number[] = [];
+  /** The cells discovered after geometrically increasing numbers of walks. */
+  readonly #history = [{ walks: 0, cells: 0 }];
   #walks = 0;
 
   /** `start`: any initial state. `look` is called at each step, and may throw. */
@@ -30,14 +30,15 @@ export class GuidedWalker {
 
   /** Whether the later half of the walks has found a noticeable share of the cells. */
   get isGrowing(): boolean {
-    const earlier = this.#history.at((this.#history.length - 1) >> 1) ?? 0;
+    const earlier = this.#history.findLast(({ walks }) => 2 * walks <= this.#walks)?.cells ?? 0;
     return this.archive.discovered > earlier * tuning.guided.growth.factor;
   }
 
   /** Takes one walk that ends at most `length` steps from an initial state. */
   walk(length: number): Violation | null {
     const { freshEvery, firstFresh, span, growth } = tuning.guided;
-    if (this.#walks % growth.interval === 0) this.#history.push(this.archive.discovered);
+    if (this.#walks > this.#history[this.#history.length - 1].walks * growth.resolution)
+      this.#history.push({ walks: this.#walks, cells: this.archive.discovered });
     const isFresh = ++this.#walks <= firstFresh || this.#walks % freshEvery === 0;
     const origin = isFresh ? null : this.archive.draw(this.#below, length);
     const weights = this.#weights(origin);

@@ -2,6 +2,7 @@ import type { Checked } from "../../answer/index.ts";
 import { isResumable } from "../../engines/simulation/is-resumable.ts";
 import type { SimulateReport } from "../../engines/simulation/report.ts";
 import { simulate as simulateProblem } from "../../engines/simulation/simulate.ts";
+import type { CheckReport } from "../../eval/verdict/report.ts";
 import { copyOf, type Model, pose } from "../../frontend/model/index.ts";
 import { tuning } from "../../runtime/index.ts";
 import { checked } from "../run/checked.ts";
@@ -42,8 +43,13 @@ export async function simulate(model: Model, options: SimulateOptions = {}): Pro
   if (problem === null) return refused("simulate", model, diagnostics, run);
   const { walks, length = 100, seed = 1, uniform, minimize, besideSearch = false } = options;
   const refusals = refusalsOf({ ...problem, postcondition: null });
+  // the depth of walks is not one up to which all behaviours were seen
+  const judged = (report: CheckReport): CheckReport => ({
+    ...judge({ ...report, depth: -1 }, refusals),
+    depth: report.depth,
+  });
   const answerOf = ({ coverage, ...report }: SimulateReport): Checked =>
-    checked("simulate", model, problem, judge(report, refusals), diagnostics, run, {
+    checked("simulate", model, problem, judged(report), diagnostics, run, {
       walks: { walks: coverage.walks, longest: coverage.longest, generated: coverage.generated, seed },
       coverage,
     });

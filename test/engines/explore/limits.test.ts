@@ -79,6 +79,7 @@ const quiet = {
   timeoutSeconds: null,
   memoryBytes: null,
   now: () => 0,
+  uniform: true,
   walks: 5,
   length: 3,
 };

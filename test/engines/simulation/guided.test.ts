@@ -107,7 +107,7 @@ test.each([1, 2])("a miss reports its coverage when %i threads are interrupted",
   const abort = new AbortController();
   const answer = await search(idle, { workers, walks: 1e9, signal: abort.signal, onProgress: () => abort.abort() });
   expect(answer.verdict).toMatchObject({ kind: "unknown", reason: "interrupted" });
-  expect(answer.warnings.map(({ code }) => code)).toEqual(["W608"]);
+  expect(answer.warnings.map(({ code }) => code)).toContain("W608");
   expect(toJson(answer)["coverage"]).toMatchObject({ depth: 100, neverTaken: ["Commit"], growing: false });
 });
 

@@ -4,7 +4,7 @@ import { isCounterexample } from "../../../eval/verdict/verdict.ts";
 import type { Verdict } from "../../../eval/verdict/verdict.ts";
 import type { Answer, Checked, Written } from "../../../answer/answer.ts";
 import { exportFiles, isNew } from "../files.ts";
-import { headline, steps } from "../../../answer/headline.ts";
+import { headline } from "../../../answer/headline.ts";
 import { layoutValue } from "../../../core/trace/index.ts";
 import { recordOf } from "../record.ts";
 import { comparisonText } from "./comparison-text.ts";
@@ -23,7 +23,6 @@ import { summaryText } from "./summary-text.ts";
 import { traceText } from "./trace-text.ts";
 import { verdictsText } from "./verdict-text.ts";
 import { obligationsText } from "./obligations-text.ts";
-import { formatCount } from "../../../base/format-count.ts";
 
 /** What of an answer is shown. */
 export interface TextOptions extends Style {
