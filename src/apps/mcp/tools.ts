@@ -88,7 +88,8 @@ export const tools: Readonly<Record<string, Tool>> = {
 
 /** Returns MCP's hints about the effects of a tool. Only `init` writes outside `.talus`, and never over a file. */
 export function annotationsOf({ command }: Tool): Readonly<Record<string, boolean>> {
-  return { readOnlyHint: command !== "init", destructiveHint: false, idempotentHint: true, openWorldHint: false };
+  if (command !== "init") return { readOnlyHint: true, openWorldHint: false };
+  return { readOnlyHint: false, destructiveHint: false, idempotentHint: true, openWorldHint: false };
 }
 
 /** The arguments of a tool, as a JSON schema. */
