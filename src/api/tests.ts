@@ -33,7 +33,8 @@ export async function tests(model: Model, options: TestsOptions = {}): Promise<C
       cover({ ...problem, init, next }, { ...common, goal, length, most, sources }, run.reporter),
     );
     const stats = run.measured({ distinct: report.states });
-    const sampled = report.missing.length === 0 ? null : hiddenInput(problem);
+    const undecided = report.isUndecided ? "a branch condition that cannot be evaluated on its own" : null;
+    const sampled = report.missing.length === 0 ? null : (hiddenInput(problem) ?? undecided);
     return {
       kind: "covered",
       command: "tests",

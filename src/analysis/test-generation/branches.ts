@@ -1,8 +1,11 @@
+import { noSpan } from "../../base/span.ts";
 import type { DefId, Definition, Expr, Program } from "../../core/ir/ir.ts";
 import { keyOf, namedActions } from "../../eval/problem/named-actions.ts";
 import type { Goal } from "./goal.ts";
+import { valueBranches } from "./value-branches.ts";
 
-/** A branch of an action, with the program in which it is FALSE: a step that is missing there needs the branch. */
+/** A branch of an action, with the program that forbids it: a step that is missing there needs the branch.
+ *  Branches share a goal if an action uses one value in several conjuncts. */
 export interface Branch {
   readonly goal: Goal;
   readonly without: Program;
@@ -11,75 +14,150 @@ export interface Branch {
 /** The program with another expression in one place; `more`: definitions that this expression needs. */
 type Put = (part: Expr, more?: readonly Definition[]) => Program;
 
-/** Each action, the arms of IF and CASE and the disjuncts inside of it, also those in the operators that it is enabled by, in
- *  the order of the text. Disjuncts that are actions themselves do not count. */
+/** Where a part of Next stands. */
+interface Position {
+  readonly action: string | null;
+  /** The operators below the action that lead here. */
+  readonly around: readonly DefId[];
+  /** Inside a conjunction, where a definition no longer names the step. */
+  readonly isConjunct: boolean;
+  readonly put: Put;
+}
+
+/** Each action, its disjuncts and those of the operators that enable it, and the arms of IF and CASE in it and in its
+ *  values, in the order of the text. Disjuncts that are actions themselves do not count. */
 export function branchesOf(program: Program, next: Expr): readonly Branch[] {
-  const { definitions } = program;
-  const found: Branch[] = [];
-  const actions = new Set<DefId>();
-  const named = new Set(namedActions(program, next).map(keyOf));
-  const walk = (e: Expr, action: string | null, around: readonly DefId[], put: Put): void => {
-    const inside = (part: Expr, putPart: Put): void => walk(part, action, around, putPart);
-    const branch = (part: Expr, putPart: Put): void => {
-      if (action !== null && !isAction(program, part))
-        found.push({
-          goal: { name: action, after: null, span: part.span },
-          without: putPart({ kind: "literal", value: false, span: part.span }),
-        });
-      inside(part, putPart);
-    };
+  const finder = new BranchFinder(program, next);
+  finder.walk(next, { action: null, around: [], isConjunct: false, put: () => program });
+  return finder.found;
+}
+
+class BranchFinder {
+  readonly found: Branch[] = [];
+  readonly #program: Program;
+  readonly #actions = new Set<DefId>();
+  readonly #named: ReadonlySet<string>;
+  readonly #valueBranches: ReturnType<typeof valueBranches>;
+  readonly #valueGoals = new Map<string, Goal>();
+
+  constructor(program: Program, next: Expr) {
+    this.#program = program;
+    this.#named = new Set(namedActions(program, next).map(keyOf));
+    this.#valueBranches = valueBranches(program, next);
+  }
+
+  walk(e: Expr, at: Position): void {
+    const below = (rebuild: (part: Expr) => Expr): Position => ({
+      ...at,
+      isConjunct: at.isConjunct || e.kind === "and",
+      put: (part, more) => at.put(rebuild(part), more),
+    });
+    const operands = (elements: readonly Expr[], isAfter = false): void =>
+      this.#values({ kind: "tuple", elements, span: e.span }, e, at, isAfter);
     switch (e.kind) {
       case "and":
       case "or":
-        return e.items.forEach((item, i) =>
-          (e.kind === "or" && e.items.length > 1 ? branch : inside)(item, (part, more) =>
-            put({ ...e, items: e.items.map((one, j) => (i === j ? part : one)) }, more),
-          ),
-        );
+        for (const [i, item] of e.items.entries()) {
+          const position = below((part) => ({ ...e, items: e.items.with(i, part) }));
+          if (e.kind === "or" && e.items.length > 1) this.#branch(item, position);
+          else this.walk(item, position);
+        }
+        return;
       case "if":
-        branch(e.then, (part, more) => put({ ...e, then: part }, more));
-        return branch(e.else, (part, more) => put({ ...e, else: part }, more));
-      case "case":
-        return e.arms.forEach((arm, i) =>
-          branch(arm.value, (value, more) =>
-            put({ ...e, arms: e.arms.map((one, j) => (i === j ? { ...one, value } : one)) }, more),
-          ),
+        operands([e.condition]);
+        this.#branch(
+          e.then,
+          below((part) => ({ ...e, then: part })),
         );
+        return this.#branch(
+          e.else,
+          below((part) => ({ ...e, else: part })),
+        );
+      case "case":
+        operands([{ kind: "or", items: e.arms.map(({ guard }) => guard), span: e.span }]);
+        for (const [i, arm] of e.arms.entries())
+          this.#branch(
+            arm.value,
+            below((value) => ({ ...e, arms: e.arms.with(i, { ...arm, value }) })),
+          );
+        if (e.other !== null)
+          this.#branch(
+            e.other,
+            below((other) => ({ ...e, other })),
+          );
+        return;
       case "exists":
       case "let":
-        return inside(e.body, (body, more) => put({ ...e, body }, more));
-      case "apply": {
-        const definition = definitions[e.definition];
-        const { id, level, name, body } = definition;
-        if (level === 2) {
-          if (actions.has(id)) return;
-          actions.add(id);
-          const putBody: Put = (part, more = []) => {
-            const changed = definitions.map((one) => (one.id === id ? { ...one, body: part } : one));
-            return { ...program, definitions: [...changed, ...more] };
-          };
-          const { span } = body;
-          if (named.has(keyOf({ name, span })))
-            found.push({
-              goal: { name, after: null, span },
-              without: putBody({ kind: "literal", value: false, span }),
-            });
-          return walk(body, name, [], putBody);
-        }
-        if (around.includes(id)) return;
-        // a copy, because other actions apply the operator as well
-        return walk(body, action, [...around, id], (part, more = []) => {
-          const copy = (definitions.length + more.length) as DefId; // ids are indices
-          return put({ ...e, definition: copy }, [...more, { ...definition, id: copy, body: part }]);
-        });
-      }
+        if (e.kind === "exists") operands(e.bindings.map(({ set }) => set));
+        return this.walk(
+          e.body,
+          below((body) => ({ ...e, body })),
+        );
+      case "apply":
+        operands(
+          e.arguments.filter((argument) => argument.kind !== "lambda"),
+          at.isConjunct,
+        );
+        return this.#apply(e, at);
       default:
-        return;
+        return this.#values(e, e, at, true);
     }
-  };
-  walk(next, null, [], () => program);
-  return found;
+  }
+
+  #branch(part: Expr, at: Position): void {
+    if (at.action !== null && !isAction(this.#program, part))
+      this.found.push({ goal: { name: at.action, after: null, span: part.span }, without: at.put(truth(false, part)) });
+    this.walk(part, at);
+  }
+
+  /** Forbids each branch of `value` by a test of its path condition, before or after the `formula` that contains it. */
+  #values(value: Expr, formula: Expr, { action, put }: Position, isAfter: boolean): void {
+    if (action === null) return;
+    for (const { arm, condition, definitions } of this.#valueBranches(value)) {
+      const fresh = { name: action, after: null, span: arm.span };
+      const goal = this.#valueGoals.get(keyOf(fresh)) ?? fresh;
+      this.#valueGoals.set(keyOf(goal), goal);
+      // an IF without a span does not change the label of a step
+      const unless = (rest: Expr): Expr => ({
+        kind: "if",
+        condition,
+        then: truth(false, arm),
+        else: rest,
+        span: noSpan,
+      });
+      const guarded: Expr = isAfter
+        ? { kind: "and", items: [formula, unless(truth(true, arm))], span: formula.span }
+        : unless(formula);
+      this.found.push({ goal, without: put(guarded, definitions) });
+    }
+  }
+
+  #apply(e: Extract<Expr, { kind: "apply" }>, at: Position): void {
+    const { definitions } = this.#program;
+    const definition = definitions[e.definition];
+    const { id, level, name, body } = definition;
+    if (level === 2) {
+      if (this.#actions.has(id)) return;
+      this.#actions.add(id);
+      const put: Put = (part, more = []) => ({
+        ...this.#program,
+        definitions: [...definitions.with(id, { ...definition, body: part }), ...more],
+      });
+      const goal = { name, after: null, span: body.span };
+      if (this.#named.has(keyOf(goal))) this.found.push({ goal, without: put(truth(false, body)) });
+      return this.walk(body, { action: name, around: [], isConjunct: false, put });
+    }
+    if (at.around.includes(id)) return;
+    // a copy, because other actions apply the operator as well
+    const put: Put = (part, more = []) => {
+      const copy = (definitions.length + more.length) as DefId; // ids are indices
+      return at.put({ ...e, definition: copy }, [...more, { ...definition, id: copy, body: part }]);
+    };
+    this.walk(body, { ...at, around: [...at.around, id], put });
+  }
 }
+
+const truth = (value: boolean, { span }: Expr): Expr => ({ kind: "literal", value, span });
 
 /** Whether the part is a definition of action level, for some or for no choice of arguments. */
 function isAction(program: Program, e: Expr): boolean {

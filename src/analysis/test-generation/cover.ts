@@ -33,6 +33,8 @@ export interface CoverReport {
   /** What ended the search before all was covered; null where every reachable state was looked at, so that what is missing is
    *  impossible. */
   readonly cut: "length" | "states" | Limit | null;
+  /** A missing branch may be possible even so: its condition could not be evaluated. */
+  readonly isUndecided: boolean;
   readonly states: number;
   /** Steps up to which all behaviours were looked at. */
   readonly depth: number;
@@ -62,6 +64,7 @@ export async function cover(problem: WithNext, options: CoverOptions, reporter: 
       why: isExplained ? whyMissing(program, next, options.sources, goal, search.states) : null,
     })),
     cut: missing.length === 0 ? null : cut,
+    isUndecided: missing.some((goal) => judge.undecided.has(goal)),
     states: search.states.length,
     depth: search.depth,
   };

@@ -1,4 +1,4 @@
-import { createLevelled, type Levelled, type Successor } from "../../eval/explicit/index.ts";
+import { createLevelled, EvaluationError, type Levelled, type Successor } from "../../eval/explicit/index.ts";
 import type { Expr, Problem } from "../../core/ir/ir.ts";
 import { keyOf, namedActions } from "../../eval/problem/named-actions.ts";
 import { sameState } from "../../core/value/state-map.ts";
@@ -10,6 +10,8 @@ import { type Found, stepsTo, type Way } from "./state-graph.ts";
 export class Judge {
   readonly goals: Goal[];
   readonly found = new Map<Goal, readonly Way[]>();
+  /** Branches whose path condition failed to evaluate in some state, so that a covering step may have been missed. */
+  readonly undecided = new Set<Goal>();
   readonly #kind: CoverGoal;
   readonly #byKey = new Map<string, Goal>();
   readonly #branches: readonly (Branch & { readonly levelled: Levelled })[];
@@ -24,7 +26,7 @@ export class Judge {
     this.#next = next;
     const branches = kind === "branches" ? branchesOf(program, next) : [];
     this.#branches = branches.map((branch) => ({ ...branch, levelled: createLevelled(branch.without) }));
-    this.goals = branches.map(({ goal }) => goal);
+    this.goals = [...new Set(branches.map(({ goal }) => goal))];
     const actions = namedActions(program, next);
     this.#names = new Set(actions.map(({ name }) => name));
     for (const second of kind === "branches" ? [] : actions)
@@ -58,7 +60,7 @@ export class Judge {
   #goalsAt(way: Way, before: Way | null, isWanted: (goal: Goal) => boolean): readonly Goal[] {
     if (this.#kind === "branches")
       return this.#branches.flatMap(({ goal, levelled }) =>
-        isWanted(goal) && this.#mayTake(way, goal) && this.#needs(way, levelled) ? [goal] : [],
+        isWanted(goal) && this.#mayTake(way, goal) && this.#needs(way, goal, levelled) ? [goal] : [],
       );
     if (this.#kind === "pairs" && before === null) return [];
     const goal = this.#goalOf(this.#kind === "pairs" ? (before?.action ?? null) : null, way.action);
@@ -71,11 +73,17 @@ export class Judge {
   }
 
   /** Whether there is no such step without the branch. */
-  #needs({ from, to, action }: Way, levelled: Levelled): boolean {
+  #needs({ from, to, action }: Way, goal: Goal, levelled: Levelled): boolean {
     let left = this.#left.get(levelled);
     if (left?.from !== from) {
       levelled.atLevel(from.depth + 1);
-      left = { from, steps: levelled.evaluator.successors(this.#next, from.values) };
+      try {
+        left = { from, steps: levelled.evaluator.successors(this.#next, from.values) };
+      } catch (error) {
+        if (!(error instanceof EvaluationError)) throw error;
+        this.undecided.add(goal);
+        return false;
+      }
       this.#left.set(levelled, left);
     }
     return !left.steps.some((one) => one.action.name === action.name && sameState(one.values, to.values));
