@@ -1,12 +1,13 @@
 // logs: Talus and TLC on public trace specs. Input: a folder with a checkout of specula-org/specula-case-studies, and the
 // class path of TLC. Output: a row a log as Markdown: exit codes, distinct states, processor seconds; then how many exit
-// codes agree, and the median of the ratios of processor time.
+// codes agree, and the median of the ratios of processor time. With --memory: the memory of `talus trace` instead.
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { type PublicLog, publicLogs } from "./logs.ts";
+import { measureMemory } from "./memory.ts";
 
 interface Ran {
   readonly code: number | null; // null: the limit came first
@@ -19,11 +20,12 @@ export function main(args: readonly string[], root: string): number {
   const text = { type: "string" } as const;
   const { values } = parseArgs({
     args: [...args],
-    options: { checkouts: text, tlc: text, library: text, only: text, seconds: text },
+    options: { checkouts: text, tlc: text, library: text, only: text, seconds: text, memory: text },
   });
+  if (Number(values.memory) > 0) return measureMemory(root, Number(values.memory), new RegExp(values.only ?? ""));
   if (values.checkouts === undefined || values.tlc === undefined) {
     console.log(
-      "usage: node bench/logs/run.js --checkouts DIR --tlc CLASSPATH [--library DIR] [--only REGEX] [--seconds S (60)]",
+      "usage: node bench/logs/run.js --checkouts DIR --tlc CLASSPATH [--library DIR] [--only REGEX] [--seconds S (60)]\n       node bench/logs/run.js --memory LINES [--only REGEX]",
     );
     return 64;
   }

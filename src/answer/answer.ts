@@ -210,6 +210,19 @@ export interface Replayed extends Common {
   readonly trace: Trace;
 }
 
+/** How much of a log was checked, as far as it was read. */
+export interface LogSummary {
+  /** Lines that are not steps: a banner, other messages, a torn last line. */
+  readonly skipped: number;
+  /** Lines without a clock, if several logs are merged. */
+  readonly unordered: number;
+  /** Names of fields. */
+  readonly compared: readonly string[];
+  readonly ignored: readonly string[];
+  readonly invariants: readonly string[];
+  readonly uncheckedProperties: readonly string[];
+}
+
 /** Whether the spec allows what a log says. */
 export interface Followed extends Common {
   readonly kind: "followed";
@@ -220,6 +233,7 @@ export interface Followed extends Common {
     | { readonly kind: "accepted" }
     | { readonly kind: "refused"; readonly refusal: Refusal }
     | { readonly kind: "unknown"; readonly reason: string };
+  readonly summary: LogSummary;
   /** A behaviour that fits these lines, or the last thousand of them. */
   readonly trace: Trace;
 }

@@ -51,6 +51,8 @@ export function exitCodeOf(answer: Answer): number {
         undecided: exitCodes.unknown,
       }[answer.replay.kind].code;
     case "followed":
+      if (answer.result.kind === "refused" && answer.result.refusal.reason.kind === "invariant")
+        return exitCodes.invariant.code;
       return { accepted: exitCodes.ok, refused: exitCodes.disagree, unknown: exitCodes.unknown }[answer.result.kind]
         .code;
     case "covered":

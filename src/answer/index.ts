@@ -12,6 +12,7 @@ export type {
   Explanation,
   ExportFormat,
   Followed,
+  LogSummary,
   GraphEdge,
   GraphPlaces,
   Induction,

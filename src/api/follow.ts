@@ -1,17 +1,13 @@
-import { refusalSentence } from "./report/index.ts";
-import { Follower, type FollowOptions, type Refusal } from "../analysis/trace-validation/index.ts";
-import { type Json, readLine } from "../core/log/index.ts";
-import { type Model, pose } from "../frontend/model/index.ts";
+import type { Json } from "../core/log/index.ts";
 import type { Trace } from "../core/trace/index.ts";
-import { unknownProcess } from "./unknown-process.ts";
+import type { Model } from "../frontend/model/index.ts";
+import { type Accepted, type LiveOptions, rejected, startLiveRun } from "./logs/live-run.ts";
+
+export type { Accepted };
 
 /** What a test states of one step: `action`, `arguments`, `process`, and values of variables, or parts of them, by name.
  *  What is left out may be anything. */
 export type Step = Readonly<Record<string, Json>>;
-
-/** Whether the spec allows a step after those before it. `reason`: a sentence; `refusal`: the same as values. */
-export type Accepted =
-  { readonly accepted: true } | { readonly accepted: false; readonly reason: string; readonly refusal: Refusal | null };
 
 /** An implementation under test beside its spec. */
 export interface Following {
@@ -22,36 +18,22 @@ export interface Following {
 }
 
 /** Follows a running implementation. With a wrong model no step is accepted, and the reason says what is wrong. */
-export function follow(model: Model, options: FollowOptions = {}): Following {
-  const { problem, diagnostics } = pose(model);
-  const refused = (reason: string): Accepted => ({ accepted: false, reason, refusal: null });
-  if (problem?.init == null || problem.next === null) {
-    const wrong = diagnostics.find((d) => d.severity === "error")?.message ?? "it has no behaviour";
-    const nothing: Trace = { variables: [], states: [] };
-    return { accepts: () => refused(`the model is wrong: ${wrong}`), behaviour: () => nothing };
-  }
-  const follower = new Follower(problem, { sources: model.sources, ...options });
-  const variables = problem.program.variables.map((v) => v.name);
+export function follow(model: Model, options: LiveOptions = {}): Following {
+  const run = startLiveRun(model, options);
+  if ("error" in run)
+    return {
+      accepts: () => rejected(`the model is wrong: ${run.error}`),
+      behaviour: () => ({ variables: [], states: [] }),
+    };
   let count = 0;
   return {
     accepts(step) {
-      const line = readLine(step, "", count + 1, variables);
-      if ("problem" in line) return refused(`the step ${line.problem}`);
-      const found = follower.accepts(line);
-      switch (found.kind) {
-        case "accepted":
-          count++;
-          return { accepted: true };
-        case "refused":
-          return { accepted: false, reason: refusalSentence(found.refusal), refusal: found.refusal };
-        case "too many":
-          return refused(`more than ${found.states} states fit the steps so far`);
-        case "unknown process":
-          return refused(unknownProcess(found.name));
-        case "error":
-          return refused(`a step cannot be evaluated: ${found.diagnostic.message}`);
-      }
+      const line = run.reader.fields.read(step, { file: "", line: count + 1 });
+      if (line !== null && "problem" in line) return rejected(`the step ${line.problem}`);
+      const answer = run.accepts(line);
+      if (answer.accepted) count++;
+      return answer;
     },
-    behaviour: () => follower.behaviour(),
+    behaviour: () => run.follower.behaviour(),
   };
 }

@@ -110,6 +110,7 @@ async function startChild(overrides: NodeJS.ProcessEnv = {}): Promise<Child> {
 /** Returns the file descriptors that the command line names as files, as in `/dev/stdin < trace.json`. */
 function namedDescriptors(): readonly number[] {
   return process.argv.flatMap((word) => {
+    if (word === "-") return [0];
     const [path, fd = 0] = /\/dev\/stdin$|\/(?:dev|proc\/self)\/fd\/(\d+)$/.exec(word) ?? [];
     return path !== undefined && existsSync(path) ? [Number(fd)] : [];
   });

@@ -323,6 +323,21 @@ export const tuning = {
     unlimitedSeconds: 1e9,
   },
 
+  logs: {
+    /** The layout of a log is detected from its start; enough for a banner and a first record. */
+    headCharacters: 65_536,
+    /** Half of the longest string that V8 can hold. */
+    maxRecordCharacters: 2 ** 28,
+    /** Ignored fields that are listed by name: a logger may use ids as keys. */
+    maxFieldNames: 100,
+    /** A wrong interleaving mostly fails within a few lines, so the first search forgets older alternatives. */
+    backtrackLines: 1000,
+    /** Freeing old lines scans all open alternatives, so it is done in batches. */
+    linesPerRelease: 50,
+    /** A line takes microseconds to milliseconds, so this keeps Ctrl-C prompt. */
+    linesPerCheckpoint: 20,
+  },
+
   prove: {
     /** The weight of `guards` while IC3's domains are open: guards are not used there, so it would repeat IC3's work. */
     idleGuards: 0.01,

@@ -1,3 +1,4 @@
+import { gzipSync } from "node:zlib";
 import { expect, test } from "vitest";
 import { module, talus } from "./talus.ts";
 
@@ -24,4 +25,20 @@ test("trace takes a log from one place", async () => {
     ["trace", "Count.tla", "run.ndjson", "--stdin"],
   ])
     expect(await talus.run(words, files)).toMatchObject({ code: 64 });
+});
+
+test("trace - reads a whole log from a pipe, also if it needs a second pass", async () => {
+  const spec = { "Count.tla": files["Count.tla"].replace(/\bn\b/g, "clock") };
+  const piped = gzipSync('{"msg":"Add","clock":1,"level":30}\n{"msg":"Add","clock":2}\n');
+  const words = ["trace", "Count.tla", "-", "--field", "msg=action", "--actor", "Add=none", "--json"];
+  const { code, stdout } = await talus.run(words, spec, { piped });
+  expect(JSON.parse(stdout)).toMatchObject({ lines: 2, log: { compared: ["clock", "msg"], ignored: ["level"] } });
+  expect(stdout).toContain("As the variable, the log fits");
+  expect(code).toBe(0);
+});
+
+test("trace --stdin fails if it has checked no line", async () => {
+  const run = await talus.run(["trace", "Count.tla", "--stdin"], files, { input: ['{"msg":"Add"}'] });
+  expect(JSON.parse(run.stdout)).toEqual({ line: 1, accepted: true, skipped: true, ignored: ["msg"] });
+  expect(run.code).toBe(64);
 });

@@ -24,6 +24,8 @@ export interface Settings {
   readonly outputFile?: string;
   /** Lines for stdin; each is written when stdout has answered the one before. */
   readonly input?: readonly string[];
+  /** All of stdin at once. */
+  readonly piped?: Uint8Array;
   /** A directory to run in instead of a fresh one. */
   readonly directory?: string;
 }
@@ -87,7 +89,7 @@ function launch(args: readonly string[], directory: string, settings: Settings):
     const child = spawn(process.execPath, [start, ...args], {
       cwd: directory,
       env: { ...inherited, ...settings.environment },
-      stdio: [settings.input === undefined ? "ignore" : "pipe", output, "pipe"],
+      stdio: [(settings.input ?? settings.piped) === undefined ? "ignore" : "pipe", output, "pipe"],
     });
     const input = [...(settings.input ?? [])];
     const answerNext = (): void => {
@@ -95,6 +97,7 @@ function launch(args: readonly string[], directory: string, settings: Settings):
       if (line === undefined) child.stdin?.end();
       else child.stdin?.write(`${line}\n`);
     };
+    if (settings.piped !== undefined) child.stdin?.write(settings.piped);
     answerNext();
     let stdout = "";
     let stderr = "";

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { Follower, followTogether } from "../../src/analysis/trace-validation/index.ts";
 import { createEvaluator } from "../../src/eval/explicit/index.ts";
 import type { Problem } from "../../src/core/ir/ir.ts";
-import { jsonOf, type LogLine, readLine } from "../../src/core/log/index.ts";
+import { jsonOf, LineReader, type LogLine } from "../../src/core/log/index.ts";
 import { printValue, type Value } from "../../src/core/value/index.ts";
 import { problemOf } from "./problem-of.ts";
 import { specArbitrary } from "./spec-arbitrary.ts";
@@ -102,7 +102,7 @@ test("the first line of a random log that cannot happen is found", async () => {
         const names = problem.program.variables.map((v) => v.name);
         const log = lines.map(({ action, values }, i) => {
           const said = Object.fromEntries([...values].map(([v, value]) => [names[v], jsonOf(value)]));
-          return readLine({ action, ...said }, "", i + 1, names) as LogLine;
+          return new LineReader(names).read({ action, ...said }, { file: "", line: i + 1 }) as LogLine;
         });
         const firstRefused = (follower: Follower): number =>
           log.findIndex((line) => follower.accepts(line).kind !== "accepted");
@@ -115,7 +115,10 @@ test("the first line of a random log that cannot happen is found", async () => {
         expect(found, text).toBe(expected);
         if (firstRefused(new Follower(problem, { unlogged: missing, width: 2 })) < 0) expect(found, text).toBe(-1);
         const together = new Follower(problem, { unlogged: missing, kept: Infinity });
-        const { answer } = await followTogether(together, halvesOf(log), async () => false);
+        const halves = halvesOf(log).map((half) => half.map((line) => ({ line, clock: null })).values());
+        const { answer } = await followTogether(together, halves, async () => false, {
+          breadthFirst: choices[1] % 2 === 0,
+        });
         expect(answer?.kind, text).toBe(isPossible ? "accepted" : "refused");
         if (found < 0) accepted++;
         else refused++;

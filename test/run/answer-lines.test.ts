@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
 import { answerLines } from "../../src/api/answer-lines.ts";
+import { startLiveRun } from "../../src/api/logs/live-run.ts";
 
 const count = `---- MODULE Count ----
 EXTENDS Integers, Sequences
@@ -14,7 +15,9 @@ FromLog(e) == IF "note" \\in DOMAIN e THEN <<>> ELSE e
 `;
 
 test("each line is answered, and a refused one changes nothing", () => {
-  const answer = answerLines(readModel({ spec: "Count.tla" }, memoryHost({ "Count.tla": count })));
+  const run = startLiveRun(readModel({ spec: "Count.tla" }, memoryHost({ "Count.tla": count })), {});
+  if ("error" in run) throw new Error(run.error);
+  const answer = answerLines(run);
   const rows: readonly (readonly [string, string])[] = [
     ['{"action":"Add","n":1}', "true"],
     ['{"action":"Add","n":5}', "after Add n is 2; the log says 5"],

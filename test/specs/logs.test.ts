@@ -4,6 +4,7 @@ import { diskHost } from "../../src/frontend/model/disk-host.ts";
 import type { ModelRequest } from "../../src/frontend/model/index.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
 import { answerLines } from "../../src/api/answer-lines.ts";
+import { startLiveRun } from "../../src/api/logs/live-run.ts";
 
 const raft = { spec: "specs/etcd-raft/Invariants.tla", config: "specs/etcd-raft/Invariants_Static.cfg" };
 const paxos = { spec: "specs/multi-paxos/MultiPaxos.tla" };
@@ -22,7 +23,9 @@ test.each<[ModelRequest, string, string]>([
     "6: after Trace!Step([node |-> n1, path |-> path1, value |-> value1]) target.values[path1] is value1; the log says Nil",
   ],
 ])("%o %s", (request, log, expected) => {
-  const answer = answerLines(readModel(request, diskHost()));
+  const run = startLiveRun(readModel(request, diskHost()), {});
+  if ("error" in run) throw new Error(run.error);
+  const answer = answerLines(run);
   const lines = readFileSync(`specs/${log}`, "utf8").split("\n");
   const refused = lines.map(answer).filter((reply) => reply?.accepted === false);
   expect(refused.map((reply) => `${reply?.line}: ${reply?.reason}`).join("\n")).toBe(expected);

@@ -1,7 +1,7 @@
 import type { Problem } from "../../core/ir/ir.ts";
-import { actionsOf, isList, type Json, type LogLine, type Misfit, misfitsOf } from "../../core/log/index.ts";
+import { actionsOf, isList, type Json, type LogLine, type Misfit, misfitsOf, textOf } from "../../core/log/index.ts";
 import type { ActionLabel } from "../../core/trace/index.ts";
-import { domainList, equalValues, isFunction, rangeList, type Value } from "../../core/value/index.ts";
+import { domainList, isFunction, rangeList, type Value } from "../../core/value/index.ts";
 
 /** A place of a state that is not as a line says. */
 export interface StateMisfit extends Misfit {
@@ -26,10 +26,9 @@ export function misfitsOfState(
   });
 }
 
-/** Whether a step is the one that a line names: its action, with the arguments, taken by the process. A process that is
- *  given has to be among the arguments that are processes. */
-export function fitsLabel(values: readonly Value[], line: LogLine, action: ActionLabel): boolean {
-  return isNamed(line, action) && fitsArguments(line.arguments, action) && isTakenBy(line.process, values, action);
+/** Whether a step has the action and the arguments that a line names. */
+export function fitsLabel(line: LogLine, action: ActionLabel): boolean {
+  return isNamed(line, action) && fitsArguments(line.arguments, action);
 }
 
 /** Whether the action has a name that the line allows. `M!Send` is also called `Send`. */
@@ -49,38 +48,15 @@ function fitsArguments(said: Json, { arguments: given }: ActionLabel): boolean {
   });
 }
 
-function isTakenBy(process: Json, values: readonly Value[], { arguments: given }: ActionLabel): boolean {
-  if (process === null) return true;
-  const isKnown = values.some((v) => isKey(v, process));
-  const isProcess = (argument: Value): boolean =>
-    values.some((v) => isKeyOf(v, argument) && (isKnown ? isKey(v, process) : isLike(argument, process)));
-  const processes = given.map((g) => g.value).filter(isProcess);
-  return processes.length === 0 || processes.some((p) => misfitsOf(p, process).length === 0);
-}
-
-/** Whether the spec tells nothing of a process, but has others that take the step: then a line about it says nothing. */
-export function isOfStranger(values: readonly Value[], line: LogLine, action: ActionLabel): boolean {
-  const { process } = line;
-  return isNamed(line, action) && !values.some((v) => isKey(v, process)) && !isTakenBy(process, values, action);
-}
-
-/** Whether a value could be what a line calls a process. */
-function isLike(argument: Value, process: Json): boolean {
-  const isName = typeof argument === "string" || (typeof argument === "object" && argument.kind === "model");
-  return isName ? typeof process === "string" : typeof argument === typeof process;
+/** Whether a value is the process that a line names. Loggers write numeric ids with or without quotes. */
+export function isProcess(value: Value | undefined, process: Json): boolean {
+  if (value === undefined) return false;
+  return typeof value === "object" ? misfitsOf(value, process).length === 0 : String(value) === textOf(process);
 }
 
 /** The value that a function has for the process; null for anything that is not a function of processes. */
 function placeOf(value: Value, process: Json): { readonly key: Value; readonly value: Value } | null {
   if (process === null || typeof value !== "object" || !isFunction(value)) return null;
-  const i = domainList(value).findIndex((key) => misfitsOf(key, process).length === 0);
+  const i = domainList(value).findIndex((key) => isProcess(key, process));
   return i < 0 ? null : { key: domainList(value)[i], value: rangeList(value)[i] };
-}
-
-function isKey(value: Value, process: Json): boolean {
-  return placeOf(value, process) !== null;
-}
-
-function isKeyOf(value: Value, key: Value): boolean {
-  return typeof value === "object" && isFunction(value) && domainList(value).some((k) => equalValues(k, key));
 }

@@ -1,22 +1,34 @@
-import { type LogLine, openLogs } from "../../core/log/index.ts";
+import { type Clock, isBefore, type LogLine } from "../../core/log/index.ts";
 import { StateMap } from "../../core/value/state-map.ts";
-import type { Value } from "../../core/value/index.ts";
+import { tuning } from "../../runtime/index.ts";
+import { addNew } from "./candidate.ts";
 import type { Follower, LineAnswer, Place } from "./follower.ts";
+import { type LineStream, LogBuffer } from "./log-buffer.ts";
 
-/** How far several logs were followed. */
+/** How far the logs were validated. */
 export interface Together {
   readonly lines: number;
-  /** Of the line after those; "accepted" where there is none, null where the search was stopped. */
+  /** For the line after those; "accepted" at the end, null if the search was stopped. */
   readonly answer: LineAnswer | null;
+  /** Interleavings outside the window were dropped, so only "accepted" is conclusive. */
+  readonly isPartial: boolean;
 }
 
-/** A line to take next. */
+/** How to search the interleavings. Depth first finds one quickly; breadth first refutes all in little memory. */
+export interface SearchOrder {
+  readonly breadthFirst?: boolean;
+  /** Lines that the search may backtrack. Default: all. */
+  readonly window?: number;
+}
+
+/** The line of `log` to try after `lines` others. */
 interface Attempt {
-  /** Lines that were taken of each log. */
+  /** The lines taken from each log. */
   readonly taken: readonly number[];
+  readonly lines: number;
   readonly place: Place;
-  /** The log that has the line. */
   readonly log: number;
+  readonly line: LogLine;
 }
 
 /** Where most lines fit, and the lines that do not fit there. */
@@ -26,61 +38,120 @@ interface Furthest {
   readonly refused: readonly LogLine[];
 }
 
-/** Follows logs whose lines may have happened in any order that their clocks allow: depth first, in the order of the logs, each
- *  state once for the same lines. The follower ends where most lines fit. `pause` is called with their number before each
- *  line, and says whether to stop; then the answer is null. */
+/** Searches for an interleaving of the logs that their clocks and the spec allow. The follower ends where most lines fit.
+ *  `pause` is called with their number before each line, and says whether to stop. */
 export async function followTogether(
   follower: Follower,
-  logs: readonly (readonly LogLine[])[],
+  logs: readonly LineStream[],
   pause: (lines: number) => Promise<boolean>,
+  { breadthFirst = false, window = Infinity }: SearchOrder = {},
 ): Promise<Together> {
-  const all = sumOf(logs.map(({ length }) => length));
-  if (all === 0) return { lines: 0, answer: { kind: "accepted" } };
-  const seen = new Map<string, StateMap<true>>();
-  const open: Attempt[] = [];
-  const goOn = (taken: readonly number[]): void => {
-    const { place } = follower;
-    for (const log of [...openLogs(logs, taken)].reverse()) open.push({ taken, place, log });
-  };
+  const frontier = new Frontier(follower, logs, breadthFirst);
   let furthest: Furthest = { lines: 0, place: follower.place, refused: [] };
   let unsure: LineAnswer | null = null;
-  goOn(logs.map(() => 0));
-  for (let attempt = open.pop(); attempt !== undefined; attempt = open.pop()) {
-    if (await pause(furthest.lines)) return { lines: furthest.lines, answer: null };
-    const { taken, place, log } = attempt;
-    const line = logs[log][taken[log]];
-    const lines = sumOf(taken);
+  let [reached, isPartial] = [0, false];
+  if (
+    await frontier.expand(
+      logs.map(() => 0),
+      0,
+    )
+  )
+    return { lines: 0, answer: { kind: "accepted" }, isPartial };
+  for (let attempt = frontier.take(); attempt !== undefined; attempt = frontier.take()) {
+    if (await pause(reached)) return { lines: reached, answer: null, isPartial };
+    const { taken, lines, place, log, line } = attempt;
     follower.returnTo(place);
     const answer = follower.takes(line);
-    if (answer.kind === "refused") {
-      if (lines > furthest.lines || furthest.refused.length === 0) furthest = { lines, place, refused: [line] };
-      else if (place === furthest.place) furthest = { ...furthest, refused: [...furthest.refused, line] };
-    } else if (answer.kind !== "accepted") unsure ??= answer;
-    else {
-      const after = taken.map((count, i) => (i === log ? count + 1 : count));
-      if (lines + 1 === all) return { lines: lines + 1, answer };
-      const known = seen.get(after.join()) ?? new StateMap<true>();
-      seen.set(after.join(), known);
-      if (follower.keep((values) => isNew(known, values))) goOn(after);
+    if (answer.kind === "accepted") {
+      reached = Math.max(reached, lines + 1);
+      if (await frontier.expand(taken.with(log, taken[log] + 1), lines + 1))
+        return { lines: reached, answer, isPartial };
+      if (frontier.dropBefore(reached - window)) isPartial = true;
+      continue;
     }
+    if (answer.kind !== "refused" && answer.kind !== "violated") unsure ??= answer;
+    if (lines > furthest.lines || furthest.refused.length === 0) furthest = { lines, place, refused: [line] };
+    else if (place === furthest.place) furthest = { ...furthest, refused: [...furthest.refused, line] };
   }
   follower.returnTo(furthest.place);
-  return { lines: furthest.lines, answer: unsure ?? reasonOf(follower, furthest.refused) };
+  return { lines: furthest.lines, answer: unsure ?? reasonOf(follower, furthest.refused), isPartial };
 }
 
-/** Why none of the lines can be next. One whose step is possible, with other values, says more than one that waits for the
- *  others. */
+/** The attempts that are left, in ascending order of their `lines`, and the states that they may still meet again. */
+class Frontier {
+  readonly #follower: Follower;
+  readonly #logs: readonly LogBuffer[];
+  readonly #breadthFirst: boolean;
+  readonly #open: Attempt[] = [];
+  /** By the number of lines, then by the positions in the logs. */
+  readonly #seen = new Map<number, Map<string, StateMap<true>>>();
+  #freed = 0;
+
+  constructor(follower: Follower, logs: readonly LineStream[], breadthFirst: boolean) {
+    this.#logs = logs.map((log) => new LogBuffer(log));
+    this.#follower = follower;
+    this.#breadthFirst = breadthFirst;
+  }
+
+  take(): Attempt | undefined {
+    return this.#breadthFirst ? this.#open.shift() : this.#open.pop();
+  }
+
+  /** Adds the lines that may follow the follower's new states. True if all logs have ended. */
+  async expand(taken: readonly number[], lines: number): Promise<boolean> {
+    if (lines > 0 && !this.#keepNew(taken, lines)) return false;
+    const { place } = this.#follower;
+    const attempts: Attempt[] = [];
+    let hasEnded = true;
+    for (const [log, buffer] of this.#logs.entries()) {
+      const head = await buffer.at(taken[log]);
+      if (head === null) continue;
+      hasEnded = false;
+      if (head.clock === null || (await this.#isMinimal(head.clock, log, taken)))
+        attempts.push({ taken, lines, place, log, line: head.line });
+    }
+    this.#open.push(...(this.#breadthFirst ? attempts : attempts.reverse()));
+    return hasEnded;
+  }
+
+  /** Drops the attempts after fewer lines; true if there were any. */
+  dropBefore(lines: number): boolean {
+    const { length } = this.#open;
+    while (this.#open.length > 0 && this.#open[0].lines < lines) this.#open.shift();
+    if ((this.#open.at(0)?.lines ?? 0) >= this.#freed + tuning.logs.linesPerRelease) this.#release();
+    return this.#open.length < length;
+  }
+
+  /** Frees the lines and states that no attempt can reach. */
+  #release(): void {
+    while (this.#freed < this.#open[0].lines) this.#seen.delete(++this.#freed);
+    for (const [log, buffer] of this.#logs.entries())
+      buffer.releaseBefore(this.#open.reduce((min, { taken }) => Math.min(min, taken[log]), Infinity));
+  }
+
+  /** Whether no remaining line of another log happened before `clock`. Precondition: the clocks of each log never decrease,
+   *  so its first one decides. */
+  async #isMinimal(clock: Clock, log: number, taken: readonly number[]): Promise<boolean> {
+    for (const [i, buffer] of this.#logs.entries()) {
+      const other = i === log ? null : await buffer.clockFrom(taken[i]);
+      if (other !== null && isBefore(other, clock)) return false;
+    }
+    return true;
+  }
+
+  #keepNew(taken: readonly number[], lines: number): boolean {
+    const key = taken.join();
+    const level = this.#seen.get(lines) ?? new Map<string, StateMap<true>>();
+    const seen = level.get(key) ?? new StateMap<true>();
+    this.#seen.set(lines, level.set(key, seen));
+    return this.#follower.keep((candidate) => addNew(seen, candidate));
+  }
+}
+
+/** Why none of the lines can be next. A line whose step is possible says more than one that waits for the others. */
 function reasonOf(follower: Follower, lines: readonly LogLine[]): LineAnswer {
   const answers = lines.map((line) => follower.accepts(line));
-  return answers.find((a) => a.kind === "refused" && a.refusal.reason.kind === "values") ?? answers[0];
-}
-
-function isNew(known: StateMap<true>, values: readonly Value[]): boolean {
-  if (known.get(values) !== undefined) return false;
-  known.set(values, true);
-  return true;
-}
-
-function sumOf(counts: readonly number[]): number {
-  return counts.reduce((sum, count) => sum + count, 0);
+  const withReason = (kind: string): LineAnswer | undefined =>
+    answers.find((a) => a.kind === "refused" && a.refusal.reason.kind === kind);
+  return withReason("invariant") ?? withReason("values") ?? answers[0];
 }

@@ -1,11 +1,13 @@
-import { createLevelled, EvaluationError, type Levelled, type Successor } from "../../eval/explicit/index.ts";
+import { createLevelled, EvaluationError, type Levelled, truthOf } from "../../eval/explicit/index.ts";
 import type { Diagnostic, Sources } from "../../core/diagnostic/index.ts";
-import type { Expr, Problem } from "../../core/ir/ir.ts";
+import type { Check, Expr, Problem } from "../../core/ir/ir.ts";
 import { actionsOf, type LogLine, textOf } from "../../core/log/index.ts";
-import type { ActionLabel, Trace } from "../../core/trace/index.ts";
-import type { Value } from "../../core/value/index.ts";
+import type { Trace } from "../../core/trace/index.ts";
+import { checksOf } from "../../core/ir/checks-of.ts";
 import { StateMap } from "../../core/value/state-map.ts";
-import { fitsLabel, isNamed, isOfStranger, misfitsOfState } from "./fits.ts";
+import { Actors, noChoice, type StatedActors } from "./actors.ts";
+import { addNew, type Candidate } from "./candidate.ts";
+import { fitsLabel, isNamed, isProcess, misfitsOfState } from "./fits.ts";
 import { nearestStates } from "./nearest-states.ts";
 import { onlyActions } from "./only-actions.ts";
 import { type Refusal, refusalOf } from "./refusal.ts";
@@ -22,16 +24,7 @@ export interface FollowOptions {
   readonly sources?: Sources;
   /** Lines whose states are kept for `behaviour` and for reasons. Default 1000. */
   readonly kept?: number;
-}
-
-/** A state that the spec may be in, with the way there. */
-export interface Candidate {
-  readonly values: readonly Value[];
-  readonly action: ActionLabel | null;
-  /** The line that its step fits; null for a step that is not logged. */
-  readonly line: LogLine | null;
-  /** Null for an initial state, and where it is too long ago. */
-  before: Candidate | null;
+  readonly actors?: StatedActors;
 }
 
 /** Where a run may be after some lines. */
@@ -44,16 +37,19 @@ export interface Place {
 /** What a line says about the spec. "too many": more states fit than can be looked at. */
 export type LineAnswer =
   | { readonly kind: "accepted" }
-  | { readonly kind: "refused"; readonly refusal: Refusal }
+  /** `violating`: the end of a behaviour that fits the line but violates an invariant. */
+  | { readonly kind: "refused"; readonly refusal: Refusal; readonly violating?: Candidate }
   | { readonly kind: "too many"; readonly states: number }
   /** The spec has processes, but none of the line's name. */
   | { readonly kind: "unknown process"; readonly name: string }
-  /** A step that would have to be looked at cannot be evaluated. */
-  | { readonly kind: "error"; readonly diagnostic: Diagnostic };
+  /** A step or an invariant, the `subject`, cannot be evaluated. */
+  | { readonly kind: "error"; readonly subject: string; readonly diagnostic: Diagnostic };
 
-/** The same before anybody asks why a line is refused. `states`: those in which it was tried. */
+/** The same before anybody asks why a line is refused. `states`: those in which it was tried, or for "violated" those after it. */
 export type Tried =
-  Exclude<LineAnswer, { kind: "refused" }> | { readonly kind: "refused"; readonly states: readonly Candidate[] };
+  | Exclude<LineAnswer, { kind: "refused" }>
+  | { readonly kind: "refused"; readonly states: readonly Candidate[] }
+  | { readonly kind: "violated"; readonly states: readonly Candidate[] };
 
 /** A next-state relation, with the evaluator that lists its steps. */
 interface Listing {
@@ -68,10 +64,13 @@ export class Follower {
   readonly #whole: Listing;
   /** By the names of actions: how their steps alone are listed. */
   readonly #narrowed = new Map<string, Listing>();
-  readonly #options: Required<FollowOptions>;
+  readonly #options: Required<Omit<FollowOptions, "actors">>;
+  readonly #actors: Actors;
+  readonly #invariants: readonly Check[];
   /** The states after the last line; null before the first one. */
   #candidates: readonly Candidate[] | null = null;
-  readonly #kept: (readonly Candidate[])[] = [];
+  /** The candidates that still have their predecessors, by level. */
+  readonly #kept = new Map<number, (readonly Candidate[])[]>();
   #level = 0;
   #error: Diagnostic | null = null;
 
@@ -81,85 +80,93 @@ export class Follower {
     this.#problem = problem;
     this.#whole = { next: problem.next ?? never, levelled: createLevelled(problem.program) };
     this.#options = { unlogged, most, kept, sources, width };
+    this.#actors = new Actors(problem, options.actors ?? {});
+    this.#invariants = checksOf(problem, "required", "state");
+  }
+
+  /** See `Actors.unclear`. */
+  get unclearActors(): ReadonlyMap<string, readonly string[]> {
+    return this.#actors.unclear;
   }
 
   /** Takes the next line. Where it does not fit, the follower stays where it was, and says why. */
   accepts(line: LogLine): LineAnswer {
     const tried = this.takes(line);
+    if (tried.kind === "violated") {
+      const names = [...new Set(tried.states.flatMap(({ violation }) => violation?.name ?? []))];
+      const refusal: Refusal = { line, reason: { kind: "invariant", names }, instead: [], since: [] };
+      return { kind: "refused", refusal, violating: tried.states[0] };
+    }
     if (tried.kind !== "refused") return tried;
-    const successors = (c: Candidate): readonly Candidate[] =>
-      this.#successors(c).map(({ values, action }) => ({ values, action, line, before: c }));
-    const context = { problem: this.#problem, sources: this.#options.sources, level: this.#level };
+    const successors = (c: Candidate): readonly Candidate[] => this.#successors(c).map((step) => ({ ...step, line }));
+    const context = {
+      problem: this.#problem,
+      sources: this.#options.sources,
+      level: this.#level,
+      actors: this.#actors,
+    };
     return { kind: "refused", refusal: refusalOf(context, line, tried.states, successors) };
   }
 
   /** Takes the next line. Where it does not fit, the follower stays where it was. */
   takes(line: LogLine): Tried {
     this.#error = null;
-    const found = new StateMap<Candidate>();
     const begin = this.#candidates ?? this.#initial();
     const isFirst = this.#candidates === null;
-    const add = (candidate: Candidate): void => {
-      if (found.get(candidate.values) === undefined) found.set(candidate.values, candidate);
-    };
+    const isInitial = isFirst && line.action === "Init";
+    const matched = new StateMap<true>();
     // a line without an action may say again what is so already, or what the initial state is
-    if (line.action === null || (isFirst && line.action === "Init"))
-      for (const c of begin)
-        if (misfitsOfState(this.#problem, c.values, line).length === 0) add(isFirst ? { ...c, line } : c);
-    if (this.#options.width < Infinity && !(isFirst && line.action === "Init"))
-      return this.#acceptsNearest(
-        line,
-        begin,
-        [...found.entries()].map(([, c]) => c),
-      );
+    const found = (line.action === null || isInitial ? begin : [])
+      .filter((c) => misfitsOfState(this.#problem, c.values, line).length === 0 && addNew(matched, c))
+      .map((c) => (isFirst ? { ...c, line } : c));
+    if (this.#options.width < Infinity && !isInitial) return this.#acceptsNearest(line, begin, found);
     const layers = [begin];
     const seen = new StateMap<true>();
-    for (let left = this.#options.unlogged; !(isFirst && line.action === "Init"); left--) {
+    for (let left = this.#options.unlogged; !isInitial; left--) {
       const later: Candidate[] = [];
+      // steps that the log leaves out may be any
+      const listing = left === 0 ? this.#listingFor(line) : this.#whole;
       for (const before of layers[layers.length - 1]) {
-        // steps that the log leaves out may be any
-        const listing = left === 0 ? this.#listingFor(line) : this.#whole;
-        for (const { values, action } of this.#successors(before, listing)) {
-          const fits = fitsLabel(values, line, action);
-          if (fits && misfitsOfState(this.#problem, values, line).length === 0) add({ values, action, line, before });
-          if (left === 0 || seen.get(values) !== undefined) continue;
-          seen.set(values, true);
-          later.push({ values, action, line: null, before });
+        for (const step of this.#successors(before, listing)) {
+          const match = this.#match(step, line);
+          if (match !== null && addNew(matched, match)) found.push(this.#checked(match));
+          if (left > 0 && addNew(seen, step)) later.push(this.#checked(step));
         }
-        if (found.size + seen.size > this.#options.most) return { kind: "too many", states: found.size + seen.size };
+        if (found.length + seen.size > this.#options.most)
+          return { kind: "too many", states: found.length + seen.size };
       }
-      if (left === 0 || later.length === 0) break;
+      if (later.length === 0) break;
       layers.push(later);
     }
-    if (found.size > 0) return this.#goOn([...found.entries()].map(([, candidate]) => candidate));
-    if (this.#error !== null) return { kind: "error", diagnostic: this.#error };
-    const states = layers.flat();
-    const steps = line.process === null ? [] : states.flatMap((c) => this.#successors(c, this.#listingFor(line)));
-    if (steps.some(({ values, action }) => isOfStranger(values, line, action)))
-      return { kind: "unknown process", name: textOf(line.process) };
-    return { kind: "refused", states };
+    return found.some(isSafe) ? this.#goOn(found) : this.#failure(line, layers.flat(), found);
+  }
+
+  /** Returns to the start, for a new run. */
+  restart(): void {
+    this.returnTo({ candidates: null, level: 0 });
+    this.#kept.clear();
   }
 
   get place(): Place {
     return { candidates: this.#candidates, level: this.#level };
   }
 
-  /** Goes on from a place where this run was before. For this, all lines have to be kept. */
+  /** Goes on from a place where this run was before. */
   returnTo({ candidates, level }: Place): void {
     this.#candidates = candidates;
     this.#level = level;
   }
 
   /** Goes on with some of the states that fit the lines so far; false if there are none. */
-  keep(isWanted: (values: readonly Value[]) => boolean): boolean {
-    this.#candidates = (this.#candidates ?? []).filter(({ values }) => isWanted(values));
+  keep(isWanted: (candidate: Candidate) => boolean): boolean {
+    this.#candidates = (this.#candidates ?? []).filter(isWanted);
     return this.#candidates.length > 0;
   }
 
-  /** A behaviour that fits the lines so far, from at most `kept` lines before on. */
-  behaviour(): Trace {
+  /** A behaviour that fits the lines so far or ends in `last`, from at most `kept` lines before on. */
+  behaviour(last = this.#candidates?.find(isSafe) ?? this.#candidates?.at(0)): Trace {
     const states: Candidate[] = [];
-    for (let at = (this.#candidates ?? []).at(0) ?? null; at !== null; at = at.before) states.push(at);
+    for (let at = last ?? null; at !== null; at = at.before) states.push(at);
     states.reverse();
     return {
       variables: this.#problem.program.variables.map((v) => v.name),
@@ -171,32 +178,71 @@ export class Follower {
   #acceptsNearest(line: LogLine, begin: readonly Candidate[], still: readonly Candidate[]): Tried {
     const { unlogged, width } = this.#options;
     const listing = this.#listingFor(line);
-    const { program } = this.#problem;
-    const after = (c: Candidate, wanted: Listing, fitted: LogLine | null): readonly Candidate[] =>
-      this.#successors(c, wanted).map(({ values, action }) => ({ values, action, line: fitted, before: c }));
-    const fits = ({ values, action }: Candidate): boolean =>
-      action !== null && fitsLabel(values, line, action) && misfitsOfState(this.#problem, values, line).length === 0;
+    const nearest = (states: readonly Candidate[], count: number): readonly Candidate[] =>
+      nearestStates(this.#problem.program, line, states, count)
+        .map((c) => this.#checked(c))
+        .filter(isSafe);
     let layer = begin;
     for (let left = unlogged; ; left--) {
-      const found = [...still, ...layer.flatMap((c) => after(c, listing, line).filter(fits))];
-      if (found.length > 0)
-        return this.#goOn(nearestStates(program, line, found, unlogged === 0 ? width : Math.ceil(width / 50)));
+      const steps = layer.flatMap((c) => this.#successors(c, listing).flatMap((step) => this.#match(step, line) ?? []));
+      const found = nearest([...still, ...steps], unlogged === 0 ? width : Math.ceil(width / 50));
+      if (found.length > 0) return this.#goOn(found);
       if (left === 0) return { kind: "too many", states: layer.length };
-      layer = nearestStates(
-        program,
-        line,
-        layer.flatMap((c) => after(c, this.#whole, null)),
+      layer = nearest(
+        layer.flatMap((c) => this.#successors(c)),
         width,
       );
     }
   }
 
+  /** The step as that of the line; null if it does not fit. */
+  #match(step: Candidate, line: LogLine): Candidate | null {
+    const { action, values } = step;
+    if (action === null || !fitsLabel(line, action)) return null;
+    const actors = this.#actors.choose(step.actors, line.process, action, values);
+    if (actors === null || misfitsOfState(this.#problem, values, line).length > 0) return null;
+    this.#actors.record(line.process, action, values);
+    return { ...step, line, actors };
+  }
+
+  /** Evaluates the invariants. A violating candidate stays, since later lines may show that it was the real state. */
+  #checked(candidate: Candidate): Candidate {
+    if (!isSafe(candidate)) return candidate;
+    const { evaluator, atLevel } = this.#whole.levelled;
+    atLevel(this.#level + (candidate.before === null ? 1 : 2));
+    for (const check of this.#invariants) {
+      const truth = truthOf(evaluator, check, candidate.values, null);
+      if (truth !== true)
+        return { ...candidate, violation: { name: check.name, error: truth === false ? null : truth.diagnostic } };
+    }
+    return candidate;
+  }
+
+  /** Why the line leads from `states` to no safe candidate, but only to the `violating` ones. */
+  #failure(line: LogLine, states: readonly Candidate[], violating: readonly Candidate[]): Tried {
+    if (this.#error !== null) return { kind: "error", subject: "a step", diagnostic: this.#error };
+    for (const { violation } of violating)
+      if (violation?.error)
+        return { kind: "error", subject: `the invariant ${violation.name}`, diagnostic: violation.error };
+    if (violating.length > 0) return { kind: "violated", states: violating };
+    const steps = line.process === null ? [] : states.flatMap((c) => this.#successors(c, this.#listingFor(line)));
+    const named = steps.flatMap(({ values, action }) =>
+      action !== null && isNamed(line, action) ? [{ values, action }] : [],
+    );
+    const isArgument = named.some(({ action }) => action.arguments.some(({ value }) => isProcess(value, line.process)));
+    if (!isArgument && named.some(({ values, action }) => this.#actors.isUnknown(line.process, action, values)))
+      return { kind: "unknown process", name: textOf(line.process) };
+    return { kind: "refused", states };
+  }
+
   #goOn(candidates: readonly Candidate[]): Tried {
     this.#candidates = candidates;
-    this.#level++;
-    if (this.#options.kept === Infinity) return { kind: "accepted" };
-    this.#kept.push(candidates);
-    if (this.#kept.length > this.#options.kept) for (const c of this.#kept.shift() ?? []) c.before = null;
+    const kept = this.#kept.get(++this.#level) ?? [];
+    kept.push(candidates);
+    this.#kept.set(this.#level, kept);
+    const expired = this.#level - this.#options.kept;
+    for (const group of this.#kept.get(expired) ?? []) for (const c of group) c.before = null;
+    this.#kept.delete(expired);
     return { kind: "accepted" };
   }
 
@@ -205,12 +251,14 @@ export class Follower {
     if (init === null) return [];
     const { levelled } = this.#whole;
     return this.#evaluated(levelled, 0, () => levelled.evaluator.initialStates(init)).map(({ values, action }) => {
-      return { values, action, line: null, before: null };
+      return this.#checked({ values, action, line: null, before: null, actors: noChoice, violation: null });
     });
   }
 
-  #successors({ values }: Candidate, { levelled, next }: Listing = this.#whole): readonly Successor[] {
-    return this.#evaluated(levelled, this.#level + 1, () => levelled.evaluator.successors(next, values));
+  #successors(before: Candidate, { levelled, next }: Listing = this.#whole): readonly Candidate[] {
+    const { actors, violation } = before;
+    const steps = this.#evaluated(levelled, this.#level + 1, () => levelled.evaluator.successors(next, before.values));
+    return steps.map(({ values, action }) => ({ values, action, line: null, before, actors, violation }));
   }
 
   /** How the steps that a line may mean are listed. */
@@ -237,5 +285,7 @@ export class Follower {
     }
   }
 }
+
+const isSafe = ({ violation }: Candidate): boolean => violation === null;
 
 const never: Expr = { kind: "literal", value: false, span: { file: "", start: 0, end: 0 } };

@@ -4,7 +4,7 @@ import type { ActionLabel } from "../../core/trace/index.ts";
 import { printValue } from "../../core/value/index.ts";
 import { hashOf, StateMap } from "../../core/value/state-map.ts";
 import { isNamed } from "./fits.ts";
-import type { Candidate } from "./follower.ts";
+import { addNew, type Candidate } from "./candidate.ts";
 
 /** Of the states that a behaviour may be in before a line, or after it, the nearest to what the line speaks of, each once.
  *  A step that a log leaves out matters for the next line mostly because it is about the same process, round or key: so
@@ -31,12 +31,8 @@ export function nearestStates(
   const sorted = states
     .map((state) => ({ state, distance: distanceOf(state), order: hashOf(state.values) }))
     .sort((a, b) => a.distance - b.distance || a.order - b.order);
-  const kept = new StateMap<Candidate>();
-  for (const { state } of sorted) {
-    if (kept.size === width) break;
-    if (kept.get(state.values) === undefined) kept.set(state.values, state);
-  }
-  return [...kept.entries()].map(([, state]) => state);
+  const seen = new StateMap<true>();
+  return sorted.map(({ state }) => state).filter((state) => seen.size < width && addNew(seen, state));
 }
 
 /** The arguments that a line gives its action, as text by the names of the parameters. */

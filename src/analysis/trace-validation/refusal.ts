@@ -6,7 +6,8 @@ import { type ActionLabel, actionText, placeText } from "../../core/trace/index.
 import { equalValues, printValue, type Value, valueAt } from "../../core/value/index.ts";
 import { type DisabledAction, disabledActions, type Label, makeScene } from "../explain/index.ts";
 import { fitsLabel, isNamed, misfitsOfState, type StateMisfit } from "./fits.ts";
-import type { Candidate } from "./follower.ts";
+import type { Actors } from "./actors.ts";
+import type { Candidate } from "./candidate.ts";
 import { argumentsOf } from "./nearest-states.ts";
 
 /** Why no behaviour that fits the lines before a line fits this one, too. Of several ways to fail, the nearest. */
@@ -19,6 +20,8 @@ export interface Refusal {
     /** The action is possible with other arguments only: `Send(n1, n2)`. */
     | { readonly kind: "arguments"; readonly possible: readonly string[] }
     | { readonly kind: "disabled"; readonly action: DisabledAction }
+    /** The step is possible, but every behaviour that fits the log up to here violates one of these invariants. */
+    | { readonly kind: "invariant"; readonly names: readonly string[] }
     /** There is no step at all. */
     | { readonly kind: "no step" };
   /** Steps that would lead to the values of the line, up to three. */
@@ -41,6 +44,7 @@ export interface FollowContext {
   readonly problem: Problem;
   readonly sources: Sources;
   readonly level: number;
+  readonly actors: Actors;
 }
 
 /** `states`: those in which the line was tried, the ones right after the line before first. */
@@ -50,14 +54,19 @@ export function refusalOf(
   states: readonly Candidate[],
   successors: (from: Candidate) => readonly Candidate[],
 ): Refusal {
-  const { problem, level } = context;
+  const { problem, level, actors } = context;
   const unknown = unknownAction(problem, line);
   if (unknown !== null) return { line, reason: unknown, instead: [], since: [] };
   if (level === 0 && line.action === "Init") return ofInitialState(problem, line, states);
   const steps = states.slice(0, looked).flatMap(successors);
   const instead = insteadOf(problem, line, steps);
   const named = steps.filter((c) => c.action !== null && isNamed(line, c.action));
-  const exact = named.filter((c) => c.action !== null && fitsLabel(c.values, line, c.action));
+  const exact = named.filter(
+    (c) =>
+      c.action !== null &&
+      fitsLabel(line, c.action) &&
+      actors.choose(c.actors, line.process, c.action, c.values) !== null,
+  );
   if (exact.length > 0) {
     const judged = exact.map((to) => ({ to, misfits: misfitsOfState(problem, to.values, line) }));
     const { to, misfits } = judged.reduce((a, b) => (b.misfits.length < a.misfits.length ? b : a));

@@ -24,6 +24,8 @@ export function refusalSentence({ line, reason }: Refusal): string {
     }
     case "arguments":
       return `${said} is not possible here, only ${reason.possible.slice(0, 3).join(", ")}${reason.possible.length > 3 ? ` and ${reason.possible.length - 3} more` : ""}`;
+    case "invariant":
+      return `every behaviour that fits the log up to ${said} violates the invariant ${reason.names.join(" or ")}`;
     case "disabled":
       return `${said} is not possible here`;
     case "no step":

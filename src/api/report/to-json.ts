@@ -296,7 +296,7 @@ function failingJson({ span, diagnostic, detail, within }: FailingConjunct, sour
   };
 }
 
-function followedFields({ result, lines, trace, model }: Followed): Partial<Report> {
+function followedFields({ result, lines, summary, trace, model }: Followed): Partial<Report> {
   const refusal = result.kind === "refused" ? result.refusal : null;
   return {
     verdict: result.kind === "refused" ? "rejected" : result.kind,
@@ -306,6 +306,8 @@ function followedFields({ result, lines, trace, model }: Followed): Partial<Repo
     replayed: trace.states.length === 0 ? null : true,
     reason: refusal === null ? (result.kind === "unknown" ? result.reason : null) : refusalSentence(refusal),
     lines,
+    log: summary,
+    ...(refusal?.reason.kind === "invariant" ? { verdict: "violated", property: refusal.reason.names[0] } : {}),
     ...(refusal === null
       ? {}
       : {

@@ -5,6 +5,8 @@ import { diskHost } from "../../frontend/model/disk-host.ts";
 import { pose } from "../../frontend/model/index.ts";
 import { readModel } from "../../frontend/model/read-model.ts";
 import { answerLines } from "../../api/answer-lines.ts";
+import { startLiveRun } from "../../api/logs/live-run.ts";
+import { nothingChecked } from "../../api/logs/log-pass.ts";
 import type { Settings } from "./settings.ts";
 import { requestOf } from "./request-of.ts";
 import type { Signals } from "./signals.ts";
@@ -20,19 +22,32 @@ export async function answerInput(options: Settings, terminal: Terminal, signals
     terminal.tell(`${renderDiagnostics(diagnostics, model.sources, { color: terminal.errorColor })}\n`);
     return exitCodeOfErrors(diagnostics);
   }
-  const answer = answerLines(model, { unlogged: options.unlogged, sources: model.sources });
+  const { unlogged, fields, actors } = options;
+  const run = startLiveRun(model, { unlogged, fields, actors });
+  if ("error" in run) {
+    terminal.tell(`talus: ${run.error}\n`);
+    return run.exitCode;
+  }
+  const answer = answerLines(run);
   const lines = createInterface({ input: process.stdin });
   const expired = new AbortController();
   deadlineIn(options.timeoutSeconds).onExpiry(() => expired.abort());
   const end = AbortSignal.any([signals.soon, expired.signal]);
   end.addEventListener("abort", () => lines.close(), { once: true });
-  let fits = true;
+  let [fits, checked, skipped] = [true, 0, 0];
   for await (const line of lines) {
     const reply = answer(line);
     if (reply === null) continue;
     fits &&= reply.accepted;
+    if (reply.skipped) skipped++;
+    else checked++;
+    for (const warning of reply.warnings ?? []) terminal.tell(`warning ${warning}\n`);
     terminal.print(`${JSON.stringify(reply)}\n`);
   }
   if (!fits) return exitCodes.disagree.code;
-  return (end.aborted ? exitCodes.unknown : exitCodes.ok).code;
+  if (end.aborted) return exitCodes.unknown.code;
+  const error = checked === 0 ? nothingChecked("-", skipped, run.reader) : run.reader.missingField();
+  if (error === null) return exitCodes.ok.code;
+  terminal.tell(`talus: ${error.message}\n`);
+  return exitCodes.usage.code;
 }

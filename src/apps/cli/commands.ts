@@ -226,12 +226,12 @@ export const commands: Readonly<Record<CommandName, Command>> = {
       "Follows a log line by line. A line is a JSON object that states what is known of one step: the action, its arguments,",
       "the process that took it, and values of variables after it, or parts of them. What it leaves out may be anything. If a",
       "line cannot happen, shows why, and the lines that matter for it. Several logs are merged by the clocks of their lines.",
-      "An operator FromLog(line) of the spec can translate lines of another form.",
+      "An operator FromLog(line) of the spec can translate lines of another form. A log may be gzipped; - is standard input.",
     ],
     examples: ["talus trace Raft.tla run.ndjson", "talus trace Raft.tla n1.ndjson n2.ndjson --unlogged 2 --json"],
-    ask: async (model, { logs, unlogged }, common) => {
+    ask: async (model, { logs, unlogged, fields, actors }, common) => {
       const { trace } = await import("../../api/trace.ts");
-      return trace(model, { ...common, logs, unlogged });
+      return trace(model, { ...common, logs, unlogged, fields, actors });
     },
   },
   tests: {

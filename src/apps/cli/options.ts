@@ -88,7 +88,7 @@ export const options = {
     text: 'invariants to check, names or expressions such as "x <= 10", instead of those of the config (check: also operators of one argument, the sequence of all states so far; induct: the inductive invariant)',
     default: null,
     repeatable: true,
-    commands: ofBehaviours.filter((command) => command !== "trace" && command !== "tests"),
+    commands: ofBehaviours.filter((command) => command !== "tests"),
   },
   temporal: {
     group: "What to check",
@@ -426,6 +426,22 @@ export const options = {
     value: "N",
     text: "steps that may be missing in the log before each line",
     default: "0",
+    commands: ["trace"],
+  },
+  field: {
+    group: "How",
+    value: "NAME=ROLE,...",
+    text: "the meaning of a field of the log: action, arguments, process, clock, variable or ignore",
+    default: null,
+    repeatable: true,
+    commands: ["trace"],
+  },
+  actor: {
+    group: "How",
+    value: "ACTION=ARG,...",
+    text: "the argument of an action that a line's process names: Send=from, Receive=m.dest, Tick=none",
+    default: null,
+    repeatable: true,
     commands: ["trace"],
   },
   stdin: {

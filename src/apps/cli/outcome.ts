@@ -68,7 +68,12 @@ function summaryOf(answer: Answer): string {
     answer.warnings.some((d) => d.severity === "error")
   )
     return "";
-  if (answer.kind === "replayed" || answer.kind === "followed" || answer.kind === "covered")
+  if (
+    answer.kind === "replayed" ||
+    answer.kind === "followed" ||
+    answer.kind === "covered" ||
+    answer.command === "trace"
+  )
     return `${time}, ${memory}`;
   if (answer.kind === "compared") return `${time} (${solverSeconds} s in the solver), ${memory}`;
   const { search, walks, engines } = answer.details;

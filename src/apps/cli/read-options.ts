@@ -1,3 +1,4 @@
+import { readLogSettings } from "./log-settings.ts";
 import { engineNames, proofEngineNames } from "../../answer/engine-names.ts";
 import { coverGoals } from "../../api/report/cover-goals.ts";
 import { combinationsOf } from "./combinations.ts";
@@ -28,7 +29,7 @@ export function readOptions(
     ...operands,
     ...(command === "explore" ? { longSearch: longSearchOptions(given, text) } : {}),
     spec,
-    unlogged: count("unlogged", text("unlogged") ?? options.unlogged.default, 0),
+    ...readLogSettings(text, list),
     stdin: given.stdin !== undefined,
     config: text("config"),
     libraries: list("library") ?? [],

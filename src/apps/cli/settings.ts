@@ -1,3 +1,4 @@
+import type { LogOptions } from "../../api/logs/log-options.ts";
 import type { EngineName, ProofEngineName } from "../../answer/engine-names.ts";
 import type { CoverGoal } from "../../analysis/test-generation/goal.ts";
 import type { LongSearchOptions } from "./long-search-options.ts";
@@ -8,6 +9,8 @@ export interface Settings extends Operands {
   readonly spec: string;
   /** Of `trace`: steps that the log may leave out before each line. */
   readonly unlogged: number;
+  readonly fields: LogOptions["fields"];
+  readonly actors: LogOptions["actors"];
   /** Of `trace`: the log comes line by line. */
   readonly stdin: boolean;
   readonly config: string | null;

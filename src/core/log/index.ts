@@ -1,9 +1,10 @@
-// log: what an implementation has written down about its steps. Input: JSON lines, or a trace in the Informal Trace
-// Format. Output: for each line what it states (`log-line.ts`), and whether a value is as a line says (`misfits.ts`).
-// Invariant: what a line leaves out is unknown, never false. Start reading at `log-line.ts`.
-export { actionsOf, type LogLine, type LogLineResult, readLine } from "./log-line.ts";
-export { isList, isObject, type Json, jsonOf } from "./json.ts";
+// log: the steps that an implementation has recorded. Input: JSON lines, a JSON array, or a trace in the Informal Trace
+// Format. Output: the statement of each line (`line-reader.ts`), its clock, and whether a value matches (`misfits.ts`).
+// Invariant: anything that a line leaves out is unknown, never false. Start reading at `log-line.ts`.
+export { type Clock, isAtMost, isBefore, readClock } from "./clock.ts";
+export { actionsOf, type FieldRole, isCheckable, type LogLine } from "./log-line.ts";
+export { LineReader } from "./line-reader.ts";
+export { isList, isObject, type Json, jsonOf, keyText, nullName, numberText, readJson } from "./json.ts";
 export { type Misfit, misfitsOf, textOf } from "./misfits.ts";
-export { type LogProblem, readJson, readLog } from "./read-log.ts";
+export { type LogEntry, readLog } from "./read-log.ts";
 export { logOfTrace } from "./log-of-trace.ts";
-export { openLogs } from "./open-logs.ts";

@@ -18,7 +18,7 @@ export function jsonOf(value: Value): Json {
   if (typeof value !== "object") return value;
   switch (value.kind) {
     case "model":
-      return value.name;
+      return value.name === nullName ? null : value.name;
     case "set":
       return { "#set": value.elements.map(jsonOf) };
     case "tuple":
@@ -34,4 +34,31 @@ export function jsonOf(value: Value): Json {
 export function keyText(key: Value): string {
   if (typeof key === "string") return key;
   return typeof key === "object" && key.kind === "model" ? key.name : printValue(key);
+}
+
+/** The name of the model value that stands for null in `FromLog`. No configuration can declare it. */
+export const nullName = "<null>";
+
+/** Parses a JSON text; null for any other. Numbers that a double may round become `#bigint` or `#decimal`. */
+export function readJson(text: string): { readonly json: Json } | null {
+  const exact = (token: string): string => {
+    if (token.length < 16 || !/^-?\d+(\.\d+)?(e[+-]?\d+)?$/i.test(token)) return token;
+    const [, whole] = /^(-?\d+)(?:\.0+)?$/.exec(token) ?? [];
+    return JSON.stringify(whole === undefined ? { "#decimal": token } : { "#bigint": whole });
+  };
+  try {
+    const json: Json = JSON.parse(text);
+    return { json: /[\d.]{16}/.test(text) ? JSON.parse(text.replace(stringOrNumber, exact)) : json };
+  } catch {
+    return null;
+  }
+}
+
+const stringOrNumber = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
+
+/** The digits of a number in any of its three forms; null for other values. */
+export function numberText(json: Json): string | null {
+  if (typeof json === "number") return String(json);
+  const text = isObject(json) ? (json["#bigint"] ?? json["#decimal"]) : null;
+  return typeof text === "string" && !Number.isNaN(Number(text)) ? text : null;
 }

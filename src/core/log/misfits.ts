@@ -1,5 +1,5 @@
 import { domainList, isFunction, printValue, rangeList, type Value } from "../value/index.ts";
-import { isList, isObject, type Json, keyText } from "./json.ts";
+import { isList, isObject, type Json, keyText, numberText } from "./json.ts";
 
 /** A place where a value is not as a log says: the keys of `path` select it. */
 export interface Misfit {
@@ -79,7 +79,8 @@ function ofFields(
   path: readonly Value[],
   wrong: () => readonly Misfit[],
 ): readonly Misfit[] {
-  if (typeof value !== "object" || !isFunction(value)) return entries.length === 0 ? [] : wrong();
+  if (typeof value !== "object") return wrong();
+  if (!isFunction(value)) return value.kind === "set" && value.elements.length + entries.length === 0 ? [] : wrong();
   const keys = domainList(value);
   const values = rangeList(value);
   return entries.flatMap(([name, said]) => {
@@ -92,6 +93,5 @@ function ofFields(
 /** What a log says, for people: as TLA+ where that is short. */
 export function textOf(said: Json): string {
   if (typeof said === "string") return said;
-  if (isObject(said) && typeof said["#bigint"] === "string") return said["#bigint"];
-  return JSON.stringify(said);
+  return numberText(said) ?? JSON.stringify(said);
 }

@@ -1,45 +1,102 @@
-import { parseJson } from "../outside/parse-json.ts";
-import { isObject, type Json } from "./json.ts";
+import { tuning } from "../../runtime/index.ts";
+import { isList, isObject, type Json, readJson } from "./json.ts";
+import { lineSplitter, type RecordText, type Splitter, valueSplitter } from "./split-records.ts";
 
-/** What is wrong with a log, as a phrase after "line 3"; `line` 0: the log as a whole. */
-export interface LogProblem {
-  readonly line: number;
-  readonly problem: string;
-}
+/** A part of a log. "state": of a trace in the Informal Trace Format. "banner": a line of text before the first record.
+ *  "torn": the log ends inside this record. `problem` is a phrase that follows "line 3". */
+export type LogEntry = { readonly line: number } & (
+  | { readonly kind: "record" | "state"; readonly json: Json }
+  | { readonly kind: "banner" | "torn" }
+  | { readonly kind: "error"; readonly problem: string }
+);
 
-/** The JSON value of each line that is not empty, with its number; or of each state of a trace in the Informal Trace
- *  Format. One at a time, so that a log may be long. Ends with the first problem. */
-export function* readLog(text: string): Generator<{ readonly line: number; readonly json: Json } | LogProblem, void> {
-  const whole = /^\s*\{\s*"(?:#meta|vars|states|params)"/.test(text.slice(0, 200)) ? readJson(text) : null;
-  if (whole !== null && isObject(whole.json) && Array.isArray(whole.json.states)) {
-    yield* whole.json.states.map((json: Json, i: number) => ({ line: i + 1, json }));
-    return;
-  }
-  let count = 0;
-  let start = 0;
-  for (let line = 1; start < text.length; line++) {
-    const found = text.indexOf("\n", start);
-    const end = found < 0 ? text.length : found;
-    const one = text.slice(start, end).trim();
-    start = end + 1;
-    if (one === "") continue;
-    const read = readJson(one);
-    if (read === null) {
-      const isTorn = found < 0 ? "; the log ends in the middle of it" : "";
-      yield { line, problem: `is not JSON${isTorn}` };
-      return;
+type Chunks = AsyncIterable<string> | Iterable<string>;
+
+/** Parses a log as a stream, up to the first error. Only a trace in the Informal Trace Format is held in memory. */
+export async function* readLog(chunks: Chunks): AsyncGenerator<LogEntry, void> {
+  let isFirst = true;
+  // the last record may be torn, so each one waits for the next
+  let held: RecordText | null = null;
+  for await (const records of recordsOf(chunks)) {
+    for (const { line, text } of records) {
+      if (text.length > tuning.logs.maxRecordCharacters) return yield { kind: "error", line, problem: "is too long" };
+      if (text.trim() === "") continue;
+      if (held === null && isBanner(text)) {
+        yield { kind: "banner", line };
+        continue;
+      }
+      if (held !== null) {
+        const entry = entryOf(held);
+        yield entry;
+        if (entry.kind === "error") return;
+        isFirst = false;
+      }
+      held = { line, text: text.trim() };
     }
-    count++;
-    yield { line, json: read.json };
   }
-  if (count === 0) yield { line: 0, problem: "the log is empty" };
+  if (held === null) return;
+  const last = entryOf(held);
+  const mayBeTrace = isFirst && /^\{\s*"(?:#meta|vars|states|params|loop)"/.test(held.text);
+  if (mayBeTrace && last.kind === "record" && isObject(last.json) && isList(last.json.states))
+    yield* last.json.states.map((json, i): LogEntry => ({ kind: "state", line: i + 1, json }));
+  else yield last.kind === "error" && isTruncated(held.text) ? { kind: "torn", line: held.line } : last;
 }
 
-/** The value of a JSON text, with long integers as `#bigint`; null for any other text. */
-export function readJson(text: string): { readonly json: Json } | null {
+function entryOf({ line, text }: RecordText): LogEntry {
+  const read = readJson(text);
+  if (read !== null) return { kind: "record", line, json: read.json };
+  return { kind: "error", line, problem: `is not JSON: ${syntaxError(text)}` };
+}
+
+async function* recordsOf(chunks: Chunks): AsyncGenerator<readonly RecordText[], void> {
+  let head = "";
+  let splitter: Splitter | null = null;
+  let endedInReturn = false;
+  for await (const raw of chunks) {
+    if (raw === "") continue;
+    const chunk = raw.slice(endedInReturn && raw[0] === "\n" ? 1 : 0).replace(/\r\n?/g, "\n");
+    endedInReturn = raw.endsWith("\r");
+    if (splitter === null) {
+      head += chunk;
+      if (head.length >= tuning.logs.headCharacters) splitter = yield* splitHead(head);
+    } else {
+      yield splitter.push(chunk);
+      if (splitter.rest().text.length > tuning.logs.maxRecordCharacters) break;
+    }
+  }
+  splitter ??= yield* splitHead(head);
+  yield [splitter.rest()];
+}
+
+/** Detects the layout from the start of a log. Yields the records there, and returns the splitter for the rest. */
+function* splitHead(head: string): Generator<readonly RecordText[], Splitter> {
+  const lines = head.split("\n");
+  const start = lines.findIndex((text, i) => i === lines.length - 1 || !isBanner(text));
+  yield lines.slice(0, start).map((text, i) => ({ line: i + 1, text }));
+  const first = lines[start].trim();
+  const isOnlyLine = lines.every((text, i) => i <= start || text.trim() === "");
+  const isDocument = isOnlyLine ? /^\[\s*[{\]]/.test(first) : isTruncated(first);
+  const splitter = (isDocument ? valueSplitter : lineSplitter)(start + 1);
+  yield splitter.push(lines.slice(start).join("\n"));
+  return splitter;
+}
+
+/** Plain text. A line with a trace of JSON may be a damaged step, and must not be skipped. */
+function isBanner(text: string): boolean {
+  return !/^\s*(\{|\[\s*([{"[]|$))|"\s*:|\}\s*$/.test(text) && readJson(text.trim()) === null;
+}
+
+/** Whether the text is a proper prefix of a JSON object or array. False if the parser's message has no position. */
+function isTruncated(text: string): boolean {
+  const message = /^[{[]/.test(text) ? syntaxError(text) : "";
+  return /^Unexpected end of JSON/.test(message) || Number(/at position (\d+)/.exec(message)?.[1]) >= text.length;
+}
+
+function syntaxError(text: string): string {
   try {
-    return { json: parseJson(text, (digits) => ({ "#bigint": digits })) as Json }; // it can be nothing else
-  } catch {
-    return null;
+    JSON.parse(text);
+    return "";
+  } catch (error) {
+    return (error instanceof Error ? error.message : String(error)).replace(/ \(line \d+ column \d+\)$/, "");
   }
 }

@@ -21,6 +21,7 @@ export function diskHost(): FileHost {
     environment: new Map(readable.map(([name, value]) => [name, value ?? ""] as const)),
     shared: { texts: new Map(), disk: true },
     read: (path) => file(path).text,
+    open: async (path) => (await import("./open-stream.ts")).openStream(path),
     fullPath: (path) => resolve(path),
     why: (path) => file(path).reason,
     list: (directory) => {

@@ -10,6 +10,7 @@ export function memoryHost(files: Readonly<Record<string, string>>, others?: Fil
     ...others,
     shared: shared && { ...shared, texts: new Map([...shared.texts, ...own]) },
     read: (path) => own.get(path) ?? others?.read(path) ?? null,
+    open: async (path) => (own.has(path) ? null : (others?.open?.(path) ?? null)),
     list: (directory) => {
       const inside = [...own.keys()].filter((path) => directoryOf(path) === directory).map(fileName);
       return [...new Set([...inside, ...(others?.list?.(directory) ?? [])])].sort();

@@ -29,6 +29,8 @@ export interface FileHost {
   why?(path: string): string | null;
   /** The path from the root of the disk; absent where there is no disk. */
   fullPath?(path: string): string;
+  /** Opens a log, which may be too large for `read`. Null or absent: use `read`. */
+  open?(path: string): Promise<TextStream | null>;
   /** How another thread reads the same files; absent: only this one can. */
   readonly shared?: SharedFiles;
   /** Limits the data that expressions read; absent: no limit. */
@@ -39,6 +41,12 @@ export interface FileHost {
 export interface DataRestriction {
   file(path: string): string | null;
   readonly environment: string | null;
+}
+
+/** An open text file. Each call of `chunks` reads it from the start, and throws if that fails. */
+export interface TextStream {
+  readonly chunks: () => AsyncIterable<string>;
+  readonly close: () => Promise<void>;
 }
 
 /** Files that several threads can read. */

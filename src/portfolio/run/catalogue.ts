@@ -48,7 +48,54 @@ export const runCatalogue = {
   E716: {
     text: (p: { path: string; line: number; problem: string }) =>
       p.line === 0 ? `'${p.path}': ${p.problem}` : `line ${p.line} of '${p.path}' ${p.problem}`,
-    hint: "each line is a JSON object with an action, its arguments, the process, and values of variables; an operator FromLog(line) of the spec can make one of anything else",
+    hint: "each line is a JSON object with an action, its arguments, the process, and values of variables; --field NAME=ROLE renames or ignores a field, and an operator FromLog(line) of the spec can translate anything else",
+  },
+  E770: {
+    text: (p: { option: string; problem: string }) => `${p.option}: ${p.problem}`,
+    hint: "--field names a field of the log, after FromLog; --actor names an action and one of its parameters",
+  },
+  E771: {
+    text: (p: { path: string; line: number; clock: string; problem: string }) =>
+      `the clock ${p.clock} on line ${p.line} of '${p.path}' cannot be ordered: ${p.problem}`,
+    hint: "all logs need clocks of one format that never decrease within a log; --field NAME=ignore leaves a field out",
+  },
+  W770: {
+    severity: "warning",
+    text: (p: { path: string; what: string }) => `skipped ${p.what} of '${p.path}'`,
+  },
+  W771: {
+    severity: "warning",
+    text: (p: { field: string; role: string; outcome: string }) =>
+      `'${p.field}' is both a variable of the spec and a reserved field of logs. ${p.outcome}. Choose with --field ${p.field}=variable or --field ${p.field}=${p.role}`,
+  },
+  W772: {
+    severity: "warning",
+    text: (p: { action: string; parameters: readonly string[] }) =>
+      `the process of ${p.action} may be its argument ${p.parameters.join(" or ")}; any is accepted if it is the same on every line`,
+    hint: "--actor ACTION=ARG says which argument acts",
+  },
+  W773: {
+    severity: "warning",
+    text: (p: { action: string }) =>
+      `no argument of ${p.action} is the line's process, so any process may take this step`,
+    hint: "--actor ACTION=ARG names the argument or its field, such as m.dest; --actor ACTION=none confirms this",
+  },
+  W774: {
+    severity: "warning",
+    text: (p: { path: string; line: number }) =>
+      `the clock runs backwards on line ${p.line} of '${p.path}'; the lines were checked in the order of the file`,
+    hint: "to order them by their clocks, sort the file or give each process its own",
+  },
+  W775: {
+    severity: "warning",
+    text: (p: { field: string }) =>
+      `the logs were merged by their field '${p.field}', which assumes synchronized clocks`,
+    hint: "--field NAME=clock confirms this; --field NAME=ignore allows any interleaving",
+  },
+  W776: {
+    severity: "warning",
+    text: (p: { field: string }) => `FromLog computes with '${p.field}', so its fraction was cut off`,
+    hint: "TLA+ has only integers: log the value in a smaller unit",
   },
   E718: {
     text: (p: { path: string }) => `there is no PlusCal algorithm in '${p.path}'`,

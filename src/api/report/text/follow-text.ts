@@ -7,7 +7,27 @@ import { disabledLines, layoutOf } from "./explain-text.ts";
 import type { Style } from "./style.ts";
 
 /** Whether the spec allows a log; for the first line that it does not allow why, and the lines that matter for it. */
-export function followText({ model, lines, result, trace }: Followed, style: Style): readonly string[] {
+export function followText(answer: Followed, style: Style): readonly string[] {
+  const { result, summary } = answer;
+  const verdict = verdictLines(answer, style);
+  if (result.kind === "accepted") return [...verdict, ...summaryLines(answer)];
+  return summary.skipped + summary.ignored.length === 0 ? verdict : [...verdict, "", ...summaryLines(answer)];
+}
+
+function summaryLines({ lines, result, summary }: Followed): readonly string[] {
+  const { skipped, unordered, compared, ignored, invariants, uncheckedProperties } = summary;
+  const list = (names: readonly string[]): string => names.join(", ") || "none";
+  const checked = lines + (result.kind === "refused" ? 1 : 0);
+  const free = unordered === 0 ? "" : `; ${unordered} without a clock, which may interleave in any order`;
+  return [
+    `  Lines: ${checked} checked, ${skipped} skipped${free}.`,
+    `  Fields compared: ${list(compared)}. Ignored: ${list(ignored)}.`,
+    ...(invariants.length === 0 ? [] : [`  Invariants checked: ${list(invariants)}.`]),
+    ...(uncheckedProperties.length === 0 ? [] : [`  Properties not checked: ${list(uncheckedProperties)}.`]),
+  ];
+}
+
+function verdictLines({ model, lines, result, trace }: Followed, style: Style): readonly string[] {
   const paint = paintFor(style.color);
   const count = `${lines} ${lines === 1 ? "line" : "lines"}`;
   switch (result.kind) {
@@ -21,9 +41,12 @@ export function followText({ model, lines, result, trace }: Followed, style: Sty
     case "refused": {
       const { refusal } = result;
       const { file, line } = refusal.line;
+      const isViolation = refusal.reason.kind === "invariant";
+      const state = isViolation ? (trace.states.at(-1)?.values ?? []) : [];
       return [
-        paint.error(`Line ${line} cannot happen: ${refusalSentence(refusal)}.`),
+        paint.error(`Line ${line}${isViolation ? "" : " cannot happen"}: ${refusalSentence(refusal)}.`),
         paint.faint(`  ${file}:${line}`),
+        ...state.map((value, v) => `  ${trace.variables[v]} = ${shorten(value, Math.max(20, style.width - 20))}`),
         ...reasonLines(refusal, style, model.sources),
       ];
     }

@@ -1,0 +1,103 @@
+import type { Problem } from "../../core/ir/ir.ts";
+import { type Json, keyText, textOf } from "../../core/log/index.ts";
+import type { ActionLabel } from "../../core/trace/index.ts";
+import { domainList, isFunction, type Value, valueAt } from "../../core/value/index.ts";
+import { isNamed, isProcess } from "./fits.ts";
+import { type ProcessSets, processSets } from "./process-sets.ts";
+
+/** For each action, the parameters that have been the `process` on all its lines so far. `key` identifies the map. */
+export interface ActorChoice {
+  readonly parameters: ReadonlyMap<string, readonly string[]>;
+  readonly key: string;
+}
+
+export const noChoice: ActorChoice = { parameters: new Map(), key: "" };
+
+/** By action, the parameters (`n`) or their fields (`m.dest`) of which one is the process; none: any process may log it. */
+export type StatedActors = Readonly<Record<string, readonly string[]>>;
+
+/** Ties the `process` of a line to an argument of its step, the actor. Unless the user states it, the actor of an action
+ *  may be any parameter that ranges over processes, but is the same one throughout a behaviour. */
+export class Actors {
+  /** The actions of matched lines that have no possible actor or several, with those parameters. */
+  readonly unclear = new Map<string, readonly string[]>();
+  readonly #problem: Problem;
+  readonly #stated: readonly (readonly [string, readonly string[]])[];
+  #sets: ProcessSets | undefined;
+
+  constructor(problem: Problem, stated: StatedActors) {
+    this.#problem = problem;
+    this.#stated = Object.entries(stated);
+  }
+
+  /** Returns the choice after `process` takes the step to `state`; null if the step is another process's. */
+  choose(choice: ActorChoice, process: Json, action: ActionLabel, state: readonly Value[]): ActorChoice | null {
+    if (process === null) return choice;
+    const acts = (path: string): boolean => isProcess(argumentAt(action, path), process);
+    const stated = this.#statedFor(action);
+    if (stated !== undefined) return stated.length === 0 || stated.some(acts) ? choice : null;
+    const possible = this.#possible(process, action, state);
+    if (possible.length === 0) return choice;
+    const names = action.arguments.map(({ name }) => name);
+    const signature = `${action.name}(${names})`;
+    const before = choice.parameters.get(signature) ?? names;
+    const after = before.filter((name) => possible.includes(name) && acts(name));
+    if (after.length === 0) return null;
+    if (after.length === before.length) return choice;
+    const parameters = new Map(choice.parameters).set(signature, after);
+    return { parameters, key: [...parameters].map(String).sort().join(" ") };
+  }
+
+  /** Records a step that matches a line. */
+  record(process: Json, action: ActionLabel, state: readonly Value[]): void {
+    if (process === null || this.unclear.has(action.name) || this.#statedFor(action) !== undefined) return;
+    const possible = this.#possible(process, action, state);
+    if (possible.length !== 1) this.unclear.set(action.name, possible);
+  }
+
+  /** Whether the step needs a process, and the spec does not mention this one. */
+  isUnknown(process: Json, action: ActionLabel, state: readonly Value[]): boolean {
+    return (
+      this.#statedFor(action) === undefined &&
+      this.#setsWith(process, state).length === 0 &&
+      this.choose(noChoice, process, action, state) === null
+    );
+  }
+
+  #statedFor(action: ActionLabel): readonly string[] | undefined {
+    return this.#stated.find(([name]) => isNamed({ action: name }, action))?.[1];
+  }
+
+  /** The parameters whose values are processes of the same kind. In PlusCal that is `self`. */
+  #possible(process: Json, { arguments: given }: ActionLabel, state: readonly Value[]): readonly string[] {
+    const sets = this.#setsWith(process, state);
+    const isPeer = (value: Value): boolean =>
+      sets.length === 0 ? hasSameType(value, process) : sets.some((set) => set.has(keyText(value)));
+    const names = given.filter(({ value }) => isProcess(value, process) || isPeer(value)).map(({ name }) => name);
+    return names.includes("self") ? ["self"] : names;
+  }
+
+  #setsWith(process: Json, state: readonly Value[]): readonly ReadonlySet<string>[] {
+    this.#sets ??= processSets(this.#problem);
+    const name = textOf(process);
+    const domains = this.#sets.domains.filter((set) => set.has(name));
+    const constant = this.#sets.all.filter((set) => set.has(name));
+    // a small number also lies in ranges of data, and in the domain of every sequence
+    if (/^-?\d+$/.test(name) && constant.length > 0) return domains.length > 0 ? domains : constant;
+    const current = state
+      .map((value) => (typeof value === "object" && isFunction(value) ? domainList(value) : []))
+      .filter((keys) => keys.some((key) => isProcess(key, process)));
+    return [...constant, ...current.map((keys) => new Set(keys.map(keyText)))];
+  }
+}
+
+function argumentAt(action: ActionLabel, path: string): Value | undefined {
+  const [parameter, ...fields] = path.split(".");
+  const argument = action.arguments.find(({ name }) => name === parameter);
+  return argument && valueAt(argument.value, fields);
+}
+
+function hasSameType(value: Value, process: Json): boolean {
+  if (typeof value === "number") return /^-?\d+$/.test(textOf(process));
+  return (typeof value === "object" && value.kind === "model" ? "string" : typeof value) === typeof process;
+}

@@ -1,0 +1,26 @@
+import type { Diagnostic } from "../../core/diagnostic/index.ts";
+import type { LogLine } from "../../core/log/index.ts";
+import type { ActionLabel } from "../../core/trace/index.ts";
+import type { Value } from "../../core/value/index.ts";
+import type { StateMap } from "../../core/value/state-map.ts";
+import type { ActorChoice } from "./actors.ts";
+
+/** A state that the spec may be in, with the path to it. */
+export interface Candidate {
+  readonly values: readonly Value[];
+  readonly action: ActionLabel | null;
+  /** The line that its step fits; null for a step that is not logged. */
+  readonly line: LogLine | null;
+  /** Null for an initial state, and where it is too long ago. */
+  before: Candidate | null;
+  readonly actors: ActorChoice;
+  /** The first invariant on the path that is false, or fails to evaluate with `error`. */
+  readonly violation: { readonly name: string; readonly error: Diagnostic | null } | null;
+}
+
+/** Adds a candidate to `seen`. False if an equivalent one, which allows the same continuations, is there already. */
+export function addNew(seen: StateMap<true>, { values, actors, violation }: Candidate): boolean {
+  const { size } = seen;
+  seen.set([...values, actors.key, violation === null], true);
+  return seen.size > size;
+}

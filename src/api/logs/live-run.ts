@@ -1,0 +1,86 @@
+import { Follower, type FollowOptions, type Refusal } from "../../analysis/trace-validation/index.ts";
+import { exitCodeOfErrors, exitCodeOfVerdict } from "../../answer/exit-code.ts";
+import { headline } from "../../answer/index.ts";
+import { noSpan } from "../../base/span.ts";
+import type { Problem } from "../../core/ir/ir.ts";
+import type { LogLine } from "../../core/log/index.ts";
+import { checkAssumptions } from "../../eval/verdict/check-assumptions.ts";
+import { type Model, pose } from "../../frontend/model/index.ts";
+import { runDiagnostic } from "../../portfolio/run/catalogue.ts";
+import { refusalSentence } from "../report/index.ts";
+import { unknownProcess } from "../unknown-process.ts";
+import { checkLogOptions, type LogOptions } from "./log-options.ts";
+import { StepReader } from "./step-reader.ts";
+
+/** Whether the spec allows a step after those before it. `reason`: a sentence; `refusal`: the same as values. Each warning
+ *  comes once, with the first step that causes it. */
+export type Accepted =
+  | { readonly accepted: true; readonly warnings?: readonly string[] }
+  | {
+      readonly accepted: false;
+      readonly reason: string;
+      readonly refusal: Refusal | null;
+      readonly warnings?: readonly string[];
+    };
+
+export type LiveOptions = FollowOptions & LogOptions;
+
+export const rejected = (reason: string): Accepted => ({ accepted: false, reason, refusal: null });
+
+/** Starts a run, or says why the model allows none. */
+export function startLiveRun(
+  model: Model,
+  options: LiveOptions,
+): LiveRun | { readonly error: string; readonly exitCode: number } {
+  const { problem, diagnostics } = pose(model);
+  const errors =
+    problem === null
+      ? diagnostics.filter((d) => d.severity === "error")
+      : [...checkLogOptions(problem.program, options)];
+  if (problem?.init == null || problem.next === null) errors.push(runDiagnostic("E706", {}, noSpan));
+  if (problem === null || errors.length > 0) return { error: errors[0].message, exitCode: exitCodeOfErrors(errors) };
+  const verdict = checkAssumptions(problem);
+  if (verdict !== null) return { error: headline(verdict), exitCode: exitCodeOfVerdict(verdict) };
+  return new LiveRun(model, problem, options);
+}
+
+/** Validates steps one at a time, as a running implementation reports them. */
+export class LiveRun {
+  readonly reader: StepReader;
+  readonly follower: Follower;
+  readonly #warned = new Set<string>();
+
+  constructor(model: Model, problem: Problem, options: LiveOptions) {
+    this.reader = new StepReader(model, problem.program, options);
+    this.follower = new Follower(problem, { sources: model.sources, ...options });
+  }
+
+  /** Takes the line, if the spec allows it. Null is a skipped line. */
+  accepts(line: LogLine | null): Accepted {
+    const answer: Accepted = line === null ? { accepted: true } : this.#take(line);
+    const clashes = [...this.reader.fields.clashes].map(([field, role]) =>
+      runDiagnostic("W771", { field, role, outcome: "It is not compared with the variable" }, noSpan),
+    );
+    const warnings = [...clashes, ...this.reader.warnings(this.follower)]
+      .map(({ code, message }) => `${code}: ${message}`)
+      .filter((text) => !this.#warned.has(text));
+    for (const text of warnings) this.#warned.add(text);
+    return warnings.length === 0 ? answer : { ...answer, warnings };
+  }
+
+  #take(line: LogLine): Accepted {
+    const found = this.follower.accepts(line);
+    switch (found.kind) {
+      case "accepted":
+        return { accepted: true };
+      case "refused":
+        return { accepted: false, reason: refusalSentence(found.refusal), refusal: found.refusal };
+      case "too many":
+        return rejected(`more than ${found.states} states fit the steps so far`);
+      case "unknown process":
+        return rejected(unknownProcess(found.name));
+      case "error":
+        return rejected(`${found.subject} cannot be evaluated: ${found.diagnostic.message}`);
+    }
+  }
+}

@@ -1,0 +1,42 @@
+import { isNamed, type StatedActors } from "../../analysis/trace-validation/index.ts";
+import { noSpan } from "../../base/span.ts";
+import type { Diagnostic } from "../../core/diagnostic/index.ts";
+import type { Definition, Program } from "../../core/ir/ir.ts";
+import { reachable } from "../../core/ir/reachable.ts";
+import type { FieldRole } from "../../core/log/index.ts";
+import { runDiagnostic } from "../../portfolio/run/catalogue.ts";
+
+/** How the lines of a log relate to the spec. */
+export interface LogOptions {
+  /** Steps that the log may leave out before each line. Default 0. */
+  readonly unlogged?: number;
+  /** The roles of fields: `{ msg: "action", time: "clock", clock: "variable" }`. */
+  readonly fields?: Readonly<Record<string, FieldRole>>;
+  /** The argument of an action that `process` names: `{ Send: ["from"], Receive: ["m.dest"], Tick: [] }`. */
+  readonly actors?: StatedActors;
+}
+
+/** E770 for each name in the options that the spec lacks. */
+export function checkLogOptions(program: Program, { fields = {}, actors = {} }: LogOptions): readonly Diagnostic[] {
+  const ofFields = Object.entries(fields)
+    .filter(([field, role]) => role === "variable" && !program.variables.some(({ name }) => name === field))
+    .map(([field]) => ({ option: "--field", problem: `the spec has no variable '${field}'` }));
+  const ofActors = Object.entries(actors).flatMap(([action, paths]) => {
+    const definitions = program.definitions.filter((definition) => isNamed({ action }, definition));
+    if (definitions.length === 0) return [`the spec has no action '${action}'`];
+    const names = definitions.flatMap(argumentNames);
+    return paths
+      .filter((path) => !names.includes(path.split(".")[0]))
+      .map((path) => `${action} has no parameter '${path}'`);
+  });
+  const problems = [...ofFields, ...ofActors.map((problem) => ({ option: "--actor", problem }))];
+  return problems.map((problem) => runDiagnostic("E770", problem, noSpan));
+}
+
+/** The steps of an action without parameters are labelled with its bound variables. */
+function argumentNames({ parameters, body }: Definition): readonly string[] {
+  if (parameters.length > 0) return parameters.map(({ name }) => name);
+  return [...reachable(body)].flatMap((e) =>
+    e.kind === "exists" ? e.bindings.map(({ variable }) => variable.name) : [],
+  );
+}

@@ -1,0 +1,66 @@
+import type { Follower } from "../../analysis/trace-validation/index.ts";
+import { noSpan } from "../../base/span.ts";
+import type { Diagnostic } from "../../core/diagnostic/index.ts";
+import type { Program } from "../../core/ir/ir.ts";
+import { isList, isObject, type Json, LineReader } from "../../core/log/index.ts";
+import type { Model } from "../../frontend/model/index.ts";
+import { runDiagnostic } from "../../portfolio/run/catalogue.ts";
+import { FromLog } from "./from-log.ts";
+import type { LogOptions } from "./log-options.ts";
+
+/** Turns the records of a logger into lines: applies the spec's `FromLog`, if any, then the roles of the fields. */
+export class StepReader {
+  readonly fields: LineReader;
+  readonly #fromLog: FromLog | null;
+  readonly #required: readonly string[];
+
+  constructor(model: Model, program: Program, { fields = {} }: LogOptions, needsClock = false) {
+    this.fields = new LineReader(
+      program.variables.map(({ name }) => name),
+      fields,
+      needsClock,
+    );
+    this.#required = Object.keys(fields).filter((field) => fields[field] !== "ignore" && fields[field] !== "variable");
+    const operator = model.lowered?.find("FromLog") ?? null;
+    const clocks = Object.entries({ clock: "clock", ...fields }).flatMap(([field, role]) =>
+      role === "clock" ? [field] : [],
+    );
+    this.#fromLog = operator?.parameters.length === 1 ? new FromLog(program, operator, needsClock ? clocks : []) : null;
+  }
+
+  /** See `LineReader.read`. */
+  read(record: Json, file: string, line: number, isState = false): ReturnType<LineReader["read"]> {
+    const json = this.#fromLog === null ? record : this.#fromLog.apply(record);
+    if (json instanceof Error) return { problem: json.message };
+    const logged = isObject(record) ? Object.keys(record) : [];
+    for (const field of logged) if (this.#fromLog?.mentioned.has(field) === false) this.fields.ignore(field);
+    if (isList(json) && json.length === 0) return null;
+    const mayIgnore = (field: string): boolean => logged.includes(field);
+    return this.fields.read(json, { file, line, mayIgnore, isState: isState && this.#fromLog === null });
+  }
+
+  /** E770 if no line has had a field that the options name: a misspelling there would turn its check off. */
+  missingField(): Diagnostic | null {
+    const field = this.#required.find((name) => !this.fields.compared.has(name));
+    if (field === undefined) return null;
+    return runDiagnostic("E770", { option: "--field", problem: `no checked line has the field '${field}'` }, noSpan);
+  }
+
+  /** The fields that no line has used so far, sorted. */
+  ignored(): readonly string[] {
+    return [...this.fields.ignored].filter((field) => !this.fields.compared.has(field)).sort();
+  }
+
+  /** The assumptions that reading the lines and matching them by `follower` has made, apart from name clashes. */
+  warnings({ unclearActors }: Follower): readonly Diagnostic[] {
+    return [
+      ...[...unclearActors].map(([action, parameters]) =>
+        parameters.length === 0
+          ? runDiagnostic("W773", { action }, noSpan)
+          : runDiagnostic("W772", { action, parameters }, noSpan),
+      ),
+      ...[...this.fields.inferredClocks].map((field) => runDiagnostic("W775", { field }, noSpan)),
+      ...[...(this.#fromLog?.truncated ?? [])].map((field) => runDiagnostic("W776", { field }, noSpan)),
+    ];
+  }
+}

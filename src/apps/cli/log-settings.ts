@@ -1,0 +1,47 @@
+import type { LogOptions } from "../../api/logs/log-options.ts";
+import { type FieldRole, fieldRoles } from "../../core/log/log-line.ts";
+import { count } from "./option-values.ts";
+import { options } from "./options.ts";
+import type { Settings } from "./settings.ts";
+import { UsageError } from "./usage-error.ts";
+
+/** Reads the options that relate a log to the spec. `text` and `list` return the values of an option. */
+export function readLogSettings(
+  text: (name: "unlogged") => string | null,
+  list: (name: "field" | "actor") => readonly string[] | null,
+): Pick<Settings, "unlogged" | "fields" | "actors"> {
+  return {
+    unlogged: count("unlogged", text("unlogged") ?? options.unlogged.default, 0),
+    fields: readFields(list("field") ?? []),
+    actors: readActors(list("actor") ?? []),
+  };
+}
+
+/** Parses the values of `--field NAME=ROLE`. */
+function readFields(words: readonly string[]): LogOptions["fields"] {
+  const fields = new Map<string, FieldRole>();
+  for (const word of words) {
+    const [, name, text] = /^(.+)=(\w+)$/.exec(word) ?? [];
+    const role = fieldRoles.find((one) => one === text);
+    if (role === undefined)
+      throw new UsageError(`--field needs NAME=ROLE, not '${word}'`, `the roles are ${fieldRoles.join(", ")}`);
+    if (fields.has(name)) throw new UsageError(`--field names '${name}' twice`);
+    fields.set(name, role);
+  }
+  return Object.fromEntries(fields);
+}
+
+/** Parses the values of `--actor ACTION=PARAMETER`. */
+function readActors(words: readonly string[]): LogOptions["actors"] {
+  const actors = new Map<string, readonly string[]>();
+  for (const word of words) {
+    const [, action, path] = /^([\w!]+)=([\w.]+)$/.exec(word) ?? [];
+    if (action === undefined)
+      throw new UsageError(
+        `--actor needs ACTION=PARAMETER, not '${word}'`,
+        "--actor Send=from,Receive=m.dest,Tick=none",
+      );
+    actors.set(action, [...(actors.get(action) ?? []), ...(path === "none" ? [] : [path])]);
+  }
+  return Object.fromEntries(actors);
+}

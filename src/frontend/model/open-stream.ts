@@ -1,0 +1,66 @@
+import { createReadStream, createWriteStream } from "node:fs";
+import { type FileHandle, mkdtemp, open, rm, stat } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { pipeline as connect } from "node:stream";
+import { pipeline } from "node:stream/promises";
+import { createGunzip } from "node:zlib";
+import { noteLeftover } from "../../base/leftover.ts";
+import type { TextStream } from "../module/loaded.ts";
+import { encodingOf } from "./read-text.ts";
+
+/** Opens a text of any size, which may be compressed with gzip; "-" is standard input. Null for anything but a readable
+ *  regular file: `readText` gives the reason. */
+export async function openStream(path: string): Promise<TextStream | null> {
+  if (path === "-") return openInput();
+  const status = await stat(path).catch(() => null);
+  const file = status?.isFile() ? await open(path).catch(() => null) : null;
+  // every pass reads the same bytes, even if the file grows or is rotated
+  return status && file && { chunks: () => decode(file, status.size), close: () => file.close() };
+}
+
+/** Copies standard input to a temporary file, because a pipe can be read only once. */
+async function openInput(): Promise<TextStream> {
+  const leftover = { kind: "directory", path: await mkdtemp(join(tmpdir(), "talus-log-")) } as const;
+  noteLeftover(leftover, true);
+  const remove = async (): Promise<void> => {
+    await rm(leftover.path, { recursive: true, force: true });
+    noteLeftover(leftover, false);
+  };
+  try {
+    const path = join(leftover.path, "input");
+    const copy = createWriteStream(path);
+    await pipeline(createReadStream("", { fd: 0, autoClose: false }), copy);
+    const file = await open(path);
+    return { chunks: () => decode(file, copy.bytesWritten), close: () => file.close().finally(remove) };
+  } catch (error) {
+    await remove();
+    throw error;
+  }
+}
+
+async function* decode(file: FileHandle, size: number): AsyncGenerator<string, void> {
+  const { buffer: magic } = await file.read(Buffer.alloc(2), 0, 2, 0);
+  const isGzip = magic[0] === 0x1f && magic[1] === 0x8b;
+  // an error of the pipeline also destroys its last stream, which throws it below
+  const source: AsyncIterable<Uint8Array> = isGzip
+    ? connect(bytesOf(file, size), createGunzip(), () => {})
+    : bytesOf(file, size);
+  let decoder: InstanceType<typeof TextDecoder> | undefined;
+  for await (const bytes of source) {
+    decoder ??= new TextDecoder(encodingOf(bytes));
+    const text = decoder.decode(bytes, { stream: true });
+    if (text.includes("\0")) throw new Error("it is not a text in UTF-8");
+    yield text;
+  }
+  yield decoder?.decode() ?? "";
+}
+
+async function* bytesOf(file: FileHandle, size: number): AsyncGenerator<Uint8Array, void> {
+  for (let position = 0; position < size; ) {
+    const { buffer, bytesRead } = await file.read({ position });
+    if (bytesRead === 0) throw new Error("it was truncated while being read");
+    yield buffer.subarray(0, Math.min(bytesRead, size - position));
+    position += bytesRead;
+  }
+}
