@@ -13,9 +13,11 @@ export interface Entry {
   readonly path: Path;
   readonly depth: number;
   readonly weights: Uint16Array;
+  /** For each property, the number of its latest signature. */
+  readonly contexts: readonly (number | undefined)[];
 }
 
-const families = { component: 0, pair: 1, leaf: 2, signature: 3 } as const;
+const families = { component: 0, pair: 1, leaf: 2, signature: 3, context: 4 } as const;
 
 /** A variable, or one field of the records in it. */
 interface Component {
@@ -31,13 +33,15 @@ interface Position {
 }
 
 /** Maps each step to cells of the archive: the abstract value of each changed component, alone and paired with every
- *  other one; each new scalar and size by its position; and the signature of each property. */
+ *  other one; each new scalar and size by its position; the signature of each property; and each changed component
+ *  within each signature, so that progress after a rare one is novel again (as in best-first width search). */
 export class Features {
   readonly #archive: Archive<Entry>;
   readonly #abstraction: Abstraction;
   readonly #components: readonly Component[];
   readonly #root: Position = { id: 0, children: new Map() };
   #positions = 1;
+  readonly #contexts = new Map<number, number>();
   /** The hash of each component in `#state`. */
   readonly #hashes: number[] = [];
   #state: State = [];
@@ -48,16 +52,19 @@ export class Features {
     this.#components = componentsOf(initial, this.#abstraction);
   }
 
-  /** Visits the cells of the entry's last step. */
-  record(entry: Entry, signatures: StepChecker["signatures"]): void {
+  /** Visits the cells of the path's last step. `before`: the entry of its prefix. */
+  record(path: Path, weights: Uint16Array, before: Entry | null, signatures: StepChecker["signatures"]): Entry {
+    const entry: Entry = { path, depth: path.depth, weights, contexts: this.#contextsAfter(before, signatures) };
     const [archive, hashes] = [this.#archive, this.#hashes];
-    const { state, prefix } = entry.path;
+    const { state, prefix } = path;
     if (prefix !== null && prefix.state !== this.#state) this.#moveTo(prefix.state);
     const changed = this.#moveTo(state);
     for (const [property, hash] of signatures) archive.visit(families.signature, property, hash, entry);
     for (const a of changed) {
       archive.visit(families.component, a, hashes[a], entry);
       if (!archive.isInformative(families.component, a)) continue;
+      for (const context of entry.contexts)
+        if (context !== undefined) archive.visit(families.context, context, mix(a, hashes[a]), entry);
       for (let b = 0; b < hashes.length; b++) {
         if (b === a || !archive.isInformative(families.component, b)) continue;
         const [low, high] = [Math.min(a, b), Math.max(a, b)];
@@ -66,6 +73,17 @@ export class Features {
     }
     for (let v = 0; prefix !== null && v < state.length; v++)
       if (state[v] !== prefix.state[v]) this.#leaves(this.#child(this.#root, v), state[v], prefix.state[v], entry, 0);
+    return entry;
+  }
+
+  #contextsAfter(before: Entry | null, signatures: StepChecker["signatures"]): Entry["contexts"] {
+    const [contexts, known] = [before?.contexts.slice() ?? [], this.#contexts];
+    for (const [property, hash] of signatures) {
+      const key = mix(property, hash);
+      if (!known.has(key) && known.size < tuning.guided.maxGroup) known.set(key, known.size);
+      contexts[property] = known.get(key);
+    }
+    return contexts;
   }
 
   /** Returns the components whose hash has changed. */

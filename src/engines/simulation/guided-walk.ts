@@ -42,19 +42,18 @@ export class GuidedWalker {
     const isFresh = ++this.#walks <= firstFresh || this.#walks % freshEvery === 0;
     const origin = isFresh ? null : this.archive.draw(this.#below, length);
     const weights = this.#weights(origin);
-    let path = origin?.path ?? this.#initial(weights);
-    for (let left = origin === null ? length : span; path.kind === "path"; left--) {
-      if (left <= 0 || path.depth >= length) return null;
+    let at = origin ?? this.#initial(weights);
+    for (let left = origin === null ? length : span; !("claim" in at); left--) {
+      if (left <= 0 || at.depth >= length) return null;
       this.#look();
-      const stepped = this.#step(path, weights);
+      const stepped = this.#step(at.path, weights);
       if (stepped === null) return null;
       const { breakthroughs } = this.archive;
-      if (stepped.kind === "path") this.#record(stepped, weights);
+      at = stepped.kind === "path" ? this.#record(stepped, weights, at) : stepped;
       if (this.archive.breakthroughs > breakthroughs) left = Math.max(left, span);
-      path = stepped;
     }
-    this.longest = Math.max(this.longest, path.path?.depth ?? 0);
-    return path;
+    this.longest = Math.max(this.longest, at.path?.depth ?? 0);
+    return at;
   }
 
   readonly #below = (limit: number): number => this.#stepper.sampler.below(limit);
@@ -67,17 +66,17 @@ export class GuidedWalker {
     );
   }
 
-  #initial(weights: Uint16Array): Path | Violation {
+  #initial(weights: Uint16Array): Entry | Violation {
     const start = this.#stepper.random(null, 0);
-    if (start?.kind !== "path") return start ?? this.#start;
-    this.#record(start, weights);
+    if (start === null) return { path: this.#start, depth: 0, weights, contexts: [] };
+    if (start.kind === "violation") return start;
     this.#start = start;
-    return start;
+    return this.#record(start, weights, null);
   }
 
-  #record(path: Path, weights: Uint16Array): void {
+  #record(path: Path, weights: Uint16Array, before: Entry | null): Entry {
     this.longest = Math.max(this.longest, path.depth);
-    this.#features.record({ path, depth: path.depth, weights }, this.#stepper.checker.signatures);
+    return this.#features.record(path, weights, before, this.#stepper.checker.signatures);
   }
 
   /** Tries the actions in weighted random order until one has a successor. */
