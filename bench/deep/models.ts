@@ -1,7 +1,7 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 
-/** A row of `models.tsv`, in which "-" stands for none. */
+/** A row of `models.tsv`, in which "-" stands for none and ";" separates items. */
 export interface DeepModel {
   readonly name: string;
   /** "development", or "held-out": chosen after the parameters of the search were fixed. */
@@ -20,7 +20,7 @@ export interface DeepModel {
 }
 
 export function readModels(file: string): readonly DeepModel[] {
-  const list = (cell: string): readonly string[] => (cell === "-" ? [] : cell.split(","));
+  const list = (cell: string): readonly string[] => (cell === "-" ? [] : cell.split(";"));
   const [, ...rows] = readFileSync(file, "utf8").trim().split("\n");
   return rows.map((row) => {
     const [name, set, repository, revision, folder, module, config, constants, property, depth, guard] =
@@ -55,7 +55,7 @@ export function prepareModel(model: DeepModel, checkouts: string, directory: str
   }
   const config = model.constants.reduce(
     (text, constant) => {
-      const old = new RegExp(`^\\s*${constant.split("=")[0]}\\s*=\\s*\\w+`, "m");
+      const old = new RegExp(`^\\s*${constant.split("=")[0]}\\s*=.*`, "m");
       return old.test(text) ? text.replace(old, constant) : `${text}\nCONSTANT ${constant}\n`;
     },
     readFileSync(join(source, model.config), "utf8"),
