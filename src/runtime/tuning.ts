@@ -148,6 +148,8 @@ export const tuning = {
   },
 
   simulate: {
+    /** The default depth, as in TLC. */
+    length: 100,
     /** Uniform walks measure no coverage, so their default budget is fixed. */
     uniformWalks: 1000,
     /** Guided search takes about as many steps as those, and then goes on while coverage grows, for about a minute. */
@@ -189,13 +191,15 @@ export const tuning = {
     /** Ticks to evaluate a domain in Init: a set of nodes is small. */
     domainTicks: 100_000,
     /** Coverage grows if doubling the walks has multiplied the cells by `factor`. They are counted every 5 % of the walks. */
-    growth: { factor: 1.02, resolution: 1.05 },
+    growth: { factor: 1.005, resolution: 1.05 },
   },
 
   minimize: {
     /** For dropping steps, and for the search below the trace's length. The error is known, so the wait must be short. */
     reduce: 2,
     search: 5,
+    /** Each ends sooner after this long without a shorter trace. */
+    withoutGain: 1,
     /** That search ends after so many failures in a row for each step: a short trace has little to gain. */
     attemptsPerStep: 30,
   },

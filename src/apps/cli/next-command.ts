@@ -4,6 +4,7 @@ import { inDirectory } from "../../base/path.ts";
 import { isCounterexample } from "../../eval/verdict/verdict.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 import { refusalsOf } from "../../portfolio/run/judge.ts";
+import { tuning } from "../../runtime/index.ts";
 import { codeExamples } from "./codes/code-examples.ts";
 import { optionsOf } from "./options.ts";
 
@@ -60,8 +61,12 @@ function followUp(answer: Answer, directory: string | null): string {
   if (isCounterexample(answer.verdict)) return afterTrace(answer, given, directory);
   if (isWorthMoreTime(answer)) {
     const command = answer.command === "simulate" ? "simulate" : "check";
+    // at least four times as long, in multiples of ten minutes
     const timeout = String(600 * Math.ceil(Math.max(1, answer.stats["wallSeconds"] ?? 0) / 150));
-    return `Coverage was still growing. To run longer: ${commandLine(command, [request.spec], [...given, ["timeout", timeout]])}`;
+    const longest = answer.details.coverage?.longest ?? 0;
+    const length: GivenOption[] = longest > tuning.simulate.length ? [["length", String(longest)]] : [];
+    const line = commandLine(command, [request.spec], [...given, ...length, ["timeout", timeout]]);
+    return `Coverage was still growing. To run longer: ${line}`;
   }
   const next = candidates(answer).find((command) => takesAll(command, given));
   if (next === undefined) return "";

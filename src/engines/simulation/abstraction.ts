@@ -7,8 +7,8 @@ import type { State } from "../../search/expander.ts";
 import { mix } from "./mix.ts";
 
 /** Hashes values without the names of nodes, so that symmetric states are not novel. Nodes are the model values and
- *  strings that index the functions of the initial state; without any, the most common domain of numbers. This is a
- *  heuristic: a wrong guess changes which states are preferred, and no verdict. */
+ *  strings that index the functions of the initial state; without any, the most common domain of numbers; without
+ *  that, the constant sets of model values. This is a heuristic: a wrong guess changes only which states are preferred. */
 export class Abstraction {
   readonly #names: ReadonlySet<Value>;
   readonly #numbers: readonly Value[];
@@ -17,12 +17,16 @@ export class Abstraction {
 
   constructor(problem: Problem, initial: State) {
     const domains = initial.map(keysOf).filter((keys) => keys.length > 1);
-    const models = domains.flat().filter((key) => typeof key === "object" && key.kind === "model");
+    const models = domains.flat().filter(isModelValue);
     const strings = stringDomains(problem);
     this.#names = new Set([...models, ...domains.flat().filter((key) => strings.has(key))]);
     const numeric = this.#names.size > 0 ? [] : domains.filter((keys) => typeof keys[0] === "number");
     const uses = (keys: readonly Value[]): number => numeric.filter((other) => sameKeys(keys, other)).length;
     this.#numbers = numeric.toSorted((a, b) => uses(b) - uses(a)).at(0) ?? [];
+    if (this.#names.size > 0 || this.#numbers.length > 0) return;
+    for (const { id, body } of problem.program.definitions)
+      for (const element of body.kind === "literal" ? partsOf(body.value) : none)
+        if (isModelValue(element)) this.#hashes.set(element, mix(id, this.#hashes.get(element) ?? 0));
   }
 
   /** Whether the value is a record with fields, as opposed to a function on nodes that are strings. */
@@ -73,6 +77,8 @@ export function partsOf(value: Value): readonly Value[] {
   if (typeof value !== "object" || value.kind === "model") return none;
   return value.kind === "set" ? value.elements : rangeList(value);
 }
+
+const isModelValue = (value: Value): boolean => typeof value === "object" && value.kind === "model";
 
 const keysOf = (value: Value): readonly Value[] =>
   typeof value === "object" && isFunction(value) ? domainList(value) : none;

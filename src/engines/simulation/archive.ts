@@ -31,6 +31,11 @@ export class Archive<Entry extends { readonly depth: number }> {
     this.#maxCells = maxCells;
   }
 
+  /** Whether cells were dropped for lack of room, so that `discovered` no longer measures growth. */
+  get hasOverflowed(): boolean {
+    return this.#maxGroup < tuning.guided.maxGroup;
+  }
+
   /** Whether the feature has been visited, and has few enough values to tell rare states from common ones. */
   isInformative(family: number, feature: number): boolean {
     const group = this.#byFeature[family]?.[feature];

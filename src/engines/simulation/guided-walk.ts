@@ -28,10 +28,10 @@ export class GuidedWalker {
     this.#start = start;
   }
 
-  /** Whether the later half of the walks has found a noticeable share of the cells. */
+  /** Whether the later half of the walks has found a noticeable share of the cells, or there are too many to tell. */
   get isGrowing(): boolean {
     const earlier = this.#history.findLast(({ walks }) => 2 * walks <= this.#walks)?.cells ?? 0;
-    return this.archive.discovered > earlier * tuning.guided.growth.factor;
+    return this.archive.hasOverflowed || this.archive.discovered > earlier * tuning.guided.growth.factor;
   }
 
   /** Takes one walk that ends at most `length` steps from an initial state. */

@@ -36,9 +36,13 @@ export class Minimizer {
 
   async #run(pieces: Pieces, seconds: number): Promise<void> {
     const worked = workwatch();
+    let [depth, improvedAt] = [depthOf(this.best), 0];
     try {
-      while (worked() < seconds && this.#stepper.tools.muted(() => pieces.next()).done !== true)
+      while (worked() < Math.min(seconds, improvedAt + tuning.minimize.withoutGain)) {
+        if (this.#stepper.tools.muted(() => pieces.next()).done === true) return;
+        if (depthOf(this.best) < depth) [depth, improvedAt] = [depthOf(this.best), worked()];
         if (this.#limits.due) await this.#limits.pause(0);
+      }
     } catch (error) {
       if (!(error instanceof LimitReached)) throw error;
     }

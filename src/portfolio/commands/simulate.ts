@@ -41,7 +41,7 @@ export async function simulate(model: Model, options: SimulateOptions = {}): Pro
   const run = begin(options);
   const { problem, diagnostics } = pose(model);
   if (problem === null) return refused("simulate", model, diagnostics, run);
-  const { walks, length = 100, seed = 1, uniform, minimize, besideSearch = false } = options;
+  const { walks, length = tuning.simulate.length, seed = 1, uniform, minimize, besideSearch = false } = options;
   const refusals = refusalsOf({ ...problem, postcondition: null });
   // the depth of walks is not one up to which all behaviours were seen
   const judged = (report: CheckReport): CheckReport => ({
