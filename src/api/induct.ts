@@ -172,6 +172,7 @@ async function decide(
           safety,
           sample: run.crossCheck && share === undefined ? sampleOf(problem) : undefined,
           complete: false,
+          size: tuning.integerProofs.size,
           perAction: true,
           onFailed,
           length,

@@ -268,6 +268,35 @@ export const tuning = {
     quantifiedQuery: 2,
   },
 
+  integerProofs: {
+    /** Elements of an unbounded set or sequence in a quantifier-free query: two that a lemma relates, and one that a step takes. */
+    size: 3,
+    /** The same in Houdini, which asks hundreds of queries, and whose result is validated. */
+    searchSize: 2,
+    /** Sampled steps that the first-order encoding must admit: each is a satisfiable quantified query. */
+    admittedSteps: 3,
+    /** The walk that tells growing integers from bounded ones: long enough for a small counter to reach its bound. */
+    walk: 1200,
+    /** Candidates in one round of Houdini, simplest first. Z3's time grows faster than their number. */
+    candidates: 400,
+    /** One query of Houdini. Linear ones take milliseconds, and a nonlinear one may never end. */
+    query: 1,
+    /** A query about all candidates at once; after that, one query for each is faster. */
+    groupQuery: 0.2,
+    /** Houdini in a proof, and before a bounded search, which it must not delay for long. */
+    houdini: 30,
+    houdiniBeforeSearch: 2,
+    /** Beside other engines, a bounded search first works this long: the proof runs the same Houdini meanwhile. */
+    searchAlone: 8,
+    /** Validating one candidate invariant: where Z3 does not end, another candidate gets its turn. */
+    validation: 30,
+    /** Spacer's longest attempt: it mostly converges within seconds, or not at all. */
+    spacer: 25,
+    /** The bounded search for a counterexample before Spacer, and after it. */
+    shallowSearch: { length: 6, seconds: 1 },
+    deepSearch: { length: 200, seconds: 30 },
+  },
+
   // Portfolios
 
   /** When each strategy starts, and its claim on the processors. Later starts spare small models the cold workers. */
@@ -283,6 +312,10 @@ export const tuning = {
     smaller: { delay: 0.5, weight: 1 },
     /** Houdini ends soon, whether or not it succeeds, so it gets most of the thread meanwhile. */
     houdini: { delay: 2, weight: 3 },
+    /** These end at once unless integers are wide, where IC3 rarely succeeds. An invariant that the spec states comes
+     *  first. `mining` also runs Spacer, with lemmas, so Spacer alone helps only where Houdini is slow. */
+    mining: { delay: 2.5, weight: 6 },
+    spacer: { delay: 10, weight: 2 },
   },
 
   check: {

@@ -111,7 +111,7 @@ test.each<Case>([
   },
   {
     name: "prove-unknown",
-    args: ["prove", "Buffer.tla", "-q"],
+    args: ["prove", "Buffer.tla", "-q", "--strategy", "ic3"],
     files: { "Buffer.tla": buffer, "Buffer.cfg": model("INVARIANT Inv") },
     code: 20,
   },
@@ -171,7 +171,7 @@ test.each<Case>([
       "Buffer.tla": buffer.replace("====", "Typed == taken \\in 0..1 /\\ queue \\in Seq({1})\n===="),
       "Buffer.cfg": model(),
     },
-    code: 20,
+    code: 0,
   },
   {
     name: "export-aiger",
@@ -308,7 +308,7 @@ test("prove --json has the counterexample of a violation, or why nothing is know
     invariant: null,
     trace: { vars: ["holder", "inside"] },
   });
-  const unknown = await talus.run(["prove", "Buffer.tla", "--json"], {
+  const unknown = await talus.run(["prove", "Buffer.tla", "--strategy", "ic3", "--json"], {
     "Buffer.tla": buffer,
     "Buffer.cfg": model("INVARIANT Inv"),
   });

@@ -12,18 +12,18 @@ test.each([
   ["Len(x) <= 2", "violated"],
   ["Len(x) \\in 0..2", "violated"],
   ["\\A i \\in {1} : Len(x) <= 2", "violated"],
-  ["Len(x) \\in Nat", "unknown"],
-  ["Len(x) \\in 0..y", "unknown"],
+  ["Len(x) \\in Nat", "violated"],
+  ["Len(x) \\in 0..y", "violated"],
   ["Len(x) \\in 0..y /\\ Len(x) <= 2", "violated"],
-  ["\\A i \\in {} : Len(x) <= 1", "unknown"],
-  ["\\A i \\in y..1 : Len(x) <= 1", "unknown"],
+  ["\\A i \\in {} : Len(x) <= 1", "violated"],
+  ["\\A i \\in y..1 : Len(x) <= 1", "violated"],
 ])("the length bound %s loses no state: %s", async (bound, expected) => {
   const next = "IF Len(x) < 2 THEN x' = Append(x, 1) /\\ y' = 2 ELSE x' = x /\\ y' = 3";
   expect(await check("x = <<>> /\\ y = 2", next, `x \\in Seq({1}) /\\ ${bound}`)).toBe(expected);
 });
 
 test.each([
-  ["\\A i \\in 1..2 : Len(x[i][i]) = 0", "unknown"],
+  ["\\A i \\in 1..2 : Len(x[i][i]) = 0", "violated"],
   ["\\A i, j \\in 1..2 : Len(x[i][j]) <= 1", "violated"],
 ])("the length bound %s loses no state of a matrix: %s", async (bound, expected) => {
   const init = "x = [i \\in 1..2 |-> [j \\in 1..2 |-> <<>>]] /\\ y = 0";
@@ -36,12 +36,12 @@ test.each([
   ['"a"', "x \\in IF y = 0 THEN STRING ELSE {}", "unknown"],
   ['"a"', 'x \\in {"b"} \\union STRING', "unknown"],
   ['"a"', 'IF y = 0 THEN x \\in STRING ELSE x = "b"', "unknown"],
-  ["{1}", "x \\subseteq Nat", "unknown"],
-  ["{1}", "x \\in {{}} \\union SUBSET Nat", "unknown"],
-  ["{[n |-> 1]}", "x \\subseteq [n : Nat]", "unknown"],
+  ["{1}", "x \\subseteq Nat", "violated"],
+  ["{1}", "x \\in {{}} \\union SUBSET Nat", "violated"],
+  ["{[n |-> 1]}", "x \\subseteq [n : Nat]", "violated"],
   ["{1}", "x \\subseteq 0..3 /\\ x \\subseteq Nat", "violated"],
   ["1", "x \\in {n + 1 : n \\in 0..3}", "violated"],
-  ["<<1>>", "(x = <<>> \\/ x \\in Seq({1}))", "unknown"],
+  ["<<1>>", "(x = <<>> \\/ x \\in Seq({1}))", "violated"],
   ["1", "x \\in {n \\in 0..3 : 6 \\div n > 1}", "evaluation-error"],
 ])("the state x = %s is not lost from %s: %s", async (value, type, expected) => {
   const next = `x' = x /\\ y' = IF x = ${value} THEN 3 ELSE y`;
@@ -61,4 +61,9 @@ test("k-induction checks a first step that violates an action constraint", async
   const lines = ["VARIABLE x", "Init == x = 0", "Next == x' = 5", "Kept == x' # 5", "Ind == x = 0", "Safe == x < 5"];
   const model = modelOfLines(lines, "INIT Init NEXT Next INVARIANT Safe ACTION_CONSTRAINT Kept");
   expect((await induct(model, { candidate: ["Ind"], length: 2, workers: 1 })).verdict.kind).toBe("violated");
+});
+
+test("a step that only long sequences allow is not overlooked", async () => {
+  const next = "Len(x) > 5 /\\ x' = x /\\ y' = 3";
+  expect(await check("x = <<1, 1, 1, 1, 1, 1>> /\\ y = 0", next, "x \\in Seq({1})")).toBe("unknown");
 });

@@ -28,7 +28,7 @@ interface LengthBound {
 
 /** The set `type` of values of `variable` with `Seq(S)` in it replaced by the sequences that are no longer than the
  *  conjuncts allow, by `Len(v[x]) <= n` and the like, alone or under `\A x \in D` with the whole domain D. No state of
- *  the conjuncts is lost. Throws `Unsupported` where nothing bounds a length. */
+ *  the conjuncts is lost. Throws `Unsupported` where nothing bounds a length, unless the machine truncates choices. */
 export function boundSequences(
   machine: Machine,
   variable: { readonly id: VariableId; readonly name: string },
@@ -66,6 +66,7 @@ export function boundSequences(
     }
     if (e.operator !== "Seq" || !isExpr(first)) return e;
     const most = bounds.filter((b) => covers(b.place, place)).map((b) => b.most);
+    if (machine.limits.size > 0 && Math.min(...most) > mostPlaces) return e;
     if (most.length === 0)
       throw new Unsupported(
         `nothing bounds the length of ${text}: it needs a conjunct like ${quantified(place)}Len(${text}) <= 3`,

@@ -1,4 +1,5 @@
 import type { Expr, NamedExpr, Program, VariableId } from "../../core/ir/ir.ts";
+import { throughNames } from "../../core/ir/through-names.ts";
 import { levelOf } from "../../frontend/lower/levels.ts";
 import type { FailureKind } from "../../eval/symbolic/context.ts";
 import { type Machine, type Step, Unsupported, initialStep, predicate } from "../../eval/symbolic/index.ts";
@@ -23,9 +24,11 @@ export interface CandidateStates {
  *  where that leaves a variable open.
  *
  *  Precondition of every proof by induction: no state in which the candidate is TRUE is missing. So it also throws where
- *  picking a value may fail although the membership test succeeds; see `losesStates`. */
-export function candidateStates(machine: Machine, candidate: NamedExpr): CandidateStates {
+ *  picking a value may fail although the membership test succeeds; see `losesStates`. The exception is `size` > 0: sets and
+ *  sequences that nothing bounds then have up to so many elements, and `machine.cuts` records it. */
+export function candidateStates(machine: Machine, candidate: NamedExpr, size = 0): CandidateStates {
   const { program } = machine;
+  const picking = size === 0 ? machine : { ...machine, limits: { ...machine.limits, size } };
   const conjuncts = splitConjuncts(program, candidate).map((c) => ({
     expr: c.expr,
     assignment: assignmentOf(program, c.expr),
@@ -35,9 +38,9 @@ export function candidateStates(machine: Machine, candidate: NamedExpr): Candida
   const others = conjuncts.filter((c) => c.assignment === null);
   const all = conjuncts.map((c) => c.expr);
   const bounded = ({ expr, assignment }: (typeof conjuncts)[number]): Expr =>
-    assignment === null ? expr : withBounds(machine, assignment, all);
+    assignment === null ? expr : withBounds(picking, assignment, all);
   const explored = (parts: typeof conjuncts): Step =>
-    initialStep(machine, { kind: "and", items: parts.map(bounded), span: candidate.span });
+    initialStep(picking, { kind: "and", items: parts.map(bounded), span: candidate.span });
   let step = explored([...constant, ...dependent]);
   if (openVariables(step).length > 0) step = explored([...constant, ...dependent, ...others]);
   const wrong = step.failures.find((f) => f.guard === TRUE || (f.guard !== FALSE && losesStates[f.kind]));
@@ -57,6 +60,13 @@ export function candidateStates(machine: Machine, candidate: NamedExpr): Candida
     return [truth, not(fails)];
   });
   return { step, holds };
+}
+
+/** Returns the candidate together with the predicate that chooses the constants. */
+export function assumedBy(options: { readonly candidate: NamedExpr; readonly constantInit?: NamedExpr }): NamedExpr {
+  const { candidate, constantInit } = options;
+  if (constantInit === undefined) return candidate;
+  return { ...candidate, expr: { kind: "and", items: [constantInit.expr, candidate.expr], span: candidate.span } };
 }
 
 /** Whether a failure while picking a value can lose states. An infinite set is enumerated as empty, although it has members.
@@ -86,6 +96,19 @@ export function untypedVariables(program: Program, candidate: NamedExpr): Progra
   return program.variables.filter((v) => !typed.has(v.id));
 }
 
+/** Returns the conjuncts of a candidate: those that can assign a variable, in the order in which they do, and the others. */
+export function assignmentsAndTests(
+  program: Program,
+  candidate: NamedExpr,
+): { readonly assignments: readonly Expr[]; readonly tests: readonly Expr[] } {
+  const conjuncts = splitConjuncts(program, candidate).map(({ expr }) => expr);
+  const found = conjuncts.flatMap((e) => assignmentOf(program, e) ?? []);
+  return {
+    assignments: found.toSorted((a, b) => Number(b.constant) - Number(a.constant)).map(({ expr }) => expr),
+    tests: conjuncts.filter((e) => assignmentOf(program, e) === null),
+  };
+}
+
 interface AssignmentConjunct {
   readonly variable: VariableId;
   readonly expr: Expr; // in the form that initial states are explored by
@@ -108,13 +131,6 @@ function assignmentOf(program: Program, e: Expr): AssignmentConjunct | null {
           span,
         };
   return { variable: left.variable, expr, constant: levelOf(program, right) === 0 };
-}
-
-/** What a name stands for: a constant that each behaviour chooses is a definition whose body is a variable. */
-function throughNames(program: Program, e: Expr): Expr {
-  if (e.kind !== "apply" || e.arguments.length > 0) return e;
-  const { body, recursive } = program.definitions[e.definition];
-  return recursive ? e : throughNames(program, body);
 }
 
 /** The assignment with its sequences bounded, if there are any. */

@@ -40,6 +40,9 @@ export interface InductOptions {
   /** Where recursion may go on forever, cut it short, and show that no state of the candidate goes so far. An obligation that
    *  holds then counts only together with all others. Absent: false. */
   readonly unfolds?: boolean;
+  /** Accept sets and sequences of unbounded size: counterexamples are sought with up to so many elements, and the proof is
+   *  in first-order logic. Absent: they are unsupported. */
+  readonly size?: number;
   /** Check a proof of each answer "unsat" of our own core. Absent: false. */
   readonly isProving?: boolean;
   /** Threads that answer obligations, beside the one that writes them; absent: 1. */
@@ -77,12 +80,20 @@ export async function checkInductive(
     "k-induction assumes at least one state, and an obligation has at least one counterexample",
   );
   const clocks = { elapsed: stopwatch(), deadline: deadlineIn(options.timeoutSeconds) };
-  const refused = new AbortController();
-  const signal = linkedSignal(options.signal, refused.signal);
-  const report = await checkWithin(problem, { ...options, signal }, reporter, clocks, Infinity, () => {
-    if (options.unfolds === true) refused.abort();
-  });
-  return refused.signal.aborted ? checkWithin(problem, options, reporter, clocks, fewUnfoldings) : report;
+  const partsWith = async (size: number | undefined): Promise<Parts> => {
+    const refused = new AbortController();
+    const signal = linkedSignal(options.signal, refused.signal);
+    const parts = await checkWithin(problem, { ...options, size, signal }, reporter, clocks, Infinity, () => {
+      if (options.unfolds === true) refused.abort();
+    });
+    return refused.signal.aborted ? checkWithin(problem, { ...options, size }, reporter, clocks, fewUnfoldings) : parts;
+  };
+  // larger values are costly, and needed only for counterexamples
+  const parts = await partsWith(options.size === undefined ? undefined : 1);
+  const isOpen = parts.some((part) => part.isTruncated || part.obligations.some((o) => o.answer === "unknown"));
+  if (!isOpen || options.size === undefined) return reportOf(problem, options, parts);
+  const { decideUnbounded } = await import("./unbounded-induction.ts");
+  return reportOf(problem, options, await decideUnbounded(problem, options, parts, partsWith, clocks.deadline));
 }
 
 /** All parts have the same limit of `unfoldings`: one of them shows for all that no state needs more. `tooDeep` is called
@@ -94,7 +105,7 @@ async function checkWithin(
   clocks: Pick<InductionContext, "elapsed" | "deadline">,
   unfoldings: number,
   tooDeep: () => void = () => {},
-): Promise<InductReport> {
+): Promise<Parts> {
   const encoding = chooseEncoding(options.encoding, options.solver);
   const solverName = options.solver;
   invariant(isSolverName(solverName), "the solver is one of the known ones");
@@ -129,16 +140,20 @@ async function checkWithin(
       result,
       obligations,
       lost: induction.lost,
+      isTruncated: machine.cuts.length > 0,
       solver: solvers.name,
       seconds: solvers.seconds,
       terms: machine.m.terms.size,
     };
   };
-  const parts = [
+  return [
     await run("initiation", (induction) => induction.initiation()),
     await run("consecution", (induction) => induction.consecution()),
     await run("safety", (induction) => induction.safety()),
-  ] as const;
+  ];
+}
+
+function reportOf(problem: Problem, options: InductOptions, parts: Parts): InductReport {
   const obligations = parts.flatMap((part) => part.obligations);
   invariant(obligations.length > 0, "an induction proof has obligations");
   const proved = obligations.every((o) => o.answer === "holds");
@@ -150,7 +165,7 @@ async function checkWithin(
     obligations,
     proved,
     hasInitialState: parts[0].result ?? true,
-    impossible: parts[1].result ?? [],
+    impossible: parts[1].isTruncated ? [] : (parts[1].result ?? []),
     // one answer without a second one is enough
     solver: parts.map(({ solver }) => solver).find(isProgram) ?? parts[parts.length - 1].solver,
     stats: {
@@ -160,8 +175,13 @@ async function checkWithin(
   };
 }
 
+/** Initiation, consecution and safety. */
+export type Parts = readonly [Part<boolean>, Part<readonly NamedAction[]>, Part<void>];
+
 /** What a part of an induction proof has found. */
-interface Part<T> {
+export interface Part<T> {
+  /** Its obligations were decided for sets and sequences of up to `size` elements only. */
+  readonly isTruncated: boolean;
   /** Null where something is not supported. */
   readonly result: T | null;
   readonly lost: Disagreement | null;

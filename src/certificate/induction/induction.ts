@@ -10,6 +10,7 @@ import {
   type Machine,
   type StateSym,
   type Step,
+  decodeChosen,
   decodeState,
   endless as mayBeEndless,
   initialStep,
@@ -31,10 +32,10 @@ import { type NamedAction, namedActions } from "../../eval/problem/named-actions
 import type { Reporter } from "../../eval/verdict/report.ts";
 import { splitConjuncts } from "../../eval/problem/split-conjuncts.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
-import { candidateStates } from "./candidate-states.ts";
+import { assumedBy, candidateStates } from "./candidate-states.ts";
 import type { InductOptions } from "./check-inductive.ts";
 import { type Claim, decide } from "./decide.ts";
-import { type Obligation, type Question, describe, leftToOthers, undecided } from "./obligation.ts";
+import { type Obligation, type Question, describe, leftToOthers, noDeadlock, undecided } from "./obligation.ts";
 
 /** What the parts of an induction proof work with. */
 export interface InductionContext {
@@ -199,6 +200,7 @@ export class Induction {
   async #crossCheck(from: "initial" | "anywhere"): Promise<void> {
     const { machine, options, solvers } = this.#cx;
     if (options.sample === undefined || this.obligations.some((o) => o.answer !== "holds")) return;
+    if (machine.cuts.length > 0) return; // sampled states may be larger
     const states = this.#steps.map((s) => s.state);
     this.lost = await lostPath(
       { machine, states, hasIntegers: knowsIntegers(solvers.name), check: (...query) => solvers.check(...query) },
@@ -256,27 +258,21 @@ export class Induction {
 
   #conjunctOf(claim: Wrong): NamedExpr {
     const { candidate } = this.#cx.options;
-    if (claim.kind === "deadlock") return { ...candidate, name: "there is a successor" };
+    if (claim.kind === "deadlock") return { ...candidate, name: noDeadlock };
     if (claim.kind !== "evaluation-error") return claim.check;
     return { ...(claim.check ?? candidate), name: `${claim.check?.name ?? "Next"} can be evaluated` };
   }
 
   /** All states that the candidate allows. */
   async #appendCandidate(): Promise<void> {
-    const { step, holds } = candidateStates(this.#cx.machine, this.#assumed());
+    const { machine, options } = this.#cx;
+    const { step, holds } = candidateStates(machine, assumedBy(options), options.size);
     await this.#append(step);
     await this.#assert(holds);
   }
 
-  /** The candidate with what is known of the constants. */
-  #assumed(): NamedExpr {
-    const { candidate, constantInit } = this.#cx.options;
-    if (constantInit === undefined) return candidate;
-    return { ...candidate, expr: { kind: "and", items: [constantInit.expr, candidate.expr], span: candidate.span } };
-  }
-
   #fromCandidate(): Problem {
-    return { ...this.#cx.problem, init: this.#assumed().expr };
+    return { ...this.#cx.problem, init: assumedBy(this.#cx.options).expr };
   }
 
   async #append(step: Step): Promise<void> {
@@ -403,7 +399,8 @@ export class Induction {
         break;
       }
       const trace = this.#trace(answer.model);
-      const verdict = confirm(problem, trace, claimOf(answer.model));
+      const chosen = this.#steps.map((s) => decodeChosen(machine.m, s.chosen, answer.model));
+      const verdict = confirm(problem, trace, claimOf(answer.model), chosen);
       if (verdict.kind === "unknown") {
         reason = verdict.detail;
         break;

@@ -34,6 +34,9 @@ export const undecided = { answer: "unknown", seconds: 0, counterexamples: [] } 
 /** The reason of an obligation that is not in the share. */
 export const leftToOthers = "it is left to another job";
 
+/** The name of the obligation that excludes deadlock. */
+export const noDeadlock = "there is a successor";
+
 /** `text` of an obligation for people. */
 export function describe(o: Question, invariantName: string): string {
   const conjunct = asOperand(o.conjunct.name);

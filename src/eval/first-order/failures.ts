@@ -2,11 +2,13 @@ import { absurd } from "../../base/invariant.ts";
 import { children } from "../../core/ir/children.ts";
 import type { Binding, Expr } from "../../core/ir/ir.ts";
 import { reaches } from "../../core/ir/reaches.ts";
+import { applyArithmetic } from "./arithmetic.ts";
 import { countedQuorums, isFromCounts } from "./counted-quorums.ts";
 import { all, any, type Formula, no, not, yes } from "./formula.ts";
 import { combinations, comparedCount, operand } from "./lift-builtin.ts";
 import { groundWays, type LiftedSet, NotLifted, test } from "./lifted.ts";
 import { asFunction, type Lifter, type Scope } from "./lifter.ts";
+import { truthsUntil } from "./short-circuit.ts";
 
 /** When evaluating the expression may fail. More than that is possible, as parts are asked that need not be
  *  evaluated. `isAction`: it is a conjunct of Init or Next, where TLC explores the disjuncts after a true one, too. */
@@ -14,6 +16,8 @@ export function failures(lifter: Lifter, e: Expr, scope: Scope, isAction = false
   const branch = (x: Expr, inner: Scope = scope): Formula => failures(lifter, x, inner, isAction);
   const of = (x: Expr, inner: Scope = scope): Formula => failures(lifter, x, inner);
   const holds = (x: Expr): Formula => lifter.truth(x, scope);
+  const under = (conditions: readonly Formula[], fails: () => Formula): Formula =>
+    lifter.vocabulary.hasArithmetic && conditions.includes(no) ? no : all([...conditions, fails()]);
   if (e.kind === "literal") return no;
   if (lifter.isFixed(e)) return lifter.tryConstant(e) === null ? yes : no;
   switch (e.kind) {
@@ -31,10 +35,14 @@ export function failures(lifter: Lifter, e: Expr, scope: Scope, isAction = false
     case "prime":
       return of(e.body, { ...scope, primed: true });
     case "and":
-      return any(e.items.map((item, i) => all([...e.items.slice(0, i).map(holds), branch(item)])));
+      return any(
+        e.items.map((item, i) => under(truthsUntil(lifter, e.items.slice(0, i), scope, no), () => branch(item))),
+      );
     case "or":
       if (isAction) return any(e.items.map((item) => branch(item)));
-      return any(e.items.map((item, i) => all([...e.items.slice(0, i).map((x) => not(holds(x))), of(item)])));
+      return any(
+        e.items.map((item, i) => under(truthsUntil(lifter, e.items.slice(0, i), scope, yes).map(not), () => of(item))),
+      );
     case "map":
       requireComparable(lifter.set(e, scope));
       return inside(lifter, e.bindings, e.body, scope);
@@ -53,8 +61,8 @@ export function failures(lifter: Lifter, e: Expr, scope: Scope, isAction = false
     case "if":
       return any([
         of(e.condition),
-        all([holds(e.condition), branch(e.then)]),
-        all([not(holds(e.condition)), branch(e.else)]),
+        under([holds(e.condition)], () => branch(e.then)),
+        under([not(holds(e.condition))], () => branch(e.else)),
       ]);
     case "case": {
       const guards = e.arms.map((arm) => holds(arm.guard));
@@ -62,7 +70,7 @@ export function failures(lifter: Lifter, e: Expr, scope: Scope, isAction = false
       return any([
         ...e.arms.flatMap((arm, i) => [
           all([...before(i), of(arm.guard)]),
-          all([...before(i), guards[i], branch(arm.value)]),
+          under([...before(i), guards[i]], () => branch(arm.value)),
         ]),
         all([...before(guards.length), e.other === null ? "true" : branch(e.other)]),
       ]);
@@ -120,14 +128,18 @@ function inside(lifter: Lifter, bindings: readonly Binding[], body: Expr, scope:
 const countsElements = reaches((e) => e.kind === "builtin" && e.operator === "Cardinality");
 
 function ofBuiltin(lifter: Lifter, e: Extract<Expr, { kind: "builtin" }>, scope: Scope, isAction: boolean): Formula {
-  const args = e.arguments.map((a, i) =>
-    failures(lifter, operand(a), scope, isAction && e.operator === "=>" && i === 1),
-  );
   const [a, b] = e.arguments.map(operand);
+  if (e.operator === "=>" && lifter.vocabulary.hasArithmetic && lifter.truth(a, scope) === no)
+    return failures(lifter, a, scope);
+  const args = e.arguments.map((x, i) =>
+    failures(lifter, operand(x), scope, isAction && e.operator === "=>" && i === 1),
+  );
   if (e.operator === "\\union") requireComparable(lifter.set(a, scope), lifter.set(b, scope));
   if (e.operator === "UNION") requireComparable(lifter.set(e, scope));
   if (e.operator === "=>") return any([args[0], all([lifter.truth(a, scope), args[1]])]);
   if (e.operator === "Assert") return any([args[0], not(lifter.truth(a, scope))]);
+  const applied = applyArithmetic(lifter, e, scope);
+  if (applied !== null) return any([...args, applied.fails]);
   const isCounting = countsElements(lifter.evaluator.program, e);
   if (isCounting && (isFromCounts(lifter, e, scope) || comparedCount(lifter, e, scope) !== null)) return any(args);
   if (!e.arguments.every((x) => groundWays(lifter.value(operand(x), scope)) !== null)) {

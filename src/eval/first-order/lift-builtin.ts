@@ -1,7 +1,8 @@
 import { builtins } from "../../core/ir/builtins.ts";
 import type { Argument, Expr } from "../../core/ir/ir.ts";
 import type { Value } from "../../core/value/index.ts";
-import { all, any, type Formula, iff, not } from "./formula.ts";
+import { all, any, type Formula, iff, no, not } from "./formula.ts";
+import { applyArithmetic } from "./arithmetic.ts";
 import { isQuorum } from "./counted-quorums.ts";
 import type { Lifter, Scope } from "./lifter.ts";
 import { asFunction } from "./lifter.ts";
@@ -19,6 +20,7 @@ import {
   within,
 } from "./lifted.ts";
 import { filtered, functions, joined, subsets, union } from "./sets.ts";
+import { truthsUntil } from "./short-circuit.ts";
 
 type Builtin = Extract<Expr, { kind: "builtin" }>;
 
@@ -37,6 +39,8 @@ export function operand(e: Argument): Expr {
 }
 
 export function liftBuiltin(lifter: Lifter, e: Builtin, scope: Scope): Lifted {
+  const applied = applyArithmetic(lifter, e, scope);
+  if (applied !== null) return applied.value;
   const { declare } = lifter.vocabulary;
   const arg = (i: number): Expr => operand(e.arguments[i]);
   const value = (i: number): Lifted => lifter.value(arg(i), scope);
@@ -46,7 +50,7 @@ export function liftBuiltin(lifter: Lifter, e: Builtin, scope: Scope): Lifted {
     case "~":
       return truth(not(holds(0)));
     case "=>":
-      return truth(any([not(holds(0)), holds(1)]));
+      return truth(any(truthsUntil(lifter, [arg(0), arg(1)], scope, no).map((f, i) => (i === 0 ? not(f) : f))));
     case "<=>":
       return truth(iff(holds(0), holds(1)));
     case "\\in":
@@ -129,7 +133,7 @@ const mirrored = { "<": ">", ">": "<", "\\leq": "\\geq", "\\geq": "\\leq", "=": 
 /** `Cardinality(S) <= 1` and the like, and comparisons with the number of all elements; null for anything else. */
 export function comparedCount(lifter: Lifter, e: Builtin, scope: Scope): Formula | null {
   const operator = e.operator as keyof typeof mirrored;
-  if (!(operator in mirrored)) return null;
+  if (!(operator in mirrored) || lifter.vocabulary.hasArithmetic) return null;
   const [a, b] = e.arguments.map(operand);
   const isCount = (x: Expr): x is Builtin => x.kind === "builtin" && x.operator === "Cardinality";
   if (isCount(b) && !isCount(a))

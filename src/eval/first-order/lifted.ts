@@ -20,9 +20,14 @@ export type Lifted =
   /** A value without any element of a sized set. */
   | { readonly kind: "ground"; readonly value: Value }
   | { readonly kind: "truth"; readonly holds: Formula }
+  | { readonly kind: "integer"; readonly term: Formula }
   | LiftedElement
-  /** The value whose condition holds; exactly one does. */
-  | { readonly kind: "cases"; readonly ways: readonly Way<Single>[] }
+  /** The value whose condition holds; exactly one does. `code`: its term in an enumeration sort. */
+  | {
+      readonly kind: "cases";
+      readonly ways: readonly Way<Single>[];
+      readonly code?: { readonly sort: string; readonly term: Formula };
+    }
   | LiftedSet
   | LiftedFunction;
 
@@ -55,10 +60,18 @@ export interface LiftedSet {
   pick(test: (value: Lifted) => Formula): Formula;
   /** The same for some elements only, where there are too many to speak of: true only where `some` is. */
   sample(test: (value: Lifted) => Formula): Formula;
-  /** An arbitrary element that depends on arguments of these sorts. */
+  /** An arbitrary element that depends on arguments of these sorts. With arithmetic it may also lie outside the set. */
   arbitrary(parameters: readonly string[]): (args: readonly Formula[]) => Lifted;
   /** Terms that tell its elements apart, and are the same for equal ones. */
   code(): Code;
+  /** Returns finitely many values that include all elements, if such are known. */
+  cover?(): readonly Lifted[] | undefined;
+  /** All elements are known to be integers. */
+  readonly isIntegers?: boolean;
+  /** The set is `1..length`, with a length that is not negative. */
+  readonly length?: Formula;
+  /** The set is the union of these. */
+  readonly parts?: readonly [LiftedSet, LiftedSet];
 }
 
 export interface Code {
@@ -83,6 +96,8 @@ export const truth = (holds: Formula): Lifted => ({ kind: "truth", holds });
 
 /** The value that has one of these cases; any value where none is possible. */
 export function cases(ways: readonly Way[]): Lifted {
+  const only = ways.find(({ when }) => when === yes)?.value;
+  if (only?.kind === "cases" && only.code !== undefined) return only;
   const flat = ways.flatMap(({ when, value }): readonly Way<Single>[] =>
     value.kind === "cases"
       ? value.ways.map((way) => ({ when: all([when, way.when]), value: way.value }))
@@ -144,6 +159,19 @@ export function termOf(value: Lifted, term: (value: Single) => Formula): Formula
   );
 }
 
+/** Returns the term of an integer; null for any other value. */
+export function integerTerm(v: Single): Formula | null {
+  if (v.kind === "integer") return v.term;
+  if (v.kind !== "ground" || (typeof v.value !== "number" && typeof v.value !== "bigint")) return null;
+  return v.value < 0 ? `(- ${-v.value})` : String(v.value);
+}
+
+/** Returns the cover of a union of sets, if each has one. */
+export function coverOf(sets: readonly LiftedSet[]): readonly Lifted[] | undefined {
+  const covers = sets.map((set) => set.cover?.());
+  return covers.includes(undefined) ? undefined : covers.flatMap((cover) => cover ?? []);
+}
+
 export function functionOf(value: Single): LiftedFunction | null {
   if (value.kind === "function") return value;
   if (value.kind !== "ground" || !isFunction(value.value)) return null;
@@ -172,6 +200,9 @@ export function listed(elements: readonly Lifted[], declare: Declare | null): Li
     elements.slice(0, -1).reduceRight((other, e, i) => choose(same(e, value), number(i), other), number(last));
   return {
     kind: "set",
+    cover: () => elements,
+    isIntegers: elements.every((e) => e.kind !== "cases" && integerTerm(e) !== null),
+    ...(elements.every((e, i) => e.kind === "ground" && e.value === i + 1) ? { length: String(elements.length) } : {}),
     has: (value) => any(elements.map((e) => same(e, value))),
     some,
     pick: some,
@@ -205,6 +236,7 @@ export function setOf(value: Lifted, declare: Declare | null = null): LiftedSet 
   const ways = value.ways.map((way) => ({ when: way.when, set: setOf(way.value, declare) }));
   return {
     kind: "set",
+    cover: () => coverOf(ways.map(({ set }) => set)),
     has: (v) => any(ways.map(({ when, set }) => all([when, set.has(v)]))),
     some: (check) => any(ways.map(({ when, set }) => all([when, set.some(check)]))),
     pick: (check) => any(ways.map(({ when, set }) => all([when, set.pick(check)]))),
@@ -229,6 +261,8 @@ export const foreignMember = (v: Single): Formula =>
 
 /** Are the values equal? */
 export function same(a: Lifted, b: Lifted): Formula {
+  if (a.kind === "cases" && b.kind === "cases" && a.code !== undefined && a.code.sort === b.code?.sort)
+    return `(= ${a.code.term} ${b.code.term})`;
   if (a.kind === "cases") return test(a, (v) => same(v, b));
   if (b.kind === "cases") return test(b, (v) => same(a, v));
   if (a.kind === "element" && b.kind === "element" && a.sort === b.sort)
@@ -245,6 +279,9 @@ export function same(a: Lifted, b: Lifted): Formula {
     throw new NotLifted("an element may be another string of the spec");
   if (a.kind === "ground" && b.kind === "ground") return sameGround(a.value, b.value);
   if (kind === "boolean") return iff(truthOf(a), truthOf(b));
+  if (kind === "number") return integerTerm(a) === integerTerm(b) ? yes : `(= ${integerTerm(a)} ${integerTerm(b)})`;
+  if (a.kind === "set" && b.kind === "set" && a.length !== undefined && b.length !== undefined)
+    if (a.cover === undefined || b.cover === undefined) return `(= ${a.length} ${b.length})`;
   if (kind === "set") return all([within(setOf(a), setOf(b)), within(setOf(b), setOf(a))]);
   const [f, g] = [functionOf(a), functionOf(b)];
   if (f === null || g === null) throw new NotLifted(`values of the kind ${kind} cannot be compared`);
@@ -277,6 +314,8 @@ function kindOf(v: Single): Kind {
   switch (v.kind) {
     case "truth":
       return "boolean";
+    case "integer":
+      return "number";
     case "element":
       return v.members !== null ? "set" : v.isString ? "string" : "model";
     case "set":

@@ -9,6 +9,7 @@ import { domainList, exactText, printValue, rangeList, type Value } from "../../
 import { all, any, type Formula, no, not, yes } from "./formula.ts";
 import { chosenFrom } from "./chosen-subsets.ts";
 import { countedQuorums } from "./counted-quorums.ts";
+import { enumerated } from "./enumeration.ts";
 import { type FreeSet, freeSets, type ListedQuorums, listedQuorums, mentions } from "./free-sets.ts";
 import { isOpaque, liftBuiltin } from "./lift-builtin.ts";
 import {
@@ -22,14 +23,15 @@ import {
   listed,
   NotLifted,
   same,
-  setOf,
   type Single,
   truth,
   truthOf,
   withKeys,
 } from "./lifted.ts";
 import { filtered, mapped, product } from "./sets.ts";
+import { truthsUntil } from "./short-circuit.ts";
 import type { Vocabulary } from "./sorts.ts";
+import { unenumerated } from "./unenumerated.ts";
 
 /** Values of variables; undefined: none so far. */
 export type State = readonly (Lifted | undefined)[];
@@ -76,15 +78,16 @@ export class Lifter {
     const { program } = evaluator;
     this.evaluator = evaluator;
     this.vocabulary = vocabulary;
-    this.#sets = freeSets(program);
+    this.#sets = vocabulary.hasArithmetic ? [] : freeSets(program);
     this.#open = open;
     this.#quorums = listedQuorums(program, open);
+    const isLarge = vocabulary.hasArithmetic ? unenumerated(evaluator) : null;
     const dependsOn = (sets: readonly FreeSet[]): ((e: Argument) => boolean) => {
       const elements = new Set(sets.flatMap((s) => s.elements));
       const test = reaches(
         (e) => (e.kind === "literal" && mentions(e.value, elements)) || (e.kind === "builtin" && isOpaque(e)),
       );
-      return (e) => test(program, e);
+      return (e) => test(program, e) || isLarge?.(e) === true;
     };
     this.#depends = dependsOn(this.#sets);
     this.#dependsOnOpen = dependsOn(open);
@@ -94,8 +97,8 @@ export class Lifter {
     return truthOf(this.value(e, scope));
   }
 
-  set(e: Expr, scope: Scope): LiftedSet {
-    return setOf(this.value(e, scope), this.vocabulary.declare);
+  set(e: Expr, scope: Scope, isField = false): LiftedSet {
+    return enumerated(this.value(e, scope), this.vocabulary, isField);
   }
 
   value(e: Expr, scope: Scope): Lifted {
@@ -123,9 +126,9 @@ export class Lifter {
       case "prime":
         return this.value(e.body, { ...scope, primed: true });
       case "and":
-        return truth(all(e.items.map((item) => this.truth(item, scope))));
+        return truth(all(truthsUntil(this, e.items, scope, no)));
       case "or":
-        return truth(any(e.items.map((item) => this.truth(item, scope))));
+        return truth(any(truthsUntil(this, e.items, scope, yes)));
       case "exists":
         return truth(this.bind(e.bindings, scope, (inner) => this.truth(e.body, inner)));
       case "forall":
@@ -162,12 +165,12 @@ export class Lifter {
       case "product":
         return product(
           e.factors.map((_, i) => i + 1),
-          e.factors.map((x) => this.set(x, scope)),
+          e.factors.map((x) => this.set(x, scope, true)),
         );
       case "record-set":
         return product(
           e.fields.map((f) => f.name),
-          e.fields.map((f) => this.set(f.value, scope)),
+          e.fields.map((f) => this.set(f.value, scope, true)),
         );
       case "select": {
         const key = this.value(e.argument, scope);

@@ -2,6 +2,7 @@ import type { Value } from "../../core/value/index.ts";
 import { all, any, type Formula, not } from "./formula.ts";
 import {
   cases,
+  coverOf,
   type Declare,
   each,
   foreignMember,
@@ -21,6 +22,9 @@ import {
 
 type Check = (value: Lifted) => Formula;
 
+/** Counting the elements of a cover takes quadratic time. */
+const maxCover = 128;
+
 /** A set that nothing is known of but these tests. */
 export function described(set: Pick<LiftedSet, "has" | "some"> & Partial<LiftedSet>): LiftedSet {
   return {
@@ -35,6 +39,7 @@ export function described(set: Pick<LiftedSet, "has" | "some"> & Partial<LiftedS
 
 export const union = (a: LiftedSet, b: LiftedSet, declare: Declare): LiftedSet => ({
   kind: "set",
+  cover: () => coverOf([a, b]),
   has: (v) => any([a.has(v), b.has(v)]),
   some: (check) => any([a.some(check), b.some(check)]),
   pick: (check) => any([a.pick(check), b.pick(check)]),
@@ -58,6 +63,7 @@ export const union = (a: LiftedSet, b: LiftedSet, declare: Declare): LiftedSet =
 
 export const filtered = (set: LiftedSet, passes: Check): LiftedSet =>
   described({
+    cover: () => set.cover?.(),
     has: (v) => all([set.has(v), passes(v)]),
     some: (check) => set.some((v) => all([passes(v), check(v)])),
     pick: (check) => set.pick((v) => all([passes(v), check(v)])),
@@ -75,6 +81,14 @@ export function mapped(sets: readonly LiftedSet[], f: (values: readonly Lifted[]
       return visit([]);
     };
   return described({
+    cover() {
+      let rows: readonly (readonly Lifted[])[] = [[]];
+      for (const cover of sets.map((set) => set.cover?.())) {
+        if (cover === undefined || rows.length * cover.length > maxCover) return undefined;
+        rows = rows.flatMap((row) => cover.map((v) => [...row, v]));
+      }
+      return rows.map(f);
+    },
     has: (v) => through("some")((e) => same(e, v)),
     some: through("some"),
     pick: through("pick"),

@@ -19,17 +19,18 @@ export interface Claimed extends NamedExpr {
  *  is whether something is shown; false also where that is not known. Throws `NotLifted` for an expression without a counterpart in logic. */
 export class SizeQuestions {
   readonly #problem: Problem;
-  readonly #open: readonly FreeSet[];
+  readonly #open: readonly FreeSet[] | "arithmetic";
   readonly #evaluator: Evaluator;
   readonly #refuted: Refuted;
   readonly #isOver: () => boolean;
   readonly #ofText: (text: string) => Promise<boolean>;
   readonly #quorums = new Set<string>();
 
-  /** `isOver`: nothing is shown from now on. Writing a question down may take a second. */
+  /** `isOver`: nothing is shown from now on. Writing a question down may take a second. `open`: "arithmetic" for the
+   *  configured constants, with unbounded integers, sets and sequences in the state. */
   constructor(
     problem: Problem,
-    open: readonly FreeSet[],
+    open: readonly FreeSet[] | "arithmetic",
     evaluator: Evaluator,
     refuted: Refuted,
     isOver: () => boolean = () => false,
@@ -88,8 +89,9 @@ export class SizeQuestions {
 
   async #isRefuted(formula: (lifter: Lifter) => Formula): Promise<boolean> {
     if (this.#isOver()) return false;
-    const vocabulary = new Vocabulary();
-    const text = formula(new Lifter(this.#evaluator, this.#open, vocabulary, this.#isOver));
+    const vocabulary = new Vocabulary(this.#open === "arithmetic");
+    const open = this.#open === "arithmetic" ? [] : this.#open;
+    const text = formula(new Lifter(this.#evaluator, open, vocabulary, this.#isOver));
     vocabulary.listed.forEach((name) => this.#quorums.add(name));
     const axioms = await vocabulary.axioms((lines) => this.#ofText(lines.join("\n"))); // which also says whether there are quorums
     return text === "false" || this.#refuted([...vocabulary.lines, ...axioms, `(assert ${text})`]);

@@ -34,7 +34,33 @@ export class Vocabulary {
   readonly #quorums = new Map<string, { readonly sort: string; readonly of: string; readonly quorums: Quorums }>();
   /** Elements with a name, by sort; there are no others where it is not open. */
   readonly #elements = new Map<string, { readonly named: Set<string>; readonly isOpen: boolean }>();
+  readonly #enumerations = new Map<string, string>();
   #names = 0;
+  /** Whether integers and sequences are unbounded. All constants then have their configured values. */
+  readonly hasArithmetic: boolean;
+
+  constructor(hasArithmetic = false) {
+    this.hasArithmetic = hasArithmetic;
+    // the fields of a record are bound one by one, and only all of them together have a trigger
+    if (hasArithmetic) this.#lines.push("(set-option :smt.pull_nested_quantifiers true)");
+  }
+
+  /** Returns a sort of so many constants, the same for the same key. */
+  enumeration(key: string, size: number): { readonly sort: string; readonly constants: readonly Formula[] } {
+    const sort = this.#enumerations.get(key) ?? `E${this.#enumerations.size}`;
+    const constants = Array.from({ length: size }, (_, i) => `${sort}_${i}`);
+    if (!this.#enumerations.has(key))
+      this.#lines.push(`(declare-datatype ${sort} (${constants.map((c) => `(${c})`).join(" ")}))`);
+    this.#enumerations.set(key, sort);
+    return { sort, constants };
+  }
+
+  /** Returns the formula that some value of the sort satisfies `holds`. */
+  exists(sort: string, holds: (term: Formula) => Formula): Formula {
+    const name = `x${++this.#names}`;
+    const body = holds(name);
+    return body === yes || body === no ? body : `(exists ((${name} ${sort})) ${body})`;
+  }
 
   /** What was declared. */
   get lines(): readonly string[] {
@@ -136,11 +162,7 @@ export class Vocabulary {
       if (hasSet === null) return no; // an untyped model value differs from any other value
       return isSet(v) ? hasSet(v) : foreignMember(v);
     };
-    const some: LiftedSet["some"] = (check) => {
-      const name = `x${++this.#names}`;
-      const body = check(element(name));
-      return body === yes || body === no ? body : `(exists ((${name} ${sort})) ${body})`;
-    };
+    const some: LiftedSet["some"] = (check) => this.exists(sort, (name) => check(element(name)));
     return {
       kind: "set",
       has: (value) => test(value, (v) => (isOne(v) ? yes : hasOther(v))),

@@ -1,4 +1,5 @@
 import type { Expr, VariableId } from "../../core/ir/ir.ts";
+import { throughNames } from "../../core/ir/through-names.ts";
 import { all, any, type Formula, not } from "./formula.ts";
 import { failures } from "./failures.ts";
 import { operand } from "./lift-builtin.ts";
@@ -31,6 +32,8 @@ export function take(lifter: Lifter, e: Expr, scope: Scope, taking: Taking, then
   const failing = (x: Expr, isAction = false): Formula =>
     taking.orFails ? failures(lifter, x, scope, isAction) : "false";
   const states: States = { now: scope.now, next: scope.next };
+  const under = (condition: Formula, rest: () => Formula): Formula =>
+    lifter.vocabulary.hasArithmetic && condition === "false" ? condition : all([condition, rest()]);
   switch (e.kind) {
     case "and": {
       const visit = (i: number, known: States): Formula =>
@@ -46,7 +49,11 @@ export function take(lifter: Lifter, e: Expr, scope: Scope, taking: Taking, then
       ]);
     case "if": {
       const condition = lifter.truth(e.condition, scope);
-      return any([failing(e.condition), all([condition, go(e.then, scope)]), all([not(condition), go(e.else, scope)])]);
+      return any([
+        failing(e.condition),
+        under(condition, () => go(e.then, scope)),
+        under(not(condition), () => go(e.else, scope)),
+      ]);
     }
     case "let":
       return go(e.body, lifter.defined(e.definitions, scope));
@@ -62,7 +69,8 @@ export function take(lifter: Lifter, e: Expr, scope: Scope, taking: Taking, then
       return unchanged(lifter, e, scope, taking, then);
     case "builtin": {
       const [a, b] = e.arguments;
-      const variable = e.operator === "=" || e.operator === "\\in" ? assigned(operand(a), taking) : null;
+      const variable =
+        e.operator === "=" || e.operator === "\\in" ? assigned(throughNames(program, operand(a)), taking) : null;
       if (variable === null || scope[taking.assigns][variable] !== undefined) break;
       const put = (value: Lifted): Formula => then(withValue(states, taking, variable, value));
       const right = operand(b);
@@ -71,7 +79,7 @@ export function take(lifter: Lifter, e: Expr, scope: Scope, taking: Taking, then
     }
     default:
   }
-  return any([failing(e, true), all([lifter.truth(e, scope), then(states)])]);
+  return any([failing(e, true), under(lifter.truth(e, scope), () => then(states))]);
 }
 
 function withValue(states: States, { assigns }: Taking, variable: VariableId, value: Lifted): States {

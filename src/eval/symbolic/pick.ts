@@ -62,7 +62,7 @@ function pickLazy(cx: Context, inputs: Inputs, set: LazySet, span: Span): Guarde
   const { m, machine } = cx;
   switch (set.kind) {
     case "powerset": {
-      if (isInfinite(set.base) && machine.limits.size > 0)
+      if (machine.limits.size > 0 && (isInfinite(set.base) || hasUnlistableInterval(cx, set.base)))
         return cut(cx, inputs, "set", (most) => pickFewElements(cx, inputs, set.base, most, span), span);
       const cells = elementsOf(cx, set.base, span);
       return {
@@ -128,6 +128,16 @@ function pickLazy(cx: Context, inputs: Inputs, set: LazySet, span: Span): Guarde
     case "strings":
       throw new Unsupported("a free choice from an infinite set", span);
   }
+}
+
+/** Whether a set of scalars, records or tuples is built from an interval that is too long to enumerate. */
+function hasUnlistableInterval(cx: Context, s: Sym): boolean {
+  if (s.kind !== "lazy") return false;
+  const { set } = s;
+  const has = (part: Sym): boolean => hasUnlistableInterval(cx, part);
+  if (set.kind === "interval") return hullSize(cx.m, set) > cx.machine.limits.expansion;
+  if (set.kind === "records") return set.fields.some((f) => has(f.set));
+  return set.kind === "product" ? set.factors.some(has) : set.kind === "union" && (has(set.left) || has(set.right));
 }
 
 function pickFields(

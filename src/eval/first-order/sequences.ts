@@ -1,0 +1,80 @@
+import { all, type Formula, not } from "./formula.ts";
+import { atMost, integer, integerOf, interval } from "./integers.ts";
+import {
+  cases,
+  each,
+  foreignMember,
+  functionOf,
+  type Lifted,
+  type LiftedSet,
+  noCode,
+  nothing,
+  type Single,
+  termOf,
+  test,
+} from "./lifted.ts";
+import { described } from "./sets.ts";
+import type { Vocabulary } from "./sorts.ts";
+
+/** A sequence of any length. `at` is meaningless outside `1..length`. */
+export interface Sequence {
+  readonly length: Formula;
+  at(index: Formula): Lifted;
+}
+
+function lengthOf(v: Single): Formula {
+  if (v === nothing) return "0";
+  const f = functionOf(v);
+  if (f?.keys?.every((key, i) => key === i + 1) === true) return String(f.keys.length);
+  return f?.domain.length ?? noCode("a value may not be a sequence");
+}
+
+/** Throws NotLifted unless the value is a sequence by construction. */
+export const sequenceOf = (value: Lifted): Sequence => ({
+  length: termOf(value, lengthOf),
+  at: (index) => each(value, (v) => functionOf(v)?.at(integer(index)) ?? nothing),
+});
+
+/** Precondition: the length is not negative wherever the value is used. */
+export const sequence = (vocabulary: Vocabulary, { length, at }: Sequence): Lifted => ({
+  kind: "function",
+  keys: null,
+  domain: { ...interval(vocabulary, "1", length), length },
+  at: (key) => at(integerOf(key)),
+});
+
+export function concatenation(a: Sequence, b: Sequence): Sequence {
+  if (a.length === "0" || b.length === "0") return a.length === "0" ? b : a;
+  return {
+    length: `(+ ${a.length} ${b.length})`,
+    at: (i) =>
+      cases([
+        { when: atMost(i, a.length), value: a.at(i) },
+        { when: not(atMost(i, a.length)), value: b.at(`(- ${i} ${a.length})`) },
+      ]),
+  };
+}
+
+/** Returns `Seq(set)`. */
+export function sequences(vocabulary: Vocabulary, set: LiftedSet): LiftedSet {
+  const has: LiftedSet["has"] = (value) =>
+    test(value, (v) => {
+      const f = functionOf(v);
+      if (f === null) return foreignMember(v);
+      return all([atMost("0", lengthOf(v)), not(f.domain.some((i) => not(set.has(f.at(i)))))]);
+    });
+  const arbitrary: LiftedSet["arbitrary"] = (parameters) => {
+    const [length, item] = [vocabulary.declare(parameters, "Int"), set.arbitrary([...parameters, "Int"])];
+    return (args) => sequence(vocabulary, { length: `(abs ${length(args)})`, at: (i) => item([...args, i]) });
+  };
+  return withExactPick(described({ has, arbitrary, some: () => noCode("a quantifier ranges over all sequences") }));
+}
+
+/** Returns the set with a `pick` that tests membership, since `arbitrary` may yield integers outside their range. */
+export const withExactPick = (set: LiftedSet): LiftedSet => ({
+  ...set,
+  pick(check) {
+    const value = set.arbitrary([])([]);
+    return all([set.has(value), check(value)]);
+  },
+});
