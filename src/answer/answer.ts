@@ -123,6 +123,8 @@ export interface Details {
   readonly explanation?: Explanation | { readonly refused: string };
   /** Of `export`. */
   readonly exported?: { readonly circuit: Circuit; readonly format: ExportFormat };
+  /** Of `export`, in place of a circuit: Horn clauses in SMT-LIB over so many integer and Boolean cells. */
+  readonly horn?: { readonly text: string; readonly cells: number };
   /** Where the cost sits. */
   readonly profile?: Profile;
 }

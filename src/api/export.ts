@@ -1,6 +1,8 @@
 import { stopwatch } from "../runtime/index.ts";
 import type { Checked, Details, ExportFormat } from "../answer/index.ts";
 import { noSpan } from "../base/span.ts";
+import type { Problem } from "../core/ir/ir.ts";
+import { hasWideIntegers } from "../portfolio/proof/integers/has-wide-integers.ts";
 import { checkAssumptions } from "../eval/verdict/check-assumptions.ts";
 import { circuitOf } from "../analysis/export/index.ts";
 import type { Verdict } from "../eval/verdict/verdict.ts";
@@ -9,7 +11,7 @@ import { createMachine } from "../eval/unrolling/create-machine.ts";
 import { buildSystem } from "../transforms/finite-domains/build-system.ts";
 import { runDiagnostic } from "../portfolio/run/catalogue.ts";
 import { checked } from "../portfolio/run/checked.ts";
-import { begin, type RunOptions } from "../portfolio/run/options.ts";
+import { begin, type Run, type RunOptions } from "../portfolio/run/options.ts";
 import { refused } from "../portfolio/run/refused.ts";
 
 export interface ExportOptions extends RunOptions {
@@ -18,7 +20,7 @@ export interface ExportOptions extends RunOptions {
 }
 
 /** The finite transition system that `prove` works on, for other checkers: as a circuit in `details.exported`, as text
- *  in the files of the answer. */
+ *  in the files of the answer. In SMT-LIB, a system with wide integers is in `details.horn` instead. */
 export async function exportModel(model: Model, options: ExportOptions = {}): Promise<Checked> {
   const run = begin(options);
   const { problem, diagnostics } = pose(model);
@@ -39,6 +41,9 @@ export async function exportModel(model: Model, options: ExportOptions = {}): Pr
   };
   const wrong = checkAssumptions(problem);
   if (wrong !== null) return answer(wrong, "none", 0);
+  const horn = options.format === "smtlib" ? await withIntegers(model, problem, run) : null;
+  if (horn !== null && typeof horn !== "string")
+    return answer({ kind: "holds", depth: -1, complete: false }, "z3-wasm", 0, { horn });
   const machine = createMachine(problem.program, "bits");
   const elapsed = stopwatch();
   const built = await buildSystem(machine, problem, (round) => {
@@ -51,9 +56,19 @@ export async function exportModel(model: Model, options: ExportOptions = {}): Pr
   const unknown = (reason: "interrupted" | "timeout" | "incomplete", detail: string): Checked =>
     answer({ kind: "unknown", depth: -1, reason, detail }, "talus-sat", size);
   if (built.kind === "stopped") return unknown(run.signal.aborted ? "interrupted" : "timeout", "");
-  if (built.kind === "unbounded") return unknown("incomplete", built.reason);
+  if (built.kind === "unbounded") return unknown("incomplete", horn ?? built.reason);
   const circuit = circuitOf(problem.program, built.system);
   return answer({ kind: "holds", depth: -1, complete: false }, "talus-sat", size, {
     exported: { circuit, format: options.format ?? "aiger" },
   });
+}
+
+/** Null: the integers are narrow. A string says why there is no exact system. */
+async function withIntegers(
+  model: Model,
+  problem: Problem,
+  run: Run,
+): Promise<NonNullable<Details["horn"]> | string | null> {
+  if (!hasWideIntegers(problem)) return null;
+  return (await import("../portfolio/proof/integers/export-integers.ts")).exportIntegers(model, problem, run.signal);
 }

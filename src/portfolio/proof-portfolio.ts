@@ -8,6 +8,7 @@ import { type Attempt, ranked } from "./attempt.ts";
 import { inlineExecutor, type Request, type StrategyExecutor, type Subject, workerExecutor } from "./executors.ts";
 import { failureWarnings, isRefuted } from "./failures.ts";
 import { type Policy, Portfolio } from "./portfolio.ts";
+import { hasWideIntegers } from "./proof/integers/has-wide-integers.ts";
 import { strengthOf } from "./rank.ts";
 import { bareResult, proofOfResult } from "./result.ts";
 import type { Strategy } from "./strategy.ts";
@@ -37,6 +38,11 @@ export async function runProofPortfolio(subject: Subject, options: ProofPortfoli
       if (event.kind === "progress") return run.reporter.step(event.progress);
       if ("answer" in event && strengthOf(event.answer.verdict) === "complete") onKnown?.(proofOfResult(event.answer));
       if (attempt.isRunning || attempt.engine !== "ic3") return;
+      const mining = requests.find(({ strategy }) => strategy.name === "mining");
+      if (mining !== undefined && isUnbounded(attempt) && !hasWideIntegers(subject.problem)) {
+        portfolio.cancel("mining");
+        portfolio.add({ ...mining, options: { ...mining.options, isChosen: true } });
+      }
       // Houdini would not shorten an invariant, and guards need the finite domains that IC3 has failed to find.
       portfolio.cancel(isDecided(attempt) ? "houdini" : "guards");
     },
@@ -48,8 +54,14 @@ export async function runProofPortfolio(subject: Subject, options: ProofPortfoli
 
 function weightOf({ name, weight }: Strategy<string>, attempts: readonly Attempt<string>[]): number {
   if (name === "guards" && attempts[0].progress?.hasOpenDomains === true) return tuning.prove.idleGuards;
+  // an invariant in the spec's own words reads better than a mined one
+  if (name === "mining" && attempts.some((a) => a.engine === "houdini" && a.isRunning && a.answer === null)) return 1;
   return attempts.some((a) => a.engine === name && a.answer !== null) ? Math.min(1, weight) : weight;
 }
+
+/** Whether IC3 has met unbounded values, which the random walks of `hasWideIntegers` can miss. */
+const isUnbounded = ({ answer }: Attempt<string>): boolean =>
+  answer?.verdict.kind === "unknown" && / is unbounded|needs a finite range/.test(answer.verdict.detail);
 
 /** A complete search is an answer, but `prove` goes on for an invariant. */
 const isDecided = ({ answer, isRunning }: Attempt<string>): boolean =>
@@ -80,7 +92,9 @@ function bestProof(attempts: readonly Attempt<string>[], { run }: Subject): Prov
   if (failure != null) throw failure.error ?? new InternalError(failure.message);
   const reason = run.signal.aborted ? "interrupted" : "timeout";
   const cut: Verdict = { kind: "unknown", depth: 0, reason, detail: "the proof was not finished" };
-  const result = best?.answer ?? main.answer ?? bareResult(cut);
+  // where it has run, its reason is better than that IC3 has no finite domains
+  const mined = attempts.find((a) => a.engine === "mining" && a.answer?.engine != null && !main.isRunning);
+  const result = best?.answer ?? mined?.answer ?? main.answer ?? bareResult(cut);
   // the scheduler stops a strategy by its signal, whatever the cause
   const verdict: Verdict =
     result.verdict.kind === "unknown" && result.verdict.reason === "interrupted"

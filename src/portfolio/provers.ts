@@ -2,8 +2,10 @@ import type { ProofEngineName } from "../answer/engine-names.ts";
 import type { ProveReport } from "./proof/prove-options.ts";
 import { silentReporter } from "../eval/verdict/report.ts";
 import { proveByStated } from "./proof/prove-by-stated.ts";
-import { proveOneWay, proveWithGuards, quietly } from "./proof/prove-one-way.ts";
+import { engineOptions, proveOneWay, proveWithGuards, quietly } from "./proof/prove-one-way.ts";
 import { proveSmaller } from "./proof/prove-smaller.ts";
+import { hasWideIntegers } from "./proof/integers/has-wide-integers.ts";
+import type { Templates } from "./proof/integers/invariant-search.ts";
 import { resultOfProof } from "./result.ts";
 import type { Task } from "./strategy.ts";
 
@@ -33,4 +35,19 @@ export const provers: Readonly<Record<ProofEngineName, (task: Task) => Promise<P
     const reporter = { ...run.reporter, step: silentReporter.step };
     return proveSmaller(model, problem(), options, { ...run, reporter }, options.workers ?? 1);
   },
+  /** Houdini over mined candidates; then Spacer with the inductive ones as lemmas. */
+  mining: (task) => overIntegers(task, [0, 1, 2]),
+  /** Spacer with only a type invariant. */
+  spacer: (task) => overIntegers(task, ["types"]),
 };
+
+/** Unless the user has named the strategy, it runs only where integers are wide, so that finite models do not load Z3. */
+async function overIntegers(
+  { model, problem, options, run }: Task,
+  stages: readonly Templates[],
+): Promise<ProveReport | null> {
+  if (problem().program.variables.length === 0 || (options.isChosen !== true && !hasWideIntegers(problem())))
+    return null;
+  const { proveOverIntegers } = await import("./proof/integers/prove-integers.ts");
+  return proveOverIntegers(model, problem(), stages, engineOptions(model, problem(), options, quietly(run)));
+}

@@ -18,6 +18,8 @@ export const proofStrategies: readonly Strategy<ProofEngineName>[] = [
   ofProof("guards"),
   ofProof("houdini"),
   ofProof("smaller"),
+  ofProof("mining"),
+  ofProof("spacer"),
 ];
 
 /** The code of each strategy is loaded when it starts. */

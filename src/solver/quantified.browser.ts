@@ -2,4 +2,4 @@ import type { QuantifiedSolver } from "./quantified.ts";
 
 /** Pages have no thread for it: nothing is refuted. */
 export const quantifiedSolver = (): Promise<QuantifiedSolver> =>
-  Promise.resolve({ refutes: () => Promise.resolve(false), dispose: () => {} });
+  Promise.resolve({ refutes: () => Promise.resolve(false), solveHorn: () => Promise.resolve(null), dispose: () => {} });

@@ -16,22 +16,29 @@ export async function quantifiedSolver(signal: AbortSignal): Promise<QuantifiedS
   spend(ticks.z3Start);
   await checkpoint(signal);
   const { run, dispose } = startThread({ module: await z3Module(), megabytes: defaultMegabytes }, signal);
-  const slices = new Slices(Infinity); // each slice starts from scratch, so the second is the last
-  const refutes = async (lines: readonly string[]): Promise<boolean> => {
-    const maxSeconds = tuning.z3.quantifiedQuery;
+  /** Returns Z3's answer and what it prints with it. Each slice starts from scratch. */
+  const solve = async (lines: readonly string[], slices: Slices, maxSeconds: number): Promise<string> => {
     for (let index = 0; !signal.aborted; index++) {
       spend(ticks.z3Context);
       const seconds = await slices.begin(index, maxSeconds, signal);
       const maxSteps = Math.round(seconds / secondsPerStep);
-      const output = await run([`(set-option :rlimit ${maxSteps})`, ...lines, "(check-sat)", "(get-info :rlimit)"]);
+      const output = await run([`(set-option :rlimit ${maxSteps})`, ...lines, "(get-info :rlimit)"]);
       const [, answer = "", steps = "0"] = /^(.*?)\s*\(:rlimit (\d+)\)\s*$/s.exec(output) ?? [];
       slices.end(Number(steps) * secondsPerStep);
-      if (answer === "unsat") return true;
-      if (answer === "sat" || Number(steps) < maxSteps || seconds === maxSeconds) break;
+      if (/^(un)?sat\b/.test(answer) || Number(steps) < maxSteps || seconds === maxSeconds) return answer;
     }
-    return false;
+    return "";
   };
-  return { refutes, dispose };
+  const twoSlices = new Slices(Infinity);
+  return {
+    refutes: async (lines) =>
+      (await solve([...lines, "(check-sat)"], twoSlices, tuning.z3.quantifiedQuery)) === "unsat",
+    async solveHorn(lines, maxSeconds) {
+      const answer = await solve([...lines, "(check-sat)", "(get-model)"], new Slices(), maxSeconds);
+      return answer.startsWith("sat") ? answer.slice("sat".length) : null;
+    },
+    dispose,
+  };
 }
 
 interface Thread {

@@ -40,6 +40,7 @@ const layers: readonly (string | readonly string[])[] = [
   "src/transforms/finite-domains",
   "src/transforms/symmetry",
   "src/transforms/predicates",
+  "src/transforms/integers",
   "src/transforms/liveness-to-safety",
   "src/certificate/cross-check",
   "src/certificate/induction", // below the engines, since Houdini and certificate validation both use it

@@ -44,6 +44,7 @@ export function filesOf(answer: Answer, started: Date, finished: Date): readonly
       ? []
       : [{ name: `${model.name}_Record1.md`, text: recordOf(answer, explanation, started) }]),
     ...(exported === undefined ? [] : exportFiles(model.name, exported)),
+    ...(details.horn === undefined ? [] : [{ name: `${model.name}.smt2`, text: details.horn.text }]),
     ...(profile === undefined ? [] : profileFiles(profile, model)),
     ...pageFiles(answer),
   ];

@@ -73,7 +73,7 @@ function checkedFields(answer: Checked): Partial<Report> {
     ...(trusted === null ? {} : { trusted }),
     trace: trace === null ? null : toItf(trace, { source: model.request.spec, description: headline(verdict) }, model),
     replayed: trace === null ? null : true,
-    reason: details.exported === undefined ? reasonOf(verdict) : null,
+    reason: details.exported === undefined && details.horn === undefined ? reasonOf(verdict) : null,
     invariant: proof?.invariant ?? null,
     ...(proof?.anySize === undefined || proof.anySize.sets.length === 0 ? {} : { anySize: proof.anySize }),
     ...(proof?.restsOn === undefined ? {} : { restsOn: proof.restsOn }),

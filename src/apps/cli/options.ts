@@ -146,7 +146,7 @@ export const options = {
   strategy: {
     group: "How",
     value: "NAME,...",
-    text: "proof strategies to run in parallel: ic3, guards, houdini, smaller (default: all that apply)",
+    text: "proof strategies to run in parallel: ic3, guards, houdini, smaller, mining, spacer (default: all that apply)",
     default: null,
     repeatable: true,
     commands: ["prove"],

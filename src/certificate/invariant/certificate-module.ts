@@ -134,11 +134,16 @@ export function certificateModule(content: CertificateContent): Certificate | nu
 
 const conjunctText = (text: string): string => `  /\\ ${text.replaceAll("\n", "\n    ")}`;
 
-/** The module of an inductive invariant that consists of these texts. */
-export function statedCertificate(frame: CertificateFrame, conjuncts: readonly string[]): Certificate {
+/** The module of an inductive invariant that consists of these texts, which may name some of the `constants`. */
+export function statedCertificate(
+  frame: CertificateFrame,
+  conjuncts: readonly string[],
+  constants: Certificate["constants"] = [],
+): Certificate {
   const own = certificateNames(frame, new NameSupply(frame.taken));
   const body = [`${own.invariant} ==`, ...conjuncts.map(conjunctText)].join("\n");
-  return { ...written(frame, own, [], body), clauses: conjuncts.length };
+  const named = constants.filter(({ name }) => new RegExp(`\\b${name}\\b`).test(body));
+  return { ...written(frame, own, named, body), clauses: conjuncts.length };
 }
 
 function written(

@@ -7,8 +7,9 @@ const ofSequences = [...builtinsOf("Sequences"), "\\circ"];
  *  what the spec defines; not what it has of library modules. */
 export function neededModules(body: string, taken: ReadonlySet<string>): readonly string[] {
   const modules = [
-    { name: "Integers", used: /\.\.|[<>]=? [0-9]|\(-[0-9]|\\in (Int|Nat)\b/, defines: ofIntegers },
-    { name: "Sequences", used: /\bLen\(/, defines: ofSequences },
+    { name: "Integers", used: /\.\.|[<>]=? [0-9]|\(-[0-9]|\b(Int|Nat)\b/, defines: ofIntegers },
+    { name: "Sequences", used: /\b(Len|Seq)\(/, defines: ofSequences },
+    { name: "FiniteSets", used: /\bCardinality\(/, defines: builtinsOf("FiniteSets") },
     { name: "IOUtils", used: /\bIOEnv\b/, defines: ["IOEnv"] },
     { name: "TLC", used: /:>|@@/, defines: builtinsOf("TLC") },
   ];

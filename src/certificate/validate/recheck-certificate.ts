@@ -1,4 +1,5 @@
-import { hasErrors } from "../../core/diagnostic/index.ts";
+import { tuning } from "../../runtime/index.ts";
+import { type Diagnostic, hasErrors } from "../../core/diagnostic/index.ts";
 import { InternalError, invariant } from "../../base/invariant.ts";
 import { directoryOf, inDirectory } from "../../base/path.ts";
 import { type Sample, sampleFor } from "../cross-check/index.ts";
@@ -24,7 +25,7 @@ export async function recheckCertificate(
   limits: RecheckLimits & { readonly workers?: number; readonly sample?: Sample | undefined },
   reporter: Reporter,
 ): Promise<InductReport> {
-  const { candidate, again } = readCertificate(text, host);
+  const { candidate, again, constantInit } = readCertificate(text, host);
   const names = (list: readonly NamedExpr[]): string => list.map((p) => p.name).join();
   const safety = checksOf(again, "required", "state").filter((p) => p.name !== candidate.name);
   invariant(
@@ -50,8 +51,10 @@ export async function recheckCertificate(
     again,
     {
       candidate,
-      safety,
-      complete: true,
+      ...(constantInit === null ? {} : { constantInit }),
+      safety: limits.isLemma === true ? [] : safety,
+      size: tuning.integerProofs.size,
+      complete: limits.isLemma !== true,
       perAction: true,
       length: text.certificate.length,
       maxErrors: 1,
@@ -86,8 +89,20 @@ interface ReadCertificate {
   /** Its conjuncts as the text lists them. The first says which values each variable may have. */
   readonly claims: readonly NamedExpr[];
   readonly again: Problem;
+  readonly constantInit: NamedExpr | null;
   /** The certificate as a spec of its own. */
   readonly model: Model;
+}
+
+/** The module of a certificate has errors. */
+export class UnreadableCertificate extends InternalError {
+  readonly errors: string;
+
+  constructor(text: string, diagnostics: readonly Diagnostic[]) {
+    const errors = diagnostics.flatMap((d) => (d.severity === "error" ? [`${d.code} ${d.message}`] : [])).join("; ");
+    super(`the text of a certificate can be read again (${errors})\n${text}`);
+    this.errors = errors;
+  }
 }
 
 /** The invariant of a certificate, and the problem that it is about. */
@@ -97,14 +112,8 @@ export function readCertificate(text: CertificateText, host: FileHost): ReadCert
   const files = { spec: beside(`${certificate.module}.tla`), config: beside(`${certificate.module}.cfg`) };
   const texts = { [files.spec]: certificate.text, [files.config]: config };
   const model = readModel({ ...request, ...files }, memoryHost(texts, host));
-  const { problem: again, diagnostics } = pose(model);
-  if (hasErrors(diagnostics))
-    throw new InternalError(
-      `the text of a certificate can be read again (${diagnostics
-        .filter((d) => d.severity === "error")
-        .map((d) => `${d.code} ${d.message}`)
-        .join("; ")})\n${certificate.text}`,
-    );
+  const { problem: again, constantInit, diagnostics } = pose(model);
+  if (hasErrors(diagnostics)) throw new UnreadableCertificate(certificate.text, diagnostics);
   const definition = model.lowered?.find(certificate.invariant) ?? null;
   invariant(again !== null && definition !== null, "the text of a certificate is a spec with its invariant");
   const { id, name, span, body } = definition;
@@ -113,6 +122,7 @@ export function readCertificate(text: CertificateText, host: FileHost): ReadCert
     candidate: { name, expr: { kind: "apply", definition: id, arguments: [], span }, span },
     claims,
     again,
+    constantInit,
     model,
   };
 }

@@ -4,6 +4,8 @@ import type { CheckOptions } from "../../eval/verdict/report.ts";
 export interface RecheckLimits extends Pick<CheckOptions, "crossCheck"> {
   /** How integers become formulas; absent: "auto". */
   readonly encoding?: string;
+  /** The invariant only has to be inductive, and need not imply the properties. */
+  readonly isLemma?: boolean;
   readonly timeoutSeconds: number | null;
   readonly signal: AbortSignal;
 }

@@ -1,5 +1,5 @@
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
-import type { NamedExpr } from "../../core/ir/ir.ts";
+import type { Expr, NamedExpr, Program } from "../../core/ir/ir.ts";
 import type { Profiler } from "../../core/profile/index.ts";
 import type { Coverage } from "./coverage.ts";
 import type { Untaken } from "./untaken.ts";
@@ -31,8 +31,16 @@ export interface CheckOptions {
   readonly crossCheck?: boolean;
   /** Work seconds after which a nonlinear query is postponed; absent: never. */
   readonly nonlinearBudget?: number;
+  /** Called at each depth; returns null, or the same validated invariants every time. */
+  readonly findLemmas?: () => Promise<Lemmas | null>;
   /** Measures what expressions cost; absent: nothing does. */
   readonly profiler?: Profiler;
+}
+
+/** Predicates that hold in every state that a search checks, from a module that extends the spec. */
+export interface Lemmas {
+  readonly program: Program;
+  readonly exprs: readonly Expr[];
 }
 
 /** Progress at the end of (or inside) one step of the search. */

@@ -2,12 +2,13 @@ import type { Checked, Details } from "../../answer/index.ts";
 import { historyVariable } from "../../frontend/config/trace-invariants.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { checkBounded } from "../../engines/bmc/check-bounded.ts";
-import type { CheckOptions, CheckReport } from "../../eval/verdict/report.ts";
+import type { CheckOptions, CheckReport, Lemmas } from "../../eval/verdict/report.ts";
 import { isCounterexample } from "../../eval/verdict/verdict.ts";
 import { withoutChecks } from "../../core/ir/checks-of.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { type Model, type Posed, pose, resolve } from "../../frontend/model/index.ts";
 import type { Trace } from "../../core/trace/index.ts";
+import { tuning, workwatch } from "../../runtime/index.ts";
 import { unusableSolver } from "../run/catalogue.ts";
 import { checked } from "../run/checked.ts";
 import { explainVerdict } from "./explain-verdict.ts";
@@ -112,6 +113,7 @@ export async function search(
         crossCheck: run.crossCheck,
         findVacuous: options.findVacuous ?? true,
         solver,
+        findLemmas: remembers || posed.generated ? undefined : lemmaSource(model, problem, options, run),
         encoding: options.encoding ?? "auto",
       };
       const own = remembers ? { ...problem, liveness: [] } : problem;
@@ -139,6 +141,18 @@ export async function search(
   } catch (error) {
     return unusableSolver(solver, error);
   }
+}
+
+/** Runs Houdini once, when the search asks for lemmas; beside other engines, only after the search has turned out slow. */
+function lemmaSource(model: Model, problem: Problem, options: BoundedOptions, run: Run): CheckOptions["findLemmas"] {
+  if (options.profile === true || (model.request.first ?? []).length > 0) return undefined;
+  const worked = workwatch();
+  let lemmas: Promise<Lemmas | null> | null = null;
+  return async () => {
+    if (options.besideOthers !== true || worked() > tuning.integerProofs.searchAlone)
+      lemmas ??= (await import("../proof/integers/search-lemmas.ts")).searchLemmas(model, problem, run);
+    return lemmas;
+  };
 }
 
 /** What holds is said of the values of Gen that were chosen from. */

@@ -16,6 +16,8 @@ export interface EngineOptions extends BoundedOptions {
   readonly besideSearch?: boolean;
   readonly uniform?: boolean;
   readonly minimize?: SimulateOptions["minimize"];
+  /** Run this proof strategy without guessing first whether it can help. */
+  readonly isChosen?: boolean;
   /** Memory for the states of the explicit search. */
   readonly memoryMegabytes?: number;
   /** Only an error within so many steps is the verdict. Absent: an error at any depth is. */

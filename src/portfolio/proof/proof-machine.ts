@@ -1,5 +1,3 @@
-import { invariant } from "../../base/invariant.ts";
-import { isEncodingName } from "../../../encodings/index.ts";
 import type { Program } from "../../core/ir/ir.ts";
 import type { Machine } from "../../eval/symbolic/index.ts";
 import { Feasibility } from "../../eval/unrolling/feasibility.ts";
@@ -7,15 +5,9 @@ import { createMachine } from "../../eval/unrolling/create-machine.ts";
 import type { ProveOptions } from "./prove-options.ts";
 
 /** The evaluator of a proof. Its results leave out values that no state of the shapes has, so they are valid only
- *  together with the facts about all these states (`Machine.suppose`). */
-export function proofMachine(
-  program: Program,
-  options: Pick<ProveOptions, "encoding" | "profiler">,
-  unfoldings: number,
-): Machine {
-  const encoding = options.encoding === "auto" || options.encoding === "mixed" ? "bits" : options.encoding;
-  invariant(isEncodingName(encoding), "the encoding is one of the known ones");
-  const machine = createMachine(program, encoding, { unfoldings }, options.profiler ?? null);
+ *  together with the facts about all these states (`Machine.suppose`). IC3 needs bits, whichever encoding was chosen. */
+export function proofMachine(program: Program, options: Pick<ProveOptions, "profiler">, unfoldings: number): Machine {
+  const machine = createMachine(program, "bits", { unfoldings }, options.profiler ?? null);
   const feasibility = new Feasibility(machine.m.terms);
   machine.feasible = (conditions) => feasibility.feasible(conditions);
   machine.suppose = (facts) => {

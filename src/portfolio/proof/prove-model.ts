@@ -55,11 +55,12 @@ function planOf(problem: Problem, options: ProveOptions, workers: number): Proof
   const apart = names.includes("smaller") ? Math.floor(workers / 2) : names.includes("guards") && workers > 2 ? 1 : 0;
   const inWorker = apart === 0 ? undefined : names.includes("smaller") ? "smaller" : "guards";
   const threadsOf = (name: string): number => (name === inWorker ? apart : name === "ic3" ? workers - apart : 1);
+  const isChosen = options.strategies !== undefined;
   const requests = proofStrategies
     .filter(({ name }) => names.includes(name))
     .map((strategy) => ({
       strategy,
-      options: { encoding, seed, crossCheck, besideOthers, workers: threadsOf(strategy.name) },
+      options: { encoding, seed, crossCheck, besideOthers, isChosen, workers: threadsOf(strategy.name) },
     }));
   return { requests, inWorker };
 }

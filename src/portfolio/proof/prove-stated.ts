@@ -67,7 +67,8 @@ function certificateOf(problem: Problem, conjuncts: readonly string[], options: 
   );
 }
 
-function reportOf(
+/** Returns the report of a validated certificate. */
+export function reportOf(
   problem: Problem,
   certificate: Certificate,
   { impossible, solver, stats }: InductReport,

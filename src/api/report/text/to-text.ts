@@ -96,6 +96,8 @@ function mainText(answer: Checked, options: TextOptions): string {
   const { induction, exported, explanation, search, walks } = details;
   if (induction !== undefined && explanation === undefined) return inductionText(answer, induction, options);
   if (exported !== undefined) return exportText(answer, exported, options);
+  if (details.horn !== undefined)
+    return options.files === true ? `Horn clauses over ${details.horn.cells} cells.\n` : details.horn.text;
   if (explanation !== undefined && !("refused" in explanation) && command === "explain") {
     if (options.markdown !== undefined) return recordOf(answer, explanation, options.markdown.date);
     const head = paintFor(options.color).error(headline(verdict));

@@ -1,0 +1,31 @@
+import type { Problem } from "../../../core/ir/ir.ts";
+import { isUnsupported } from "../../../eval/symbolic/index.ts";
+import type { Model } from "../../../frontend/model/index.ts";
+import { SolverUnavailable } from "../../../solver/index.ts";
+import { InvariantSearch } from "./invariant-search.ts";
+import { proofModule } from "./proof-module.ts";
+
+/** Returns Horn clauses over integer and Boolean cells that are satisfiable exactly if the problem has no error; or the
+ *  reason why they would not be exact. */
+export async function exportIntegers(
+  model: Model,
+  problem: Problem,
+  signal: AbortSignal,
+): Promise<{ readonly text: string; readonly cells: number } | string> {
+  const search = new InvariantSearch(proofModule(model, problem), signal);
+  try {
+    const typed = (await search.houdini("types"))?.typed;
+    if (typed === undefined) return "no inductive type invariant was found";
+    if (typed.queries.system.omitsDeadlock)
+      return "deadlock depends on a choice from an infinite or very large set; export with --no-deadlock";
+    const { cells, omitted, clauses } = typed.hornClauses([]);
+    if (omitted.length > 0) return `${omitted[0]} may have too many elements for a fixed number of cells`;
+    const legend = cells.map(({ text }, i) => `; argument ${i}: ${text}`);
+    return { text: [...legend, ...clauses, "(check-sat)", ""].join("\n"), cells: cells.length };
+  } catch (error) {
+    if (isUnsupported(error) || error instanceof SolverUnavailable) return error.message;
+    throw error;
+  } finally {
+    search.dispose();
+  }
+}

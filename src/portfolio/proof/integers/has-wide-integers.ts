@@ -1,0 +1,64 @@
+import { remember } from "../../../base/remember.ts";
+import { Probe } from "../../../certificate/cross-check/probe.ts";
+import { checksOf } from "../../../core/ir/checks-of.ts";
+import { holdCounters } from "../../../core/ir/hold-counters.ts";
+import type { Problem } from "../../../core/ir/ir.ts";
+import { reaches } from "../../../core/ir/reaches.ts";
+import { isFunction, rangeList, type Value } from "../../../core/value/index.ts";
+import { tuning } from "../../../runtime/index.ts";
+
+const mentions = (...operators: readonly string[]): ReturnType<typeof reaches> =>
+  reaches((e) => e.kind === "builtin" && operators.includes(e.operator));
+
+const [mentionsInfinite, computes] = [mentions("Nat", "Int"), mentions("Nat", "Int", "..", "+", "-", "*")];
+
+const choosesInfinite = reaches(
+  (e, program) => e.kind === "exists" && e.bindings.some(({ set }) => mentionsInfinite(program, set)),
+);
+
+/** Fewer different integers are cheap to enumerate, however large they are. */
+const minDistinct = 24;
+
+/** Guesses whether the state has unbounded or wide integers: Init or Next chooses one, or they keep growing in a random
+ *  walk. Counters that nothing reads do not count. It needs no solver, and only decides which strategies run. */
+export const hasWideIntegers: (problem: Problem) => boolean = remember((given: Problem) => {
+  const { problem } = holdCounters(given);
+  const { program, init, next } = problem;
+  if (init === null || next === null || ![init, next].some((e) => computes(program, e))) return false;
+  if ([init, next].some((e) => choosesInfinite(program, e))) return true;
+  const isInfinite = [init, next].some((e) => mentionsInfinite(program, e));
+  const probe = new Probe(problem);
+  const constraints = checksOf(problem, "restriction", "state");
+  const seen = new Set<Value>();
+  let state: readonly Value[] | null = null;
+  let [level, max, grownAt, restarts, large, weight] = [0, 0, 0, 0, 0, 0];
+  const visit = (v: Value): void => {
+    if (typeof v === "object") (v.kind === "set" ? v.elements : isFunction(v) ? rangeList(v) : []).forEach(visit);
+    if (typeof v !== "number" && typeof v !== "bigint") return;
+    if (!seen.has(v) && Math.abs(Number(v)) > tuning.integers.maxNarrow) large++;
+    seen.add(v);
+    weight += Math.abs(Number(v));
+    if (Math.abs(Number(v)) > max) [max, grownAt] = [Math.abs(Number(v)), level];
+  };
+  for (let steps = 0; steps < tuning.integerProofs.walk; steps++) {
+    const { sampledSets } = probe.sampler;
+    const found = probe.successor(state === null ? init : next, level, state);
+    const values: readonly Value[] | null = found != null && "values" in found ? found.values : null;
+    const before = weight;
+    weight = 0;
+    values?.forEach(visit);
+    const hasChosen = probe.sampler.sampledSets > sampledSets;
+    if (hasChosen && (state === null ? mentionsInfinite(program, init) : isInfinite && seen.size >= minDistinct))
+      return true;
+    if (large >= minDistinct) return true;
+    if (values === null && (state === null || (found === undefined && !hasChosen))) break;
+    // most steps down are rejected, so that a counter that moves both ways drifts up
+    if (state !== null && values !== null && weight < before && probe.sampler.below(4) > 0) {
+      weight = before;
+      continue;
+    }
+    const goesOn: boolean = values !== null && constraints.every((c) => probe.truth(c, level + 1, values) === true);
+    [state, level, restarts] = goesOn ? [values, level + 1, restarts] : [null, 0, restarts + 1];
+  }
+  return restarts === 0 && seen.size >= minDistinct && 4 * grownAt > 3 * level;
+}, new WeakMap<Problem, boolean>());

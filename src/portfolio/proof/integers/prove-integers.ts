@@ -1,0 +1,129 @@
+import { Disagreement, sampleOf, testClaim } from "../../../certificate/cross-check/index.ts";
+import type { Problem } from "../../../core/ir/ir.ts";
+import { checkBounded } from "../../../engines/bmc/check-bounded.ts";
+import type { Candidate } from "../../../engines/houdini/candidate-queries.ts";
+import { isUnsupported } from "../../../eval/symbolic/index.ts";
+import { silentReporter } from "../../../eval/verdict/report.ts";
+import type { Model } from "../../../frontend/model/index.ts";
+import { budgetOf, stopwatch, tuning } from "../../../runtime/index.ts";
+import { SolverUnavailable } from "../../../solver/index.ts";
+import type { ProveOptions, ProveReport } from "../prove-options.ts";
+import { reportOf } from "../prove-stated.ts";
+import { settledAtFirst } from "../settled-at-first.ts";
+import { type Inductive, InvariantSearch, type Templates } from "./invariant-search.ts";
+import { type ProofModule, proofModule } from "./proof-module.ts";
+
+/** Proves a problem over unbounded integers, or finds a counterexample: Houdini with each of the `stages` in turn, then
+ *  Spacer with Houdini's lemmas. Nothing of the search is trusted: `proved` requires that `recheck` validates the text. */
+export async function proveOverIntegers(
+  model: Model,
+  posed: Problem,
+  stages: readonly Templates[],
+  options: ProveOptions,
+): Promise<ProveReport> {
+  const problem = { ...posed, liveness: [] };
+  const settled = await settledAtFirst(problem, options, silentReporter);
+  if (settled !== null) return { ...settled, certificate: null };
+  return new IntegerProof(proofModule(model, problem), options).run(stages);
+}
+
+/** Whether a random walk shows an error, so that there is no proof to look for. */
+export function isRefutedBySample(problem: Problem): boolean {
+  try {
+    testClaim(problem, sampleOf(problem), {});
+    return false;
+  } catch (error) {
+    if (error instanceof Disagreement) return true;
+    throw error;
+  }
+}
+
+class IntegerProof {
+  readonly #module: ProofModule;
+  readonly #options: ProveOptions;
+  readonly #seconds = stopwatch();
+  #reason = "no inductive invariant was found; state one for talus induct, or bound the integers with a CONSTRAINT";
+
+  constructor(module: ProofModule, options: ProveOptions) {
+    this.#module = module;
+    this.#options = options;
+  }
+
+  async run(stages: readonly Templates[]): Promise<ProveReport> {
+    const { signal } = this.#options;
+    const search = new InvariantSearch(this.#module, signal);
+    try {
+      const report = isRefutedBySample(this.#module.problem) ? null : await this.#prove(search, stages);
+      if (report !== null) return report;
+    } catch (error) {
+      if (!isUnsupported(error) && !(error instanceof SolverUnavailable)) throw error;
+      this.#reason = error.message;
+    } finally {
+      search.dispose();
+    }
+    const report = await this.#search(tuning.integerProofs.deepSearch);
+    if (hasError(report)) return report;
+    const reason = signal.aborted ? "interrupted" : "incomplete";
+    const detail = signal.aborted ? "the proof was not finished" : this.#reason;
+    return {
+      ...report,
+      engine: "spacer",
+      depth: 0,
+      warnings: [],
+      verdicts: [{ kind: "unknown", depth: 0, reason, detail }],
+    };
+  }
+
+  async #prove(search: InvariantSearch, stages: readonly Templates[]): Promise<ProveReport | null> {
+    const { signal } = this.#options;
+    const budget = budgetOf(signal, tuning.integerProofs.houdini);
+    let found: Inductive | null = null;
+    for (const templates of stages) {
+      const stronger = await search.houdini(templates, budget.signal);
+      found = stronger ?? found;
+      const report = stronger === null ? null : await this.#certify(stronger, "houdini");
+      if (report !== null) return report;
+      const shallow = templates === 0 ? await this.#search(tuning.integerProofs.shallowSearch) : null;
+      if (shallow !== null && hasError(shallow)) return shallow;
+    }
+    found ??= await search.houdini("types");
+    const solved = found === null ? null : await search.spacer(found);
+    return solved === null ? null : this.#certify(solved, "spacer");
+  }
+
+  /** Validates the fewest lemmas that suffice in the system; then all, which deadlock freedom or larger sets may need. */
+  async #certify({ typed, lemmas }: Inductive, engine: string): Promise<ProveReport | null> {
+    const { signal, recheck } = this.#options;
+    const validate = async (some: readonly Candidate[]): Promise<ProveReport | null> => {
+      const certificate = this.#module.certificate([...typed.conjuncts, ...some.map(({ text }) => text)]);
+      const limits = {
+        signal: budgetOf(signal, tuning.integerProofs.validation).signal,
+        timeoutSeconds: null,
+        encoding: "integers",
+      };
+      const checked = await recheck(certificate, limits);
+      if (checked.proved) return { ...reportOf(this.#module.problem, certificate, checked, this.#seconds()), engine };
+      const open = checked.obligations.find((o) => o.answer !== "holds");
+      if (open?.reason != null && !limits.signal.aborted)
+        this.#reason = `a candidate invariant was found, but not validated: ${open.reason}`;
+      return null;
+    };
+    const minimal = await typed.queries.minimalProof(lemmas);
+    if (minimal === null) return null;
+    const report = await validate(minimal);
+    return report !== null || minimal.length === lemmas.length
+      ? report
+      : validate(await typed.queries.irredundant(lemmas));
+  }
+
+  async #search({ length, seconds }: { readonly length: number; readonly seconds: number }): Promise<ProveReport> {
+    const { signal } = budgetOf(this.#options.signal, seconds);
+    const limits = { length, maxErrors: 1, crossCheck: false, encoding: "integers", signal };
+    return {
+      ...(await checkBounded(this.#module.problem, { ...this.#options, ...limits }, silentReporter)),
+      certificate: null,
+    };
+  }
+}
+
+const hasError = ({ verdicts: [{ kind }] }: ProveReport): boolean => kind !== "holds" && kind !== "unknown";

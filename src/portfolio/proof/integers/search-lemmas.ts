@@ -1,0 +1,57 @@
+import { recheckInModel } from "../../../certificate/validate/recheck-in-model.ts";
+import { checksOf } from "../../../core/ir/checks-of.ts";
+import type { Problem } from "../../../core/ir/ir.ts";
+import { isUnsupported } from "../../../eval/symbolic/index.ts";
+import { type Lemmas, silentReporter } from "../../../eval/verdict/report.ts";
+import type { Model } from "../../../frontend/model/index.ts";
+import { tuning } from "../../../runtime/index.ts";
+import type { Run } from "../../run/options.ts";
+import { shareOfRun } from "../../run/share-of-run.ts";
+import { hasWideIntegers } from "./has-wide-integers.ts";
+import { type Inductive, InvariantSearch } from "./invariant-search.ts";
+import { proofModule } from "./proof-module.ts";
+import { isRefutedBySample } from "./prove-integers.ts";
+
+/** Returns invariants for a bounded search, found by a short run of Houdini and Spacer and validated from their text; null if there
+ *  are none. Precondition: `problem` is `pose(model)`. There are none with an ACTION_CONSTRAINT, since the search also
+ *  checks the state after a step outside it. */
+export async function searchLemmas(model: Model, problem: Problem, run: Run): Promise<Lemmas | null> {
+  if (checksOf(problem, "restriction", "step").length > 0 || !hasWideIntegers(problem) || isRefutedBySample(problem))
+    return null;
+  const module = proofModule(model, problem);
+  const { signal } = shareOfRun(run, tuning.integerProofs.houdiniBeforeSearch);
+  const search = new InvariantSearch(module, signal);
+  let texts: readonly string[] = [];
+  try {
+    let found: Inductive | null = null;
+    for (const stage of [0, 1, "spacer"] as const) {
+      if (stage !== "spacer") found = await search.houdini(stage);
+      else if (found !== null) found = await search.spacer(found);
+      if (found === null) break;
+      const { queries, conjuncts } = found.typed;
+      const proof = await queries.minimalProof(found.lemmas);
+      texts = [...conjuncts, ...(proof ?? (await queries.irredundant(found.lemmas))).map(({ text }) => text)];
+      if (proof === null) continue;
+      texts = [...new Set([...texts, ...module.invariants])];
+      break;
+    }
+  } catch (error) {
+    if (!isUnsupported(error)) throw error;
+  } finally {
+    search.dispose();
+  }
+  if (texts.length === 0) return null;
+  const limits = {
+    signal: shareOfRun(run, tuning.integerProofs.houdiniBeforeSearch).signal,
+    timeoutSeconds: run.left(),
+    crossCheck: run.crossCheck,
+    encoding: "integers",
+    isLemma: true,
+  };
+  if (!(await recheckInModel(module.certificate(texts), problem, model, limits, silentReporter)).proved) return null;
+  const proved = module.invariants.filter((name) => texts.includes(name));
+  run.reporter.note(
+    `Proved ${texts.length} lemmas${proved.length === 0 ? "" : `, including ${proved.join(", ")}`}. The search assumes them.`,
+  );
+  return module.parse(texts);
+}

@@ -1,0 +1,77 @@
+import { invariant } from "../../base/invariant.ts";
+import type { Expr } from "../../core/ir/ir.ts";
+import { equal } from "../../eval/symbolic/equal.ts";
+import { evaluate, rootContext, type StateSym } from "../../eval/symbolic/index.ts";
+import type { Extension } from "../../eval/unrolling/extension.ts";
+import { SmtLibText } from "../../solver/smtlib-text.ts";
+import { FALSE, type Term } from "../../solver/term/term-table.ts";
+import type { Cell } from "./cells.ts";
+import type { IntegerSystem } from "./integer-system.ts";
+
+/** A cell with its parsed text. */
+export interface ParsedCell extends Cell {
+  readonly expr: Expr;
+}
+
+/** Returns the system as constrained Horn clauses in SMT-LIB, over a relation `reachable` on the cells; they are satisfiable
+ *  if nothing bad is reachable. Preconditions: the machine has the "integers" encoding, and the type invariant together
+ *  with `lemmas`, a condition on the current state, is inductive. Parts of the state without cells are arbitrary in each step. */
+export function integerHornClauses(
+  system: IntegerSystem,
+  cells: readonly ParsedCell[],
+  extension: Extension,
+  lemmas: Term,
+): readonly string[] {
+  const { m } = system.machine;
+  const argumentsIn = (state: StateSym): readonly Argument[] =>
+    cells.map(({ sort, expr }) => {
+      if (sort === "Bool") {
+        const bit = m.terms.fresh("cell");
+        return { name: `b${bit >> 1}`, sort, definition: m.terms.iff(bit, extension.holds(expr, state)) };
+      }
+      const cx = rootContext(extension.machine, extension.toOwn(state), null);
+      const { value } = m.integers.fresh("cell", { low: null, high: null });
+      return { name: `i${value}`, sort, definition: equal(cx, m.integer(value), evaluate(cx, expr), expr.span) };
+    });
+  const clause = (from: readonly Argument[] | null, condition: Term, to: readonly Argument[] | null): string[] => {
+    const text = new SmtLibText(m.terms);
+    const own = [...(from ?? []), ...(to ?? [])];
+    const body = [condition, ...own.map(({ definition }) => definition)].map((t) => text.term(t));
+    const premise = `(and ${from === null ? "true" : reachable(from)} ${body.join(" ")})`;
+    return condition === FALSE
+      ? []
+      : [closed(text.lines, own, `(=> ${premise} ${to === null ? "false" : reachable(to)})`)];
+  };
+  const current = argumentsIn(system.current.state);
+  return [
+    "(set-logic HORN)",
+    `(declare-fun reachable (${cells.map(({ sort }) => sort).join(" ")}) Bool)`,
+    ...clause(null, system.initial.when, argumentsIn(system.initial.state)),
+    ...clause(current, m.terms.and(lemmas, system.next.when), argumentsIn(system.next.state)),
+    ...clause(null, system.badInitially, null),
+    ...clause(current, m.terms.and(lemmas, system.bad), null),
+  ];
+}
+
+/** A variable, named as by `SmtLibText`, with the condition that it equals a cell. */
+interface Argument extends Pick<Cell, "sort"> {
+  readonly name: string;
+  readonly definition: Term;
+}
+
+const reachable = (args: readonly Argument[]): string =>
+  args.length === 0 ? "reachable" : `(reachable ${args.map(({ name }) => name).join(" ")})`;
+
+/** Asserts `body` with the declared constants universally quantified, and the definitions bound by `let`. */
+function closed(lines: readonly string[], args: readonly Argument[], body: string): string {
+  const variables = new Set(args.map(({ name, sort }) => `(${name} ${sort})`));
+  const lets: string[] = [];
+  for (const line of lines) {
+    const [, declared, name, value] = /^\((?:declare-const (.*)|define-fun (\w+) \(\) \w+ (.*))\)\n$/.exec(line) ?? [];
+    invariant(declared !== undefined || name !== undefined, "a line declares or defines a constant");
+    if (declared === undefined) lets.push(`(let ((${name} ${value}))\n`);
+    else variables.add(`(${declared})`);
+  }
+  const formula = `${lets.join("")}${body}${")".repeat(lets.length)}`;
+  return variables.size === 0 ? `(assert ${formula})` : `(assert (forall (${[...variables].join(" ")})\n${formula}))`;
+}

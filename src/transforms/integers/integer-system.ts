@@ -1,0 +1,70 @@
+import { invariant } from "../../base/invariant.ts";
+import type { Problem } from "../../core/ir/ir.ts";
+import {
+  expansionTargets,
+  initialStep,
+  type Machine,
+  nextStep,
+  restrictions,
+  type StateSym,
+  type Step,
+  stateTargets,
+  stepFails,
+  stepTargets,
+  type Target,
+} from "../../eval/symbolic/index.ts";
+import { not, type Term } from "../../solver/term/term-table.ts";
+
+/** A symbolic state, and the condition under which it is one. */
+export interface States {
+  readonly state: StateSym;
+  readonly when: Term;
+}
+
+/** Init, and one step from any state of a type invariant, as quantifier-free formulas with unbounded integers. */
+export interface IntegerSystem {
+  readonly machine: Machine;
+  readonly initial: States;
+  readonly current: States;
+  /** Implies `current.when`, and the constraints of the problem. */
+  readonly next: States;
+  readonly badInitially: Term;
+  /** An error in the current state, or in a step from it. Implies `current.when`. */
+  readonly bad: Term;
+  /** `bad` omits deadlock, because that needs a quantifier over a choice. */
+  readonly omitsDeadlock: boolean;
+}
+
+/** Returns the system whose current states are those of `typed` that satisfy `holds`. Throws `Unsupported`. */
+export function integerSystem(machine: Machine, problem: Problem, typed: Step, holds: readonly Term[]): IntegerSystem {
+  invariant(problem.init !== null && problem.next !== null, "there is an initial predicate and a next-state relation");
+  const { terms } = machine.m;
+  const any = (targets: readonly Target[]): Term => terms.any(targets.map(({ term }) => term));
+  const taken = (step: Step): Term => terms.all([...step.inputs, step.taken, not(stepFails(machine, step))]);
+  const first = initialStep(machine, problem.init);
+  const { state } = typed;
+  const when = terms.all([...typed.inputs, typed.taken, ...holds]);
+  const step = nextStep(machine, problem.next, state);
+  const [ofState, ofStep] = [null, step.state].map((next) => restrictions(machine, problem, state, next));
+  const expansion = expansionTargets(machine, problem, step, false);
+  const decidable = expansion.filter(({ claim }) => claim.kind !== "deadlock" || claim.doubtful !== true);
+  const badStep = terms.or(
+    any([...ofStep.targets, ...stepTargets(machine, problem, state, step.state)]),
+    // a state after a step outside an ACTION_CONSTRAINT is checked, but not expanded
+    terms.and(not(terms.all(ofStep.holds)), any(stateTargets(machine, problem, step.state, false))),
+  );
+  const bad = terms.or(
+    any([...ofState.targets, ...stateTargets(machine, problem, state, false)]),
+    terms.all([...ofState.holds, ...step.inputs, terms.or(any(decidable), terms.and(step.taken, badStep))]),
+  );
+  const badFirst = terms.and(first.taken, any(stateTargets(machine, problem, first.state, true)));
+  return {
+    machine,
+    initial: { state: first.state, when: taken(first) },
+    current: { state, when },
+    next: { state: step.state, when: terms.all([when, taken(step), ...ofState.holds, ...ofStep.holds]) },
+    badInitially: terms.all([...first.inputs, terms.or(stepFails(machine, first), badFirst)]),
+    bad: terms.and(when, bad),
+    omitsDeadlock: decidable.length < expansion.length,
+  };
+}

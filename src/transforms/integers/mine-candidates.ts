@@ -1,0 +1,172 @@
+import { spend } from "../../runtime/index.ts";
+import type { Glossary } from "./glossary.ts";
+import { asFactor, comparisonText, nullSpace } from "./linear.ts";
+import { type Column, columnsOf, comparisonChains, finiteLiterals, type Literal, rowsWhere } from "./literals.ts";
+import { type Row, type Scope, scopesOf } from "./scopes.ts";
+import type { StateType } from "./state-type.ts";
+
+/** A state predicate from the text of the spec. */
+export interface Stated {
+  readonly text: string;
+  readonly holdsIn: (state: Row) => boolean;
+}
+
+/** A conjunction of finite literals, and the conjunctions with one literal less. */
+interface Premise extends Pick<Literal, "uses" | "rows"> {
+  readonly literals: readonly Literal[];
+  readonly weaker: readonly Premise[];
+}
+
+/** Larger coefficients are an accident of too few states, unless the spec has them. */
+const maxCoefficient = 100n;
+/** Products are formed only among so many terms. */
+const maxFactors = 6;
+const maxGuards = 40;
+
+/** Returns the strongest instances of the templates that hold in all the states, simplest first (compare Daikon; Ernst
+ *  et al., 2001). With one more state, a refuted candidate gives way to weaker ones. `maxPremises`: literals left of `=>`. */
+export function mineCandidates(
+  types: readonly StateType[],
+  states: readonly Row[],
+  stated: readonly Stated[],
+  glossary: Glossary,
+  maxPremises: number,
+): readonly string[] {
+  const found = scopesOf(types, states, glossary).flatMap((scope) => {
+    const own = (scope.binders.length === 0 ? stated : []).map(({ text, holdsIn }) => ({
+      text,
+      uses: 0,
+      rows: rowsWhere(scope, holdsIn),
+    }));
+    return clausesIn(scope, own, glossary, maxPremises).map(({ literals, conclusion }) => ({
+      text: clauseText(scope, literals, conclusion),
+      size: 2 * literals.length + scope.binders.length,
+    }));
+  });
+  return [...new Set(found.sort((a, b) => a.size - b.size).map(({ text }) => text))];
+}
+
+interface Clause {
+  readonly literals: readonly Literal[];
+  readonly conclusion: string;
+}
+
+function implies(a: Pick<Literal, "rows">, b: Pick<Literal, "rows">): boolean {
+  spend(1);
+  return a.rows.every((word, i) => (word & ~b.rows[i]) === 0);
+}
+
+function clausesIn(
+  scope: Scope,
+  stated: readonly Literal[],
+  glossary: Glossary,
+  maxPremises: number,
+): readonly Clause[] {
+  if (scope.rows.length === 0) return [];
+  const whole = 2 ** scope.binders.length - 1;
+  const finite = finiteLiterals(scope, glossary).slice(0, maxGuards);
+  const columns = columnsOf(scope);
+  const chains = [...stated.map((literal) => [literal]), ...comparisonChains(scope, columns, glossary)];
+  const terms = [{ text: "", uses: 0, values: scope.rows.map(() => 1n) }, ...columns];
+  const keys = scope.operands.filter((o) => o.isKey === true).map((o) => o.text);
+  const distinct = finite.find(({ text }) => text === keys.join(" # "));
+  const guards = finite.filter(({ text }) => text !== keys.join(" = "));
+  const equalities = new Map<Premise, readonly Pick<Literal, "text" | "uses">[]>();
+  return premisesOf(scope, guards, distinct, maxPremises).flatMap((premise) => {
+    const { literals, weaker, uses } = premise;
+    const isUnguarded = literals.length === 0;
+    // a clause of finite literals is written once, with the last as its conclusion
+    const later = finite.slice(Math.max(-1, ...literals.map((l) => finite.indexOf(l) | 1)) + 1).map((l) => [l]);
+    const strongest = [...chains, ...later]
+      .flatMap((chain) => chain.find((l) => (isUnguarded || l.isUnguarded !== true) && implies(premise, l)) ?? [])
+      .filter((l) => !weaker.some((other) => implies(other, l)));
+    const products = isUnguarded && glossary.isNonlinear ? productsOf(columns) : [];
+    const equal = literals.length > 1 ? [] : equalitiesUnder(premise, [...terms, ...products], glossary);
+    equalities.set(premise, equal);
+    const known = weaker.flatMap((other) => equalities.get(other) ?? []).map(({ text }) => text);
+    return [...equal.filter(({ text }) => !known.includes(text)), ...strongest]
+      .filter((l) => (l.uses | uses) === whole)
+      .map(({ text }) => ({ literals, conclusion: text }));
+  });
+}
+
+/** Returns the satisfiable, irredundant conjunctions, weakest first. `distinct`, as in `p # q`, is not counted. */
+function premisesOf(
+  scope: Scope,
+  guards: readonly Literal[],
+  distinct: Literal | undefined,
+  max: number,
+): readonly Premise[] {
+  const ordered = [...guards.filter((g) => g === distinct), ...guards.filter((g) => g !== distinct)];
+  const keyOf = (literals: readonly Literal[]): string => literals.map(({ text }) => text).join("\n");
+  const found = new Map<string, Premise>([
+    ["", { literals: [], weaker: [], uses: 0, rows: rowsWhere(scope, () => true) }],
+  ]);
+  for (const premise of found.values()) {
+    if (premise.literals.filter((l) => l !== distinct).length >= max) continue;
+    for (const guard of ordered.slice(ordered.findLastIndex((g) => premise.literals.includes(g)) + 1)) {
+      const literals = [...premise.literals, guard];
+      const rows = premise.rows.map((word, i) => word & guard.rows[i]);
+      const weaker = literals.flatMap((_, i) => found.get(keyOf(literals.toSpliced(i, 1))) ?? []);
+      if (
+        weaker.length < literals.length ||
+        rows.every((word) => word === 0) ||
+        weaker.some((w) => implies(w, { rows }))
+      )
+        continue;
+      found.set(keyOf(literals), { literals, weaker, rows, uses: premise.uses | guard.uses });
+    }
+  }
+  return [...found.values()];
+}
+
+function productsOf(columns: readonly Column[]): readonly Column[] {
+  return (columns.length > maxFactors ? [] : columns).flatMap((a, k) =>
+    columns.slice(k).map((b) => ({
+      text: `${asFactor(a.text)} * ${asFactor(b.text)}`,
+      uses: a.uses | b.uses,
+      values: a.values.map((n, i) => n * b.values[i]),
+    })),
+  );
+}
+
+/** The first term is the constant 1. */
+function equalitiesUnder(
+  { rows }: Premise,
+  terms: readonly Column[],
+  { numbers }: Glossary,
+): readonly Pick<Literal, "text" | "uses">[] {
+  const chosen = [...terms[0].values.keys()].filter((i) => (rows[i >> 5] >> i) & 1);
+  const isPlausible = (c: bigint): boolean => c * c <= maxCoefficient ** 2n || numbers.has(c) || numbers.has(-c);
+  return nullSpace(
+    terms.map(({ values }) => values),
+    chosen.reverse(),
+  )
+    .filter((vector) => vector.slice(1).every(isPlausible))
+    .map((vector) => ({
+      text: comparisonText(
+        vector.map((c, i) => [terms[i].text, c]),
+        "=",
+      ),
+      uses: vector.reduce((uses, c, i) => (c === 0n ? uses : uses | terms[i].uses), 0),
+    }));
+}
+
+function clauseText({ binders }: Scope, literals: readonly Literal[], conclusion: string): string {
+  let [prefix, pending] = ["", [] as readonly string[]];
+  for (const [i, { bound, premises, uses }] of binders.entries()) {
+    if (bound !== null) {
+      // the set may be defined only under the premises so far
+      if (uses !== 0 && pending.length > 0) [prefix, pending] = [`${prefix}${pending.join(" /\\ ")} => `, []];
+      const tail = ` \\in ${bound.set} : `;
+      const isSameSet = i > 0 && prefix.endsWith(tail);
+      prefix = isSameSet
+        ? `${prefix.slice(0, -tail.length)}, ${bound.name}${tail}`
+        : `${prefix}\\A ${bound.name}${tail}`;
+    }
+    pending = [...pending, ...premises];
+  }
+  const premise = [...pending, ...literals.map(({ text }) => text)].join(" /\\ ");
+  if (premise === "") return `${prefix}${conclusion}`;
+  return `${prefix}${premise} => ${/=>|\n|\\equiv/.test(conclusion) ? `(${conclusion})` : conclusion}`;
+}

@@ -1,0 +1,195 @@
+import { invariant } from "../../base/invariant.ts";
+import { applyFunction, domainList, isFunction, makeInteger, rangeList, type Value } from "../../core/value/index.ts";
+import { spend, ticks } from "../../runtime/index.ts";
+import { selectText, valueText } from "../text/value-text.ts";
+import { valuesOf } from "./cells.ts";
+import type { Glossary } from "./glossary.ts";
+import { isInteger, isOfVariant, isSubset, type StateType } from "./state-type.ts";
+import { setText, variantTest } from "./type-text.ts";
+
+/** The values of the variables, and then of the binders of a scope. */
+export type Row = readonly Value[];
+
+/** An expression that is defined throughout a scope. */
+export interface Operand {
+  readonly text: string;
+  readonly type: StateType;
+  /** Bit i is set if it depends on binder i. */
+  readonly uses: number;
+  readonly at: (row: Row) => Value;
+  /** It is the key of a function, and has no meaning as a number. */
+  readonly isKey?: true;
+  /** It is the sum of all values of a function. */
+  readonly isSum?: true;
+}
+
+/** A quantifier prefix with premises, such as `\A m \in msgs : m.type = "ack" => ...`, and its instances in some states. */
+export interface Scope {
+  readonly binders: readonly Binder[];
+  readonly operands: readonly Operand[];
+  readonly rows: readonly Row[];
+}
+
+interface Binder {
+  /** Equal for binders over the same values. */
+  readonly key: string;
+  /** Null: it only narrows an operand to one variant of its type. */
+  readonly bound: { readonly name: string; readonly set: string } | null;
+  readonly premises: readonly string[];
+  readonly operands: readonly Operand[];
+  readonly values: (row: Row) => readonly Value[];
+  /** The earlier binders that it depends on. */
+  readonly uses: number;
+}
+
+/** Instances of one binder in one state, and terms of a sum. */
+const maxInstances = 8;
+const maxScopes = 24;
+
+const natural: StateType = [{ kind: "integers", isNatural: true }];
+
+/** Returns the scopes with up to two binders, and more where each depends on all earlier ones; smallest first.
+ *  Precondition: the states have these types. */
+export function scopesOf(types: readonly StateType[], states: readonly Row[], glossary: Glossary): readonly Scope[] {
+  const roots = types.map((type, v): Operand => ({ text: glossary.variables[v], type, uses: 0, at: (row) => row[v] }));
+  const scopes: Scope[] = [{ binders: [], operands: closure(roots, glossary), rows: states }];
+  const seen = new Set<string>();
+  for (const scope of scopes) {
+    const { length } = scope.binders;
+    for (const binder of scope.operands.flatMap((operand) => bindersOver(operand, scope, glossary))) {
+      const binders = [...scope.binders, binder];
+      const key = binders
+        .map((b) => b.key)
+        .sort()
+        .join();
+      const isRepeated = scope.binders.some((b) => b.key === binder.key);
+      const isAllowed =
+        length < 2 || binder.uses === 2 ** length - 1 || (isRepeated && binder.uses === 2 ** (length - 1) - 1);
+      if (!isAllowed || seen.has(key) || (isRepeated && binder.bound === null) || scopes.length >= maxScopes) continue;
+      seen.add(key);
+      const rows = scope.rows.flatMap((row) =>
+        binder
+          .values(row)
+          .slice(0, maxInstances)
+          .map((v) => [...row, v]),
+      );
+      spend(rows.length * ticks.state);
+      scopes.push({ binders, operands: closure([...roots, ...binders.flatMap((b) => b.operands)], glossary), rows });
+    }
+  }
+  return scopes;
+}
+
+export const elementsIn = (v: Value): readonly Value[] => (typeof v === "object" && v.kind === "set" ? v.elements : []);
+
+const keysIn = (v: Value): readonly Value[] => (isFunction(v) ? domainList(v) : []);
+
+export const numberIn = (v: Value): bigint => (isInteger(v) ? BigInt(v) : 0n);
+
+export const isNumeric = ([only, other]: StateType): boolean =>
+  other === undefined &&
+  (only?.kind === "integers" || (only?.kind === "finite" && only.values.elements.every(isInteger)));
+
+function select(f: Value, key: Value): Value {
+  const value = isFunction(f) ? applyFunction(f, key) : undefined;
+  invariant(value !== undefined, "a state has the type that was inferred from it");
+  return value;
+}
+
+function bindersOver(whole: Operand, scope: Scope, glossary: Glossary): readonly Binder[] {
+  const index = scope.binders.length;
+  const at = (row: Row): Value => row[glossary.variables.length + index];
+  const fresh = (wish: string): string =>
+    glossary.supply.bound(
+      wish,
+      scope.binders.flatMap((b) => b.bound?.name ?? []),
+    );
+  const uses = whole.uses | (1 << index);
+  const byVariant = (bound: Binder["bound"], type: StateType, values: Binder["values"]): readonly Binder[] =>
+    type.map((variant, i) => ({
+      key: `${whole.text} ${i}`,
+      bound,
+      uses: whole.uses,
+      premises: variantTest(bound?.name ?? whole.text, variant, type, glossary),
+      operands: [{ text: bound?.name ?? whole.text, type: [variant], uses, at }],
+      values: (row) => values(row).filter((v) => isOfVariant(v, variant)),
+    }));
+  if (whole.type.length !== 1)
+    return byVariant(null, whole.type, (row) => [whole.at(row)]).filter((_, i) => whole.type[i].kind !== "finite");
+  const [only] = whole.type;
+  if (only.kind === "set")
+    return byVariant({ name: fresh(whole.text), set: whole.text }, only.element, (row) => elementsIn(whole.at(row)));
+  if (only.kind !== "function" && only.kind !== "sequence") return [];
+  const isTotal = only.kind === "function" && !only.isPartial;
+  const set = isTotal ? setText(only.keys, glossary) : `DOMAIN ${whole.text}`;
+  const name = fresh(isTotal ? set : "i");
+  const binder = { key: set, bound: { name, set }, premises: [], values: (row: Row) => keysIn(whole.at(row)) };
+  const key: Operand =
+    only.kind === "function"
+      ? {
+          text: name,
+          type: [{ kind: "finite", values: only.keys }],
+          uses: isTotal ? 1 << index : uses,
+          at,
+          isKey: true,
+        }
+      : { text: name, type: natural, uses, at };
+  if (isTotal) return [{ ...binder, uses: 0, operands: [key] }];
+  const type = only.kind === "function" ? only.range : only.item;
+  const item: Operand = { text: `${whole.text}[${name}]`, type, uses, at: (row) => select(whole.at(row), at(row)) };
+  const twin = scope.binders.findIndex((b) => b.key === set);
+  if (twin < 0 || only.kind === "function") return [{ ...binder, uses: whole.uses, operands: [key, item] }];
+  const earlier = scope.binders[twin].operands[0];
+  const values = (row: Row): readonly Value[] => binder.values(row).slice(Number(earlier.at(row)));
+  return [{ ...binder, uses: whole.uses, operands: [key, item], premises: [`${earlier.text} < ${name}`], values }];
+}
+
+/** Adds the fields, lengths, sizes and sums of the operands, and the values of functions at the others. */
+function closure(roots: readonly Operand[], glossary: Glossary): readonly Operand[] {
+  const expand = (operand: Operand, keys: readonly Operand[]): readonly Operand[] => [
+    operand,
+    ...partsOf(operand, keys, glossary).flatMap((part) => expand(part, keys)),
+  ];
+  const keys = roots.flatMap((root) => expand(root, []));
+  return roots.flatMap((root) => expand(root, keys));
+}
+
+function partsOf({ text, type, uses, at }: Operand, keys: readonly Operand[], glossary: Glossary): readonly Operand[] {
+  if (type.length !== 1) return [];
+  const [only] = type;
+  const { names } = glossary;
+  const count = (own: string, of: (v: Value) => Value): Operand => ({
+    text: own,
+    type: natural,
+    uses,
+    at: (row) => of(at(row)),
+  });
+  if (only.kind === "sequence") return [count(`Len(${text})`, (v) => keysIn(v).length)];
+  if (only.kind === "set")
+    return valuesOf(only.element) === null ? [] : [count(`Cardinality(${text})`, (v) => elementsIn(v).length)];
+  if (only.kind === "record")
+    return only.keys.map((key, i) => ({
+      text: selectText(text, key, names),
+      type: only.fields[i],
+      uses,
+      at: (row) => select(at(row), key),
+    }));
+  if (only.kind !== "function" || only.isPartial) return [];
+  const applied = keys
+    .filter(
+      ({ type: [key, other] }) => other === undefined && key?.kind === "finite" && isSubset(key.values, only.keys),
+    )
+    .map(
+      (key): Operand => ({
+        text: `${text}[${key.text}]`,
+        type: only.range,
+        uses: uses | key.uses,
+        at: (row) => select(at(row), key.at(row)),
+      }),
+    );
+  if (!isNumeric(only.range) || only.keys.elements.length > maxInstances || uses !== 0) return applied;
+  const terms = only.keys.elements.map((key) => `${text}[${valueText(key, names)}]`);
+  const sum = (f: Value): Value =>
+    makeInteger((isFunction(f) ? rangeList(f) : []).reduce((s: bigint, v) => s + numberIn(v), 0n));
+  return [...applied, { ...count(terms.join(" + "), sum), isSum: true }];
+}

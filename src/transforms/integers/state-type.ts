@@ -1,0 +1,109 @@
+import {
+  domainList,
+  equalValues,
+  isElement,
+  isFunction,
+  makeSet,
+  rangeList,
+  type SetValue,
+  type Value,
+} from "../../core/value/index.ts";
+import { spend, ticks } from "../../runtime/index.ts";
+import { isFieldName } from "../text/value-text.ts";
+
+/** A guess at the set of values of a variable, or of a part of one: the union of its variants. */
+export type StateType = readonly Variant[];
+
+export type Variant =
+  | { readonly kind: "finite"; readonly values: SetValue }
+  | { readonly kind: "integers"; readonly isNatural: boolean }
+  | { readonly kind: "set"; readonly element: StateType }
+  | { readonly kind: "sequence"; readonly item: StateType; readonly maxLength: number | null }
+  /** A record or a tuple. */
+  | { readonly kind: "record"; readonly keys: readonly Value[]; readonly fields: readonly StateType[] }
+  | { readonly kind: "function"; readonly keys: SetValue; readonly range: StateType; readonly isPartial: boolean };
+
+/** A sequence that has been longer is taken to be unbounded. */
+const maxBoundedLength = 5;
+
+type Mapping = Parameters<typeof domainList>[0];
+
+export const isInteger = (v: Value): v is number | bigint => typeof v === "number" || typeof v === "bigint";
+
+export const isSubset = (a: SetValue, b: SetValue): boolean => a.elements.every((v) => isElement(v, b));
+
+/** Returns a type that contains the values. `named`: the small constant sets of the spec, smallest first. */
+export function typeOf(values: readonly Value[], named: readonly SetValue[]): StateType {
+  spend(values.length * ticks.element);
+  const numbers = values.filter(isInteger);
+  const sets = values.filter((v) => typeof v === "object" && v.kind === "set");
+  const atoms = values.filter((v) => (typeof v === "object" ? v.kind === "model" : !isInteger(v)));
+  const isNamed = named.some(
+    (set) => isSubset(makeSet(numbers), set) && 2 * new Set(numbers).size > set.elements.length,
+  );
+  const finite = (some: readonly Value[]): Variant => ({ kind: "finite", values: enclosing(makeSet(some), named) });
+  const found: Variant[] = [];
+  if (atoms.length > 0) found.push(finite(atoms.every((v) => typeof v === "boolean") ? [false, true] : atoms));
+  if (isNamed) found.push(finite(numbers));
+  else if (numbers.length > 0) found.push({ kind: "integers", isNatural: numbers.every((n) => n >= 0) });
+  if (sets.length > 0)
+    found.push({
+      kind: "set",
+      element: typeOf(
+        sets.flatMap((set) => set.elements),
+        named,
+      ),
+    });
+  return [...found, ...functionTypes(values.filter(isFunction), named)];
+}
+
+/** A single value is more likely a tag than a sample of a set. */
+const enclosing = (values: SetValue, named: readonly SetValue[]): SetValue =>
+  (values.elements.length > 1 ? named.find((set) => isSubset(values, set)) : undefined) ?? values;
+
+function functionTypes(functions: readonly Mapping[], named: readonly SetValue[]): StateType {
+  if (functions.length === 0) return [];
+  const keys = makeSet(functions.flatMap(domainList));
+  const { length } = keys.elements;
+  const isPartial = functions.some((f) => domainList(f).length < length);
+  const range = (): StateType => typeOf(functions.flatMap(rangeList), named);
+  const isNamed = named.some((set) => equalValues(set, keys));
+  if (functions.every((f) => f.kind === "tuple")) {
+    if (isPartial || length === 0)
+      return [{ kind: "sequence", item: range(), maxLength: length > maxBoundedLength ? null : length }];
+    if (length > 1 && (range().length > 1 || !isNamed)) return [recordType(functions, named)];
+  }
+  if (!isNamed && functions.every((f) => f.kind === "record" && f.fields.every(isFieldName))) {
+    const fieldsOf = (f: Mapping): string => domainList(f).join();
+    const kinds = [...new Set(functions.map(fieldsOf))].sort();
+    return kinds.map((kind) =>
+      recordType(
+        functions.filter((f) => fieldsOf(f) === kind),
+        named,
+      ),
+    );
+  }
+  return [{ kind: "function", keys: isPartial ? enclosing(keys, named) : keys, range: range(), isPartial }];
+}
+
+function recordType(records: readonly Mapping[], named: readonly SetValue[]): Variant {
+  const keys = domainList(records[0]);
+  return {
+    kind: "record",
+    keys,
+    fields: keys.map((_, i) =>
+      typeOf(
+        records.map((r) => rangeList(r)[i]),
+        named,
+      ),
+    ),
+  };
+}
+
+/** Whether a value of some type belongs to this variant of it. */
+export function isOfVariant(v: Value, variant: Variant): boolean {
+  if (variant.kind === "finite") return isElement(v, variant.values);
+  if (variant.kind === "integers") return isInteger(v);
+  if (variant.kind === "set") return typeof v === "object" && v.kind === "set";
+  return isFunction(v) && (variant.kind !== "record" || domainList(v).join() === variant.keys.join());
+}
