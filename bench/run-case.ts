@@ -21,9 +21,15 @@ export async function runCase(one: BenchCase, root: string): Promise<Run> {
   }
 }
 
-function runCommand(command: readonly string[], root: string, limitSeconds: number): Promise<Run> {
+/** `runCase` for the arguments of a program, by default Node, in the folder `root`. */
+export function runCommand(
+  command: readonly string[],
+  root: string,
+  limitSeconds: number,
+  program: string = process.execPath,
+): Promise<Run> {
   const begin = performance.now();
-  const child = spawn(process.execPath, command, { cwd: root, detached: true, stdio: ["ignore", "pipe", "ignore"] });
+  const child = spawn(program, command, { cwd: root, detached: true, stdio: ["ignore", "pipe", "ignore"] });
   return new Promise((resolve) => {
     let stdout = "";
     let ended: Run["ended"] = "by itself";
