@@ -10,6 +10,7 @@ import { type Context, type Failure, type Machine, possible } from "./context.ts
 import { listed } from "./pointwise.ts";
 import type { Ground, Guarded, PlainSym, Sym } from "./sym.ts";
 import { type SymTable, fromBigInt } from "./sym-table.ts";
+import { count } from "../../solver/term/interval.ts";
 
 /** All ground values that `s` may be where `cx` is evaluated and `where` holds, each with its guard (disjoint); null if
  *  there are more than `limit`. Combinations that no behaviour has are left out as soon as there are some to choose
@@ -41,6 +42,7 @@ function alternativesOfPart(cx: Context, p: PlainSym, limit: number, where: Term
   if (p.kind === "ground") return [{ guard: TRUE, value: p }];
   if (isScalar(p)) return scalarsOf(m, p);
   if (p.kind === "integer") return integersOf(m, p, limit);
+  if (p.kind === "function" && p.cells.some(({ value }) => isWider(m, value, limit))) return null;
   if (isFunction(p)) return once(cx, p, limit, where, functionsOf);
   if (p.kind !== "lazy" && isSet(p)) return once(cx, p, limit, where, setsOf);
   if (p.kind !== "pointwise") return null;
@@ -48,6 +50,9 @@ function alternativesOfPart(cx: Context, p: PlainSym, limit: number, where: Term
   const f = listed({ ...cx, failures }, p, noSpan);
   return f.kind === "pointwise" || failures.length > 0 ? null : alternativesOf(cx, f, limit, where);
 }
+
+const isWider = (m: SymTable, s: Sym, limit: number): boolean =>
+  s.kind === "integer" && (count(m.integers.range(s.integer)) ?? Infinity) > limit;
 
 /** The values that an integer may have by its range, with their guards; null if there are more than `limit`. */
 export function integersOf(m: SymTable, p: PlainSym, limit: number): readonly Guarded<Ground>[] | null {

@@ -35,13 +35,24 @@ export function setOfCells(cx: Context, cells: readonly Guarded<Sym>[], span: Sp
     return mixed ? expansion : composites;
   };
   for (const cell of cells) {
-    const list = cell.value.kind === "ground" ? null : alternativesOf(cx, cell.value, most(cell.value), cell.guard);
+    const list = cell.value.kind === "ground" ? null : valuesOf(cx, cell, most(cell.value));
     if (list === null) add(cell.value, cell.guard);
     else for (const a of list) add(a.value, cx.m.terms.and(cell.guard, a.guard));
   }
   const all = [...guards].map(([value, guard]) => ({ guard, value }));
   requireAlike(cx, all, span);
   return cx.m.set(all);
+}
+
+/** Composite elements that have exceeded `Limits.composites`. */
+const keptSymbolic = new WeakSet<Sym>();
+
+/** `alternativesOf`, but an element that has stayed symbolic is not tried again by each union in each branch. */
+function valuesOf(cx: Context, { guard, value }: Guarded<Sym>, limit: number): ReturnType<typeof alternativesOf> {
+  const isOptional = limit < cx.machine.limits.expansion;
+  const list = isOptional && keptSymbolic.has(value) ? null : alternativesOf(cx, value, limit, guard);
+  if (isOptional && list === null) keptSymbolic.add(value);
+  return list;
 }
 
 /** The same elements as ground values, where each may be at most `most` values. */

@@ -43,7 +43,7 @@ export function shareCells<T>(
 }
 
 /** Whether a symbolic integer occurs in `s`. */
-export function hasInteger(s: Sym): boolean {
+function hasInteger(s: Sym): boolean {
   switch (s.kind) {
     case "function":
       return s.cells.some(({ key, value }) => hasInteger(key) || hasInteger(value));
