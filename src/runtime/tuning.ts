@@ -247,16 +247,24 @@ export const tuning = {
     maxNarrow: 4096,
     /** Up to this width, bit-blasting competes with Z3. A wider multiplier alone has over 100,000 gates. */
     maxBlastedBits: 64,
-    /** The turn of the solver that lost the last query, relative to the winner's: it seldom wins the next. */
-    loserShare: 0.25,
-    /** The first attempt at a nonlinear query, which Z3 may never decide while other checks wait. */
-    nonlinearQuery: 1,
-    /** Each further attempt repeats the search, so the budget grows quickly. */
+    /** The product of the operands' widths in a blasted multiplier or divider: about a million gates. */
+    maxMultiplier: 2 ** 17,
+    /** Most bugs need no large numbers, and four bits keep the search for them cheap. */
+    smallRadius: 7,
+    /** An arithmetic query is postponed after this long: a deeper violation is often easier than this "unsat". */
+    firstAttempt: 3,
+    /** Linear queries that may be postponed. They are decidable, so the second attempt has no budget. */
+    maxPostponed: 3,
+    /** Z3 may never decide a nonlinear query. Each attempt repeats the search, so the budget grows quickly. */
     nonlinearGrowth: 8,
     /** Apparent deadlocks that are refuted at one depth. Guards that need more usually need infinitely many. */
     deadlockRefinements: 32,
     /** Replaying one counterexample: a deadlock or a \A has no witness, and may enumerate a huge interval. */
     replay: 5,
+    /** Enumerating the choices of a step that no witness fits: tens of millions, but not all 64-bit numbers. */
+    enumeration: 10,
+    /** The same in an explanation, which evaluates every action that was not taken. */
+    explanation: 0.05,
   },
 
   z3: {

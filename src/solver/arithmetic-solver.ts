@@ -1,74 +1,75 @@
 import { tuning } from "../runtime/index.ts";
 import { blastingSolver } from "./blasting-solver.ts";
 import { takeTurns } from "./portfolio.ts";
-import { type SatOptions, satSolver } from "./sat-solver.ts";
+import type { SatOptions } from "./sat-solver.ts";
 import { type Answer, budgetSpent, type CheckLimits, deadlineOf, type Solver, timeLimitOf } from "./solver.ts";
 import { SolverUnavailable } from "./solver-unavailable.ts";
-import type { Term, TermTable } from "./term/term-table.ts";
+import { FALSE, type Term, type TermTable } from "./term/term-table.ts";
 import { z3Solver } from "./threads.node.ts";
 
 export interface ArithmeticOptions extends Pick<SatOptions, "isProving"> {
   readonly megabytes?: number;
 }
 
-/** Decides terms with integers. The widest variable selects the method: up to `maxBlastedBits`, bit-blasting and Z3 take
- *  turns, the last winner first, so easy problems never load Z3. Wider ranges are blasted only if Z3 gives up or is
- *  unavailable, and unbounded ones never. */
+/** Decides terms with integers by solvers that take turns, the last winner first. Up to `maxBlastedBits` these are
+ *  bit-blasting and Z3, so easy problems never load Z3. For wider variables they are Z3 and two propositional
+ *  approximations; exact bit-blasting is the last resort there. */
 export class ArithmeticSolver implements Solver {
   readonly #table: TermTable;
   readonly #bits: Solver;
   readonly #z3: Solver;
+  readonly #approximations: readonly Solver[];
   #leader: Solver;
   #trustsZ3 = false;
 
   constructor(table: TermTable, options: ArithmeticOptions) {
     this.#table = table;
-    this.#bits = blastingSolver(table, (terms) => satSolver(terms, { isProving: options.isProving }));
+    this.#bits = blastingSolver(table, "exact", options.isProving);
     this.#z3 = lazyZ3(table, options);
-    this.#leader = this.#bits;
+    this.#approximations = [blastingSolver(table, "skeleton", options.isProving), blastingSolver(table, "small")];
+    this.#leader = this.#isWide ? this.#z3 : this.#bits;
   }
 
   get name(): string {
-    return (this.#trustsZ3 ? this.#z3 : this.#bits).name;
+    return (this.#trustsZ3 || this.#isWide ? this.#z3 : this.#bits).name;
   }
 
   get isApart(): boolean {
     return this.#leader === this.#z3;
   }
 
+  get #isWide(): boolean {
+    return this.#table.integers.width > tuning.integers.maxBlastedBits;
+  }
+
+  get #all(): readonly Solver[] {
+    return [this.#bits, this.#z3, ...this.#approximations];
+  }
+
   assert(t: Term): void {
-    this.#bits.assert(t);
-    this.#z3.assert(t);
+    for (const solver of this.#all) solver.assert(t);
   }
 
   async check(assumptions: readonly Term[], limits: CheckLimits = {}): Promise<Answer> {
-    const { maxBlastedBits, loserShare } = tuning.integers;
-    if (this.#table.integers.width > maxBlastedBits) return this.#checkWide(assumptions, limits);
-    const order = this.#leader === this.#bits ? [this.#bits, this.#z3] : [this.#z3, this.#bits];
-    const { winner, answer } = await takeTurns(order, assumptions, limits, this.#trustsZ3 ? loserShare : 1);
+    if (assumptions.includes(FALSE)) return { kind: "unsat", core: [FALSE] };
+    const deadline = deadlineOf(limits);
+    const solvers = this.#isWide ? [this.#z3, ...this.#approximations] : [this.#bits, this.#z3];
+    solvers.sort((a, b) => Number(b === this.#leader) - Number(a === this.#leader));
+    const { winner, answer } = await takeTurns(solvers, assumptions, limits, this.#z3);
     this.#leader = winner ?? this.#leader;
     this.#trustsZ3 ||= winner === this.#z3;
-    return answer;
-  }
-
-  async #checkWide(assumptions: readonly Term[], limits: CheckLimits): Promise<Answer> {
-    this.#leader = this.#z3;
-    this.#trustsZ3 = true;
-    const deadline = deadlineOf(limits);
-    const answer = await this.#z3.check(assumptions, limits);
     const gaveUp = answer.kind === "unknown" && answer.reason === "incomplete" && answer.detail !== budgetSpent.detail;
-    if (!gaveUp || this.#table.integers.width === Infinity) return answer;
+    if (!gaveUp || !this.#isWide || this.#table.integers.width === Infinity) return answer;
     return this.#bits.check(assumptions, { ...limits, ...timeLimitOf(deadline) });
   }
 
   statistics(): Readonly<Record<string, number>> {
-    const total = (key: string): number => (this.#bits.statistics()[key] ?? 0) + (this.#z3.statistics()[key] ?? 0);
+    const total = (key: string): number => this.#all.reduce((sum, solver) => sum + (solver.statistics()[key] ?? 0), 0);
     return { ...this.#leader.statistics(), seconds: total("seconds"), checks: total("checks") };
   }
 
   dispose(): void {
-    this.#bits.dispose();
-    this.#z3.dispose();
+    for (const solver of this.#all) solver.dispose();
   }
 }
 

@@ -1,23 +1,32 @@
 import { BitsEncoding, type BitVector } from "../../encodings/bits/index.ts";
-import type { Assignment } from "../../encodings/integer-encoding.ts";
+import type { Assignment, Range } from "../../encodings/integer-encoding.ts";
 import { absurd, invariant } from "../base/invariant.ts";
 import { cone } from "./term/cone.ts";
 import { Evaluator } from "./term/evaluate.ts";
 import type { IntegerTerm } from "./term/integer-table.ts";
 import { nodeKind, not, type Term, TermTable, TRUE } from "./term/term-table.ts";
+import { intersection, point } from "./term/interval.ts";
+import { Unsupported } from "../../encodings/unsupported.ts";
+import { tuning } from "../runtime/index.ts";
 
-/** Translates terms with integers into propositional terms of another table. It is exact, because each vector is as wide
- *  as its range. Precondition: every integer variable has a finite range; throws `Unsupported` otherwise. */
+/** `exact`: each vector is as wide as its range, which has to be finite. `small`: variables keep only their values nearest
+ *  to 0, so only "sat" carries over. `skeleton`: comparisons are free, so only "unsat" does. */
+export type Precision = "exact" | "small" | "skeleton";
+
+/** Translates terms with integers into propositional terms of another table. Throws `Unsupported` for an unbounded
+ *  variable or a huge multiplier. */
 export class BitBlaster {
   readonly target = new TermTable();
   /** Keep the variables within their ranges; the caller asserts them. */
   readonly sides: Term[] = [];
   readonly #source: TermTable;
+  readonly #precision: Precision;
   readonly #bits = new BitsEncoding(this.target);
   readonly #nodes = new Map<number, Term>([[0, TRUE]]);
   readonly #vectors = new Map<IntegerTerm, BitVector>();
 
-  constructor(source: TermTable) {
+  constructor(source: TermTable, precision: Precision) {
+    this.#precision = precision;
     this.#source = source;
   }
 
@@ -49,6 +58,7 @@ export class BitBlaster {
     const kind = source.kind(node);
     if (kind === nodeKind.variable) return this.target.fresh("blasted");
     if (kind === nodeKind.atom) {
+      if (this.#precision === "skeleton") return this.target.fresh("comparison");
       const { relation, a, b } = source.integers.comparison(source.first(node));
       const [x, y] = [this.#vector(a), this.#vector(b)];
       return relation === "eq" ? this.#bits.equal(x, y) : not(this.#bits.less(y, x));
@@ -78,22 +88,31 @@ export class BitBlaster {
       case "constant":
         return this.#bits.constant(node.value);
       case "variable": {
-        const { value, side } = this.#bits.fresh(node.name, integers.range(i));
+        const range = integers.range(i);
+        const { value, side } = this.#bits.fresh(node.name, this.#precision === "small" ? nearZero(range) : range);
         this.sides.push(side);
         return value;
       }
       case "ite":
         return this.#bits.ite(this.#literal(node.condition), this.#vector(node.a), this.#vector(node.b));
-      case "multiply":
-        return integers.asConstant(node.b) === -1n
-          ? this.#bits.negate(this.#vector(node.a))
-          : this.#bits.multiply(this.#vector(node.a), this.#vector(node.b));
       case "add":
+        return this.#bits.add(this.#vector(node.a), this.#vector(node.b));
+      case "multiply":
       case "div":
-      case "mod":
-        return this.#bits[node.kind](this.#vector(node.a), this.#vector(node.b));
+      case "mod": {
+        const [a, b] = [this.#vector(node.a), this.#vector(node.b)];
+        if (a.bits.length * b.bits.length > tuning.integers.maxMultiplier)
+          throw new Unsupported("a product or quotient is too wide for bit-blasting");
+        return integers.asConstant(node.b) === -1n ? this.#bits.negate(a) : this.#bits[node.kind](a, b);
+      }
       default:
         return absurd(node);
     }
   }
+}
+
+function nearZero({ low, high }: Range): Range {
+  const radius = BigInt(tuning.integers.smallRadius);
+  const centre = low !== null && low > 0n ? low : high !== null && high < 0n ? high : 0n;
+  return intersection({ low, high }, { low: centre - radius, high: centre + radius }) ?? point(centre);
 }

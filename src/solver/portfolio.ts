@@ -40,27 +40,28 @@ interface Result {
   readonly answer: Answer;
 }
 
-/** Runs one query on the solvers in turn. All but the first get `share` of each turn. */
+/** Runs one query on the solvers in turn. If all give up, the reason is that of `main`, or else the last one. */
 export async function takeTurns(
   solvers: readonly Solver[],
   assumptions: readonly Term[],
   { conflicts: _, ...limits }: CheckLimits,
-  share = 1,
+  main?: Solver,
 ): Promise<Result> {
   const deadline = deadlineOf(limits);
   const worked = workwatch();
   const open = new Set(solvers);
+  let reason: Answer | undefined;
   for (let turn: number = tuning.solvers.firstTurn; ; turn *= 2) {
     for (const solver of open) {
-      const workSeconds = Math.min(
-        solver === solvers[0] ? turn : turn * share,
-        (limits.workSeconds ?? Infinity) - worked(),
-      );
+      const workSeconds = Math.min(open.size === 1 ? Infinity : turn, (limits.workSeconds ?? Infinity) - worked());
       if (workSeconds <= 0) return { winner: null, answer: budgetSpent };
       const answer = await solver.check(assumptions, { ...limits, ...timeLimitOf(deadline), workSeconds });
       if (answer.kind !== "unknown") return { winner: solver, answer };
       if (answer.detail !== budgetSpent.detail) open.delete(solver);
-      if (open.size === 0 || answer.reason === "timeout") return { winner: null, answer };
+      else if (open.size === 1) return { winner: null, answer };
+      if (solver === main) reason = answer;
+      if (answer.reason === "timeout" || answer.reason === "interrupted") return { winner: null, answer };
+      if (open.size === 0) return { winner: null, answer: reason ?? answer };
     }
   }
 }

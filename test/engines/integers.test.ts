@@ -1,5 +1,5 @@
 // Bounded checking with intervals that cannot be enumerated. Most stay within 64 bits, which spares the start of Z3.
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { checkBounded } from "../../src/engines/bmc/index.ts";
 import { createEvaluator, replay } from "../../src/eval/explicit/index.ts";
 import { type CheckReport, silentReporter } from "../../src/eval/verdict/report.ts";
@@ -7,6 +7,7 @@ import { initialStep, nextStep } from "../../src/eval/symbolic/index.ts";
 import { createMachine } from "../../src/eval/unrolling/create-machine.ts";
 import type { Problem } from "../../src/core/ir/ir.ts";
 import { problemOf } from "../fuzz/problem-of.ts";
+import { OpenChecks } from "../../src/engines/bmc/open-checks.ts";
 
 /** `Big` has 2^60 elements; the invariants are separated by semicolons. */
 function problem(init: string, next: string, invariants: string, deadlock = false): Problem {
@@ -67,6 +68,7 @@ x = 3 | (\E n \in Big : 2 * n = x) /\ x' = 1 | x # 1 | holds
 x \in Big | ~(\E n \in Big : n = x) /\ x' = 0 | x # 0 | holds
 x \in Big | \E n \in 2..x : x' = n | (ENABLED Next) = (x > 1) | holds
 x = 0 | \E n \in Big : x' = Head(IF n = 2^59 THEN <<>> ELSE <<0>>) | TRUE | Head of the empty sequence 0
+x = 0 | x' \in Big /\ Head(IF x' = 2^59 THEN <<>> ELSE <<TRUE>>) | TRUE | Head of the empty sequence 0
 x = <<>> | \E n \in Big : x' = (n :> 0) @@ x | \A p, q \in DOMAIN x : p + q # 70001 | violated 2
 x = <<>> | \E n \in Big : x' = (n :> n) @@ x | 7 \in DOMAIN x => x[7] = 7 /\ [x EXCEPT ![7] = 0][7] = 0 | holds
 x = <<>> | \E n \in Big : x' = (n :> n) @@ x | x \in Seq(Nat) => Len(x) < 2 | violated 2
@@ -143,4 +145,35 @@ test.each([
   const posed = problem("x = 0", next, "TRUE");
   const trace = { variables: ["x"], states: [0, -1].map((x) => ({ values: [x], action: null })) };
   expect(replay(posed, createEvaluator(posed.program), trace, null).ok).toBe(ok);
+});
+
+test.each([
+  [String.raw`x # 9`, { kind: "violated" }, undefined],
+  [String.raw`x # 9 /\ (x = 1 => Hard)`, { kind: "violated" }, false],
+  [String.raw`x = 1 => Hard`, { kind: "holds", depth: 2 }, undefined],
+])("a postponed query neither hides a deeper violation of %s nor stays open", async (text, verdict, isShortest) => {
+  const postpone = vi.spyOn(OpenChecks.prototype, "postpone");
+  const { budget } = OpenChecks.prototype;
+  // the first query with a choice in it gets no work at all
+  vi.spyOn(OpenChecks.prototype, "budget").mockImplementation(function (this: OpenChecks, integers) {
+    return text.includes("Hard") && postpone.mock.calls.length === 0 ? 0 : budget.call(this, integers);
+  });
+  onTestFinished(() => void vi.restoreAllMocks());
+  const invariant = text.replaceAll("x", "x[1]").replace("Hard", "x[2] + x[3] # x[3]");
+  const report = await search(problem(String.raw`x \in {1} \X Big \X Big`, "x' = [x EXCEPT ![1] = 3 * @]", invariant));
+  expect(report.verdicts).toMatchObject([verdict]);
+  expect(report.isShortest).toBe(isShortest);
+  expect(postpone).toHaveBeenCalledTimes(text.includes("Hard") ? 1 : 0);
+});
+
+test("a lasso is confirmed where ENABLED chooses from a huge interval", async () => {
+  const text = String.raw`---- MODULE Spec ----
+EXTENDS Integers
+VARIABLE x
+Pay == \E n \in 1..x : x' = n /\ n < x
+Spec == x = 2^60 /\ [][x' = 2^60]_x
+Live == <>(~ENABLED Pay)
+====`;
+  const { verdicts } = await search(problemOf(text, "SPECIFICATION Spec PROPERTY Live"));
+  expect(verdicts).toMatchObject([{ kind: "violated", of: "liveness" }]);
 });

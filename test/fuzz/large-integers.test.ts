@@ -10,7 +10,6 @@ import { equal } from "../../src/eval/symbolic/equal.ts";
 import { createMachine, decode, evaluate, rootContext } from "../../src/eval/symbolic/index.ts";
 import { blastingSolver } from "../../src/solver/blasting-solver.ts";
 import { createSolver } from "../../src/solver/index.ts";
-import { satSolver } from "../../src/solver/sat-solver.ts";
 import { not } from "../../src/solver/term/term-table.ts";
 import { problemOf } from "./problem-of.ts";
 
@@ -70,7 +69,7 @@ Init == x = 0 /\\ y = 0\nNext == x' = <<${cases.map((_, i) => `E${i}`)}>> /\\ y'
     const z3 = method === "Z3" ? await createSolver("z3", m.terms) : null;
     onTestFinished(() => z3?.dispose());
     for (const [i, [text, ...numbers]] of cases.entries()) {
-      const solver = z3 ?? blastingSolver(m.terms, satSolver);
+      const solver = z3 ?? blastingSolver(m.terms, "exact");
       const { body } = program.definitions.find(({ name }) => name === `E${i}`) ?? expect.unreachable();
       // finite ranges take part in simplification, unbounded ones leave all to the solver
       const inputs = numbers.map((n) =>

@@ -1,4 +1,4 @@
-import { spend, ticks } from "../../runtime/index.ts";
+import { spend, ticks, tuning } from "../../runtime/index.ts";
 import { close, type Frame, type Part } from "../../frontend/config/part.ts";
 import type { Sources } from "../../core/diagnostic/index.ts";
 import {
@@ -27,7 +27,9 @@ export interface Scene {
 }
 
 /** One evaluator for each program, since making one costs more than a question to it. */
-const evaluatorOf = perProgram((program) => createLevelled(program));
+const evaluatorOf = perProgram((program) =>
+  createLevelled(program, { enumerationSeconds: tuning.integers.explanation }),
+);
 
 /** `level` is TLCGet("level") there. */
 export function makeScene(
@@ -94,6 +96,7 @@ export function instancesOf(
     const elements = elementsOf(scene, set, frames);
     if (elements === null) return null;
     instances = instances
+      .slice(0, Math.ceil(most / elements.length))
       .flatMap((i) =>
         elements.map((value) => {
           const body: Expr = { kind: "literal", value, span: set.span };
@@ -115,12 +118,20 @@ export function instancesOf(
   return instances;
 }
 
-/** The elements of a set; of one that cannot be listed, the values of the states that are in it. */
+/** The elements of a set; of one that cannot be listed, or is a wide choice of a step, the values of the states
+ *  that are in it. */
 function elementsOf(scene: Scene, set: Expr, frames: readonly Frame[]): readonly Value[] | null {
   const value = evaluate(scene, { expr: set, frames });
   if (value === null) return null;
-  if (value instanceof EvaluationError) {
-    if (!isUnlistable(value.diagnostic)) return null;
+  const isError = value instanceof EvaluationError;
+  if (isError && !isUnlistable(value.diagnostic)) return null;
+  if (
+    isError ||
+    (scene.next !== null &&
+      typeof value === "object" &&
+      value.kind === "set" &&
+      value.elements.length > tuning.integers.maxNarrow)
+  ) {
     return scene.witnesses.filter((w) => {
       const literal: Expr = { kind: "literal", value: w, span: set.span };
       return (

@@ -1,6 +1,11 @@
 import { children } from "./children.ts";
-import type { Argument, Expr, LocalId, Program } from "./ir.ts";
+import type { Argument, Expr, LocalId, Program, VariableId } from "./ir.ts";
 import { perProgram } from "./per-program.ts";
+
+/** Identifies a choice of an action: the variable that an \E binds, or the one that `x' \in S` assigns. */
+export type Chooser = LocalId | `${number}'`;
+
+export const assignmentTo = (variable: VariableId): Chooser => `${variable}'`;
 
 const memos = perProgram(() => new WeakMap<Expr, ReadonlySet<LocalId>>());
 

@@ -13,6 +13,7 @@ import type { Verdict } from "../../eval/verdict/verdict.ts";
 import { type Closing, closingOf, formulaTerm, SymbolicAtoms } from "./bounded-formula.ts";
 import type { Formula } from "../../eval/temporal/formula.ts";
 import { NotCheckable, Translator } from "../../eval/temporal/translate.ts";
+import { boundedReplay } from "./bounded-replay.ts";
 
 /** What a bounded search lends: the states so far, when the last one may be part of a behaviour that does not end, a
  *  solver, and a way back. */
@@ -160,7 +161,9 @@ export class BoundedLiveness {
       loop < 0
         ? { variables, states, loop: last }
         : { variables, states: states.slice(0, last), loop, back: loop === last - 1 ? null : states[last].action };
-    const verdict = confirmLasso(this.#problem, property, trace, this.#seed);
+    const replay = (): Verdict => confirmLasso(this.#problem, property, trace, this.#seed);
+    const verdict =
+      this.#machine.m.terms.integers.variables === 0 ? replay() : boundedReplay(property.name, last - 1, replay);
     if (verdict.kind === "unknown") this.#undecided.set(property.name, verdict);
     return verdict;
   }

@@ -11,11 +11,11 @@ import { Search } from "./search.ts";
 import { invariant } from "../../base/invariant.ts";
 import { type EncodingName, chooseEncoding } from "../../../encodings/index.ts";
 import { createLevelled } from "../../eval/explicit/levelled.ts";
-import { deadlineIn, tuning } from "../../runtime/index.ts";
+import { deadlineIn } from "../../runtime/index.ts";
 
 /** Bounded model checking (Biere, Cimatti, Clarke, Zhu, TACAS'99): unrolls Next step by step and asks, at each depth,
- *  for something bad. So the first counterexample is a shortest one. Every counterexample is replayed by the explicit
- *  evaluator before it is reported. */
+ *  for something bad. So the first counterexample is a shortest one, unless an arithmetic query was postponed.
+ *  Every counterexample is replayed by the explicit evaluator before it is reported. */
 export async function checkBounded(problem: Problem, options: CheckOptions, reporter: Reporter): Promise<CheckReport> {
   // without behaviours no other engine runs, and what the assumptions print is the model's result
   const print = problem.init === null ? (text: string): void => reporter.note(text) : undefined;
@@ -27,12 +27,12 @@ export async function checkBounded(problem: Problem, options: CheckOptions, repo
   const encoding = chooseEncoding(options.encoding, options.solver);
   const deadline = deadlineIn(options.timeoutSeconds);
   let exchanges = options.maxErrors > 1 ? [] : exchangesOf(problem); // each counterexample stands for its permutations
-  for (let nonlinearBudget: number = tuning.integers.nonlinearQuery; ; ) {
+  for (let attempt = 0; ; ) {
     try {
-      const attempt = { ...options, nonlinearBudget, timeoutSeconds: deadline.left() };
-      const found = await searchWith(problem, attempt, reporter, encoding, exchanges);
+      const own = { ...options, attempt, timeoutSeconds: deadline.left() };
+      const found = await searchWith(problem, own, reporter, encoding, exchanges);
       if (found !== null) return found;
-      nonlinearBudget *= tuning.integers.nonlinearGrowth;
+      attempt++;
     } catch (error) {
       if (!(error instanceof OrderMatters)) throw error;
       exchanges = exchanges.filter((exchange) => !error.exchanges.includes(exchange));

@@ -4,6 +4,8 @@ import type { Wrong } from "../../core/ir/wrong.ts";
 import { isUnsupported, type Target, Unsupported } from "../../eval/symbolic/index.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 import { subjectOf } from "./subject.ts";
+import { tuning } from "../../runtime/index.ts";
+import type { IntegerTable } from "../../solver/term/integer-table.ts";
 
 type Unknown = Extract<Verdict, { kind: "unknown" }>;
 type Reason = Pick<Unknown, "detail" | "span">;
@@ -15,8 +17,12 @@ export class OpenChecks {
   rest: Problem;
   readonly #reasons: Reason[] = [];
   readonly #postponed = new Set<string>();
+  readonly #attempt: number;
+  #linearPostponed = 0;
 
-  constructor(problem: Problem) {
+  /** `attempt`: the number of searches before this one that postponed a query. */
+  constructor(problem: Problem, attempt: number) {
+    this.#attempt = attempt;
     this.rest = problem;
   }
 
@@ -30,13 +36,26 @@ export class OpenChecks {
   }
 
   /** Whether no check is left to go on for. */
-  get areAll(): boolean {
+  get #areAll(): boolean {
     const { checkDeadlock, liveness } = this.rest;
     return !this.isEmpty && !checkDeadlock && liveness.length + checksOf(this.rest, "required").length === 0;
   }
 
+  /** Whether the search should end: no check is left, or it is time for the next attempt. */
+  get endsSearch(): boolean {
+    return this.#areAll || this.#linearPostponed >= tuning.integers.maxPostponed;
+  }
+
+  /** Returns the work seconds after which a query is postponed; undefined: never. */
+  budget({ variables, isNonlinear }: IntegerTable): number | undefined {
+    const { firstAttempt, nonlinearGrowth } = tuning.integers;
+    if (variables === 0 || (this.#attempt > 0 && !isNonlinear)) return undefined;
+    return firstAttempt * nonlinearGrowth ** this.#attempt;
+  }
+
   /** Skips a query that has spent its budget; the check is tried again at the next depth. */
-  postpone(claim: Wrong): void {
+  postpone(claim: Wrong, { isNonlinear }: IntegerTable): void {
+    if (!isNonlinear) this.#linearPostponed++;
     this.#postponed.add(subjectOf(claim).about);
     this.#reasons.push({ detail: `the solver did not decide ${subjectOf(claim).about}` });
   }
@@ -73,7 +92,7 @@ export class OpenChecks {
   /** `depth`: the steps with all checks decided; `searched`: the steps for the remaining ones. */
   verdict(depth: number, searched: number): Unknown {
     const details = [...new Set(this.#reasons.map(({ detail }) => detail))];
-    if (!this.areAll && searched > Math.max(1, depth))
+    if (!this.#areAll && searched > Math.max(1, depth))
       details.push(`the other checks found no error in ${searched} steps`);
     return { ...this.#reasons[0], kind: "unknown", reason: "incomplete", depth, detail: details.join("; ") };
   }

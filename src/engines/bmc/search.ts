@@ -75,14 +75,14 @@ export class Search {
     this.crossCheck = options.crossCheck === false ? null : new BoundedCrossCheck(problem, machine, solver, options);
     this.#possible = new PossibleSearch(problem, machine);
     this.#liveness = problem.liveness.length === 0 ? null : new BoundedLiveness(problem, machine, options.seed);
-    this.open = new OpenChecks(problem);
+    this.open = new OpenChecks(problem, options.attempt ?? 0);
     this.#unrolling = {
       problem,
       machine,
       steps: this.#steps,
       assertions: this.#assertions,
       open: this.open,
-      nonlinearBudget: options.nonlinearBudget ?? Infinity,
+      length: options.length,
       check: (...query) => this.#check(...query),
       onPhase: (phase) => this.#progress(Math.max(0, this.#steps.length - 1), phase),
     };
@@ -124,7 +124,7 @@ export class Search {
       if (following !== null && !(await this.#enumerate(k, ofExpansion, blocked, following))) return;
       if (!(await this.#repetitions(allowed))) return this.#safetyFirst(k, following, allowed);
       if (!(await this.#witnesses(wanted))) return;
-      await this.crossCheck?.unrolled(this.#steps.map((s) => s.state));
+      if (this.open.isEmpty) await this.crossCheck?.unrolled(this.#steps.map((s) => s.state));
       if (this.#machine.cuts.length === 0 && this.open.isEmpty) this.depth = k; // a cut leaves out behaviours
       this.#progress(k, "solve", this.depth === k);
       if (following === null) return this.#finish(k, expands); // below the bound: nothing is expanded any more
@@ -212,7 +212,7 @@ export class Search {
       const found = await search.next(blocked);
       if (found.kind === "unknown") return this.#stop(found);
       if (found.kind !== "counterexample")
-        return found.kind === "empty" || this.open.areAll ? this.#noBehaviour(k) : this.#settleDoubts();
+        return found.kind === "empty" || this.open.endsSearch ? this.#noBehaviour(k) : this.#settleDoubts();
       this.isShortest &&= found.isShortest;
       this.#add(k, found.verdict);
       if (this.#hasEnough()) return false;
@@ -300,7 +300,7 @@ export class Search {
   }
 
   /** The behaviours asserted so far contradict each other without anything bad: none has `k` steps. Also ends a search
-   *  that has no check left. */
+   *  that `OpenChecks` ends. */
   #noBehaviour(k: number): false {
     this.#finish(Math.max(0, k - 1), true);
     return false;

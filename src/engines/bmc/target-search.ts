@@ -7,12 +7,13 @@ import type { Assertions } from "../../eval/unrolling/assertions.ts";
 import { differs } from "../../eval/unrolling/differs.ts";
 import { confirm, undecidedDeadlock } from "../../eval/verdict/confirm.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
-import { metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
+import { tuning } from "../../runtime/index.ts";
 import { type Answer, budgetSpent } from "../../solver/solver.ts";
 import { instantiate } from "../../solver/term/instantiate.ts";
 import { FALSE, not, type Term } from "../../solver/term/term-table.ts";
 import type { OpenChecks } from "./open-checks.ts";
 import { counterexample, errorAt, type Subject, subjectOf } from "./subject.ts";
+import { boundedReplay } from "./bounded-replay.ts";
 
 /** The part of a bounded search that its queries need. */
 export interface Unrolling {
@@ -22,8 +23,8 @@ export interface Unrolling {
   readonly steps: readonly Step[];
   readonly assertions: Assertions;
   readonly open: OpenChecks;
-  /** Work seconds for one query, once the arithmetic is nonlinear. */
-  readonly nonlinearBudget: number;
+  /** The bound, in steps. */
+  readonly length: number;
   readonly check: (assumptions: readonly Term[], subject: Subject, workSeconds?: number) => Promise<Answer>;
   readonly onPhase: (phase: "solve" | "replay") => void;
 }
@@ -93,15 +94,17 @@ export class TargetSearch {
   }
 
   #query(assumptions: readonly Term[], subject: Subject): Promise<Answer> {
-    const { machine, check, nonlinearBudget } = this.#unrolling;
-    return check(assumptions, subject, machine.m.terms.integers.isNonlinear ? nonlinearBudget : undefined);
+    const { machine, check, open, steps, length } = this.#unrolling;
+    const isLast = steps.length > length && open.isEmpty && assumptions[0] === this.#targets.at(-1)?.term;
+    return check(assumptions, subject, isLast ? undefined : open.budget(machine.m.terms.integers));
   }
 
   /** Leaves a target open that the solver did not decide. False if the reason ends the whole search. */
   #skip(target: Target, { reason, detail = "the solver gave no answer" }: Unknown): boolean {
     if (reason !== "incomplete") return false;
-    if (detail === budgetSpent.detail) this.#unrolling.open.postpone(target.claim);
-    else this.#unrolling.open.drop(target.claim, { detail });
+    const { open, machine } = this.#unrolling;
+    if (detail === budgetSpent.detail) open.postpone(target.claim, machine.m.terms.integers);
+    else open.drop(target.claim, { detail });
     this.#remove(target);
     return true;
   }
@@ -182,7 +185,5 @@ export function replayModel(
   const replay = (): Verdict => confirm(problem, traceOf(unrolling, model), claim, chosen);
   const isDoubtful = claim.kind === "deadlock" && claim.doubtful === true;
   if (machine.m.terms.integers.variables === 0 && !isDoubtful) return replay();
-  const detail = `there is a counterexample that the explicit evaluator cannot confirm: it would enumerate too many choices (${subjectOf(claim).about})`;
-  const { result } = metered(tuning.integers.replay * ticksPerSecond, replay);
-  return result ?? { kind: "unknown", depth: steps.length - 2, reason: "incomplete", detail };
+  return boundedReplay(subjectOf(claim).about, steps.length - 2, replay);
 }

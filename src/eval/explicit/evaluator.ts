@@ -13,10 +13,11 @@ import { force, maxWithoutWitnesses } from "./runtime/force.ts";
 import { asCalled, Asymmetry, type Interchange } from "./runtime/interchange.ts";
 import { shown } from "./runtime/unlisted.ts";
 import { Machine, type Phase, type Registers, type Surroundings } from "./runtime/machine.ts";
-import type { Outcome } from "./runtime/lazy.ts";
+import { maxSetSize, type Outcome } from "./runtime/lazy.ts";
 import type { Sampler } from "./runtime/sampler.ts";
 import { positiveBinders } from "../../core/ir/positive-binders.ts";
 import { Pins } from "./runtime/pins.ts";
+import { metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
 
 export interface EvaluatorOptions extends Partial<Surroundings> {
   /** Measures each expression that is evaluated; the code is slower then. */
@@ -25,6 +26,8 @@ export interface EvaluatorOptions extends Partial<Surroundings> {
   readonly interchange?: Interchange | undefined;
   /** Searches find some of the states, in random order. */
   readonly sampler?: Sampler;
+  /** Work seconds for enumerating large sets after no witness has fitted. */
+  readonly enumerationSeconds?: number;
   /** Called with the outcome of each Boolean operand and a small number that identifies it; must return the outcome. */
   readonly onTest?: (test: number, truth: boolean) => boolean;
 }
@@ -79,6 +82,7 @@ export function createEvaluator(program: Program, options: EvaluatorOptions = {}
 }
 
 class CompiledEvaluator implements Evaluator {
+  readonly #enumerationSeconds: number;
   readonly program: Program;
   readonly #base: CodeBase;
   readonly #machine: Machine;
@@ -86,6 +90,7 @@ class CompiledEvaluator implements Evaluator {
   #searching = false;
 
   constructor(program: Program, options: EvaluatorOptions) {
+    this.#enumerationSeconds = options.enumerationSeconds ?? tuning.integers.enumeration;
     this.program = program;
     this.#base = new CodeBase(
       new Analysis(program),
@@ -151,9 +156,18 @@ class CompiledEvaluator implements Evaluator {
     if (witnesses === undefined) return run();
     this.#machine.witnesses = witnesses;
     try {
-      const pins = new Pins(positiveBinders(this.program, expr), () => witnesses, maxWithoutWitnesses);
+      const pins = new Pins(
+        positiveBinders(this.program, expr),
+        (id) => (typeof id === "string" ? undefined : witnesses),
+        maxWithoutWitnesses,
+      );
       const value = this.pinned(pins, run);
-      return value === true || !pins.hasSkipped ? value : run();
+      if (value === true || !pins.hasSkipped) return value;
+      const { result } = metered(this.#enumerationSeconds * ticksPerSecond, run);
+      if (result !== undefined) return result;
+      throw new EvaluationError(
+        evaluationDiagnostic("E517", { set: "of choices", size: "too many", limit: maxSetSize }, expr.span),
+      );
     } finally {
       this.#machine.witnesses = null;
     }

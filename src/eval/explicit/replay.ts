@@ -1,6 +1,6 @@
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
-import type { Check, Expr, LocalId, Problem } from "../../core/ir/ir.ts";
+import type { Check, Expr, Problem } from "../../core/ir/ir.ts";
 import type { Wrong } from "../../core/ir/wrong.ts";
 import type { Trace } from "../../core/trace/trace.ts";
 import { equalValues } from "../../core/value/compare.ts";
@@ -10,7 +10,7 @@ import type { Evaluator } from "./evaluator.ts";
 import { truthOf } from "./judge.ts";
 import { isPartial } from "./runtime/force.ts";
 import { witnessesIn } from "./witnesses.ts";
-import { positiveBinders } from "../../core/ir/positive-binders.ts";
+import { type Chooser, positiveBinders } from "../../core/ir/positive-binders.ts";
 import { Pins } from "./runtime/pins.ts";
 
 /** `diagnostic` is that of a claimed evaluation error, which may be a limit of this evaluator. A refusal names the
@@ -20,8 +20,8 @@ export type Replayed =
   | { readonly ok: true; readonly diagnostic: Diagnostic | null }
   | { readonly ok: false; readonly step: number; readonly reason: string; readonly undecided: boolean };
 
-/** The values that a solver has chosen in one step, by the variable that \E binds. */
-export type Choices = ReadonlyMap<LocalId, readonly Value[]>;
+/** The values that a solver has chosen in one step. */
+export type Choices = ReadonlyMap<Chooser, readonly Value[]>;
 
 /** Checks a trace state by state: the first state against Init, each step against Next, CONSTRAINTs in all states but
  *  the last and ACTION_CONSTRAINTs on all steps but the last, and then that its end is wrong as claimed (null: nothing is). Where a \E ranges over an infinite

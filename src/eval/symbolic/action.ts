@@ -25,6 +25,7 @@ import { listedInside } from "./pointwise.ts";
 import { wantsPick } from "./wants-pick.ts";
 import { mentionsVariable, unknownPlace } from "./static.ts";
 import type { Guarded, Sym } from "./sym.ts";
+import { assignmentTo } from "../../core/ir/positive-binders.ts";
 
 /** How an action is walked: `init` assigns unprimed variables; without `inputs` every choice is listed; `label`
  *  names the action that the walk is in, as long as it has met nothing but \/, \E and applications. */
@@ -237,7 +238,7 @@ function branch(
     const bound = (value: Sym, before: Outcome): readonly Outcome[] => {
       const from = ax.underAll === true ? before : afterChoice(ax.cx, before, value);
       if (from === null) return [];
-      inputs?.chosen.set(variable.id, (inputs.chosen.get(variable.id) ?? new Set<Sym>()).add(value));
+      inputs?.record(variable.id, value);
       const cx = bindVariable(at(inside, from), variable, value, set.span);
       const label = inside.label && {
         ...inside.label,
@@ -444,6 +445,7 @@ function assignment(ax: ActionContext, e: Extract<Expr, { kind: "builtin" }>, st
   ) {
     const { inputs } = ax;
     const [picked, after] = inputs.along(o, () => pickElement(cx, inputs, set));
+    inputs.record(assignmentTo(variable), picked.value);
     const path = assume(cx.m.terms, o.path, picked.guard);
     return path === null ? [] : [withValue({ ...after, path }, variable, picked.value)];
   }

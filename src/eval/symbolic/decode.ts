@@ -11,7 +11,7 @@ import { type StateSym, Unsupported } from "./context.ts";
 import { isInteger } from "./parts.ts";
 import { intervalSize } from "../../core/value/sizes.ts";
 import { noSpan } from "../../base/span.ts";
-import type { LocalId } from "../../core/ir/ir.ts";
+import type { Chooser } from "../../core/ir/positive-binders.ts";
 
 /** The explicit evaluator could not replay a state with a larger set. */
 const maxDecoded = 2 ** 22;
@@ -117,9 +117,9 @@ export function decodeState(
 /** What was chosen in a step, as far as it is plain values; what was chosen on another way may be anything. */
 export function decodeChosen(
   m: SymTable,
-  chosen: ReadonlyMap<LocalId, ReadonlySet<Sym>>,
+  chosen: ReadonlyMap<Chooser, ReadonlySet<Sym>>,
   model: Assignment,
-): ReadonlyMap<LocalId, readonly Value[]> {
+): ReadonlyMap<Chooser, readonly Value[]> {
   return new Map(
     [...chosen].map(([id, all]) => [id, [...new Set([...all].flatMap((s) => tryDecode(m, s, model) ?? []))]]),
   );

@@ -10,7 +10,7 @@ import { emptyPath, assume, type Path } from "./path.ts";
 import type { Guarded, Sym } from "./sym.ts";
 import type { SymTable } from "./sym-table.ts";
 import type { Range } from "../../../encodings/integer-encoding.ts";
-import type { LocalId } from "../../core/ir/ir.ts";
+import type { Chooser } from "../../core/ir/positive-binders.ts";
 import { isHuge } from "./intervals.ts";
 
 /** The action that an outcome belongs to, with guarded arguments. */
@@ -53,8 +53,8 @@ export class Inputs {
   readonly #m: SymTable;
   /** Conditions that inputs keep; satisfiable whatever the state is. */
   readonly constraints: Term[] = [];
-  /** The values of each variable that \E binds, on all branches: the witnesses of a replay. */
-  readonly chosen = new Map<LocalId, Set<Sym>>();
+  /** The values of each choice, on all branches: the witnesses of a replay. */
+  readonly chosen = new Map<Chooser, Set<Sym>>();
   /** A choice left elements of its set out. */
   cut = false;
 
@@ -115,6 +115,11 @@ export class Inputs {
     const place = this.#next++;
     this.#shared[place] ??= this.fresh(name);
     return this.#shared[place];
+  }
+
+  /** Adds a witness to `chosen`. */
+  record(chooser: Chooser, value: Sym): void {
+    this.chosen.set(chooser, (this.chosen.get(chooser) ?? new Set<Sym>()).add(value));
   }
 
   /** The next integer input of the branch; branches share it if their ranges agree. */

@@ -1,4 +1,4 @@
-import type { Expr, LocalId } from "../../core/ir/ir.ts";
+import type { Expr } from "../../core/ir/ir.ts";
 import type { Span } from "../../base/span.ts";
 import { FALSE, type Term, not } from "../../solver/term/term-table.ts";
 import { project } from "../../solver/term/project.ts";
@@ -22,7 +22,7 @@ import { mergeAll } from "./merge.ts";
 import { Inputs, type LabelSym, type Outcome, selectors } from "./outcome.ts";
 import { emptyPath } from "./path.ts";
 import type { Guarded, Sym } from "./sym.ts";
-import { positiveBinders } from "../../core/ir/positive-binders.ts";
+import { type Chooser, positiveBinders } from "../../core/ir/positive-binders.ts";
 
 /** All states that Init allows, or that one step of Next leads to, as one guarded state. */
 export interface Step {
@@ -35,8 +35,8 @@ export interface Step {
   readonly taken: Term;
   readonly state: StateSym;
   readonly labels: readonly Guarded<LabelSym | null>[];
-  /** The values of each variable that \E binds, on all branches of the step. */
-  readonly chosen: ReadonlyMap<LocalId, ReadonlySet<Sym>>;
+  /** The values of each choice, on all branches of the step. */
+  readonly chosen: ReadonlyMap<Chooser, ReadonlySet<Sym>>;
   /** What \E has chosen so far from values that may be exchanged. */
   readonly chosenBefore: Chosen | undefined;
   /** Where evaluating goes wrong; `guard` speaks about the state before and picks, not about selectors. */

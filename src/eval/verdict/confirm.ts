@@ -48,7 +48,7 @@ export function confirm(
       kind: "unknown",
       depth: trace.states.length - 2,
       reason: "incomplete",
-      detail: `there is a counterexample that the explicit evaluator cannot confirm: ${replayed.reason}`,
+      detail: `there is a counterexample that the explicit evaluator cannot confirm: ${replayed.reason}${claim.kind === "deadlock" ? " (--no-deadlock skips this check)" : ""}`,
     };
   if (!replayed.ok)
     throw new ReplayRefused(

@@ -29,10 +29,10 @@ export interface CheckOptions {
   readonly findVacuous?: boolean;
   /** Test a "no error" against sampled behaviours (`cross-check`); absent: yes. */
   readonly crossCheck?: boolean;
-  /** Work seconds after which a nonlinear query is postponed; absent: never. */
-  readonly nonlinearBudget?: number;
   /** Called at each depth; returns null, or the same validated invariants every time. */
   readonly findLemmas?: () => Promise<Lemmas | null>;
+  /** The number of earlier searches that postponed a query; absent: 0. */
+  readonly attempt?: number;
   /** Measures what expressions cost; absent: nothing does. */
   readonly profiler?: Profiler;
 }

@@ -47,7 +47,7 @@ export interface BoundedOptions extends SearchOptions, ProfileOptions {
 }
 
 /** The engine of `check` that goes step by step: looks for a violation in all behaviours of up to `length` steps: an invariant or a property that fails, a deadlock, a
- *  failing Assert, an expression without a value. A counterexample is a shortest one. */
+ *  failing Assert, an expression without a value. A counterexample is a shortest one unless `details` denies it. */
 export async function bounded(given: Model, options: BoundedOptions = {}): Promise<Checked> {
   const model = await withView(given, options);
   const run = begin(options);

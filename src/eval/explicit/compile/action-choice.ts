@@ -1,9 +1,10 @@
 import type { Span } from "../../../base/span.ts";
-import type { Binding } from "../../../core/ir/ir.ts";
+import type { Binding, VariableId } from "../../../core/ir/ir.ts";
 import type { ActionContext } from "./action-context.ts";
 import type { Block } from "./block.ts";
 import { within } from "./context.ts";
 import { bindVariable, compileBounds, loopOver, openLoop } from "./loops.ts";
+import { assignmentTo } from "../../../core/ir/positive-binders.ts";
 
 /** ENABLED has to see every choice, or its FALSE would be wrong. */
 const isSampled = ({ unit, target }: ActionContext): boolean => unit.base.sampled && target !== "enabled";
@@ -18,8 +19,14 @@ export function disjunctBlocks(count: number, context: ActionContext): readonly 
 }
 
 /** Opens the loop of an action's choice from the set called `set`; in its body, `name` is the element. */
-export function openChoice(set: string, span: Span, context: ActionContext): ReturnType<typeof openLoop> {
-  if (!isSampled(context)) return openLoop(set, { span, listed: false }, context, false);
+export function openChoice(
+  set: string,
+  span: Span,
+  context: ActionContext,
+  assigned?: VariableId,
+): ReturnType<typeof openLoop> {
+  const chooser = assigned === undefined || context.target === "enabled" ? undefined : assignmentTo(assigned);
+  if (!isSampled(context)) return openLoop(set, { span, listed: false, chooser }, context, false);
   const { base } = context.unit;
   const name = base.fresh("x");
   return { name, block: context.block.braced(`for (const ${name} of R.sampler.choices(${set}, ${base.site(span)}))`) };
@@ -31,7 +38,12 @@ export function openChoices(bindings: readonly Binding[], context: ActionContext
   // TLC's order: the first variable changes fastest
   return bounds.reduceRight<ActionContext>(
     (outer, bound) => {
-      if (!isSampled(context)) return { ...outer, ...loopOver(bound, outer, false) };
+      const isEnabled = context.target === "enabled"; // one element is enough
+      if (!isSampled(context) && !isEnabled && !bound.listed)
+        outer.block.line(
+          `if (R.pins === null) requireEnumerableSet(${bound.set}, ${outer.unit.base.site(bound.span)});`,
+        );
+      if (!isSampled(context)) return { ...outer, ...loopOver(bound, outer, isEnabled && bound.interval !== null) };
       const { block, name } = openChoice(bound.set, bound.span, outer);
       return { ...outer, ...bindVariable(bound.variable, name, within(outer, block), "value") };
     },

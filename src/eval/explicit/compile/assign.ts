@@ -95,7 +95,7 @@ export function assignFrom(
     `const ${elements} = set(${wrap === "none" ? operand : `powerSet(${operand}, ${site})`}, "\\\\in", ${site});`,
   );
   const choose = (from: ActionContext): void => {
-    const loop = openChoice(elements, set.span, from);
+    const loop = openChoice(elements, set.span, from, variable);
     loop.block.line(`${slot} = ${loop.name};`);
     next.generate({ ...withAssigned(from, variable), block: loop.block.child() });
     loop.block.line(`${slot} = undefined;`);
@@ -109,7 +109,7 @@ export function assignFrom(
   const closure = home.braced(`const ${rest} = () =>`, "};");
   next.generate({ ...withAssigned(context, variable), block: closure });
   const open = block.braced(`if (${slot} === undefined)`);
-  const loop = openChoice(elements, set.span, { ...context, block: open });
+  const loop = openChoice(elements, set.span, { ...context, block: open }, variable);
   loop.block.line(`${slot} = ${loop.name}; ${rest}(); ${slot} = undefined;`);
   block.line(`else if (${test}) ${rest}();`);
 }

@@ -4,6 +4,7 @@ import type { Block } from "./block.ts";
 import { bind, call, type CompileContext, type Entry, keep, type PieceType, valueEntry, within } from "./context.ts";
 import { compile } from "./expr.ts";
 import type { LocalId } from "../../../core/ir/ir.ts";
+import type { Chooser } from "../../../core/ir/positive-binders.ts";
 
 /** The set of a binding, evaluated: the name of a set (a value or lazy), or of the two ends of an interval that is not
  *  made into a set. */
@@ -75,14 +76,14 @@ export function loopOver(bound: Bound, context: CompileContext, searching: boole
     body.line(`const ${name} = ${isCandidate} ? ${tried}[${i}] : ${n};`);
     return bindVariable(bound.variable, name, within(context, body), "int");
   }
-  const { block, name } = openLoop(bound.set, bound, context, searching);
+  const { block, name } = openLoop(bound.set, { ...bound, chooser: bound.variable.id }, context, searching);
   return bindVariable(bound.variable, name, within(context, block), "value");
 }
 
 /** A loop over the elements of the set called `set`; in its body, `name` is the element. */
 export function openLoop(
   set: string,
-  { span, listed, variable }: Pick<Bound, "span" | "listed"> & Partial<Pick<Bound, "variable">>,
+  { span, listed, chooser }: Pick<Bound, "span" | "listed"> & { readonly chooser?: Chooser | undefined },
   context: CompileContext,
   searching: boolean,
 ): { readonly block: Block; readonly name: string } {
@@ -95,7 +96,7 @@ export function openLoop(
     return { block: body, name };
   }
   const site = base.site(span);
-  const pinned = variable === undefined ? "" : `R.pins?.inSet(${variable.id}, ${set}, ${site}) ?? `;
+  const pinned = chooser === undefined ? "" : `R.pins?.inSet(${JSON.stringify(chooser)}, ${set}, ${site}) ?? `;
   context.block.line(`let ${rest} = null;`);
   context.block.line(
     `let ${list} = ${set}.kind === "set" ? ${set}.elements : (${rest} = ${pinned}cursor(${set}, ${searching ? "R.witnesses" : "null"}, ${site})).next();`,

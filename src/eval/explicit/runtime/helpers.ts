@@ -14,7 +14,7 @@ import { Failure, show, type Site } from "./failure.ts";
 import { cursor, finiteSet, force, maxWithoutWitnesses, set, showOutcome } from "./force.ts";
 import * as functions from "./functions.ts";
 import type { Outcome } from "./lazy.ts";
-import { InfiniteSet } from "./lazy-sets.ts";
+import { InfiniteSet, Interval } from "./lazy-sets.ts";
 import { demand } from "./demand.ts";
 import { found } from "./machine.ts";
 import { recalled, remembered, slotOf } from "./operation-cache.ts";
@@ -67,8 +67,13 @@ function requireEnumerable(
 ): void {
   if (witnesses !== null || intervalSize(low, high) <= Number.MAX_SAFE_INTEGER) return;
   throw new Failure(site, (span) =>
-    evaluationDiagnostic("E517", { set: "an interval", size: "too many", limit: Number.MAX_SAFE_INTEGER }, span),
+    evaluationDiagnostic("E517", { set: `${low}..${high}`, size: "too many", limit: Number.MAX_SAFE_INTEGER }, span),
   );
+}
+
+/** The same for a choice of an action from a set that may be an interval. */
+function requireEnumerableSet(choices: Outcome, site: Site): void {
+  if (choices instanceof Interval) requireEnumerable(null, choices.low, choices.high, site);
 }
 
 function memberOfInterval(value: Value, low: Outcome, high: Outcome, site: Site): boolean {
@@ -130,5 +135,6 @@ export const helpers = {
   intervalSize,
   nextInteger,
   requireEnumerable,
+  requireEnumerableSet,
   memberOfInterval,
 };

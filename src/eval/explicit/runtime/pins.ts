@@ -1,4 +1,4 @@
-import type { LocalId } from "../../../core/ir/ir.ts";
+import type { Chooser } from "../../../core/ir/positive-binders.ts";
 import type { Value } from "../../../core/value/value.ts";
 import { demand } from "./demand.ts";
 import type { Site } from "./failure.ts";
@@ -10,13 +10,13 @@ import { Interval } from "./lazy-sets.ts";
  *  occur only positively. Then TRUE, a successor and an error are real, while FALSE says nothing if `hasSkipped`. */
 export class Pins {
   hasSkipped = false;
-  readonly #binders: ReadonlySet<LocalId>;
-  readonly #witnessesOf: (binder: LocalId) => readonly Value[] | undefined;
+  readonly #binders: ReadonlySet<Chooser>;
+  readonly #witnessesOf: (binder: Chooser) => readonly Value[] | undefined;
   readonly #maxEnumerated: number;
 
   constructor(
-    binders: ReadonlySet<LocalId>,
-    witnessesOf: (binder: LocalId) => readonly Value[] | undefined,
+    binders: ReadonlySet<Chooser>,
+    witnessesOf: (binder: Chooser) => readonly Value[] | undefined,
     maxEnumerated: number,
   ) {
     this.#binders = binders;
@@ -25,15 +25,15 @@ export class Pins {
   }
 
   /** Returns the elements to try; null: all. */
-  inSet(binder: LocalId, set: LazySet, site: Site): Cursor | null {
-    const witnesses = this.#binders.has(binder) ? this.#witnessesOf(binder) : undefined;
+  inSet(binder: Chooser, set: LazySet, site: Site): Cursor | null {
+    const witnesses = typeof binder === "string" || this.#binders.has(binder) ? this.#witnessesOf(binder) : undefined;
     if (witnesses === undefined || set.size <= this.#maxEnumerated) return null;
     this.hasSkipped = true;
     demand.unmade++; // keeps the result out of the caches
     return new Cursor(witnesses.filter((value) => isWitness(set, value, site)));
   }
 
-  inInterval(binder: LocalId, low: number | bigint, high: number | bigint, site: Site): readonly Value[] | null {
+  inInterval(binder: Chooser, low: number | bigint, high: number | bigint, site: Site): readonly Value[] | null {
     return this.inSet(binder, new Interval(low, high), site)?.next() ?? null;
   }
 }
