@@ -122,10 +122,10 @@ describe("the encoding must admit real states", () => {
     const [source, target] = [real, encoded].map((init) => problemOf(`Init == ${init}\nNext == x' = x`));
     const machine = createMachine(target.program, "mixed");
     const step = initialStep(machine, target.init);
-    const solver = await createSolver("sat", machine.m.terms);
+    const solver = await createSolver("auto", machine.m.terms);
     for (const t of [...step.inputs, step.taken]) solver.assert(t);
     const groups = isPermuted ? [["a", "b", "c"].map(modelValue)] : [];
-    const encoding = { machine, groups, states: [step.state], hasIntegers: false, check: solver.check.bind(solver) };
+    const encoding = { machine, groups, states: [step.state], hasIntegers: true, check: solver.check.bind(solver) };
     const lost = await lostPath(encoding, pathsIn(sampleBehaviours(source, 0), 1, "initial"));
     expect(lost === null).toBe(isAdmitted);
   });

@@ -203,7 +203,12 @@ export class Induction {
     if (machine.cuts.length > 0) return; // sampled states may be larger
     const states = this.#steps.map((s) => s.state);
     this.lost = await lostPath(
-      { machine, states, hasIntegers: knowsIntegers(solvers.name), check: (...query) => solvers.check(...query) },
+      {
+        machine,
+        states,
+        hasIntegers: knowsIntegers(solvers.name) || machine.m.terms.integers.variables > 0,
+        check: (...query) => solvers.check(...query),
+      },
       coveringPaths(pathsIn(options.sample, states.length, from)),
     );
   }

@@ -1,6 +1,6 @@
 import { noSpan } from "../../base/span.ts";
 import type { Problem } from "../../core/ir/ir.ts";
-import type { EncodingName } from "../../../encodings/index.ts";
+import { chooseEncoding, type EncodingName } from "../../../encodings/index.ts";
 import { type Answer, type CheckLimits, type SolverName, createSolver } from "../../solver/index.ts";
 import {
   type Machine,
@@ -50,9 +50,13 @@ export async function symbolicLayers(
   limit: number,
   settings: LayerSettings = {},
 ): Promise<readonly Layer[]> {
-  const machine = createMachine(problem.program, settings.encoding ?? "mixed", {
-    composites: settings.composites ?? mostComposites,
-  });
+  const machine = createMachine(
+    problem.program,
+    chooseEncoding(settings.encoding ?? "auto", settings.solver ?? "auto"),
+    {
+      composites: settings.composites ?? mostComposites,
+    },
+  );
   const solver = await createSolver(settings.solver ?? "auto", machine.m.terms);
   const check: Check = async (assumptions) => {
     const answer = await solver.check(assumptions, settings.limits === undefined ? {} : settings.limits());
