@@ -190,8 +190,9 @@ export const tuning = {
     maxValueDepth: 6,
     /** Ticks to evaluate a domain in Init: a set of nodes is small. */
     domainTicks: 100_000,
-    /** Coverage grows if doubling the walks has multiplied the cells by `factor`. They are counted every 5 % of the walks. */
-    growth: { factor: 1.005, resolution: 1.05 },
+    /** Coverage grows if doubling the walks has multiplied the cells by `factor`, or those in small groups.
+     *  They are counted every 5 % of the walks. */
+    growth: { factor: 1.005, resolution: 1.05, smallGroup: 64 },
   },
 
   minimize: {

@@ -21,6 +21,8 @@ export class Archive<Entry extends { readonly depth: number }> {
   discovered = 0;
   /** Those among them that were one of the first few of their feature. */
   breakthroughs = 0;
+  /** Those that were added to a small group. */
+  coarseCells = 0;
   size = 0;
   readonly #maxCells: number;
   #maxGroup: number = tuning.guided.maxGroup;
@@ -56,6 +58,7 @@ export class Archive<Entry extends { readonly depth: number }> {
       const cell: Cell<Entry> = { key, visits: 1, depth: entry.depth, entry };
       byKey.set(key, cell);
       if (cells.push(cell) <= tuning.guided.firstCells) this.breakthroughs++;
+      if (cells.length <= tuning.guided.growth.smallGroup) this.coarseCells++;
       this.discovered++;
       for (this.size++; this.size > this.#maxCells; ) this.#shrink();
     }

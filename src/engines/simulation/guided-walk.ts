@@ -16,7 +16,7 @@ export class GuidedWalker {
   readonly #untried: Uint16Array;
   #start: Path;
   /** The cells discovered after geometrically increasing numbers of walks. */
-  readonly #history = [{ walks: 0, cells: 0 }];
+  readonly #history = [{ walks: 0, cells: 0, coarse: 0 }];
   #walks = 0;
 
   /** `start`: any initial state. `look` is called at each step, and may throw. */
@@ -28,17 +28,20 @@ export class GuidedWalker {
     this.#start = start;
   }
 
-  /** Whether the later half of the walks has found a noticeable share of the cells, or there are too many to tell. */
+  /** Whether the later half of the walks has found a noticeable share of all cells, or of the coarse ones, whose progress
+   *  a growing log would hide; or there are too many cells to tell. */
   get isGrowing(): boolean {
-    const earlier = this.#history.findLast(({ walks }) => 2 * walks <= this.#walks)?.cells ?? 0;
-    return this.archive.hasOverflowed || this.archive.discovered > earlier * tuning.guided.growth.factor;
+    const { hasOverflowed, discovered, coarseCells } = this.archive;
+    const { factor } = tuning.guided.growth;
+    const earlier = this.#history.findLast(({ walks }) => 2 * walks <= this.#walks) ?? this.#history[0];
+    return hasOverflowed || discovered > earlier.cells * factor || coarseCells > earlier.coarse * factor;
   }
 
   /** Takes one walk that ends at most `length` steps from an initial state. */
   walk(length: number): Violation | null {
     const { freshEvery, firstFresh, span, growth } = tuning.guided;
     if (this.#walks > this.#history[this.#history.length - 1].walks * growth.resolution)
-      this.#history.push({ walks: this.#walks, cells: this.archive.discovered });
+      this.#history.push({ walks: this.#walks, cells: this.archive.discovered, coarse: this.archive.coarseCells });
     const isFresh = ++this.#walks <= firstFresh || this.#walks % freshEvery === 0;
     const origin = isFresh ? null : this.archive.draw(this.#below, length);
     const weights = this.#weights(origin);

@@ -68,7 +68,8 @@ test.each([
 });
 
 test("restarts open a combination lock that uniform walks do not, within the length", async () => {
-  expect(outcomeOf(await search(model(lock), { walks: undefined }))).toBe("violated 24");
+  const opened = await search(model(lock), { walks: undefined });
+  expect([outcomeOf(opened), opened.details.coverage?.guided?.isGrowing]).toEqual(["violated 24", true]);
   expect(outcomeOf(await search(model(lock), { uniform: true }))).toBe("unknown");
   const short = await search(model(`${counting}P == x < 25`), { length: 24, walks: 50 });
   expect([outcomeOf(short), short.details.coverage]).toMatchObject(["unknown", { walks: 50, longest: 24 }]);
