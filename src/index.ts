@@ -34,6 +34,7 @@ export type { Verdict } from "./eval/verdict/verdict.ts";
 export { diskHost } from "./frontend/model/disk-host.ts";
 export type { Model, ModelRequest } from "./frontend/model/index.ts";
 export { memoryHost } from "./frontend/model/memory-host.ts";
+export { writingHost } from "./frontend/model/writing-host.ts";
 export type { FileHost } from "./frontend/module/loaded.ts";
 export {
   check,

@@ -25,6 +25,8 @@ export interface CheckOptions extends BoundedOptions {
   /** A `length` bounds every engine: a longer violation is a warning (W731) with its trace in `details.beyond`. True: it
    *  is the verdict, as it is without a `length`. Default false. */
   readonly beyondLength?: boolean;
+  /** False: the searches stop at `length`, and do not try for a complete answer. Default true. */
+  readonly looksBeyond?: boolean;
   /** Threads to use. Default: one for each processor. */
   readonly workers?: number;
   /** Memory for states and formulas, shared by the engines. Default: most of the machine's. */
@@ -110,7 +112,8 @@ export function ordersFor(options: CheckOptions): Readonly<Record<EngineName, Pl
   const { length, view, solver, encoding, seed, findVacuous, workers = processors() } = options;
   const bound = boundOf(options);
   // without the bounded search, nothing else would end the run at the bound
-  const limit = bound === undefined ? {} : { bound, looksBeyond: options.engines?.includes("bounded") ?? true };
+  const { looksBeyond = options.engines?.includes("bounded") ?? true } = options;
+  const limit = bound === undefined ? {} : { bound, looksBeyond };
   const common = { ...limit, seed, encoding, crossCheck: options.crossCheck, besideOthers: true };
   const spare = Math.max(0, workers - engineNames.length); // for the engines that can use more than one thread
   const forWalks = bound === undefined ? Math.floor(spare / 4) : 0;

@@ -34,7 +34,7 @@ async function explainSaved(model: Model, path: string, options: ExplainOptions)
   const posed = pose(model, { generators: true });
   const { problem } = posed;
   if (problem === null) return refused("explain", model, posed.diagnostics, run);
-  const { trace, found } = readFittingTrace(path, model.host, problem);
+  const { trace, found } = readFittingTrace(path, model, problem);
   const diagnostics = [...posed.diagnostics, ...found];
   if (trace === null) return refused("explain", model, diagnostics, run);
   const judged = verdictOfTrace(problem, trace);

@@ -4,7 +4,8 @@ import type { Diagnostic } from "../core/diagnostic/index.ts";
 import { fitTrace, replayTrace, type TraceReplay } from "../eval/replay/index.ts";
 import type { Problem } from "../core/ir/ir.ts";
 import { type Model, pose } from "../frontend/model/index.ts";
-import type { FileHost } from "../frontend/module/loaded.ts";
+import { annotatedTypes } from "../frontend/model/annotated-types.ts";
+import { withoutTypes } from "../core/trace/typed-itf.ts";
 import { fromItf, type Trace } from "../core/trace/index.ts";
 import { runDiagnostic } from "../portfolio/run/catalogue.ts";
 import { begin, type Run, type RunOptions } from "../portfolio/run/options.ts";
@@ -23,7 +24,7 @@ export async function replay(model: Model, options: ReplayOptions): Promise<Repl
   const run = begin(options);
   const { problem, diagnostics } = pose(model, { generators: true });
   if (problem === null) return refused("replay", model, diagnostics, run);
-  const { trace, found } = readFittingTrace(options.trace, model.host, problem);
+  const { trace, found } = readFittingTrace(options.trace, model, problem);
   if (trace === null) return refused("replay", model, [...diagnostics, ...found], run);
   return replayed("replay", model, replayTrace(problem, trace), trace, [...diagnostics, ...found], run);
 }
@@ -43,10 +44,10 @@ export function replayed(
  *  fit. E707 to E709, W710. */
 export function readFittingTrace(
   path: string,
-  host: FileHost,
+  model: Model,
   problem: Problem,
 ): { readonly trace: Trace | null; readonly found: readonly Diagnostic[] } {
-  const read = readTrace(path, host, problem);
+  const read = readTrace(path, model, problem);
   if ("code" in read) return { trace: null, found: [read] };
   const fitted = fitTrace(problem.program, read);
   const extra =
@@ -56,7 +57,7 @@ export function readFittingTrace(
   return { trace: fitted.trace, found: [...extra, ...missing] };
 }
 
-function readTrace(path: string, host: FileHost, problem: Problem): Trace | Diagnostic {
+function readTrace(path: string, { host, lowered, sources }: Model, problem: Problem): Trace | Diagnostic {
   const text = host.read(path);
   if (text === null)
     return runDiagnostic("E707", { path, reason: host.why?.(path) ?? "there is no such file" }, noSpan);
@@ -69,6 +70,9 @@ function readTrace(path: string, host: FileHost, problem: Problem): Trace | Diag
   }
   if (isJsonObject(json) && "counterexample" in json) return readTlcTrace(path, json, problem);
   const unaliased = isJsonObject(json) && isJsonObject(json["#meta"]) ? json["#meta"]["unaliased"] : undefined;
-  const read = fromItf(unaliased ?? json, problem.program.modelValues, host.environment);
+  const { modelValues, variables } = problem.program;
+  const types = lowered === null ? new Map() : annotatedTypes(lowered, sources).types;
+  const scope = { types, modelValues, variables: variables.map(({ name }) => name) };
+  const read = fromItf(withoutTypes(unaliased ?? json, scope), modelValues, host.environment);
   return read.kind === "malformed" ? runDiagnostic("E708", { path, problem: read.problem }, noSpan) : read.trace;
 }

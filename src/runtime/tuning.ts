@@ -47,6 +47,8 @@ export const ticks = {
 } as const;
 
 export const tuning = {
+  /** Seconds until `talus tlc` prints its first line of progress, and between the later ones; both as in TLC. */
+  tlcProgress: { first: 3, interval: 60 },
   scheduler: {
     /** Results are merged after each round: short enough not to delay an answer, long enough that messages cost little. */
     round: 0.05,

@@ -18,7 +18,7 @@ export interface Visitor {
   /** Takes a state within the constraints; true if it is new, so that it has to be judged. */
   enter(state: State): boolean;
   /** Told a new state in which nothing is wrong. */
-  keep(state: State): void;
+  keep(state: State, label: number): void;
   /** Called with a state outside the constraints, each time it is found. */
   leaveOut?(state: State): void;
   /** Called with a violated invariant or action property, and the state that violates it; true: the search goes on. */
@@ -157,7 +157,7 @@ export class Expander {
       this.#checkState(state);
       this.#judge.initialState(state, this.#wrong);
     }
-    if (isNew) this.#visitor.keep(state);
+    if (isNew) this.#visitor.keep(state, label);
     facts.level = 0;
   };
 
@@ -175,7 +175,7 @@ export class Expander {
     } catch (thrown) {
       this.#continueAfter(thrown, state);
     }
-    if (isNew) this.#visitor.keep(state);
+    if (isNew) this.#visitor.keep(state, label);
   };
 
   #leaveOut(state: State): void {
@@ -245,7 +245,7 @@ export class Expander {
     } catch (error) {
       if (!(error instanceof EvaluationError)) throw error;
     }
-    this.#checkState(state);
+    this.#tools.muted(() => this.#checkState(state)); // a second evaluation, which must not print or write again
   }
 
   #checkState(state: State): void {

@@ -7,6 +7,7 @@ import { reaches } from "../core/ir/reaches.ts";
 import { searchedExpressions } from "./aspect.ts";
 import type { SharedSearch } from "./shared-search.ts";
 import type { Value } from "../core/value/value.ts";
+import type { SimulationConfig } from "../eval/explicit/search-config.ts";
 
 /** What a search knows about itself, for TLCGet("level") and the like. */
 export interface Facts {
@@ -19,6 +20,7 @@ export interface Facts {
   /** Seconds since the search began. */
   readonly duration: () => number;
   readonly mode: "bfs" | "dfs" | "generate";
+  simulation?: SimulationConfig;
   readonly workers: number;
   readonly seed: number;
   readonly deadlock: boolean;
@@ -65,7 +67,7 @@ export function factValue(facts: Facts, name: string, registers: Registers): Val
           key,
           factValue(facts, key, registers) ?? 0,
         ]),
-        ["traces", 0],
+        ["traces", facts.simulation?.taken() ?? 0],
       ]);
     case "config":
       return searchConfig(facts);
@@ -95,7 +97,9 @@ export function behaviourValue(variables: readonly string[], states: readonly (r
 }
 
 const namesBehaviour = reaches((e) => e.kind === "literal" && e.value === behaviourName);
-const namesThreads = reaches((e) => asks(e, ["config", "queue"]));
+const namesThreads = reaches(
+  (e) => asks(e, ["config", "queue"]) || (e.kind === "builtin" && e.operator === "WriteFile"),
+);
 const namesEffect = reaches(
   (e) =>
     e.kind === "builtin" && e.operator !== "Assert" && !asks(e, ["level"]) && builtin(e.operator).effect !== undefined,
@@ -114,7 +118,7 @@ export function asksForBehaviour(problem: Problem): boolean {
 }
 
 /** May the problem ask for what only a search by one thread knows, or for the number of threads? Those who ask want to
- *  hear that there is one. */
+ *  hear that there is one. Only the first thread writes files. */
 export function asksForOneThread(problem: Problem): boolean {
   const { program, liveness } = problem;
   const others = [...program.assumptions, ...liveness].map(({ expr }) => expr);

@@ -28,7 +28,7 @@ type Input = "random" | "path" | "register" | "queue" | "other";
 function inputOf(e: Argument): Input | null {
   if (e.kind !== "builtin" || e === levelOfFirstSteps) return null;
   const { effect } = builtin(e.operator);
-  if (effect === undefined || ["Print", "PrintT", "Assert", "TLCSet"].includes(e.operator)) return null;
+  if (effect === undefined || ["Print", "PrintT", "Assert", "TLCSet", "WriteFile"].includes(e.operator)) return null;
   if (effect === "random") return "random";
   if (e.operator !== "TLCGet" && e.operator !== "TLCGetOrDefault") return "other";
   const [key] = e.arguments;
@@ -41,7 +41,7 @@ function inputOf(e: Argument): Input | null {
 
 /** Values that are only printed or stored do not influence the result. */
 function influencingParts(e: Argument, program: Program): readonly Argument[] {
-  if (e.kind === "builtin" && (e.operator === "PrintT" || e.operator === "TLCSet")) return [];
+  if (e.kind === "builtin" && ["PrintT", "TLCSet", "WriteFile"].includes(e.operator)) return [];
   return e.kind === "builtin" && e.operator === "Print" ? e.arguments.slice(1) : evaluatedParts(e, program);
 }
 

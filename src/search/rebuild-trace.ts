@@ -72,6 +72,11 @@ function fitting(states: readonly TraceState[], word: number, tools: SearchTools
 
 /** The verdict that the claim makes of a path whose states are known; their actions are found here. */
 export function concludePath(path: readonly (readonly Value[])[], claim: Claim, tools: SearchTools): Verdict | null {
+  return tools.muted(() => concluded(labelPath(path, tools), claim, tools));
+}
+
+/** Returns the states of a path with the actions that lead to them. */
+export function labelPath(path: readonly (readonly Value[])[], tools: SearchTools): readonly TraceState[] {
   return tools.muted(() => {
     const states: TraceState[] = [];
     for (const values of path) {
@@ -79,7 +84,7 @@ export function concludePath(path: readonly (readonly Value[])[], claim: Claim, 
       const step = steps.find((s) => s.values.every((value, j) => equalValues(value, values[j])));
       states.push(step ?? { values, action: null });
     }
-    return concluded(states, claim, tools);
+    return states;
   });
 }
 

@@ -45,6 +45,7 @@ export function searchTools(problem: Problem, settings: ToolSettings): SearchToo
       print: (text) => {
         if (mutes === 0) settings.print?.(text);
       },
+      writesFiles: () => mutes === 0 && settings.print !== undefined,
       interchange: interchangeOf(symmetry),
       statistic: (name, registers) => factValue(facts, name, registers),
     });

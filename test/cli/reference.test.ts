@@ -5,6 +5,7 @@ import { commands } from "../../src/apps/cli/commands.ts";
 import { exitCodes } from "../../src/answer/exit-code.ts";
 import { optionHead, optionText } from "../../src/apps/cli/help.ts";
 import { type OptionEntry, options } from "../../src/apps/cli/options.ts";
+import { dropIns } from "../../src/apps/cli/drop-ins.ts";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 
@@ -27,7 +28,10 @@ function takenBy({ commands: names }: OptionEntry): string {
 const tables: Readonly<Record<string, string>> = {
   commands: table(
     ["command", "what it does"],
-    Object.entries(commands).map(([name, c]) => [`\`talus ${name}\``, c.summary]),
+    [...Object.entries(commands), ...dropIns.map((c) => [c.name, c] as const)].map(([name, c]) => [
+      `\`talus ${name}\``,
+      c.summary,
+    ]),
   ),
   options: table(
     ["option", "of", "meaning"],

@@ -65,7 +65,7 @@ const layers: readonly (string | readonly string[])[] = [
   "src/apps/cluster",
   ["src/index.ts", "src/browser.ts"],
   "src/apps/web",
-  ["src/apps/cli", "src/apps/lsp", "src/apps/mcp"],
+  ["src/apps/cli", "src/apps/lsp", "src/apps/mcp", "src/apps/tlc", "src/apps/apalache"],
 ];
 
 /** Folders that must not know each other, whatever their layers: the two evaluators share no evaluation code, so that

@@ -90,6 +90,7 @@ function contextOf({ model, problem }: Checked, init: Expr | null, times: Times)
     source: model.request.spec,
     sources: model.sources,
     algorithms: model.algorithms,
+    types: model.types,
     files: filesOfModules(model),
     init: textInScope(model, init),
     next: textInScope(model, problem?.next ?? null),

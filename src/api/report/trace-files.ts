@@ -20,12 +20,14 @@ import { traceConfig } from "../../frontend/config/trace-config.ts";
 import { freshNames } from "../../core/trace/fresh-names.ts";
 import { builtinsOf } from "../../core/ir/builtins.ts";
 import { equalValues } from "../../core/value/compare.ts";
+import type { Types } from "../../core/trace/type.ts";
 
 export interface TraceFileContext {
   readonly spec: string; // module name
   readonly source: string; // path of the spec
   readonly sources: Sources;
   readonly algorithms: readonly Algorithm[];
+  readonly types?: Types | undefined;
   readonly files: readonly string[]; // full paths of the modules
   /** Init and Next as the spec's scope names them, null where they have no such text. */
   readonly init: string | null;
@@ -120,7 +122,7 @@ function hidesVariables(shown: Trace, { variables, states }: Trace): boolean {
 }
 
 /** The code and the text with which TLC announces such a finding. */
-function tlcMessage(verdict: Verdict): { readonly code: number; readonly text: string } {
+export function tlcMessage(verdict: Verdict): { readonly code: number; readonly text: string } {
   switch (verdict.kind) {
     case "deadlock":
       return { code: 2114, text: "Deadlock reached." };

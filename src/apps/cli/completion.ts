@@ -2,6 +2,7 @@ import type { CommandName } from "../../answer/index.ts";
 import { commands } from "./commands.ts";
 import { type OptionEntry, options, optionsOf } from "./options.ts";
 import { UsageError } from "./usage-error.ts";
+import { dropIns } from "./drop-ins.ts";
 
 /** The script that completes commands, options and their values in this shell. Throws `UsageError` for a shell that is not
  *  known. */
@@ -25,7 +26,7 @@ const withChoices = entries.filter(([, entry]) => entry.choices !== undefined);
 /** Where nothing fits, `-o default` completes names of files. */
 const bash = `_talus() {
   local word=\${COMP_WORDS[COMP_CWORD]} words=
-  if [ "$COMP_CWORD" = 1 ]; then words="${names.join(" ")} help"
+  if [ "$COMP_CWORD" = 1 ]; then words="${[...names, ...dropIns.map(({ name }) => name)].join(" ")} help"
   else case "\${COMP_WORDS[COMP_CWORD-1]}" in
 ${withChoices.map(([name, { choices }]) => `    --${name}) words="${choices?.join(" ")}" ;;`).join("\n")}
     *) case "$word" in -*) case "\${COMP_WORDS[1]}" in
@@ -48,6 +49,7 @@ const quoted = (text: string): string => `'${text.replace(/[\\']/g, "\\$&")}'`;
 
 const fish = [
   ...names.map((name) => `complete -c talus -n __fish_use_subcommand -a ${name} -d ${quoted(commands[name].summary)}`),
+  ...dropIns.map(({ name, summary }) => `complete -c talus -n __fish_use_subcommand -a ${name} -d ${quoted(summary)}`),
   ...entries.map(([name, { commands: takers, value, choices, text, alias }]) =>
     [
       "complete -c talus",

@@ -38,7 +38,7 @@ export const foreignOptions: Readonly<Record<string, string>> = {
   // TLC
   deadlock: "did you mean --no-deadlock?",
   continue: "--max-error N goes on until N counterexamples are found",
-  dump: "talus export writes the transition system",
+  dump: "talus tlc takes TLC's flags; talus explore --graph writes the state graph",
   dumpTrace: "--out DIR writes counterexamples in every form",
   loadTrace: "did you mean talus replay?",
   metadir: "did you mean talus explore --spill?",

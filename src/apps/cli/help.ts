@@ -4,6 +4,7 @@ import { commands } from "./commands.ts";
 import { exitCodes } from "../../answer/exit-code.ts";
 import type { CommandName } from "../../answer/index.ts";
 import { type OptionEntry, options, optionsOf } from "./options.ts";
+import { dropIns } from "./drop-ins.ts";
 
 /** How the help is laid out. */
 interface Layout {
@@ -27,7 +28,10 @@ function general(layout: Layout): readonly string[] {
     "",
     paint.strong("Commands"),
     ...table(
-      Object.entries(commands).map(([name, c]) => [name, c.summary] as const),
+      [
+        ...Object.entries(commands).map(([name, c]) => [name, c.summary] as const),
+        ...dropIns.map((c) => [c.name, c.summary] as const),
+      ],
       layout,
     ),
     "",

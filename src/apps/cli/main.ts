@@ -5,6 +5,7 @@ import { listenForSignals, type Signals } from "./signals.ts";
 import { systemRefusal } from "./system-refusal.ts";
 import { processTerminal, type Terminal } from "./terminal.ts";
 import { UsageError } from "./usage-error.ts";
+import { dropIns } from "./drop-ins.ts";
 
 /** The `talus` command: runs `argv` and ends the process with the exit code of DESIGN. The one place where exceptions
  *  are caught: everything that is not a wrong command line is a bug of Talus. What is heavy is loaded by the command
@@ -27,8 +28,11 @@ export async function main(argv: readonly string[]): Promise<void> {
 async function run(argv: readonly string[], terminal: Terminal, signals: Signals): Promise<number> {
   if (argv.length === 1 && (argv[0] === "--version" || argv[0] === "-V")) return tellVersion(terminal);
   const isLocal = !argv.some((word) => word.startsWith("--cluster"));
-  if (isLocal && ["check", "prove", "induct", "explore", "explain"].includes(argv[0]))
+  if (isLocal && ["check", "prove", "induct", "explore", "explain", "tlc", "apalache"].includes(argv[0]))
     (await import("../../runtime/supervise.node.ts")).prestartChild();
+  const dropIn = dropIns.find(({ name }) => name === argv[argv[0] === "help" ? 1 : 0]);
+  if (dropIn !== undefined)
+    return (await dropIn.load()).main(argv[0] === "help" ? ["--help"] : argv.slice(1), terminal, signals);
   const [{ readArguments }, { commands }, { readOptions }] = await Promise.all([
     import("./arguments.ts"),
     import("./commands.ts"),

@@ -400,6 +400,21 @@ export const options = {
       "merge",
     ],
   },
+  "typed-itf": {
+    group: "Output",
+    value: null,
+    text: "write ITF traces by the @type annotations of the variables, as Apalache does",
+    default: null,
+    commands: [...withTraces, "compare", "tests"],
+  },
+  "allow-write": {
+    group: "Output",
+    value: "DIR,...",
+    text: "let the spec write files below these directories (JsonSerialize, CSVWrite, Serialize)",
+    default: null,
+    repeatable: true,
+    commands: ["explore", "simulate"],
+  },
   html: {
     group: "Output",
     value: null,

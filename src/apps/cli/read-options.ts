@@ -77,6 +77,8 @@ export function readOptions(
     format: choice("format", options.format.choices, text("format") ?? options.format.default),
     full: given.full !== undefined,
     out: text("out"),
+    typedItf: given["typed-itf"] !== undefined,
+    writable: list("allow-write") ?? [],
     html: given.html !== undefined || given.open !== undefined,
     graph: given.graph !== undefined,
     open: given.open !== undefined,

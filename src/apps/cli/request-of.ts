@@ -28,6 +28,7 @@ export function requestOf(command: CommandName, settings: Settings): ModelReques
     ...(invariants === null || command === "induct" ? {} : { invariants }),
     ...(temporal === null ? {} : { properties: temporal }),
     ...(constantInit === null ? {} : { constantInit }),
+    ...(settings.typedItf ? { typedItf: true } : {}),
     ...(deadlock ? {} : { deadlock: false }),
   };
 }

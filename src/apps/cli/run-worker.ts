@@ -12,6 +12,7 @@ import { requestOf } from "./request-of.ts";
 import type { RunMessage, RunOrder } from "./run-messages.ts";
 import { scopeOf } from "./scope-of.ts";
 import { restrictDataAccess } from "../../frontend/model/data-access.ts";
+import { writingHost } from "../../frontend/model/writing-host.ts";
 
 // Entry of the supervised worker: reads the model, runs the command, and sends the answer in the forms that are shown.
 serveSupervisor<RunOrder, RunMessage, Outcome>(async (order, { emit, signal, poll }) => {
@@ -19,9 +20,10 @@ serveSupervisor<RunOrder, RunMessage, Outcome>(async (order, { emit, signal, pol
   if (order.access !== undefined) restrictDataAccess(order.access);
   const row = commands[command];
   invariant("ask" in row, "only a command that asks something of a model is supervised");
+  const disk = options.writable.length === 0 ? diskHost() : writingHost(diskHost(), options.writable);
   const model =
     (await row.read?.(options)) ??
-    readModel(requestOf(command, options), texts === undefined ? diskHost() : memoryHost(texts, diskHost()));
+    readModel(requestOf(command, options), texts === undefined ? disk : memoryHost(texts, disk));
   emit({ kind: "scope", scope: scopeOf(model, order) });
   const shown = (answer: Answer): Outcome => outcomeOf(answer, order, epochMilliseconds());
   const common = (): Common => ({

@@ -77,6 +77,9 @@ export interface Settings extends Operands {
   /** All variables in every state of a trace. */
   readonly full: boolean;
   readonly out: string | null;
+  readonly typedItf: boolean;
+  /** Directories below which the spec may write files. */
+  readonly writable: readonly string[];
   /** Whether traces are written as pages, and the first one is opened. */
   readonly html: boolean;
   readonly open: boolean;

@@ -83,6 +83,8 @@ const requestFields: Readonly<Record<keyof ModelRequest, Kind>> = {
   constantInit: "string",
   deadlock: "boolean",
   first: "strings",
+  typedItf: "boolean",
+  unrestricted: "boolean",
 };
 
 const optionFields: Readonly<Record<keyof JobOptions, Kind>> = {

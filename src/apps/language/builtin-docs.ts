@@ -89,6 +89,7 @@ export const builtinDocs: Readonly<Record<BuiltinName, Doc | null>> = {
   FoldElements: null,
   FoldItems: null,
   OutsideValue: null,
+  WriteFile: null,
   NotSupported: null,
 };
 

@@ -127,6 +127,9 @@ export const builtins = {
   FoldItems: { module: "TalusFolds", takes: [operator([a, b], b), b, sequenceOf(a)], gives: b },
   // OutsideValue("name", <<x, y>>): a function of plain values that TLA+ text cannot define, by its name in `src/core/outside`
   OutsideValue: { module: "TalusFolds", takes: [string, a], gives: b },
+  // WriteFile("name", <<x, y>>, e), as the body of a definition: writes a file and is TRUE. Lowered to e unless the host
+  // allows writing.
+  WriteFile: { module: "TalusFolds", takes: [string, a, boolean], gives: boolean, effect: "noticed" },
   // NotSupported("Op"): evaluating it is an error that names the operator, which has no meaning in a checker (files,
   // processes, clocks). The name may go on with ", which ...,": why it has none.
   NotSupported: { module: "TalusFolds", takes: [string], gives: a },

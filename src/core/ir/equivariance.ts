@@ -67,6 +67,7 @@ export const equivariance = {
   Cardinality: "equivariant",
   Print: "equivariant",
   PrintT: "equivariant",
+  WriteFile: "equivariant",
   Assert: "equivariant",
   JavaTime: "equivariant",
   ":>": "equivariant",

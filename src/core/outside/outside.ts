@@ -10,7 +10,20 @@ export interface Outside {
   readonly environment: ReadonlyMap<string, string>;
   /** Why they may not be read, if so. */
   readonly environmentRefusal?: string | null;
+  /** Absent unless the spec may write files. */
+  readonly write?: WriteFile | undefined;
 }
+
+/** Text for a file. */
+export interface FileWrite {
+  readonly path: string;
+  readonly text: string;
+  /** Names of Java's StandardOpenOption. */
+  readonly options: readonly string[];
+}
+
+/** Returns why the write failed, or null. A replay writes nothing, and repeats the failure of the first evaluation. */
+export type WriteFile = (file: FileWrite, isReplay: boolean) => string | null;
 
 /** No files and no environment. */
 export const nothingOutside: Outside = { read: () => null, why: () => null, environment: new Map() };

@@ -4,6 +4,8 @@ import { shownRecord } from "../value/withheld.ts";
 import { type Algorithm, placesOf } from "./algorithm.ts";
 import { actionText } from "./print-trace.ts";
 import type { ActionLabel, Trace } from "./trace.ts";
+import { printType, type Types } from "./type.ts";
+import { typedItf } from "./typed-itf.ts";
 
 /** An expression of the Informal Trace Format (Apalache ADR-015). */
 export type ItfExpr =
@@ -31,6 +33,8 @@ export interface ItfMeta {
 export interface ItfTexts {
   readonly sources: Sources;
   readonly algorithms: readonly Algorithm[];
+  /** Present: variables are written by these types. */
+  readonly types?: Types | undefined;
 }
 
 const noTexts: ItfTexts = { sources: new Map(), algorithms: [] };
@@ -46,20 +50,45 @@ const noTexts: ItfTexts = { sources: new Map(), algorithms: [] };
 export function toItf(trace: Trace, meta: ItfMeta, texts: ItfTexts = noTexts): ItfTrace {
   const names = collectNames(trace);
   const plain = new Set([...names.models].filter((name) => !names.strings.has(name)));
+  const untyped = (value: Value): ItfExpr => valueToItf(value, plain);
+  const typed = texts.types === undefined ? null : typedColumns(trace, texts.types, untyped);
   return {
     "#meta": {
       format: "ITF",
       "format-description": "https://apalache-mc.org/docs/adr/015adr-trace.html",
       ...meta,
       modelValues: [...plain].sort(),
+      ...typed?.meta,
     },
     vars: trace.variables,
     states: trace.states.map((state, i) => ({
       "#meta": { index: i, ...(state.action === null ? {} : stepMeta(state.action, texts)) },
-      ...Object.fromEntries(trace.variables.map((name, v) => [name, valueToItf(state.values[v], plain)])),
+      ...Object.fromEntries(
+        trace.variables.map((name, v) => [name, typed?.columns[v]?.[i] ?? untyped(state.values[v])]),
+      ),
     })),
     ...(trace.loop === undefined ? {} : { loop: trace.loop }),
   };
+}
+
+/** The values of each variable by its type. One that contradicts its annotation has none, and is listed in the head. */
+function typedColumns(
+  { variables, states }: Trace,
+  types: Types,
+  untyped: (value: Value) => ItfExpr,
+): { readonly columns: readonly (readonly ItfExpr[] | null)[]; readonly meta: ItfTrace["#meta"] } {
+  const varTypes: Record<string, string> = {};
+  const typeMismatches: string[] = [];
+  const columns = variables.map((name, v) => {
+    const type = types.get(name);
+    if (type === undefined) return null;
+    const values = states.map((state) => state.values[v]);
+    const column = typedItf(values, type, untyped);
+    if (column === null) typeMismatches.push(name);
+    else varTypes[name] = printType(type);
+    return column;
+  });
+  return { columns, meta: { varTypes, ...(typeMismatches.length === 0 ? {} : { typeMismatches }) } };
 }
 
 /** The action of a step, and its places: where it is written, and for a step of a PlusCal algorithm also in the translation. */

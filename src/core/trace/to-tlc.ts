@@ -1,9 +1,10 @@
 import type { Sources } from "../diagnostic/index.ts";
-import { printValue, shownRecord } from "../value/index.ts";
+import { equalValues, printValue, shownRecord } from "../value/index.ts";
 import type { Value } from "../value/value.ts";
 import { type Algorithm, placesOf } from "./algorithm.ts";
-import { locateAction, printState, stateTitle } from "./print-trace.ts";
+import { locateAction, stateTitle } from "./print-trace.ts";
 import type { ActionLabel, Trace } from "./trace.ts";
+import { finishedMessage, timeText, type TlcMessage, tlcText } from "./tlc-message.ts";
 
 type Json = boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
 
@@ -86,42 +87,45 @@ export interface TlcRun {
 /** The trace as `TLC -tool` prints a run that ends with it: the file format that the VS Code extension opens
  *  (`.out`). */
 export function toTlcTool(trace: Trace, run: TlcRun, sources: Sources): string {
-  const options = { color: false, sources, marks: false };
-  const milliseconds = run.finished.getTime() - run.started.getTime();
+  const blocks = (...messages: readonly TlcMessage[]): string => messages.map((one) => tlcText(one, true)).join("");
   return [
-    block(2262, 0, "TLC2 Version of Talus"),
-    block(2220, 0, "Starting SANY..."),
+    blocks({ code: 2262, text: "TLC2 Version of Talus" }, { code: 2220, text: "Starting SANY..." }),
     ...run.files.map((file) => `Parsing file ${file}\n`),
-    block(2219, 0, "SANY finished."),
-    block(2185, 0, `Starting... (${timeText(run.started)})`),
-    block(2189, 0, "Computing initial states..."),
-    block(run.code, 1, run.text),
-    trace.loop === undefined
-      ? block(2121, 1, "The behavior up to this point is:")
-      : block(2264, 1, "The following behavior constitutes a counter-example:\n"),
-    ...trace.states.map((s, i) =>
-      block(2217, 4, `${i + 1}: ${stateTitle(s.action, i, sources)}\n${printState(trace, i, options)}`),
+    blocks(
+      { code: 2219, text: "SANY finished." },
+      { code: 2185, text: `Starting... (${timeText(run.started)})` },
+      { code: 2189, text: "Computing initial states..." },
+      { code: run.code, kind: "error", text: run.text },
     ),
-    ...loopBlock(trace, sources),
-    block(2186, 0, `Finished in ${milliseconds}ms at (${timeText(run.finished)})`),
+    ...traceMessages(trace, sources, false).map((message) => blocks(message)),
+    blocks(finishedMessage(run.started, run.finished)),
   ].join("");
 }
 
-/** How the behaviour goes on after its last state. */
-function loopBlock(trace: Trace, sources: Sources): readonly string[] {
-  const last = trace.states.length - 1;
-  if (trace.loop === undefined) return [];
-  if (trace.loop === last) return [block(2218, 4, `${last + 2}: Stuttering`)];
-  return [block(2122, 4, `${trace.loop + 1}: Back to state: ${stateTitle(trace.back ?? null, last + 1, sources)}\n`)];
+/** Returns the messages in which TLC prints a trace. `isDiff`: only the variables that change. */
+export function traceMessages(trace: Trace, sources: Sources, isDiff: boolean): readonly TlcMessage[] {
+  const { variables, states, loop, back = null } = trace;
+  const printed = states.map(({ action, values }, i): TlcMessage => {
+    const lines = tlcState(variables, values, isDiff ? states[i - 1]?.values : undefined);
+    return { code: 2217, kind: "state", text: `${i + 1}: ${stateTitle(action, i, sources)}\n${lines}` };
+  });
+  if (loop === undefined) return [{ code: 2121, kind: "error", text: "The behavior up to this point is:" }, ...printed];
+  return [
+    { code: 2264, kind: "error", text: "The following behavior constitutes a counter-example:\n" },
+    ...printed,
+    loop === states.length - 1
+      ? { code: 2218, kind: "state", text: `${states.length + 1}: Stuttering` }
+      : {
+          code: 2122,
+          kind: "state",
+          text: `${loop + 1}: Back to state: ${stateTitle(back, states.length, sources)}\n`,
+        },
+  ];
 }
 
-/** `2026-11-21 10:03:47`, local time. */
-function timeText(date: Date): string {
-  const two = (n: number): string => String(n).padStart(2, "0");
-  const day = `${date.getFullYear()}-${two(date.getMonth() + 1)}-${two(date.getDate())}`;
-  return `${day} ${two(date.getHours())}:${two(date.getMinutes())}:${two(date.getSeconds())}`;
-}
-
-function block(code: number, severity: number, text: string): string {
-  return `@!@!@STARTMSG ${code}:${severity} @!@!@\n${text}\n@!@!@ENDMSG ${code} @!@!@\n`;
+/** Returns one line for each variable, except for those that had the same value `before`. */
+export function tlcState(variables: readonly string[], values: readonly Value[], before?: readonly Value[]): string {
+  const bullet = variables.length === 1 ? "" : "/\\ ";
+  const isSame = (v: number): boolean => before !== undefined && equalValues(before[v], values[v]);
+  return variables.map((name, v) => (isSame(v) ? "" : `${bullet}${name} = ${printValue(values[v])}\n`)).join("");
 }

@@ -145,6 +145,7 @@ export class BreadthFirstSearch {
       const wrong = this.#threads.start();
       if (wrong !== null) return this.#conclude(wrong);
       this.#beginLevel([]);
+      this.#settings.onInitialStates?.(this.#store.queued);
     }
     while (this.#store.queued > 0 && this.#steps !== depth) {
       const total = this.#tools.facts.shared.expanded + this.#store.current.size;

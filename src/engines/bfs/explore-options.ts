@@ -27,6 +27,8 @@ export interface ExploreOptions {
   readonly poll?: () => void;
   /** Seconds since 1970, for JavaTime. */
   readonly now: () => number;
+  /** Called with the number of distinct initial states, once all are known. */
+  readonly onInitialStates?: (count: number) => void;
   /** Told each distinct state within the constraints, and the steps to it; only with one worker. The array is reused. */
   readonly onState?: (values: readonly Value[], steps: number) => void;
   /** Called with each state outside the constraints, each time it is found; only with one worker. The array is reused. */

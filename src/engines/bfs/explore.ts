@@ -223,7 +223,14 @@ export async function checkLiveness(
   const aspect = "behaviours";
   const tools = searchTools(aspectOf(problem, aspect), { mode: "bfs", shared: new SharedSearch(workers), seed, now });
   tools.evaluator.assumption(); // its registers
-  const settings = { ...options, onState: undefined, limits, aspect, wantsGraph: true } as const;
+  const settings = {
+    ...options,
+    onState: undefined,
+    onInitialStates: undefined,
+    limits,
+    aspect,
+    wantsGraph: true,
+  } as const;
   const search = new BreadthFirstSearch(tools, settings, silentReporter);
   return searchBehaviours(problem, search, limits, seed, warn, most);
 }

@@ -16,9 +16,13 @@ export class RandomWalker implements Visitor {
   #way: State[] = [];
   /** What may follow. */
   #kept: State[] = [];
+  /** The same by action, if an action is chosen first. */
+  readonly #byAction: Map<number, State[]> | null;
 
-  /** `look` is called for each state of a walk, and now and then while states are listed; it may throw. */
-  constructor(tools: SearchTools, random: () => number, look: () => void) {
+  /** `look` is called for each state of a walk, and now and then while states are listed; it may throw.
+   *  `isByAction`: each enabled action has the same chance, as in TLC, however many successors it has. */
+  constructor(tools: SearchTools, random: () => number, look: () => void, isByAction = false) {
+    this.#byAction = isByAction ? new Map() : null;
     this.expander = new Expander(tools, this, look);
     this.#tools = tools;
     this.#random = random;
@@ -45,7 +49,7 @@ export class RandomWalker implements Visitor {
       if (wrong !== null) return wrong;
       this.#starts = this.#kept;
     }
-    for (let at = this.#pick(this.#starts); at !== null; at = this.#pick(this.#kept)) {
+    for (let at = this.#pick(this.#starts); at !== null; at = this.#pick(this.#candidates())) {
       this.#way.push(at);
       if (this.steps === length) return null;
       facts.diameter = Math.max(facts.diameter, this.#way.length);
@@ -65,8 +69,11 @@ export class RandomWalker implements Visitor {
     return true;
   }
 
-  keep(state: State): void {
-    this.#kept.push(state.slice());
+  keep(state: State, label: number): void {
+    const copy = state.slice();
+    this.#kept.push(copy);
+    if (this.#byAction?.has(label) === false) this.#byAction.set(label, []);
+    this.#byAction?.get(label)?.push(copy);
   }
 
   way(): readonly State[] {
@@ -75,11 +82,16 @@ export class RandomWalker implements Visitor {
 
   #list(search: () => Claim | null): Verdict | null {
     this.#kept = [];
+    this.#byAction?.clear();
     const claim = search();
     return claim === null ? null : concludePath(this.#way, claim, this.#tools);
   }
 
-  #pick(states: readonly State[]): State | null {
+  #candidates(): readonly State[] {
+    return this.#byAction === null ? this.#kept : (this.#pick([...this.#byAction.values()]) ?? []);
+  }
+
+  #pick<T>(states: readonly T[]): T | null {
     return states.length === 0 ? null : states[Math.floor(this.#random() * states.length)];
   }
 }

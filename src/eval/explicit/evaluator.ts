@@ -100,6 +100,7 @@ class CompiledEvaluator implements Evaluator {
     );
     this.#machine = new Machine(program, this.#base.spans, {
       print: options.print ?? (() => undefined),
+      writesFiles: options.writesFiles ?? (() => false),
       warn: options.warn ?? (() => undefined),
       seed: options.seed ?? 0,
       salt: options.salt ?? (() => 0),

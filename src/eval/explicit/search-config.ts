@@ -7,14 +7,31 @@ export interface SearchConfig {
   readonly workers?: number;
   readonly seed?: number | undefined;
   readonly deadlock?: boolean;
+  readonly simulation?: SimulationConfig;
+}
+
+/** The settings of TLC's simulation mode; -1 stands for no limit. */
+export interface SimulationConfig {
+  readonly mode: "simulate" | "generate";
+  readonly depth: number;
+  readonly traces: number;
+  /** Returns the number of finished walks. */
+  readonly taken: () => number;
 }
 
 /** The value of TLCGet("config"). What is not given is as in a breadth-first search by one thread, which is what trace
  *  specs ask for. */
-export function searchConfig({ mode = "bfs", workers = 1, seed = 1, deadlock = true }: SearchConfig): Value {
+export function searchConfig({
+  mode = "bfs",
+  workers = 1,
+  seed = 1,
+  deadlock = true,
+  simulation,
+}: SearchConfig): Value {
   return makeRecord([
     ["deadlock", deadlock],
-    ["mode", mode],
+    ["mode", simulation?.mode ?? mode],
+    ...(simulation === undefined ? [] : (["depth", "traces"] as const).map((key) => [key, simulation[key]] as const)),
     ["seed", seed],
     ["worker", workers],
   ]);

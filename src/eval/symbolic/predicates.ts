@@ -6,7 +6,7 @@ import { bagIn, isBag, isSubBag } from "./bags.ts";
 import { bindVariable } from "./bindings.ts";
 import { composed } from "./compose.ts";
 import { comprehensionOf } from "./comprehension.ts";
-import { type Context, fail, isUnsupported, under } from "./context.ts";
+import { type Context, fail, isUnsupported, Unsupported, under } from "./context.ts";
 import { equal } from "./equal.ts";
 import { evaluate, evaluateBool, truth } from "./evaluate.ts";
 import { isInfinite } from "./infinite.ts";
@@ -37,6 +37,9 @@ export const predicates: { readonly [N in PredicateName]: Rule<Term> } = {
   "\\leq": binary(lessOrEqual),
   "\\geq": binary((cx, a, b, span) => lessOrEqual(cx, b, a, span)),
   IsFiniteSet: unary(isFiniteSet),
+  WriteFile: (_, e) => {
+    throw new Unsupported("writing files needs an explicit search", e.span);
+  },
   PrintT: unary(() => TRUE), // nothing is printed, but it may fail
   Assert: (cx, e) => {
     const holds = truth(cx, valueOf(cx, e, 0), e.span);

@@ -56,6 +56,11 @@ export class Inference {
     return memo(this.#definitions, id);
   }
 
+  /** Records the shape of a variable. */
+  declare(variable: VariableId, shape: Unknown): void {
+    Unknown.unify(memo(this.#variables, variable), shape);
+  }
+
   /** Looks at an expression without free locals. */
   look(e: Expr): void {
     this.#infer(e, new Map());

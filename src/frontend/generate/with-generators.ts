@@ -7,6 +7,8 @@ import { generateDiagnostic } from "./catalogue.ts";
 import { type Generator, type Replace, isGenerator, replaceGenerators } from "./generators.ts";
 import { Inference } from "./infer.ts";
 import { type Described, setOfShape } from "./set-of-shape.ts";
+import { shapeOfType } from "./shape-of-type.ts";
+import type { Types } from "../../core/trace/type.ts";
 
 /** What `Gen` stands for. */
 export interface Generated {
@@ -18,20 +20,22 @@ export interface Generated {
 }
 
 /** The problem in which every `Gen(n)` that is chosen from a known shape is a choice from the set of its values of up
- *  to n elements, with a note for each that says so. Where no shape is found, evaluating `Gen` says why. */
-export function withGenerators(problem: Problem): Generated {
+ *  to n elements, with a note for each that says so. Where no shape is found, evaluating `Gen` says why. `types`:
+ *  annotations of variables, which count only where the uses alone give no shape. */
+export function withGenerators(problem: Problem, types?: Types): Generated {
   const { program } = problem;
   if (!program.definitions.some((d) => isGenerator(program, d.id))) return { problem, near: null, diagnostics: [] };
   const checked = checkedFormulas(problem);
   const inferences = [inferFrom(program, checked), inferFrom(program, [...checked, ...otherDefinitions(program)])];
+  if (types !== undefined) inferences.push(inferFrom(program, checked, types));
   const fresh = freshLocals(program, checked);
   const describe = (generator: Generator, how: { readonly near: boolean; readonly any?: true }): Described | string => {
     const [size] = generator.arguments;
     const text = size.kind === "literal" && typeof size.value === "number" ? String(size.value) : "n";
     const limit = size.kind === "lambda" || how.any === true ? null : { expr: size, text };
     const writing = { span: generator.span, size: limit, near: how.near, fresh };
-    const [found, other] = inferences.map((inference) => setOfShape(inference.generated(generator), writing));
-    return typeof found === "string" && typeof other !== "string" ? other : found;
+    const sets = inferences.map((inference) => setOfShape(inference.generated(generator), writing));
+    return sets.find((set) => typeof set !== "string") ?? sets[0];
   };
   const diagnostics = new Map<Generator, Diagnostic>();
   const all = replaced(problem, (generator) => {
@@ -88,8 +92,12 @@ function replaced(problem: Problem, replace: Replace): Problem {
   };
 }
 
-function inferFrom(program: Program, formulas: readonly Expr[]): Inference {
+function inferFrom(program: Program, formulas: readonly Expr[], types?: Types): Inference {
   const inference = new Inference(program, (id) => isGenerator(program, id));
+  for (const { id, name } of program.variables) {
+    const type = types?.get(name);
+    if (type !== undefined) inference.declare(id, shapeOfType(type));
+  }
   for (const e of formulas) inference.look(e);
   return inference;
 }

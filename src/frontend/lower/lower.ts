@@ -78,7 +78,8 @@ export function lower(
   }
   const definitions = lowering.entries
     .slice(0, size.definitions)
-    .map((entry) => definitionOf(entry, recursive[entry.id] === true, analysis.summaryOf(entry.id)?.body.level ?? 0));
+    .map((entry) => definitionOf(entry, recursive[entry.id] === true, analysis.summaryOf(entry.id)?.body.level ?? 0))
+    .map((definition) => (loaded.outside.write === undefined ? withoutWrite(definition) : definition));
   rememberLevels(definitions, analysis);
   const diagnostics = inOrder([...scopes.diagnostics, ...given.diagnostics, ...lowering.diagnostics]);
   if (diagnostics.some(({ severity }) => severity === "error")) return { lowered: null, diagnostics };
@@ -158,4 +159,11 @@ function inOrder(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
 function byPlace(a: Diagnostic, b: Diagnostic): number {
   if (a.span.file !== b.span.file) return a.span.file < b.span.file ? -1 : 1;
   return a.span.start - b.span.start || a.span.end - b.span.end || (a.code < b.code ? -1 : a.code > b.code ? 1 : 0);
+}
+
+/** Replaces the body WriteFile(name, arguments, e) by e, so that no engine sees an effect or evaluates the arguments. */
+function withoutWrite(definition: Definition): Definition {
+  const { body } = definition;
+  const otherwise = body.kind === "builtin" && body.operator === "WriteFile" ? body.arguments[2] : null;
+  return otherwise?.kind === "literal" ? { ...definition, body: otherwise } : definition;
 }

@@ -18,7 +18,16 @@ export const modelCatalogue = {
     severity: "warning",
     text: (p: { names: readonly string[] }) =>
       `${p.names.join(", ")}: ${p.names.length === 1 ? "it is" : "they are"} TRUE, and no file is written`,
-    hint: "files are read only; --out DIR and --json write what a run has found",
+    hint: "explore and simulate write text files with --allow-write DIR",
+  },
+  W760: {
+    severity: "warning",
+    text: (p: { name: string; reason: string }) => `ITF traces have '${p.name}' without a type: ${p.reason}`,
+  },
+  W761: {
+    severity: "warning",
+    text: (p: { name: string }) => `'${p.name}' is ignored, because Apalache ignores this section of a configuration`,
+    hint: "talus check honours it",
   },
   W713: {
     severity: "warning",

@@ -4,6 +4,7 @@ import type { Lowered } from "../lower/lowered.ts";
 import type { FileHost } from "../module/loaded.ts";
 import type { Algorithm } from "../../core/trace/index.ts";
 import type { ModelFiles } from "./find-model.ts";
+import type { Types } from "../../core/trace/type.ts";
 
 /** What a model is read from. Everything but `spec` may be left out; then the configuration decides. */
 export interface ModelRequest {
@@ -31,6 +32,11 @@ export interface ModelRequest {
   /** Only behaviours whose first steps are of these actions, one after the other: parts of Next, by the name of the
    *  definition that they come from. Absent: all behaviours. */
   readonly first?: readonly string[];
+  /** Write ITF traces by the `@type` annotations of the variables, as Apalache does; they also give `Gen` a shape where
+   *  its uses do not. Default false. */
+  readonly typedItf?: boolean;
+  /** Ignore CONSTRAINT, ACTION_CONSTRAINT, SYMMETRY, VIEW, ALIAS and POSTCONDITION, as Apalache does. Default false. */
+  readonly unrestricted?: boolean;
 }
 
 /** A spec with its configuration, as far as both are right. Every command takes one; a model with errors is answered
@@ -52,6 +58,8 @@ export interface Model {
   readonly sources: Sources;
   /** What PlusCal algorithms in these files say of states and steps. */
   readonly algorithms: readonly Algorithm[];
+  /** The annotated types, if the request has `typedItf`. */
+  readonly types?: Types;
   /** Errors, warnings and notes about the spec and the configuration. */
   readonly diagnostics: readonly Diagnostic[];
   /** Where more files are read from, such as the data that a spec names. */

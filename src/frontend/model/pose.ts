@@ -45,7 +45,8 @@ export function pose(model: Model, can: Abilities = {}): Posed {
     diagnostics.push(missingConfig(files.spec, host));
   if (assembled.problem === null || hasErrors(diagnostics)) return { ...nothing, diagnostics };
   const { problem, constantInit } = withFreeConstants(assembled.problem, lowered, request.constantInit);
-  const generated = can.generators === true ? withGenerators(problem) : { problem, near: null, diagnostics: [] };
+  const generated =
+    can.generators === true ? withGenerators(problem, model.types) : { problem, near: null, diagnostics: [] };
   const { near } = generated;
   const starting = (p: Problem): Problem => startingWith(p, request.first ?? []);
   return {

@@ -11,6 +11,8 @@ import type { Model, ModelRequest } from "./model.ts";
 import { ofMissingConfig, overridesOf } from "./overrides-of.ts";
 import { readConfigFile } from "./read-config.ts";
 import { skippedEffects } from "./skipped-effects.ts";
+import { annotatedTypes } from "./annotated-types.ts";
+import { unrestricted } from "./unrestricted.ts";
 
 /** In place of a spec: all that expressions usually need. */
 const noSpec = {
@@ -41,7 +43,8 @@ export function readModel(
   const files =
     request.spec === "" ? { spec: noSpec.file, config: null } : findModel(request.spec, request.config ?? null, host);
   const loading = load(files.spec, host, { libraryPaths: request.libraries ?? [], parse });
-  const reading = readConfigFile(files.config, host);
+  const written = readConfigFile(files.config, host);
+  const reading = request.unrestricted === true ? unrestricted(written) : written;
   const constants = withConstants(reading.config, request.constants ?? []);
   const { config } = constants;
   const given = [constants.given, ...givenIn(request), ...more].filter(({ entries }) => entries.length > 0);
@@ -61,6 +64,7 @@ export function readModel(
     ...(lowering?.diagnostics ?? []),
   ];
   if (lowered !== null) diagnostics.push(...skippedEffects(lowered.program));
+  const typed = lowered !== null && request.typedItf === true ? annotatedTypes(lowered, sources) : null;
   const specIsRight = diagnostics.every((d) => d.severity !== "error" || d.code.startsWith("E3"));
   if (extended !== null && hasErrors(diagnostics) && specIsRight)
     diagnostics.push(...misfits(extended.loaded, config, overridesOf(request)));
@@ -74,7 +78,7 @@ export function readModel(
     expressions: extended?.expressions ?? [],
     sources,
     algorithms: loading.algorithms,
-    diagnostics,
+    ...(typed === null ? { diagnostics } : { ...typed, diagnostics: [...diagnostics, ...typed.diagnostics] }),
     host,
     texts,
   };

@@ -26,7 +26,8 @@ const acting: ReadonlySet<string> = new Set([
 export function skippedEffects(program: Program): readonly Diagnostic[] {
   const mentioned = program.definitions
     .filter((d) => d.span.file.startsWith("<"))
-    .map((d) => d.name.slice(d.name.lastIndexOf("!") + 1));
+    .map((d) => d.name.slice(d.name.lastIndexOf("!") + 1))
+    .filter((name) => program.outside.write === undefined || name.startsWith("IO")); // TLC's binary format, and programs
   return (["W711", "W713"] as const).flatMap((code) => {
     const names = mentioned.filter((name) => (code === "W711" ? writing : acting).has(name));
     return names.length === 0 ? [] : [modelDiagnostic(code, { names: [...new Set(names)].sort() }, noSpan)];

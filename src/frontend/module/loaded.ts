@@ -1,4 +1,4 @@
-import type { Outside } from "../../core/outside/outside.ts";
+import type { Outside, WriteFile } from "../../core/outside/outside.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import type { Algorithm } from "../../core/trace/algorithm.ts";
 import type { ModuleNode, OperatorDefinition } from "../syntax/tree.ts";
@@ -31,6 +31,8 @@ export interface FileHost {
   fullPath?(path: string): string;
   /** Opens a log, which may be too large for `read`. Null or absent: use `read`. */
   open?(path: string): Promise<TextStream | null>;
+  /** Lets the spec write files, see `writingHost`. Absent: the operators that write do nothing. */
+  readonly write?: WriteFile;
   /** How another thread reads the same files; absent: only this one can. */
   readonly shared?: SharedFiles;
   /** Limits the data that expressions read; absent: no limit. */

@@ -22,6 +22,7 @@ export function outsideOf(rootPath: string, host: FileHost): Outside {
     },
     why: (path) => first(path, (file) => host.why?.(file) ?? null),
     environmentRefusal: host.restriction?.environment,
+    write: host.write,
     environment: host.environment ?? new Map(),
   };
 }

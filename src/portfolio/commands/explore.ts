@@ -33,6 +33,8 @@ export interface ExploreOptions extends RunOptions, ProfileOptions, StorageOptio
   /** Takes what is known as soon as nothing is wrong within `length` steps; the search goes on. Not told with a VIEW, nor
    *  where whole behaviours are asked about. */
   readonly onBound?: (answer: Checked) => void;
+  /** Called with the number of distinct initial states, once all are known. */
+  readonly onInitialStates?: (count: number) => void;
   /** Default 10. */
   readonly length?: number;
   /** Continue after violated invariants and action properties, like TLC's -continue: `others` has the later ones. A
@@ -98,6 +100,7 @@ async function searchIn(
         startHelper,
         disk,
         checkpoints,
+        onInitialStates: options.onInitialStates,
         maxViolations: options.continue === true ? (options.maxErrors ?? tuning.bfs.maxViolations) : undefined,
         onViolations: (partial) => options.onDraft?.(answer(partial, {}), (run.left() ?? Infinity) * 1000),
         seed: options.seed ?? 1,

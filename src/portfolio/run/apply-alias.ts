@@ -5,6 +5,7 @@ import { behaviourName } from "../../core/ir/builtins.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Trace } from "../../core/trace/index.ts";
 import type { Value } from "../../core/value/value.ts";
+import { remember } from "../../base/remember.ts";
 
 /** The function that turns a trace into the one that ALIAS asks for: each state becomes the record that the alias has
  *  there (and in the next state; the last is followed by the state that the loop begins with, or by itself), its fields
@@ -22,10 +23,11 @@ export function aliasOf(problem: Problem): (trace: Trace) => Trace {
   const whole = (values: readonly Value[]): readonly Value[] =>
     history < 0 ? values : values.toSpliced(history, 0, false);
   const evaluator = createEvaluator(problem.program, {
+    writesFiles: () => true,
     statistic: (name) =>
       name === "level" ? level : name === behaviourName ? behaviourValue(variables, states.slice(0, level)) : undefined,
   });
-  return (trace) => {
+  const apply = (trace: Trace): Trace => {
     states = trace.states.map((s) => s.values);
     const records = trace.states.map((state, i) => {
       level = i + 1;
@@ -39,6 +41,7 @@ export function aliasOf(problem: Problem): (trace: Trace) => Trace {
     });
     return rename(trace, records) ?? trace;
   };
+  return remember(apply, new WeakMap<Trace, Trace>()); // an alias may append to a file
 }
 
 function rename(trace: Trace, records: readonly (Value | null)[]): Trace | null {

@@ -110,6 +110,11 @@ export const runCatalogue = {
       `'${p.name}' is not a state predicate, which ${p.option} of talus induct needs`,
     hint: "`talus check` and `talus prove` take an action with --inv",
   },
+  W762: {
+    severity: "warning",
+    text: (p: { name: string }) => `the initial condition of ${p.name} is not checked, as in TLC's simulation mode`,
+    hint: "talus simulate checks it",
+  },
   W731: {
     severity: "warning",
     text: (p: { bound: number; error: string }) => `the spec has an error beyond --length ${p.bound}: ${p.error}`,

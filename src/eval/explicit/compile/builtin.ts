@@ -65,6 +65,7 @@ const operators: { readonly [N in BuiltinName]: keyof typeof helpers | Compile }
   Cardinality: "cardinality",
   Print: compilePrint,
   PrintT: machine("printT"),
+  WriteFile: machine("writeFile"),
   Assert: compileAssert,
   JavaTime: machine("time"),
   TLCGet: machine("tlcGet"),

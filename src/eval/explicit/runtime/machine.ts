@@ -3,7 +3,7 @@ import type { Span } from "../../../base/span.ts";
 import type { Diagnostic } from "../../../core/diagnostic/diagnostic.ts";
 import { behaviourName, compositionProperty } from "../../../core/ir/builtins.ts";
 import type { Expr, Program, VariableId } from "../../../core/ir/ir.ts";
-import { callOutside, Refusal } from "../../../core/outside/index.ts";
+import { callOutside, fileWriteOf, Refusal } from "../../../core/outside/index.ts";
 import type { Profiler } from "../../../core/profile/index.ts";
 import { isFunction } from "../../../core/value/apply.ts";
 import { printString, printValue } from "../../../core/value/print.ts";
@@ -31,6 +31,8 @@ export type Registers = Map<string, { readonly key: Value; readonly value: Value
 export interface Surroundings {
   /** Text of Print and PrintT. */
   readonly print: (text: string) => void;
+  /** False while an evaluation repeats an earlier one, whose files are written already. */
+  readonly writesFiles: () => boolean;
   readonly warn: (warning: Diagnostic) => void;
   readonly seed: number;
   /** Added to what is drawn from, for walks that are to differ. */
@@ -289,7 +291,20 @@ export class Machine {
     return answer;
   }
 
+  writeFile(name: Value, args: Value, _otherwise: Value, site: Site): boolean {
+    invariant(
+      typeof name === "string" && typeof args === "object" && args.kind === "tuple",
+      "WriteFile is applied to a name and a sequence",
+    );
+    const file = fileWriteOf(name, args.elements);
+    const reason =
+      file instanceof Refusal ? file.reason : this.program.outside.write?.(file, !this.#surroundings.writesFiles());
+    if (typeof reason !== "string") return true;
+    throw new Failure(site, (span) => evaluationDiagnostic("E536", { operator: name, reason }, span));
+  }
+
   tlcSet(key: Value, value: Value, _site: Site): boolean {
+    if (key === "exit" && value !== true) return true; // only TRUE asks to stop, and FALSE does not take that back
     this.registers.set(printValue(key), { key, value: requireListed(value) });
     return true;
   }

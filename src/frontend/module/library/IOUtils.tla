@@ -14,7 +14,11 @@ IODeserialize(absoluteFilename, compressed) == NotSupported("IODeserialize, whic
 
 \* Nothing is written.
 IOSerialize(val, absoluteFilename, compress) == TRUE
-Serialize(value, dest, options) == Skipped("Serialize")
+
+LOCAL IsWritten(value, dest, options) == WriteFile("Serialize", <<value, dest, options>>, FALSE)
+\* Writes text if the run allows writing. A failure is an evaluation error.
+Serialize(value, dest, options) ==
+  IF IsWritten(value, dest, options) THEN [exitValue |-> 0, stdout |-> "", stderr |-> ""] ELSE Skipped("Serialize")
 
 \* No program is started.
 IOExec(command) == Skipped("IOExec")

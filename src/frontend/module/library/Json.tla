@@ -8,7 +8,7 @@ ToJsonObject(value) == OutsideValue("ToJsonObject", <<value>>)
 JsonDeserialize(absoluteFilename) == OutsideValue("JsonDeserialize", <<absoluteFilename>>)
 ndJsonDeserialize(absoluteFilename) == OutsideValue("ndJsonDeserialize", <<absoluteFilename>>)
 
-\* Nothing is written.
-JsonSerialize(absoluteFilename, value) == TRUE
-ndJsonSerialize(absoluteFilename, value) == TRUE
+\* These are TRUE, and replace the file if the run allows writing.
+JsonSerialize(absoluteFilename, value) == WriteFile("JsonSerialize", <<absoluteFilename, value>>, TRUE)
+ndJsonSerialize(absoluteFilename, value) == WriteFile("ndJsonSerialize", <<absoluteFilename, value>>, TRUE)
 ====

@@ -1,6 +1,7 @@
 ---- MODULE Option ----
 EXTENDS Apalache, Variants
 
+\* @typeAlias: option = Some(a) | None(UNIT);
 Some(x) == Variant("Some", x)
 None == Variant("None", UNIT)
 IsSome(o) == VariantTag(o) = "Some"

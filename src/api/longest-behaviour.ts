@@ -1,0 +1,42 @@
+import { sampleBehaviours } from "../certificate/cross-check/index.ts";
+import type { Trace } from "../core/trace/index.ts";
+import type { Verdict } from "../eval/verdict/verdict.ts";
+import { type Model, pose } from "../frontend/model/index.ts";
+import { readModel } from "../frontend/model/read-model.ts";
+import { bounded, type SearchOptions } from "../portfolio/commands/bounded.ts";
+
+/** `TLCGet("level")` in the scope of any module. */
+export const levelText = '(LET Talus_TLC == INSTANCE TLC IN Talus_TLC!TLCGet("level"))';
+
+/** Returns a behaviour of `length` steps or, if there is none, a longest one: no states if Init is unsatisfiable. Returns
+ *  a verdict if that cannot be decided, or an error is in the way. A random walk usually settles it; otherwise bounded
+ *  searches bisect the length. Precondition: the model has no errors, and `request.invariants` names its invariants. */
+export async function longestBehaviour(model: Model, length: number, options: SearchOptions): Promise<Trace | Verdict> {
+  const { generated } = pose(model, { generators: true, traceInvariants: true });
+  const request = { ...model.request, invariants: [], properties: [], deadlock: false };
+  const { problem } = pose({ ...model, request });
+  let longest: Trace = { variables: [], states: [] };
+  for (const walk of problem === null || generated ? [] : sampleBehaviours(problem, length).walks)
+    if (walk.states.length > longest.states.length) longest = walk;
+  // the values of Gen are inferred from the invariants too
+  const kept = generated ? (model.request.invariants ?? []) : [];
+  let maxStates = length + 1;
+  for (
+    let states = maxStates;
+    longest.states.length < maxStates;
+    states = (longest.states.length + maxStates + 1) >> 1
+  ) {
+    const isShorter = `${levelText} # ${states}`;
+    const query = readModel({ ...request, invariants: [isShorter, ...kept] }, model.host);
+    const { verdict } = await bounded(query, { ...options, length: states - 1, findVacuous: false });
+    if (verdict.kind === "violated" && verdict.property === isShorter) longest = verdict.trace;
+    else if (verdict.kind === "holds" && verdict.except === undefined) maxStates = states - 1;
+    else if (verdict.kind !== "holds" && verdict.kind !== "unknown") return verdict;
+    else {
+      const cause = verdict.kind === "holds" ? `not searched: ${verdict.except}` : verdict.detail;
+      const detail = `it is open whether any behaviour has ${states - 1} steps (${cause})`;
+      return { kind: "unknown", depth: -1, reason: verdict.kind === "holds" ? "incomplete" : verdict.reason, detail };
+    }
+  }
+  return longest;
+}

@@ -1,0 +1,169 @@
+import { homedir } from "node:os";
+import { delimiter } from "node:path";
+import yargs from "yargs";
+import { javaArguments } from "../cli/java-arguments.ts";
+import { UsageError } from "../cli/usage-error.ts";
+import { readOptionsFile, readTuningFile } from "./option-files.ts";
+import { type InvariantFilter, invariantFilter, tuningPairs } from "./tuning.ts";
+
+const commands = ["check", "simulate", "parse", "typecheck"] as const;
+
+/** An Apalache command line as plain data. */
+export interface ApalacheRequest {
+  readonly command: (typeof commands)[number];
+  readonly args: readonly string[];
+  readonly spec: string;
+  readonly libraries: readonly string[];
+  readonly config: string | undefined;
+  readonly init: string | undefined;
+  readonly next: string | undefined;
+  readonly constantInit: string | undefined;
+  readonly invariants: readonly string[] | undefined;
+  readonly properties: readonly string[] | undefined;
+  /** Undefined: as the configuration says. */
+  readonly noDeadlock: boolean | undefined;
+  readonly length: number;
+  readonly maxErrors: number;
+  readonly maxRuns: number;
+  readonly view: string | undefined;
+  readonly seed: number | undefined;
+  readonly filter: InvariantFilter | null;
+  readonly outputTraces: boolean;
+  readonly outDir: string;
+  readonly runDir: string | undefined;
+}
+
+/** The name of the value, empty for a switch, and the line in the help. */
+const honoured = {
+  config: ["FILE", "TLC configuration; none is read without it"],
+  init: ["NAME", "initial predicate (default Init)"],
+  next: ["NAME", "next-state relation (default Next)"],
+  cinit: ["NAME", "predicate that initializes the constants"],
+  inv: ["NAME,...", "state, action and trace invariants"],
+  temporal: ["NAME,...", "temporal properties"],
+  length: ["K", "check behaviours of at most K steps (default 10)"],
+  "no-deadlock": ["", "accept that all behaviours are shorter than K steps"],
+  "max-error": ["N", "find up to N counterexamples (default 1)"],
+  view: ["NAME", "expression in which the counterexamples differ"],
+  "max-run": ["N", "simulate: number of random runs (default 100)"],
+  "output-traces": ["", "also write example traces"],
+  "save-runs": ["", "the same as --output-traces"],
+  "out-dir": ["DIR", "parent of the output directory (default _apalache-out)"],
+  "run-dir": ["DIR", "also write the files directly into DIR"],
+  "config-file": ["FILE", "these options as JSON (default .apalache.json)"],
+  "tuning-options": ["K=V:...", "search.invariantFilter and smt.randomSeed have an effect"],
+  "tuning-options-file": ["FILE", "the same, one on each line"],
+} as const;
+
+const ignoredValues = ["algo", "smt-encoding", "smt-solver", "timeout-smt", "features", "nworkers"];
+const ignoredSwitches = ["discard-disabled", "smtprof", "profiling", "write-intermediate", "infer-poly", "debug"];
+const known = [...Object.keys(honoured), ...ignoredValues, ...ignoredSwitches];
+const switches = [...Object.entries(honoured).flatMap(([name, [v]]) => (v === "" ? [name] : [])), ...ignoredSwitches];
+
+/** Returns the help of `talus apalache`. */
+export function apalacheHelp(): string {
+  return [
+    `Usage: talus apalache ${commands.join("|")} [OPTIONS] SPEC.tla\n       talus apalache version\n`,
+    ...Object.entries(honoured).map(([name, [v, text]]) => `  ${`--${name}${v && `=${v}`}`.padEnd(28)}${text}`),
+    `\nIgnored: --${ignoredValues.join(" --")}\n         --${ignoredSwitches.join(" --")}\n`,
+  ].join("\n");
+}
+
+/** Reads Apalache's options from the arguments, the environment and its JSON file, in this order of precedence. Throws
+ *  `UsageError`. */
+export function readApalacheArguments(
+  args: readonly string[],
+  env: NodeJS.ProcessEnv,
+): ApalacheRequest | "help" | "version" {
+  const { rest, libraries } = javaArguments(args, "at.forsyte.apalache.tla.Tool", env);
+  const { words, given } = parse(rest);
+  if (words[0] === "help" || given.has("help") || given.has("h")) return "help";
+  if (words[0] === "version" || given.has("version")) return "version";
+  const { command, spec } = operands(words);
+  const stored = readOptionsFile(given.get("config-file") ?? env.CONFIG_FILE);
+  rejectUnknown(given, "");
+  rejectUnknown(stored.options, ` in ${stored.path}`);
+  const text = (name: keyof typeof honoured, variable?: string): string | undefined =>
+    (given.get(name) ?? (variable || stored.options.get(name)))?.replace(/^~(?=\/|$)/, homedir);
+  const tuning = new Map([
+    ...stored.tuning,
+    ...readTuningFile(text("tuning-options-file")),
+    ...tuningPairs(text("tuning-options") ?? ""),
+  ]);
+  const length = count("--length", text("length"), 0) ?? 10;
+  const outputTraces = text("output-traces") ?? text("save-runs") ?? tuning.get("search.outputTraces");
+  return {
+    command,
+    args: rest,
+    spec,
+    libraries: ["", ...libraries, ...(env.TLA_PATH?.split(delimiter) ?? [])],
+    config: text("config"),
+    init: text("init"),
+    next: text("next"),
+    constantInit: text("cinit"),
+    invariants: text("inv")?.split(","),
+    properties: text("temporal")?.split(","),
+    noDeadlock: truth("--no-deadlock", text("no-deadlock")),
+    length,
+    maxErrors: count("--max-error", text("max-error"), 1) ?? 1,
+    maxRuns: count("--max-run", text("max-run"), 1) ?? 100,
+    view: text("view"),
+    seed: count("smt.randomSeed", tuning.get("smt.randomSeed"), 0),
+    filter: invariantFilter(tuning, length),
+    outputTraces: truth("--output-traces", outputTraces) ?? false,
+    outDir: text("out-dir", env.OUT_DIR) ?? "_apalache-out",
+    runDir: text("run-dir", env.RUN_DIR),
+  };
+}
+
+function parse(args: readonly string[]): {
+  readonly words: readonly string[];
+  readonly given: ReadonlyMap<string, string>;
+} {
+  // switches are parsed as strings, since yargs would read `--no-deadlock=yes` as false
+  const { _, $0, ...options } = yargs(
+    args.map((word) => (switches.some((s) => word === `--${s}`) ? `${word}=true` : word)),
+  )
+    .help(false)
+    .version(false)
+    .exitProcess(false)
+    .parserConfiguration({ "boolean-negation": false, "camel-case-expansion": false, "dot-notation": false })
+    .string(known)
+    .parseSync();
+  for (const [name, value] of Object.entries<unknown>(options)) {
+    if (Array.isArray(value)) throw new UsageError(`--${name} is given twice`);
+    if (value === "" && name !== "tuning-options") throw new UsageError(`--${name} needs a value`);
+  }
+  return { words: _.map(String), given: new Map(Object.entries(options).map(([name, value]) => [name, `${value}`])) };
+}
+
+function operands([name, ...files]: readonly string[]): Pick<ApalacheRequest, "command" | "spec"> {
+  const command = commands.find((one) => one === name);
+  if (command === undefined) {
+    const problem = name === undefined ? "no command is given" : `the command '${name}' is not supported`;
+    throw new UsageError(problem, `the commands are ${commands.join(", ")} and version`);
+  }
+  if (files.length !== 1) throw new UsageError(`${command} takes one spec, but is given ${files.length}`);
+  if (/\.(json|qnt)$/.test(files[0]))
+    throw new UsageError(`${files[0]}: Apalache's JSON IR and Quint are not supported`);
+  return { command, spec: files[0] };
+}
+
+function rejectUnknown(options: ReadonlyMap<string, string>, origin: string): void {
+  const name = [...options.keys()].find((one) => !known.includes(one));
+  if (name !== undefined)
+    throw new UsageError(`the option --${name}${origin} is not supported`, "talus apalache help lists the options");
+}
+
+function count(name: string, text: string | undefined, min: number): number | undefined {
+  if (text === undefined) return undefined;
+  if (!/^\d{1,10}$/.test(text) || Number(text) < min)
+    throw new UsageError(`${name} takes an integer of at least ${min}, not '${text}'`);
+  return Number(text);
+}
+
+function truth(name: string, text: string | undefined): boolean | undefined {
+  if (text === undefined) return undefined;
+  if (!/^(true|yes|1|false|no|0)$/.test(text)) throw new UsageError(`${name} takes true or false, not '${text}'`);
+  return /^[ty1]/.test(text);
+}

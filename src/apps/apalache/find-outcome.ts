@@ -1,0 +1,98 @@
+import type { Checked } from "../../answer/index.ts";
+import { longestBehaviour } from "../../api/longest-behaviour.ts";
+import type { Diagnostic } from "../../core/diagnostic/index.ts";
+import type { Trace } from "../../core/trace/index.ts";
+import { isUnlistable } from "../../eval/explicit/index.ts";
+import { isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
+import { type Model, pose } from "../../frontend/model/index.ts";
+import { check } from "../../api/check.ts";
+import { sampleWalks } from "../../portfolio/commands/sample-walks.ts";
+import { simulate } from "../../portfolio/commands/simulate.ts";
+import type { RunOptions } from "../../portfolio/run/options.ts";
+import type { ApalacheRequest } from "./arguments.ts";
+import { filtered } from "./read-apalache-model.ts";
+
+/** The result of `check` or `simulate`. */
+export interface Outcome {
+  /** Counterexamples, or why there is no result; empty for a success. */
+  readonly failures: readonly Verdict[];
+  readonly warnings: readonly Diagnostic[];
+  /** The limits of a success, as a phrase that follows the bound. */
+  readonly caveat: string;
+  readonly examples: readonly Trace[];
+  /** Whether no behaviour reaches the bound; absent where that is not known. */
+  readonly isTooShort?: boolean;
+}
+
+type Options = RunOptions & { readonly seed: number; readonly signal: AbortSignal };
+
+/** Checks the properties within the bound, and then for deadlock: in Apalache's sense, no behaviour reaches the bound. */
+export async function findOutcome(model: Model, request: ApalacheRequest, options: Options): Promise<Outcome> {
+  const asked = filtered(model, request.filter);
+  const walked = request.command === "simulate" ? await walk(asked, request, options) : null;
+  const found = walked ?? (await search(asked, request, options));
+  const unfiltered = (name: string): string =>
+    model.request.invariants?.[asked.request.invariants?.indexOf(name) ?? -1] ?? name;
+  const failures = found.failures.map((v) => (v.kind === "violated" ? { ...v, property: unfiltered(v.property) } : v));
+  if (failures.length > 0 || found.isTooShort === false) return { ...found, failures };
+  const checksDeadlock = !(request.noDeadlock ?? model.config?.checkDeadlock === false);
+  const longest = await longestBehaviour(model, request.length, { ...options, onProgress: undefined });
+  if ("kind" in longest) return checksDeadlock || request.outputTraces ? { ...found, failures: [longest] } : found;
+  const isTooShort = longest.states.length <= request.length;
+  if (isTooShort && checksDeadlock) return { ...found, failures: [{ kind: "deadlock", trace: longest }] };
+  return { ...found, isTooShort, examples: walked === null && longest.states.length > 0 ? [longest] : found.examples };
+}
+
+/** Runs `check` without its provers, and ends it as soon as the bound holds: nothing beyond the bound is asked. */
+async function search(model: Model, { length, maxErrors, view }: ApalacheRequest, options: Options): Promise<Outcome> {
+  const decided = new AbortController();
+  let early: Checked | undefined;
+  const last = await check(model, {
+    ...options,
+    ...(maxErrors > 1 ? { maxErrors, view } : { engines: ["bounded", "explore", "walks"] }),
+    length,
+    looksBeyond: false,
+    findVacuous: false,
+    signal: AbortSignal.any([options.signal, decided.signal]),
+    onDraft: (draft) => {
+      if (draft.verdict.kind !== "holds" || draft.verdict.depth < length || draft.verdict.sampled !== undefined) return;
+      early ??= draft;
+      decided.abort();
+    },
+  });
+  const { verdict, others, warnings } = last.verdict.kind === "unknown" ? (early ?? last) : last;
+  if (verdict.kind !== "holds")
+    return { failures: [verdict, ...others.filter(isCounterexample)], warnings, caveat: "", examples: [] };
+  const left = verdict.except ?? (verdict.sampled && `states that depend on ${verdict.sampled}`);
+  return { failures: [], warnings, caveat: left === undefined ? "" : ` (not checked: ${left})`, examples: [] };
+}
+
+function isUnsupported({ verdict }: Checked): boolean {
+  if (verdict.kind === "evaluation-error") return isUnlistable(verdict.diagnostic);
+  return verdict.kind === "unknown" && verdict.reason === "incomplete";
+}
+
+/** Null where concrete walks cannot answer the request; the bounded search then covers every run. */
+async function walk(model: Model, request: ApalacheRequest, options: Options): Promise<Outcome | null> {
+  const { length, maxRuns: walks, maxErrors, outputTraces, properties = model.config?.properties ?? [] } = request;
+  if (maxErrors > 1 || properties.length > 0 || pose(model).problem === null) return null;
+  const examples: Trace[] = [];
+  const common = { ...options, walks, length };
+  const answer = outputTraces
+    ? (await sampleWalks(model, { ...common, mode: "simulate", onWalk: (trace) => examples.push(trace) })).answer
+    : await simulate(model, common);
+  const { verdict, warnings, details } = answer;
+  if (verdict.kind === "unknown" && verdict.detail.startsWith("no error in ")) {
+    const caveat = ` in ${walks} random runs (this is not a proof)`;
+    return {
+      failures: [],
+      warnings,
+      caveat,
+      examples,
+      ...(details.walks?.longest === length ? { isTooShort: false } : {}),
+    };
+  }
+  return isUnsupported(answer) || verdict.kind === "holds"
+    ? null
+    : { failures: [verdict], warnings, caveat: "", examples };
+}

@@ -1,0 +1,29 @@
+// `talus apalache`: Apalache's command line, output directory and exit codes over `check` and `simulate`.
+// This process reads the arguments and prints; `run-apalache.ts` does the rest in a supervised one.
+import { headline } from "../../answer/headline.ts";
+import { version } from "../../api/report/version.ts";
+import { supervise } from "../../runtime/supervise.node.ts";
+import type { DropInMain } from "../cli/drop-ins.ts";
+import { UsageError } from "../cli/usage-error.ts";
+import { apalacheHelp, readApalacheArguments } from "./arguments.ts";
+import { apalacheCodes, exitLine } from "./exit-line.ts";
+
+export const main: DropInMain = async (args, terminal, signals) => {
+  try {
+    const request = readApalacheArguments(args, process.env);
+    if (typeof request === "string") {
+      terminal.print(request === "help" ? apalacheHelp() : `${version}\n`);
+      return apalacheCodes.ok;
+    }
+    const supervision = { ...signals, megabytes: null, timeoutSeconds: null, onEvent: terminal.print };
+    const ending = await supervise<string, number>("apalache-worker", request, supervision);
+    if (ending.kind === "done") return ending.result;
+    const text = headline({ kind: "unknown", depth: -1, reason: ending.reason, detail: "the call stack overflowed" });
+    terminal.print(`${text}\nThe outcome is: Unknown\n`);
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    terminal.print(`Configuration error: ${error.message}\n${error.hint === null ? "" : `  hint: ${error.hint}\n`}`);
+  }
+  terminal.print(exitLine(apalacheCodes.error));
+  return apalacheCodes.error;
+};

@@ -1,0 +1,38 @@
+import { levelText } from "../../api/longest-behaviour.ts";
+import { diskHost } from "../../frontend/model/disk-host.ts";
+import type { Model, ModelRequest } from "../../frontend/model/index.ts";
+import { memoryHost } from "../../frontend/model/memory-host.ts";
+import { readModel } from "../../frontend/model/read-model.ts";
+import type { ApalacheRequest } from "./arguments.ts";
+import type { InvariantFilter } from "./tuning.ts";
+
+/** Stands in for a configuration, so that neither SPEC.cfg nor MCSPEC.tla is picked up. */
+const noConfig = "(no configuration).cfg";
+
+/** Reads the model that Apalache would check. Its notion of deadlock is a separate query. */
+export function readApalacheModel(request: ApalacheRequest): Model {
+  const { command, spec, libraries, config, constantInit, invariants, properties } = request;
+  const host = memoryHost({ [noConfig]: "CHECK_DEADLOCK TRUE" }, diskHost());
+  const files: ModelRequest = { spec, libraries, config: config ?? noConfig };
+  if (command === "parse" || command === "typecheck") return readModel(files, host);
+  const [init, next] =
+    config === undefined ? [request.init ?? "Init", request.next ?? "Next"] : [request.init, request.next];
+  const checks = { init, next, constantInit, invariants, properties, deadlock: false };
+  const model = readModel({ ...files, ...checks, typedItf: true, unrestricted: true }, host);
+  const configured = model.config?.invariants.map(({ text }) => text) ?? [];
+  // only a request can name action and trace invariants
+  return { ...model, request: { ...model.request, invariants: invariants ?? configured } };
+}
+
+/** Returns the model with each state and action invariant, in its position, required only at the steps of the filter. */
+export function filtered(model: Model, filter: InvariantFilter | null): Model {
+  if (filter === null) return model;
+  const invariants = model.request.invariants?.map((name) => {
+    const definition = model.lowered?.find(name);
+    if (definition == null || definition.parameters.length > 0) return name;
+    // an initial state has level 1, and a step has the level of its first state
+    const levels = definition.level === 2 ? filter.action : filter.state.map((step) => step + 1);
+    return `IF ${levelText} \\in {${levels.join(", ")}} THEN ${name} ELSE TRUE`;
+  });
+  return readModel({ ...model.request, invariants }, model.host);
+}

@@ -1,0 +1,103 @@
+import { headline } from "../../answer/index.ts";
+import type { OutFile } from "../../api/report/index.ts";
+import { tlcMessage } from "../../api/report/trace-files.ts";
+import { toItf, toTlcTool, type Trace } from "../../core/trace/index.ts";
+import { domainList, makeTuple, printValue, rangeList, shownRecord, type Value } from "../../core/value/index.ts";
+import type { Counterexample } from "../../eval/verdict/verdict.ts";
+import type { Model } from "../../frontend/model/index.ts";
+import type { Type } from "../../core/trace/type.ts";
+import { elementType, modelValuePrefix } from "../../core/trace/typed-itf.ts";
+
+/** Returns Apalache's files of a trace, numbered and then once more without the number, and the variables whose values
+ *  contradict their annotations. Without a verdict the trace is an example. */
+export function apalacheTraceFiles(
+  found: Trace,
+  verdict: Counterexample | null,
+  number: number,
+  given: Model,
+): { readonly files: readonly OutFile[]; readonly mistyped: readonly string[] } {
+  const { trace, model } = withConstants(found, given);
+  const vars = model.lowered?.program.variables.map(({ name }) => name) ?? [];
+  const params = trace.variables.filter((name) => !vars.includes(name));
+  const description = verdict === null ? "An example run." : headline(verdict);
+  const itf = toItf(trace, { source: model.request.spec, description }, model);
+  const message = verdict === null ? { code: 1000, text: description } : tlcMessage(verdict);
+  const run = { ...message, started: new Date(), finished: new Date(), files: [] };
+  const violation = verdict?.kind === "violated" && model.lowered?.find(verdict.property)?.parameters.length === 0;
+  const texts = {
+    "#.tla": traceModule(trace, params, violation ? `~(${verdict.property})` : "TRUE", model),
+    "MC#.out": toTlcTool(trace, run, model.sources),
+    "#.itf.json": `${JSON.stringify({ ...itf, vars, ...(params.length === 0 ? {} : { params }) }, null, 2)}\n`,
+  };
+  const stem = verdict === null ? "example" : "violation";
+  const { typeMismatches } = itf["#meta"];
+  return {
+    files: [stem + number, stem].flatMap((name) =>
+      Object.entries(texts).map(([pattern, text]) => ({ name: pattern.replace("#", name), text })),
+    ),
+    mistyped: Array.isArray(typeMismatches) ? typeMismatches : [],
+  };
+}
+
+/** Apalache's states also have the constants that the configuration assigns. */
+function withConstants(trace: Trace, model: Model): { readonly trace: Trace; readonly model: Model } {
+  const constants = (model.config?.constants ?? []).filter((c) => c.arguments === null && c.module === null);
+  const variables = [...trace.variables, ...constants.map(({ name }) => name.text)];
+  const states = trace.states.map((s) => ({ ...s, values: [...s.values, ...constants.map(({ value }) => value)] }));
+  const types = new Map(model.types);
+  for (const { name, value } of constants) types.set(name.text, commonType([value]));
+  return { trace: { ...trace, variables, states }, model: { ...model, types } };
+}
+
+/** A configuration has only scalars and sets. */
+function commonType(values: readonly Value[]): Type {
+  const sets = values.filter((value) => typeof value === "object" && value.kind === "set");
+  if (sets.length > 0) return { kind: "Set", element: commonType(sets.flatMap(({ elements }) => elements)) };
+  const kind = typeof values[0];
+  return { kind: "name", name: kind === "boolean" ? "Bool" : kind === "number" || kind === "bigint" ? "Int" : "Str" };
+}
+
+function traceModule(
+  { variables, states, loop }: Trace,
+  params: readonly string[],
+  violation: string,
+  model: Model,
+): string {
+  const equations = (names: readonly string[], i: number): string => {
+    const all = names
+      .toSorted()
+      .map((name) => `${name} = ${expression(states[i].values[variables.indexOf(name)], model.types?.get(name))}`);
+    return all.length > 1 ? `\n  ${all.join("\n    /\\ ")}` : ` ${all[0] ?? "TRUE"}`;
+  };
+  return [
+    `${"-".repeat(28)} MODULE counterexample ${"-".repeat(28)}`,
+    `EXTENDS ${model.name}`,
+    `ConstInit ==${equations(params, 0)}`,
+    ...states.map((_, i) => `State${i} ==${equations(variables, i)}`),
+    ...(loop === undefined ? [] : [`(* The behaviour continues with State${loop}. *)`]),
+    `InvariantViolation == ${violation}`,
+    `${"=".repeat(80)}\n`,
+  ].join("\n\n");
+}
+
+/** Apalache's notation, in which a function is never written as a tuple or a record. */
+function expression(given: Value, type: Type | undefined): string {
+  if (typeof given !== "object") return printValue(given);
+  if (given.kind === "model") return printValue(modelValuePrefix + given.name);
+  if (given.kind === "record" && shownRecord(given) !== given) return printValue(given);
+  const list = (values: readonly Value[]): string =>
+    values.map((value, i) => expression(value, type && elementType(type, i))).join(", ");
+  const braced = (values: readonly Value[]): string =>
+    values.length > 1 ? `{ ${list(values)} }` : `{${list(values)}}`;
+  if (given.kind === "set") return braced(given.elements);
+  if (given.kind === "function" || type?.kind === "function") {
+    const range = rangeList(given);
+    const pairs = domainList(given).map((key, i) => makeTuple([key, range[i]]));
+    return `SetAsFun(${braced(pairs)})`;
+  }
+  if (given.kind === "tuple") return `<<${list(given.elements)}>>`;
+  if (type?.kind !== "record" && type?.kind !== "variant") return printValue(given);
+  const parts = given.fields.map((name, i) => expression(given.values[i], type.fields.get(name)));
+  if (type.kind === "variant" && parts.length === 1) return `Variant(${printValue(given.fields[0])}, ${parts[0]})`;
+  return `[${given.fields.map((name, i) => `${name} |-> ${parts[i]}`).join(", ")}]`;
+}

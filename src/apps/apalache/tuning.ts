@@ -1,0 +1,51 @@
+import { UsageError } from "../cli/usage-error.ts";
+
+/** The numbers of steps after which invariants of each kind are checked. */
+export type InvariantFilter = Readonly<Record<"state" | "action", readonly number[]>>;
+
+/** Splits `key=value:key=value`. Throws `UsageError`. */
+export function tuningPairs(text: string): readonly (readonly [string, string])[] {
+  return (text.trim() === "" ? [] : text.split(":")).map((pair) => {
+    const [, key, value] = /^\s*([\w.]+)\s*=(.+)$/.exec(pair) ?? [];
+    if (key === undefined) throw new UsageError(`expected key=value in --tuning-options, found '${pair}'`);
+    return [key, value];
+  });
+}
+
+/** Every other key may change the question, as search.transitionFilter does. */
+const supported = /^((z3|cvc5|smt|rewriter)\..*|search\.(invariant\.mode|invariantFilter|outputTraces|smt\.timeout))$/;
+
+/** A filter has to treat the invariants with these numbers alike. */
+const invariantNumbers = [...Array(1000).keys()];
+
+/** Returns the meaning of search.invariantFilter, a regular expression over words such as `1->state0`; null without one.
+ *  Throws `UsageError` for an unsupported key, and for a filter that depends on how Apalache numbers conjuncts. */
+export function invariantFilter(tuning: ReadonlyMap<string, string>, length: number): InvariantFilter | null {
+  const other = [...tuning.keys()].find((key) => !supported.test(key));
+  if (other !== undefined) throw new UsageError(`the tuning option ${other} is not supported`);
+  const source = tuning.get("search.invariantFilter") ?? "";
+  if (source === "") return null;
+  const pattern = compile(source);
+  const stepsOf = (kind: string): readonly number[] =>
+    [...Array(length + 1).keys()].filter((step) => {
+      const answers = new Set(invariantNumbers.map((number) => pattern.test(`${step}->${kind}${number}`)));
+      if (answers.size === 1) return answers.has(true);
+      const hint = "select steps, as in 1->.*, and name the invariant with --inv";
+      throw new UsageError(
+        `search.invariantFilter=${source} selects invariants by number, which is not supported`,
+        hint,
+      );
+    });
+  const filter = { state: stepsOf("state"), action: stepsOf("action") };
+  if (filter.state.length + filter.action.length === 0)
+    throw new UsageError(`search.invariantFilter=${source} selects no invariant within ${length} steps`);
+  return filter;
+}
+
+function compile(source: string): RegExp {
+  try {
+    return new RegExp(`^(?:${source})$`);
+  } catch {
+    throw new UsageError(`search.invariantFilter=${source} is not a regular expression`);
+  }
+}

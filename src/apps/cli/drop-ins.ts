@@ -1,0 +1,29 @@
+import type { Supervisor } from "../../runtime/serve-supervisor.node.ts";
+import type { Signals } from "./signals.ts";
+import type { Terminal } from "./terminal.ts";
+
+/** Runs another tool's command line and returns that tool's exit code. */
+export type DropInMain = (args: readonly string[], terminal: Terminal, signals: Signals) => Promise<number>;
+
+/** The supervised half of such a run. Its events are the text of standard output. */
+export type Session = Supervisor<string>;
+
+interface DropIn {
+  readonly name: string;
+  readonly summary: string;
+  readonly load: () => Promise<{ readonly main: DropInMain }>;
+}
+
+/** The commands that take another tool's arguments in place of our options. */
+export const dropIns: readonly DropIn[] = [
+  {
+    name: "tlc",
+    summary: "run a TLC command line, with TLC's output and exit codes: ARGS",
+    load: () => import("../tlc/main.ts"),
+  },
+  {
+    name: "apalache",
+    summary: "run an Apalache command line, with Apalache's output and exit codes: ARGS",
+    load: () => import("../apalache/main.ts"),
+  },
+];

@@ -1,0 +1,49 @@
+import { delimiter } from "node:path";
+import { UsageError } from "./usage-error.ts";
+
+/** A `java` command line, split at the program's first argument. */
+export interface JavaArguments {
+  /** `-Dname=value`. */
+  readonly properties: ReadonlyMap<string, string>;
+  /** Directories with modules: TLA-Library, then those on the class path. */
+  readonly libraries: readonly string[];
+  readonly rest: readonly string[];
+}
+
+const classPathOptions = ["-cp", "-classpath", "--class-path"];
+const withValue = [...classPathOptions, "-jar", "--add-opens", "--add-exports", "--add-modules", "--module-path"];
+const withoutValue =
+  /^(-[DX].|-(ea|da|esa|dsa|(en|dis)able(system)?assertions|server|client|verbose|javaagent|agentlib|agentpath)(:|$)|--(add-\w+|enable-[\w-]+|illegal-access|sun-misc[\w-]+)(=|$))/;
+
+const otherTools: Readonly<Partial<Record<string, string>>> = {
+  "tla2sany.SANY": "talus parse SPEC.tla",
+  "pcal.trans": "talus translate SPEC.tla",
+  "tlc2.REPL": "talus eval EXPRESSION",
+};
+
+/** Takes the JVM's options and `mainClass` off the front, if they are there. Throws `UsageError` for another main class
+ *  of the TLA+ tools. */
+export function javaArguments(
+  args: readonly string[],
+  mainClass: string,
+  environment: NodeJS.ProcessEnv,
+): JavaArguments {
+  const rest = [...args];
+  const options = `${environment.JAVA_TOOL_OPTIONS ?? ""} ${environment.JDK_JAVA_OPTIONS ?? ""}`.split(/\s+/);
+  let classPath = environment.CLASSPATH ?? "";
+  while (withValue.includes(rest[0]) || withoutValue.test(rest[0] ?? "")) {
+    const [option, value = ""] = rest.splice(0, withValue.includes(rest[0]) ? 2 : 1);
+    if (classPathOptions.includes(option)) classPath = value;
+    options.push(option);
+  }
+  if (rest[0] === mainClass) rest.shift();
+  else if (/^(tlc2|tla2sany|tla2tex|pcal)\.(?!tla$)[\w.]+$/.test(rest[0] ?? ""))
+    throw new UsageError(`the Java class ${rest[0]} is not supported`, otherTools[rest[0]] ?? null);
+  const properties = new Map<string, string>();
+  for (const option of options) {
+    const [, name, value] = /^-D([^=]+)=(.*)$/s.exec(option) ?? [];
+    if (name !== undefined) properties.set(name, value);
+  }
+  const paths = [properties.get("TLA-Library") ?? "", classPath].flatMap((list) => list.split(delimiter));
+  return { properties, libraries: paths.filter((path) => !/^$|\.(jar|zip)$|\*$/i.test(path)), rest };
+}

@@ -1,0 +1,170 @@
+import { javaArguments } from "../cli/java-arguments.ts";
+import { UsageError } from "../cli/usage-error.ts";
+import { type Flag, honoured, ignored, refused } from "./flags.ts";
+
+export const traceFormats = ["json", "tla", "tlcplain", "dot"] as const;
+export type TraceFormat = (typeof traceFormats)[number];
+
+/** A TLC command line as plain data. */
+export interface TlcRequest {
+  readonly spec: string;
+  readonly config: string | undefined;
+  readonly libraries: readonly string[];
+  readonly writable: readonly string[];
+  readonly invariants: readonly string[];
+  readonly flags: ReadonlySet<string>;
+  /** Undefined: `auto`. */
+  readonly workers: number | undefined;
+  readonly seed: number | undefined;
+  readonly timeoutSeconds: number | undefined;
+  readonly simulation: Simulation | null;
+  /** `dot`: the options of the graph; null for a list of states. */
+  readonly dump: { readonly path: string; readonly dot: readonly string[] | null } | null;
+  readonly traces: readonly { readonly format: TraceFormat; readonly path: string }[];
+  readonly userFile: string | undefined;
+  readonly checkpointMinutes: number | undefined;
+  readonly metadir: string | undefined;
+  readonly recover: string | undefined;
+  /** One sentence for each requested output that is not produced. */
+  readonly skipped: readonly string[];
+}
+
+export interface Simulation {
+  readonly mode: "simulate" | "generate";
+  readonly walksPerWorker: number;
+  readonly length: number;
+  readonly prefix: string | undefined;
+}
+
+/** The values of each occurrence of a flag; operands are under "". */
+type Given = (flag: Flag | "") => readonly (readonly string[])[];
+
+/** Reads the arguments of `java ... tlc2.TLC`, or of TLC alone. Throws `UsageError`. */
+export function readTlcArguments(args: readonly string[], env: NodeJS.ProcessEnv): TlcRequest | "help" | "version" {
+  const { rest, libraries, properties } = javaArguments(args, "tlc2.TLC", env);
+  const groups = groupWords(rest);
+  const given: Given = (flag) => groups.filter(([name]) => name === flag).map((group) => group.slice(1));
+  const last = (flag: Flag): string | undefined => given(flag).at(-1)?.[0];
+  const flags = new Set(groups.map(([name]) => name));
+  if (flags.has("help")) return "help";
+  if (flags.has("version")) return "version";
+  const specs = given("").flat();
+  if (specs.length === 0) throw new UsageError("Missing input TLA+ module", "talus tlc -help lists the flags");
+  if (specs.length > 1) throw new UsageError(`more than one input files: ${specs.join(" and ")}`);
+  integer("-coverage", last("coverage"), 0);
+  const stopAfter = integer("-Dtlc2.TLC.stopAfter", properties.get("tlc2.TLC.stopAfter"), -1) ?? -1;
+  return {
+    spec: specs[0],
+    config: last("config"),
+    libraries,
+    writable: [".", ...given("-allow-write").flat()],
+    invariants: given("inv").flat(),
+    flags,
+    workers: last("workers")?.toLowerCase() === "auto" ? undefined : integer("-workers", last("workers") ?? "1", 1),
+    seed: seedOf(last("seed")),
+    timeoutSeconds: stopAfter < 0 ? undefined : stopAfter,
+    simulation: simulationOf(given),
+    dump: dumpOf(given("dump").at(-1)),
+    traces: given("dumpTrace").flatMap(traceOf),
+    userFile: last("userFile"),
+    checkpointMinutes: integer("-checkpoint", last("checkpoint"), 0),
+    metadir: last("metadir"),
+    recover: last("recover"),
+    skipped: skippedOutputs(given),
+  };
+}
+
+/** Words that a flag takes only if they match. This syntax is why yargs cannot parse TLC's command line. */
+const optionalValues: Readonly<Partial<Record<string, RegExp>>> = {
+  simulate: /^(num|file|stats|sched)=/,
+  generate: /^(num|file|stats|sched)=/,
+  dump: /^dot(,|$)/,
+  generateSpecTE: /^nomonolith$/,
+};
+
+const arities: ReadonlyMap<string, number> = new Map([
+  ...Object.entries(honoured).map(([name, [values]]) => [name, values.match(/(^| )\w/g)?.length ?? 0] as const),
+  ...ignored.flatMap((names, arity) => names.map((name) => [name, arity] as const)),
+]);
+
+/** Returns each flag's name followed by its values. */
+function groupWords(args: readonly string[]): readonly (readonly string[])[] {
+  const words = [...args];
+  const groups: string[][] = [];
+  for (let word = words.shift(); word !== undefined; word = words.shift()) {
+    if (!word.startsWith("-")) {
+      groups.push(["", word]);
+      continue;
+    }
+    const name = flagName(word);
+    if (name === "dump" && words[0]?.startsWith("class,")) throw new UsageError("-dump class is not supported");
+    const count = (arities.get(name) ?? 0) + (optionalValues[name]?.test(words[0] ?? "") === true ? 1 : 0);
+    if (words.length < count) throw new UsageError(`${word} needs ${count === 1 ? "a value" : "two values"}`);
+    groups.push([name, ...words.splice(0, count)]);
+  }
+  return groups;
+}
+
+function flagName(word: string): string {
+  if (word === "-h" || word === "--help") return "help";
+  if (word === "--version") return "version";
+  const name = [...arities.keys(), ...Object.keys(refused)].find((n) => `-${n.toLowerCase()}` === word.toLowerCase());
+  if (name === undefined) throw new UsageError(`unrecognized option: ${word}`, "talus tlc -help lists the flags");
+  if (name in refused) throw new UsageError(`${word} is not supported`, refused[name]);
+  return name;
+}
+
+function integer(name: string, text: string | undefined, min: number): number | undefined {
+  if (text === undefined) return undefined;
+  if (!/^-?\d+$/.test(text) || Number(text) < min)
+    throw new UsageError(`${name} takes an integer${min === -Infinity ? "" : ` of at least ${min}`}, not '${text}'`);
+  return Number(text);
+}
+
+/** TLC's seeds have 64 bits. */
+function seedOf(text: string | undefined): number | undefined {
+  integer("-seed", text, -Infinity);
+  return text === undefined ? undefined : Number(BigInt.asUintN(31, BigInt(text)));
+}
+
+function simulationOf(given: Given): Simulation | null {
+  const mode = (["generate", "simulate"] as const).find((flag) => given(flag).length > 0);
+  if (mode === undefined) return null;
+  if (given("recover").length > 0) throw new UsageError(`-recover is not supported with -${mode}`);
+  const settings = given(mode).flat().join(",").split(",");
+  const setting = (name: string): string | undefined =>
+    settings.findLast((s) => s.startsWith(name))?.slice(name.length);
+  const walksPerWorker = integer(`-${mode} num`, setting("num="), 1) ?? Infinity;
+  const prefix = setting("file=");
+  if (prefix !== undefined && walksPerWorker === Infinity) throw new UsageError(`-${mode} file= needs num= too`);
+  const depth = integer("-depth", given("depth").at(-1)?.[0], -1) ?? 100;
+  return { mode, walksPerWorker, length: depth < 0 ? Infinity : depth, prefix };
+}
+
+function dumpOf(values: readonly string[] | undefined): TlcRequest["dump"] {
+  if (values === undefined) return null;
+  const [path, format] = values.toReversed();
+  const suffix = format === undefined ? ".dump" : ".dot";
+  return { path: path.endsWith(suffix) ? path : path + suffix, dot: format?.toLowerCase().split(",") ?? null };
+}
+
+function traceOf([name, path]: readonly string[]): TlcRequest["traces"] {
+  if (name.toLowerCase() === "tlc") return []; // vscode-tlaplus always asks for it
+  const format = traceFormats.find((known) => known === name.toLowerCase());
+  if (format === undefined)
+    throw new UsageError(`-dumpTrace ${name} is not supported`, `the formats are ${traceFormats.join(", ")}`);
+  return [{ format, path }];
+}
+
+function skippedOutputs(given: Given): readonly string[] {
+  const has = (flag: Flag, pattern = /^/): boolean => given(flag).some(([value = ""]) => pattern.test(value));
+  const walks = (pattern?: RegExp): boolean => has("simulate", pattern) || has("generate", pattern);
+  return [
+    has("dumpTrace", /^tlc$/i) && "-dumpTrace tlc: TLC's binary format is not written.",
+    has("generateSpecTE") && "-generateSpecTE: no trace specification is written; talus explore --out writes one.",
+    has("dump", /^dot,.*(snapshot|stuttering)/i) &&
+      "-dump dot: snapshots and implicit stuttering steps are not written.",
+    walks(/stats=/) && "stats=: no action graph is written.",
+    walks() && has("dump") && "-dump: a simulation has no state graph to write.",
+  ].filter((sentence) => sentence !== false);
+}

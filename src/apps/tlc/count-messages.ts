@@ -1,0 +1,71 @@
+import type { Checked } from "../../answer/index.ts";
+import { formatCount } from "../../base/format-count.ts";
+import { actionPlace } from "../../core/trace/index.ts";
+import { timeText, type TlcMessage } from "../../core/trace/tlc-message.ts";
+import { namedActions } from "../../eval/problem/named-actions.ts";
+import type { StateProgress } from "../../eval/verdict/report.ts";
+import { type ActionCount, outDegree } from "../../search/counters.ts";
+
+/** Reports the number of distinct initial states. */
+export function initialMessage(count: number): TlcMessage {
+  const states = `${count} distinct ${count === 1 ? "state" : "states"}`;
+  return { code: 2190, text: `Finished computing initial states: ${states} generated at ${timeText(new Date())}.` };
+}
+
+/** The progress of a search at a level, or of a simulation, which counts only the generated states. */
+export function progressMessage(level: number, states: StateProgress, isSimulation: boolean): TlcMessage {
+  const counts = countsText(isSimulation ? { ...states, distinct: -1, queue: -1 } : states, formatCount);
+  return { code: isSimulation ? 2209 : 2200, text: `Progress(${level}) at ${timeText(new Date())}: ${counts}` };
+}
+
+function countsText({ generated, distinct, queue }: StateProgress, format: (n: number) => string): string {
+  return `${format(generated)} states generated, ${format(distinct)} distinct states found, ${format(queue)} states left on queue.`;
+}
+
+/** The counts with which TLC ends a run. */
+export function closingMessages(
+  { details: { search, walks }, verdict }: Checked,
+  isTool: boolean,
+): readonly TlcMessage[] {
+  if (walks !== undefined) {
+    const { generated, seed } = walks;
+    return [
+      isTool
+        ? progressMessage(walks.walks, { generated, distinct: 0, queue: 0 }, true)
+        : { code: 2209, text: `Progress: ${generated} states checked, ${walks.walks} traces generated` },
+      { code: 2210, text: `The number of states generated: ${generated}\nSimulation using seed ${seed} and aril 0` },
+    ];
+  }
+  if (search === undefined) return [];
+  const counts = [
+    ...(isTool ? [progressMessage(search.depth, search, false)] : []),
+    { code: 2199, text: countsText(search, String) },
+  ];
+  if (verdict.kind === "unknown") return counts; // the next lines call the search complete
+  const { average, least, greatest, percentile95 } = outDegree(search.degrees);
+  const degree = `${Math.round(average)} (minimum is ${least}, the maximum ${greatest} and the 95th percentile is ${percentile95})`;
+  return [
+    ...counts,
+    { code: 2194, text: `The depth of the complete state graph search is ${search.depth}.` },
+    { code: 2268, text: `The average outdegree of the complete state graph is ${degree}.` },
+  ];
+}
+
+/** `-coverage`: the distinct and the generated states of Init and of each action. */
+export function coverageMessages({ problem, model }: Checked, counted: readonly ActionCount[]): readonly TlcMessage[] {
+  if (problem?.next == null) return [];
+  const { program, next } = problem;
+  const untaken = namedActions(program, next)
+    .filter(({ name }) => !counted.some((action) => action.name === name))
+    .map(({ name, defined }) => ({ name, span: defined, found: 0, taken: 0 }));
+  const rows = [...counted, ...untaken].map((action): TlcMessage => {
+    const isInit = (program.definitions.find(({ name }) => name === action.name)?.level ?? 2) < 2;
+    const title = `<${action.name.replace(/^.*!/, "")} ${actionPlace(action, model.sources)}>`;
+    return { code: isInit ? 2773 : 2772, text: `${title}: ${action.found}:${action.taken}` };
+  });
+  return [
+    { code: 2201, text: `The coverage statistics at ${timeText(new Date())}` },
+    ...rows,
+    { code: 2202, text: "End of statistics." },
+  ];
+}

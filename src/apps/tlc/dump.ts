@@ -1,0 +1,76 @@
+import { actionText } from "../../core/trace/index.ts";
+import { tlcState } from "../../core/trace/to-tlc.ts";
+import type { Checked } from "../../answer/index.ts";
+import { type Arrival, traverseGraph } from "../../search/traverse-graph.ts";
+
+/** Returns a string literal of the DOT language. */
+export const dotString = (text: string): string => `"${text.trim().replace(/[\\"]/g, "\\$&").replaceAll("\n", "\\n")}"`;
+
+/** Returns the parts of the file with the states that the search has found. `dot`: the options of a graph. */
+export function dumpText(answer: Checked, dot: readonly string[] | null, seed: number): Iterable<string> {
+  const variables = answer.problem?.program.variables.map(({ name }) => name) ?? [];
+  const graph = searchedGraph(answer, seed);
+  return dot === null ? stateDump(variables, graph) : dotDump(variables, graph, dot);
+}
+
+/** Precondition: a second traversal finds the same states. Throws if their number differs after a complete search. */
+function* searchedGraph({ problem, warnings, details: { search } }: Checked, seed: number): Generator<Arrival> {
+  if (problem === null || search === undefined) return;
+  const symmetry = warnings.some(({ code }) => code === "W607") ? null : problem.symmetry;
+  let count = 0;
+  for (const arrival of traverseGraph({ ...problem, symmetry }, seed, search.distinct + (search.whole ? 1 : 0))) {
+    if (arrival.status === "new") count++;
+    yield arrival;
+  }
+  if (search.whole && count !== search.distinct)
+    throw new Error("the states depend on the search itself, so a second pass cannot enumerate them");
+}
+
+/** Yields the text of `-dump FILE`. */
+function* stateDump(variables: readonly string[], graph: Iterable<Arrival>): Generator<string> {
+  let count = 0;
+  for (const { status, values } of graph)
+    if (status === "new") yield `State ${++count}:\n${tlcState(variables, values)}\n`;
+}
+
+/** Yields the text of `-dump dot FILE`, with TLC's line structure, on which its readers rely. */
+function* dotDump(
+  variables: readonly string[],
+  graph: Iterable<Arrival>,
+  options: readonly string[],
+): Generator<string> {
+  const has = (option: string): boolean => options.includes(option);
+  const colors = new Map<string, number>();
+  const ranks: bigint[][] = [];
+  const pairs = new Set<string>();
+  yield "strict digraph DiskGraph {\nnode [shape=box,style=rounded]\n";
+  if (has("colorize")) yield 'edge [colorscheme="paired12"]\n';
+  yield 'nodesep=0.35;\nsubgraph cluster_graph {\ncolor="white";\n';
+  for (const { from, to, status, values, action, depth } of graph) {
+    if (status === "excluded" && (from === null || !has("constrained"))) continue;
+    if (from !== null && action !== null && !pairs.has(`${from} ${to}`)) {
+      if (has("strict")) pairs.add(`${from} ${to}`);
+      if (has("colorize") && !colors.has(action.name)) colors.set(action.name, 2 + (colors.size % 11));
+      const color = colors.get(action.name) ?? "black";
+      const label = dotString(has("actionlabels") ? actionText(action) : "");
+      yield `${from} -> ${to} [label=${label},color="${color}",fontcolor="${color}"];\n`;
+    }
+    if (status === "known") continue;
+    ranks[depth] ??= [];
+    if (status === "new") ranks[depth].push(to);
+    const label = dotString(tlcState(variables, values));
+    const fill = status === "excluded" ? ",style = filled, fillcolor=lightyellow" : "";
+    yield `${to} [label=${label},${from === null ? "style = filled]" : `tooltip=${label}${fill}];`}\n`;
+  }
+  for (const rank of ranks) yield `{rank = same; ${rank.map((id) => `${id};`).join("")}}\n`;
+  yield `}\n${colors.size > 1 ? legend(colors) : ""}}`;
+}
+
+function legend(colors: ReadonlyMap<string, number>): string {
+  return [
+    'subgraph cluster_legend {graph[style=bold];label = "Next State Actions" style="solid"',
+    'node [ labeljust="l",colorscheme="paired12",style=filled,shape=record ]',
+    ...[...colors].map(([name, color]) => `${name.replace(/\W/g, "_")} [label=${dotString(name)},fillcolor=${color}]`),
+    "}",
+  ].join("\n");
+}

@@ -1,0 +1,56 @@
+/** TLC's flags that are honoured: the names of their values, and their line in the help. */
+export const honoured = {
+  config: ["FILE", "model configuration (default SPEC.cfg)"],
+  workers: ["N|auto", "threads (default 1)"],
+  deadlock: ["", "do not check for deadlock"],
+  continue: ["", "report every violation of an invariant or action property"],
+  inv: ["EXPR", "check this invariant too"],
+  simulate: ["[num=N,file=PREFIX]", "take random walks, N for each worker; write each to a file"],
+  generate: ["[num=N,file=PREFIX]", "the same as -simulate"],
+  depth: ["N", "steps of a walk (default 100; -1: no limit)"],
+  seed: ["N", "random seed (default: a new one for each simulation)"],
+  tool: ["", "wrap each message in its code"],
+  coverage: ["MINUTES", "print the counts of each action at the end"],
+  difftrace: ["", "print only the variables that change"],
+  nowarning: ["", "print no warnings"],
+  dump: ["[dot[,OPTION...]] FILE", "write all states, or the graph: actionlabels, colorize, constrained, strict"],
+  dumpTrace: ["FORMAT FILE", "write the counterexample: json, tla, tlcplain or dot"],
+  userFile: ["FILE", "write the output of Print there"],
+  checkpoint: ["MINUTES", "save the search at this interval, and when it is stopped; 0: never"],
+  metadir: ["DIR", "directory for checkpoints and spilled states (default: states)"],
+  recover: ["DIR", "resume from the checkpoint in DIR"],
+  "-allow-write": ["DIR", "let the spec write files below DIR, besides the working directory"],
+  generateSpecTE: ["[nomonolith]", "warn that no trace specification is written"],
+  help: ["", "show this help"],
+  version: ["", "show the version"],
+} as const satisfies Readonly<Record<string, readonly [string, string]>>;
+
+export type Flag = keyof typeof honoured;
+
+/** Tuning flags without a meaning here, by their number of values. */
+export const ignored: readonly (readonly string[])[] = [
+  ["modelcheck", "cleanup", "gzip", "terse", "debug", "noGenerateSpecTE", "noTE", "noGenerateSpecTEBin", "noTEBin"],
+  ["lncheck", "fp", "fpmem", "fpbits", "maxSetSize", "aril", "teSpecOutDir", "suppressMessages"],
+];
+
+/** Flags that change the question or the result and are not supported, with the alternative. */
+export const refused: Readonly<Record<string, string>> = {
+  debugger: "talus explore --html writes a trace that can be stepped through",
+  dfid: "talus dfs searches depth-first",
+  loadTrace: "talus replay checks a trace",
+  postCondition: "name it under POSTCONDITION in the configuration",
+  invlevel: `use -inv 'TLCGet("level") < N'`,
+  view: "ALIAS in the configuration changes how states are printed",
+  messagesAsErrors: "warnings have Talus's own codes",
+};
+
+/** Returns the help of `talus tlc`. */
+export function tlcHelp(): string {
+  const dashed = (names: readonly string[]): string => names.map((name) => `-${name}`).join(" ");
+  return [
+    "Usage: talus tlc [JAVA OPTIONS] [-jar JAR | tlc2.TLC] [FLAGS] SPEC\n",
+    ...Object.entries(honoured).map(([name, [values, text]]) => `  ${`-${name} ${values}`.padEnd(31)}${text}`),
+    `\nIgnored: ${ignored.map(dashed).join("\n         ")}`,
+    `Rejected: ${dashed(Object.keys(refused))}\n`,
+  ].join("\n");
+}

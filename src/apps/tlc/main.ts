@@ -1,0 +1,48 @@
+// `talus tlc`: TLC's command line, output and exit codes over `explore` and `simulate`. This process reads the
+// arguments and prints; `run-tlc.ts` does the rest in a supervised one.
+import { exitCodes } from "../../answer/exit-code.ts";
+import { headline } from "../../answer/headline.ts";
+import { version } from "../../api/report/version.ts";
+import { finishedMessage, type TlcMessage, tlcText } from "../../core/trace/tlc-message.ts";
+import { processStart } from "../../runtime/clock.ts";
+import { supervise } from "../../runtime/supervise.node.ts";
+import { tuning } from "../../runtime/tuning.ts";
+import type { DropInMain } from "../cli/drop-ins.ts";
+import { UsageError } from "../cli/usage-error.ts";
+import { readTlcArguments } from "./arguments.ts";
+import { tlcHelp } from "./flags.ts";
+
+/** TLC's exit code for a wrong command line. */
+const usageCode = 1;
+
+export const main: DropInMain = async (args, terminal, signals) => {
+  const print = (message: TlcMessage): void => terminal.print(tlcText(message, args.includes("-tool")));
+  try {
+    const request = readTlcArguments(args, process.env);
+    if (typeof request === "string") {
+      terminal.print(request === "help" ? tlcHelp() : `talus ${version}\n`);
+      return exitCodes.ok.code;
+    }
+    const maySave = ["checkpoint", "metadir", "recover"].some((flag) => request.flags.has(flag));
+    const ending = await supervise<string, number>("tlc-worker", request, {
+      ...signals,
+      megabytes: null,
+      timeoutSeconds: request.timeoutSeconds ?? null,
+      ...(maySave ? { graceSeconds: tuning.disk.graceSeconds } : {}),
+      onEvent: terminal.print,
+    });
+    if (ending.kind === "done") return ending.result;
+    const text = headline({ kind: "unknown", depth: -1, reason: ending.reason, detail: "the call stack overflowed" });
+    print({ code: 1000, kind: "error", text });
+    print(finishedMessage(new Date(processStart()), new Date()));
+    return exitCodes.unknown.code;
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    print({
+      code: 1102,
+      kind: "error",
+      text: `${error.message}${error.hint === null ? "" : `\n  hint: ${error.hint}`}`,
+    });
+    return usageCode;
+  }
+};

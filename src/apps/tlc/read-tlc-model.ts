@@ -1,0 +1,29 @@
+import { basename, dirname, isAbsolute, join } from "node:path";
+import { diskHost } from "../../frontend/model/disk-host.ts";
+import type { Model, ModelRequest } from "../../frontend/model/index.ts";
+import { readModel } from "../../frontend/model/read-model.ts";
+import { writingHost } from "../../frontend/model/writing-host.ts";
+import { isThere } from "../../frontend/module/loaded.ts";
+import type { TlcRequest } from "./arguments.ts";
+
+/** Reads the model from the files that TLC would use: a configuration is required, and MCSPEC never replaces SPEC. */
+export function readTlcModel({ spec, config, libraries, writable, invariants, flags }: TlcRequest): Model {
+  const host = writingHost(diskHost(), writable);
+  const find = (name: string, folders: readonly string[]): string =>
+    (isAbsolute(name) ? [] : folders).map((folder) => join(folder, name)).find((path) => isThere(path, host)) ?? name;
+  const root = find(spec.replace(/(\.tla)?$/, ".tla"), [".", ...libraries]);
+  const folders = isAbsolute(spec) ? [dirname(root), "."] : [".", dirname(root)];
+  const request: ModelRequest = {
+    spec: root,
+    config:
+      config === undefined
+        ? join(dirname(root), `${basename(root, ".tla")}.cfg`)
+        : find(/\.(cfg|tla)$/.test(config) ? config : `${config}.cfg`, [...folders, ...libraries]),
+    libraries: ["", ...libraries],
+    ...(flags.has("deadlock") ? { deadlock: false } : {}),
+  };
+  const model = readModel(request, host);
+  if (invariants.length === 0) return model;
+  const configured = model.config?.invariants.map(({ text }) => text) ?? [];
+  return readModel({ ...request, invariants: [...configured, ...invariants] }, host);
+}

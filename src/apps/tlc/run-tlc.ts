@@ -1,0 +1,176 @@
+import { randomInt } from "node:crypto";
+import { appendFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { exitCodes } from "../../answer/exit-code.ts";
+import { type Checked, exitCodeOf } from "../../answer/index.ts";
+import { version } from "../../api/report/version.ts";
+import { hasErrors } from "../../core/diagnostic/index.ts";
+import { finishedMessage, timeText, type TlcMessage, tlcText } from "../../core/trace/tlc-message.ts";
+import { isCounterexample } from "../../eval/verdict/verdict.ts";
+import type { Model } from "../../frontend/model/index.ts";
+import { explore, type ExploreOptions } from "../../portfolio/commands/explore.ts";
+import { type Sampled, sampleWalks } from "../../portfolio/commands/sample-walks.ts";
+import { processors } from "../../portfolio/run/machine.node.ts";
+import type { RunOptions } from "../../portfolio/run/options.ts";
+import { tuning } from "../../runtime/index.ts";
+import type { Session } from "../cli/drop-ins.ts";
+import { OutputError, prepareOutput, writeOutput } from "../cli/write-output.ts";
+import type { Simulation, TlcRequest } from "./arguments.ts";
+import { closingMessages, coverageMessages, initialMessage, progressMessage } from "./count-messages.ts";
+import { dumpText } from "./dump.ts";
+import { readTlcModel } from "./read-tlc-model.ts";
+import { traceText, walkText } from "./trace-formats.ts";
+import { framed, verdictMessages } from "./verdict-messages.ts";
+
+/** TLC's exit code for a failure that has none of its own, such as a missing file. */
+const generalError = 255;
+
+interface Run extends Session {
+  readonly request: TlcRequest;
+  readonly seed: number;
+  /** This run's directory below `-metadir`. */
+  readonly folder: string;
+  readonly say: (message: TlcMessage) => void;
+}
+
+/** Runs a TLC command line: emits TLC's output, writes its files and returns its exit code. */
+export async function runTlc(request: TlcRequest, session: Session): Promise<number> {
+  const { flags, simulation, metadir = "states" } = request;
+  const started = new Date();
+  const say = (message: TlcMessage): void => {
+    if (message.kind !== "warning" || !flags.has("nowarning")) session.emit(tlcText(message, flags.has("tool")));
+  };
+  const seed = request.seed ?? (simulation === null ? 1 : randomInt(2 ** 31));
+  const folder = request.recover ?? join(metadir, `${timeText(started).replace(/\D/g, "-")}.${process.pid}`);
+  const run: Run = { ...session, request, seed, folder, say };
+  try {
+    const model = start(run);
+    const sampled = simulation === null ? await search(model, run) : await walk(model, simulation, run);
+    report(sampled, run);
+    writeResults(sampled.answer, run);
+    const code = sampled.isClean ? exitCodes.ok.code : exitCodeOf(sampled.answer);
+    return code === exitCodes.usage.code ? generalError : code;
+  } catch (error) {
+    if (!(error instanceof OutputError)) throw error;
+    say({ code: 1000, kind: "error", text: error.message });
+    return generalError;
+  } finally {
+    say(finishedMessage(started, new Date()));
+  }
+}
+
+function start(run: Run): Model {
+  const { request, seed, say, emit } = run;
+  const isTool = request.flags.has("tool");
+  say({ code: 2262, text: `TLC2 Version of Talus ${version}` });
+  if (request.simulation === null)
+    say({ code: 2187, text: `Running breadth-first search Model-Checking with seed ${seed}.` });
+  else say({ code: 2188, text: `Running Random Simulation with seed ${seed}.` });
+  for (const text of request.skipped) say({ code: 1000, text: `Note: ${text}` });
+  for (const { path } of request.traces) prepareOutput(path);
+  if (request.dump !== null) prepareOutput(inFolder(request.dump.path, run));
+  if (request.userFile !== undefined) writeOutput(request.userFile, []);
+  if (isTool) say({ code: 2220, text: "Starting SANY..." });
+  const model = readTlcModel(request);
+  const modules = model.modules.filter(({ file }) => !file.startsWith("<"));
+  for (const { file } of modules) emit(`Parsing file ${resolve(file)}\n`);
+  for (const { name } of modules) emit(`Semantic processing of module ${name}\n`);
+  if (isTool) say({ code: 2219, text: "SANY finished." });
+  say({ code: 2185, text: `Starting... (${timeText(new Date())})` });
+  if (!hasErrors(model.diagnostics)) say({ code: 2189, text: "Computing initial states..." });
+  return model;
+}
+
+const inFolder = (path: string, { folder }: Run): string => path.replace(/^\$\{metadir\}/, () => folder);
+
+function runOptions({ request: { timeoutSeconds, userFile, simulation }, signal, poll, emit, say }: Run): RunOptions {
+  let due: number = tuning.tlcProgress.first;
+  return {
+    timeoutSeconds,
+    signal,
+    poll,
+    onNote: (text) => (userFile === undefined ? emit(`${text}\n`) : appendFileSync(userFile, `${text}\n`)),
+    onProgress: ({ depth, states, seconds }) => {
+      if (states === undefined || seconds < due) return;
+      due = seconds + tuning.tlcProgress.interval;
+      say(progressMessage(depth + 1, states, simulation !== null));
+    },
+  };
+}
+
+async function search(model: Model, run: Run): Promise<Sampled> {
+  const { flags, dump, workers } = run.request;
+  const answer = await explore(model, {
+    ...runOptions(run),
+    ...checkpointOptions(run),
+    ...(flags.has("continue") ? { continue: true, maxErrors: Infinity } : {}),
+    workers: dump === null ? workers : 1, // the dump repeats the order of one thread
+    seed: run.seed,
+    onInitialStates: (count) => run.say(initialMessage(count)),
+  });
+  return { answer, isClean: false, actions: answer.details.search?.actions ?? [] };
+}
+
+function checkpointOptions({ request, folder, say }: Run): ExploreOptions {
+  const { metadir, recover, checkpointMinutes } = request;
+  const minutes = checkpointMinutes ?? ((metadir ?? recover) === undefined ? 0 : 30);
+  if (metadir !== undefined && recover === undefined) prepareOutput(folder);
+  if (minutes === 0 && recover === undefined) return { spillFolder: metadir };
+  return {
+    checkpointFolder: folder,
+    checkpointSeconds: minutes === 0 ? Infinity : 60 * minutes,
+    resume: recover !== undefined,
+    onCheckpoint: ({ kind, distinct, queue }) => {
+      if (kind === "resumed")
+        return say({ code: 2198, text: `Recovery completed. ${distinct} states examined. ${queue} states on queue.` });
+      say({ code: 2195, text: `Checkpointing of run ${folder}` });
+      say({ code: 2196, text: `Checkpointing completed at (${timeText(new Date())})` });
+    },
+  };
+}
+
+/** One thread takes the walks of all of TLC's workers. */
+function walk(model: Model, { mode, walksPerWorker, length, prefix }: Simulation, run: Run): Promise<Sampled> {
+  const walks = walksPerWorker * (run.request.workers ?? processors());
+  const options = {
+    ...runOptions(run),
+    mode,
+    walks,
+    length,
+    seed: run.seed,
+    continue: run.request.flags.has("continue"),
+  };
+  if (prefix === undefined) return sampleWalks(model, options);
+  return sampleWalks(model, {
+    ...options,
+    onWalk: (trace, i) => {
+      const path = `${prefix}_${Math.floor(i / walksPerWorker)}_${i % walksPerWorker}`;
+      writeOutput(path, [walkText(path, trace, model)]);
+    },
+  });
+}
+
+function report({ answer, isClean, actions }: Sampled, { request: { flags }, say }: Run): void {
+  for (const warning of answer.warnings)
+    if (warning.severity === "warning") say({ code: 1000, kind: "warning", text: framed(warning, answer) });
+  // a partial success among the other verdicts must not print TLC's sentence for success
+  const verdicts = [answer.verdict, ...answer.others.filter(({ kind }) => kind !== "holds" && kind !== "proved")];
+  if (isClean) say({ code: 1000, text: "The random walks met no violation. This is not a proof." });
+  else for (const verdict of verdicts) verdictMessages(verdict, answer, flags.has("difftrace")).forEach(say);
+  if (flags.has("coverage")) coverageMessages(answer, actions).forEach(say);
+  closingMessages(answer, flags.has("tool")).forEach(say);
+}
+
+function writeResults(answer: Checked, run: Run): void {
+  const { verdict, model } = answer;
+  const { traces, dump } = run.request;
+  if (isCounterexample(verdict))
+    for (const { format, path } of traces) {
+      writeOutput(path, [traceText(format, path, answer.shown(verdict.trace), model)]);
+      run.emit(`"CounterExample written: ${path}"\n`);
+    }
+  if (dump === null || answer.details.search === undefined) return;
+  if (verdict.kind === "unknown" && verdict.reason !== "incomplete")
+    run.say({ code: 1000, text: "Note: -dump: nothing is written for a search that was stopped." });
+  else writeOutput(inFolder(dump.path, run), dumpText(answer, dump.dot, run.seed));
+}

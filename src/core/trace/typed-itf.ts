@@ -1,0 +1,114 @@
+import { domainList, isFunction, rangeList, shownRecord, type Value } from "../value/index.ts";
+import type { ItfExpr } from "./to-itf.ts";
+import { parseType, type Type, type Types } from "./type.ts";
+
+/** Apalache turns the model value `a` into the string "ModelValue_a". */
+export const modelValuePrefix = "ModelValue_";
+
+/** Returns the values in the forms that Apalache writes for this type, or null if one of them does not have the type.
+ *  `untyped` writes the parts that the type leaves open. */
+export function typedItf(
+  values: readonly Value[],
+  type: Type,
+  untyped: (value: Value) => ItfExpr,
+): readonly ItfExpr[] | null {
+  let fits = true;
+  const convert = (value: Value, expected: Type | undefined): ItfExpr => {
+    const isWithheld = typeof value === "object" && value.kind === "record" && shownRecord(value) !== value;
+    const isOpen = expected === undefined || (expected.kind === "name" && /^[a-z]/.test(expected.name));
+    const form = isOpen || isWithheld ? untyped(value) : formOf(value, expected, convert);
+    fits &&= form !== null;
+    return form ?? false;
+  };
+  const forms = values.map((value) => convert(value, type));
+  return fits ? forms : null;
+}
+
+function formOf(value: Value, type: Type, convert: (value: Value, type: Type | undefined) => ItfExpr): ItfExpr | null {
+  if (type.kind === "name") return scalar(value, type.name);
+  if (typeof value !== "object") return null;
+  switch (type.kind) {
+    case "Set":
+      return value.kind === "set" ? { "#set": value.elements.map((e) => convert(e, type.element)) } : null;
+    case "Seq":
+      return value.kind === "tuple" ? value.elements.map((e) => convert(e, type.element)) : null;
+    case "tuple":
+      if (value.kind !== "tuple" || value.elements.length !== type.elements.length) return null;
+      return { "#tup": value.elements.map((e, i) => convert(e, type.elements[i])) };
+    case "function": {
+      if (!isFunction(value)) return null;
+      const range = rangeList(value);
+      return { "#map": domainList(value).map((key, i) => [convert(key, type.key), convert(range[i], type.value)]) };
+    }
+    case "record":
+      if (value.kind !== "record" || value.fields.some((name) => !type.fields.has(name))) return null;
+      return Object.fromEntries(value.fields.map((name, i) => [name, convert(value.values[i], type.fields.get(name))]));
+    case "variant": {
+      if (value.kind !== "record" || value.fields.length !== 1 || !type.fields.has(value.fields[0])) return null;
+      return { tag: value.fields[0], value: convert(value.values[0], type.fields.get(value.fields[0])) };
+    }
+  }
+}
+
+function scalar(value: Value, type: string): ItfExpr | null {
+  if (type === "Int") return typeof value === "number" || typeof value === "bigint" ? { "#bigint": `${value}` } : null;
+  if (type === "Bool") return typeof value === "boolean" ? value : null;
+  if (typeof value === "object" && value.kind === "model") return modelValuePrefix + value.name;
+  return typeof value === "string" ? value : null;
+}
+
+/** The parts of a spec that decide how a typed trace is read. */
+export interface ItfScope {
+  /** For the names that `#meta.varTypes` lacks. */
+  readonly types: Types;
+  readonly variables: readonly string[];
+  readonly modelValues: readonly string[];
+}
+
+/** Returns a trace in which variants and model values have their untyped forms, and the `params` that the spec treats as
+ *  variables are among the `vars`. The other typed forms need no type to be read. Malformed parts are left to `fromItf`. */
+export function withoutTypes(json: unknown, scope: ItfScope): unknown {
+  if (!isObject(json) || !Array.isArray(json.states) || !Array.isArray(json.vars)) return json;
+  const meta = isObject(json["#meta"]) ? json["#meta"] : {};
+  const declared = meta.varTypes;
+  // our own untyped traces, and the variables that were written untyped, have the forms that `fromItf` reads
+  if (declared === undefined && "modelValues" in meta) return json;
+  const types = new Map([...scope.types].filter(([name]) => ![meta.typeMismatches].flat().includes(name)));
+  for (const [name, text] of Object.entries(isObject(declared) ? declared : {})) {
+    const type = parseType(String(text));
+    if (typeof type !== "string") types.set(name, type);
+  }
+  const params = Array.isArray(json.params) ? json.params.filter((name) => scope.variables.includes(name)) : [];
+  // ITF requires the parameters in the first state only
+  const [first] = json.states;
+  const fixed = Object.fromEntries(Object.entries(isObject(first) ? first : {}).filter(([k]) => params.includes(k)));
+  const models = new Map(
+    declared === undefined ? [] : scope.modelValues.map((name) => [modelValuePrefix + name, name]),
+  );
+  const states = json.states.map((state) =>
+    isObject(state) ? erase({ ...fixed, ...state }, { kind: "record", fields: types }, models) : state,
+  );
+  return { ...json, vars: [...json.vars, ...params], states };
+}
+
+function erase(json: unknown, type: Type | undefined, models: ReadonlyMap<string, string>): unknown {
+  if (type === undefined) return json;
+  if (typeof json === "string") return models.has(json) ? { "#unserializable": models.get(json) } : json;
+  if (Array.isArray(json)) return json.map((element, i) => erase(element, elementType(type, i), models));
+  if (!isObject(json)) return json;
+  if (type.kind === "variant" && typeof json.tag === "string" && "value" in json)
+    return { [json.tag]: erase(json.value, type.fields.get(json.tag), models) };
+  const typeAt = (key: string): Type | undefined =>
+    ["#set", "#tup", "#map"].includes(key) ? type : type.kind === "record" ? type.fields.get(key) : undefined;
+  return Object.fromEntries(Object.entries(json).map(([key, part]) => [key, erase(part, typeAt(key), models)]));
+}
+
+/** Returns the type of an element of a set, sequence or tuple, or of an entry of a function. */
+export function elementType(type: Type, index: number): Type | undefined {
+  if (type.kind === "function") return { kind: "tuple", elements: [type.key, type.value] };
+  return type.kind === "tuple" ? type.elements[index] : "element" in type ? type.element : undefined;
+}
+
+function isObject(json: unknown): json is Readonly<Record<string, unknown>> {
+  return typeof json === "object" && json !== null && !Array.isArray(json);
+}

@@ -1,0 +1,63 @@
+import type { Diagnostic, Sources } from "../../core/diagnostic/index.ts";
+import { parseType, type Type, type Types } from "../../core/trace/type.ts";
+import type { Lowered } from "../lower/lowered.ts";
+import { modelDiagnostic } from "./catalogue.ts";
+
+/** Returns the `@type` annotations of the variables and of the constants without a value. Raises W760 for a variable whose
+ *  annotation is missing or malformed. No type is checked. */
+export function annotatedTypes(
+  { program, unassignedConstants }: Lowered,
+  sources: Sources,
+): { readonly types: Types; readonly diagnostics: readonly Diagnostic[] } {
+  const comments = new Map([...sources].map(([file, text]) => [file, commentsBeforeTokens(text)]));
+  const aliases = new Map<string, string>();
+  for (const comment of [...comments.values()].flatMap((ofFile) => [...ofFile.values()]))
+    for (const alias of annotations(comment, "typeAlias")) {
+      const [, name, text] = /^\s*(\w+)\s*=(.*)$/s.exec(alias) ?? [];
+      if (name !== undefined) aliases.set(name, text);
+    }
+  const types = new Map<string, Type>();
+  const diagnostics: Diagnostic[] = [];
+  for (const [i, { name, span }] of [...program.variables, ...unassignedConstants].entries()) {
+    const text = annotations(comments.get(span.file)?.get(span.start) ?? "", "type").at(-1);
+    const type = text === undefined ? "no '@type: ...;' comment precedes it" : parseType(text, aliases);
+    if (typeof type !== "string") types.set(name, type);
+    else if (i < program.variables.length) diagnostics.push(modelDiagnostic("W760", { name, reason: type }, span));
+  }
+  return { types, diagnostics };
+}
+
+/** The arguments of `@name: text;` and `@name("text")`. */
+function annotations(comment: string, name: string): readonly string[] {
+  const plain = comment.replaceAll(/\/\/.*|\\\*|\(\*|\*\)|\*/g, " ");
+  const pattern = new RegExp(`@${name}\\s*(?::([^;@]*);|\\(\\s*"([^"]*)"\\s*\\))`, "g");
+  return [...plain.matchAll(pattern)].map((match) => match[1] ?? match[2]);
+}
+
+/** Each run of comments, by the offset of the token that follows it. */
+function commentsBeforeTokens(text: string): ReadonlyMap<number, string> {
+  const runs = new Map<number, string>();
+  if (!text.includes("@type")) return runs;
+  const opening = /"(?:[^"\\\r\n]|\\.)*"|\\\*.*|\(\*/g;
+  opening.lastIndex = Math.max(0, text.search(/-{4}\s*MODULE\b/));
+  for (let match = opening.exec(text); match !== null; match = opening.exec(text)) {
+    if (match[0].startsWith('"')) continue;
+    let end = match[0] === "(*" ? endOfBlock(text, opening.lastIndex) : opening.lastIndex;
+    while (/\s/.test(text.charAt(end))) end++;
+    runs.set(end, (runs.get(match.index) ?? "") + text.slice(match.index, end));
+    runs.delete(match.index);
+    opening.lastIndex = end;
+  }
+  return runs;
+}
+
+function endOfBlock(text: string, from: number): number {
+  const bracket = /\(\*|\*\)/g;
+  bracket.lastIndex = from;
+  for (let depth = 1; depth > 0; ) {
+    const match = bracket.exec(text);
+    if (match === null) return text.length;
+    depth += match[0] === "(*" ? 1 : -1;
+  }
+  return bracket.lastIndex;
+}

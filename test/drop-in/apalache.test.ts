@@ -1,0 +1,138 @@
+import { readdirSync } from "node:fs";
+import { expect, test } from "vitest";
+import { readApalacheArguments } from "../../src/apps/apalache/arguments.ts";
+import { runApalache } from "../../src/apps/apalache/run-apalache.ts";
+import { readModel, replay } from "../../src/index.ts";
+import { module, talus } from "../cli/talus.ts";
+import { enterFolder, inSession, type Ran, read } from "./in-folder.ts";
+
+function apalache(line: string): Promise<Ran> {
+  const request = readApalacheArguments(line.split(" "), {});
+  if (typeof request === "string") throw new Error(request);
+  return inSession((session) => runApalache(request, session));
+}
+
+const files = {
+  "Count.tla": module(
+    "Count",
+    "EXTENDS Integers, Sequences",
+    "VARIABLE (* @type: Int; *) n",
+    "Init == n = 0",
+    "Never == n \\in {}",
+    "Next == n < 3 /\\ n' = n + 1",
+    "Trap == n >= 0 /\\ n' \\in {-1, n + 1}",
+    "Narrow == n < 45 /\\ Trap",
+    "Tiny == n >= 0 /\\ \\A m \\in {2} : n < 9 /\\ n < m",
+    "Zero == n = 0",
+    "Slow == n' < 2",
+    "Short(states) == Len(states) < 3",
+    "Partial == <<TRUE>>[n + 1]",
+    "Stays == <>[](n = 0)",
+  ),
+  "Count.cfg": "INIT Init NEXT Next INVARIANT Tiny CONSTRAINT Zero",
+  "Ends.cfg": "INIT Init NEXT Next CHECK_DEADLOCK FALSE",
+  "options.json": '{"checker": {"length": 1, "inv": ["Zero"]}}',
+  "tuning.txt": "# only the last step\r\nsearch.invariantFilter = 3->.*\r\n",
+  "Broken.tla": module("Broken", "P == q"),
+};
+
+test.each<[string, number, string]>([
+  ["check --length=3", 0, "The outcome is: NoError\nChecker reports no error up to computation length 3\n"],
+  ["check --length=1 --inv=Tiny --algo=offline --smtprof", 0, "NoError"],
+  ["check --length=2 --inv=Tiny", 12, "State 2: state invariant 2 violated."],
+  ["check --config=Count.cfg", 12, "W761"],
+  ["check --length=4", 12, "The outcome is: Deadlock"],
+  ["check --next=Trap", 0, "NoError"],
+  ["check --next=Narrow --length=45", 0, "NoError"],
+  ["check --next=Narrow --length=50", 12, "Deadlock"],
+  ["check --init=Never", 12, "No state satisfies the initial predicate"],
+  ["check --no-deadlock", 0, "The outcome is: ExecutionsTooShort"],
+  ["check --config=Ends.cfg", 0, "ExecutionsTooShort"],
+  ["check --config=Ends.cfg --no-deadlock=false", 12, "Deadlock"],
+  ["check --inv=Slow", 12, "State 1: action invariant 0 violated."],
+  ["check --inv=Short", 12, "State 2: trace invariant 0 violated."],
+  ["check --temporal=Stays", 12, "The outcome is: Error"],
+  ["check --inv=Tiny,Slow --length=3 --tuning-options=search.invariantFilter=1->.*:smt.randomSeed=7", 0, "NoError"],
+  ["check --inv=Slow --tuning-options=search.invariantFilter=2->.*", 12, "State 1: action invariant 0"],
+  ["check --inv=Tiny --tuning-options-file=tuning.txt", 12, "State 3: state invariant 2 violated.\n  Invariant Tiny"],
+  ["check --config-file=options.json", 12, "State 1"],
+  ["check --config-file=options.json --length=0", 0, "NoError"],
+  ["check --next=Trap --inv=Zero --max-error=2 --view=n", 12, "violation2.itf.json"],
+  ["check --length=2 --output-traces", 0, "example0.itf.json"],
+  ["check --inv=Partial", 75, "The outcome is: RuntimeError"],
+  ["check --inv=Missing", 255, "Configuration error"],
+  ["simulate --inv=Tiny", 12, "violation1.itf.json"],
+  ["simulate --length=3 --max-run=5", 0, "in 5 random runs (this is not a proof)"],
+  ["simulate --length=3 --max-run=2 --output-traces", 0, "example2.itf.json"],
+  ["simulate --max-run=2", 12, "Deadlock"],
+  ["simulate --inv=Short", 12, "trace invariant"],
+  ["typecheck", 0, "Types were not checked"],
+  ["parse", 0, "Parsed successfully"],
+])("apalache %s", async (line, code, text) => {
+  enterFolder(files);
+  const run = await apalache(`${line} Count.tla`);
+  expect(run.output).toContain(text);
+  expect([run.code, run.output.split("\n").at(-2)]).toEqual([
+    code,
+    code === 0 ? "EXITCODE: OK" : `EXITCODE: ERROR (${code})`,
+  ]);
+});
+
+test("unknown is neither a success nor a counterexample", async () => {
+  enterFolder({ "G.tla": module("G", "EXTENDS Apalache", "VARIABLE x", "Init == x = Gen(1)", "Next == x' = x") });
+  const { code, output } = await apalache("check G.tla");
+  expect([code, output.match(/The outcome is.*|Checker.*/g)]).toEqual([75, ["The outcome is: Unknown"]]);
+});
+
+test.each([
+  ["server", "'server' is not supported"],
+  ["parse --output=a.json A.tla", "--output is not supported"],
+  ["check A.json", "JSON IR"],
+  ["check --length=x A.tla", "--length takes an integer"],
+  ["check --inv=A --inv=B A.tla", "--inv is given twice"],
+  ["check --tuning-options=search.transitionFilter=0->1 A.tla", "search.transitionFilter is not supported"],
+  ["check --tuning-options=search.invariantFilter=1->state3 A.tla", "by number"],
+])("apalache %s is rejected", (line, message) =>
+  expect(() => readApalacheArguments(line.split(" "), {})).toThrow(message),
+);
+
+test("Gen takes its shape from the annotation, and a success names its limits", async () => {
+  const lines = ["EXTENDS Apalache, Sequences", "VARIABLE (* @type: Seq(Bool); *) x", "Init == x = Gen(2)"];
+  enterFolder({ "G.tla": module("G", ...lines, "Next == x' = x", "Short == Len(x) # 2") });
+  expect((await apalache("check --inv=Short G.tla")).code).toBe(12);
+  expect((await apalache("check --length=1 G.tla")).output).toContain("length 1 (not checked: values of Gen");
+});
+
+test("both directories get the files, and a trace with parameters replays", async () => {
+  const lines = ["EXTENDS Integers", "CONSTANT (* @type: Seq(Int); *) N", "VARIABLE (* @type: Int -> Int; *) f"];
+  enterFolder({ "P.tla": module("P", ...lines, "C == N = <<3>>", "Init == f = N", "Next == f' = f", "I == f # N") });
+  const { output } = await apalache("check --cinit=C --inv=I --out-dir=o --run-dir=r P.tla");
+  expect(readdirSync(/^Output directory: (.*\/o\/P\.tla\/.*)/.exec(output)?.[1] ?? "")).toEqual(readdirSync("r"));
+  expect(readdirSync("r").join(" ")).toBe(
+    "MCviolation.out MCviolation1.out detailed.log run.txt violation.itf.json violation.tla violation1.itf.json violation1.tla",
+  );
+  expect(read("r/violation1.tla")).toContain(
+    "ConstInit == N = <<3>>\n\nState0 ==\n  N = <<3>>\n    /\\ f = SetAsFun({<<1, 3>>})",
+  );
+  expect(JSON.parse(read("r/violation1.itf.json"))).toMatchObject({
+    params: ["N"],
+    vars: ["f"],
+    states: [{ N: [{ "#bigint": "3" }] }],
+  });
+  const model = await readModel({ spec: "P.tla", constantInit: "C" });
+  expect(await replay(model, { trace: "r/violation1.itf.json" })).toMatchObject({ replay: { kind: "accepted" } });
+});
+
+test("the constants of the configuration are parameters", async () => {
+  const spec = module("P", "CONSTANT S", "VARIABLE (* @type: Str; *) x", "Init == x \\in S", "Next == FALSE");
+  enterFolder({ "P.tla": spec, "P.cfg": "INIT Init NEXT Next CONSTANT S = {a}" });
+  await apalache("check --config=P.cfg --run-dir=r P.tla");
+  const states = [{ S: { "#set": ["ModelValue_a"] }, x: "ModelValue_a" }];
+  expect(JSON.parse(read("r/violation0.itf.json"))).toMatchObject({ params: ["S"], states });
+});
+
+test("the command line", async () => {
+  const run = await talus.run(["apalache", "typecheck", "Broken.tla"], files);
+  expect(run).toMatchObject({ code: 255, stdout: expect.stringContaining("Parser has failed") });
+  expect((await talus.run(["apalache", "version"])).stdout).toMatch(/^\d+\.\d+\.\d+\n$/);
+});
