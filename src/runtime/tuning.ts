@@ -299,6 +299,8 @@ export const tuning = {
     houdiniBeforeSearch: 2,
     /** Beside other engines, a bounded search first works this long: the proof runs the same Houdini meanwhile. */
     searchAlone: 8,
+    /** A shorter bounded search costs less than finding its lemmas. */
+    minLength: 5,
     /** Validating one candidate invariant: where Z3 does not end, another candidate gets its turn. */
     validation: 30,
     /** Spacer's longest attempt: it mostly converges within seconds, or not at all. */

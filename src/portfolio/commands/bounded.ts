@@ -146,6 +146,7 @@ export async function search(
 /** Runs Houdini once, when the search asks for lemmas; beside other engines, only after the search has turned out slow. */
 function lemmaSource(model: Model, problem: Problem, options: BoundedOptions, run: Run): CheckOptions["findLemmas"] {
   if (options.profile === true || (model.request.first ?? []).length > 0) return undefined;
+  if ((options.length ?? defaultLength) < tuning.integerProofs.minLength) return undefined;
   const worked = workwatch();
   let lemmas: Promise<Lemmas | null> | null = null;
   return async () => {
