@@ -190,6 +190,8 @@ export const tuning = {
     components: 32,
     /** Deeper parts of a value are ignored, since shared structure can be exponentially large. */
     maxValueDepth: 6,
+    /** A larger collection counts by its size alone: its features would cost far more than the step. */
+    maxValueWidth: 1024,
     /** Ticks to evaluate a domain in Init: a set of nodes is small. */
     domainTicks: 100_000,
     /** Coverage grows if doubling the walks has multiplied the cells by `factor`, or those in small groups.

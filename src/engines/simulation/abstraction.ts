@@ -47,7 +47,7 @@ export class Abstraction {
     const parts = partsOf(value);
     if (field !== null && this.isRecord(value))
       return this.hash(parts[value.fields.indexOf(field)] ?? false, 0, null, depth + 1);
-    if (depth > tuning.guided.maxValueDepth) return parts.length;
+    if (depth > tuning.guided.maxValueDepth || parts.length > tuning.guided.maxValueWidth) return parts.length;
     spend((1 + parts.length) * ticks.element);
     const isOrdered = numberedLevels <= 0 && (value.kind === "tuple" || this.isRecord(value));
     const keys = numberedLevels <= 0 && value.kind === "function" ? value.keys : null;

@@ -107,9 +107,10 @@ export class Features {
     const [parts, oldParts] = [partsOf(value), partsOf(old ?? false)];
     const [keys, oldKeys] = [membersOf(value), membersOf(old) ?? []];
     const fields = this.#abstraction.isRecord(value) ? value.fields : null;
-    spend(ticks.cell + parts.length);
     if (fields === null && parts.length !== oldParts.length)
       this.#archive.visit(families.leaf, at.id, parts.length, entry);
+    if (parts.length > tuning.guided.maxValueWidth) return;
+    spend(ticks.cell + parts.length);
     for (let i = 0, from = 0; i < parts.length; i++) {
       const j = keys === null ? i : oldKeys.indexOf(keys[i], from);
       if (j >= 0) from = j + 1;
