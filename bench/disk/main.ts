@@ -15,9 +15,9 @@ const shift = (states: number, invariant: string, workers = 2): readonly string[
 const rows: Readonly<Record<string, (root: string) => Promise<Result>>> = {
   "spill-membership": (root) => spillCost(root, membership),
   "large-shift": (root) => largeModel(root, 110_000_000),
-  "kill-membership": (root) => killAndResume(root, [...membership, "--const", "MaxViewNum=1"]),
+  "kill-membership": (root) => killAndResume(root, [...membership, "--const", "MaxViewNum=2"]),
   // with one thread, the counts at a violation are exact
-  "kill-counterexample": (root) => killAndResume(root, shift(6_000_000, "NotLast", 1)),
+  "kill-counterexample": (root) => killAndResume(root, shift(4_000_000, "NotLast", 1)),
 };
 
 /** The command line. Returns the exit code: 0, or 1 if a target is missed; 64 for wrong usage. */

@@ -33,6 +33,7 @@ export default {
           { text: "Reference", link: "/guide/reference" },
           { text: "Codes", link: "/guide/codes" },
           { text: "Soundness", link: "/soundness" },
+          { text: "Limits", link: "/limits" },
           { text: "Library", link: "/library" },
         ],
       },

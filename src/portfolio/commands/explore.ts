@@ -11,6 +11,8 @@ import { dependsOnOrder } from "../../search/facts.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { type Model, pose } from "../../frontend/model/index.ts";
+import { noSpan } from "../../base/span.ts";
+import { runDiagnostic } from "../run/catalogue.ts";
 import { checked } from "../run/checked.ts";
 import { judge, refusalsOf } from "../run/judge.ts";
 import { defaultMegabytes, startExploreHelper } from "../run/machine.node.ts";
@@ -113,10 +115,11 @@ async function searchIn(
     ),
   );
   const judged = judge(report, refusals);
-  return answer(judged, {
-    search: { ...report.search, whole: isWhole(report, judged.verdicts) },
-    ...(options.graph === true ? { graph: await drawnGraph(problem, judged.verdicts[0]) } : {}),
-  });
+  const search = { ...report.search, whole: isWhole(report, judged.verdicts) };
+  if (options.graph !== true) return answer(judged, { search });
+  const graph = await drawnGraph(problem, judged.verdicts[0]);
+  const cut = graph.isWhole ? [] : [runDiagnostic("W781", { states: graph.states.states.length }, noSpan)];
+  return answer({ ...judged, warnings: [...judged.warnings, ...cut] }, { search, graph });
 }
 
 /** Whether the search has expanded every state. */

@@ -151,6 +151,11 @@ export const runCatalogue = {
     text: (p: { reason: string }) => `cannot store states: ${p.reason}`,
     hint: "each search needs a writable folder of its own",
   },
+  W781: {
+    severity: "warning",
+    text: (p: { states: number }) => `the graph shows only the first ${p.states} states`,
+    hint: "use smaller constants to draw all states",
+  },
   W780: {
     severity: "warning",
     text: (p: { reason: string }) => `no checkpoints are saved: ${p.reason}`,
