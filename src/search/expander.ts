@@ -21,8 +21,8 @@ export interface Visitor {
   keep(state: State, label: number): void;
   /** Called with a state outside the constraints, each time it is found. */
   leaveOut?(state: State): void;
-  /** Called with a violated invariant or action property, and the state that violates it; true: the search goes on. */
-  continuesAfter?(check: number, state: State): boolean;
+  /** If present, takes each violated invariant or action property with the violating state, and the search goes on. */
+  readonly onViolation?: (check: number, state: State) => void;
   /** The states up to the one that is expanded. */
   way(): readonly State[];
 }
@@ -240,6 +240,8 @@ export class Expander {
 
   #judgeInvariants(state: State): void {
     if (this.#invariants.length === 0) return;
+    // the fast path evaluates a violating state twice, which repeats effects such as TLCSet
+    if (this.#visitor.onViolation !== undefined) return this.#checkState(state);
     try {
       if (this.#tools.evaluator.firstFalse(this.#invariants, state) < 0) return;
     } catch (error) {
@@ -259,7 +261,8 @@ export class Expander {
   /** Rethrows all but a violation that the visitor accepts. As in TLC, the later checks of its kind are skipped. */
   #continueAfter(thrown: unknown, state: State): void {
     if (!(thrown instanceof Found) || thrown.claim.kind !== "violated") throw thrown;
-    if (this.#visitor.continuesAfter?.(thrown.claim.check, state) !== true) throw thrown;
+    if (this.#visitor.onViolation === undefined) throw thrown;
+    this.#visitor.onViolation(thrown.claim.check, state);
     this.#violations++;
   }
 

@@ -38,7 +38,7 @@ export interface ExplorerParts {
 export class Explorer implements Visitor {
   /** The violations that it has continued after; the caller removes them. */
   readonly violations: Violation[] = [];
-  readonly #isReported: (check: number) => boolean;
+  readonly onViolation: Visitor["onViolation"];
   readonly #parts: ExplorerParts;
   readonly #expander: Expander;
   readonly #links = new ByteWriter();
@@ -58,7 +58,7 @@ export class Explorer implements Visitor {
   constructor(parts: ExplorerParts) {
     const { tools, look, thread } = parts;
     this.#parts = parts;
-    this.#isReported = violationFilter(parts.maxViolations ?? 0);
+    this.onViolation = parts.maxViolations === undefined ? undefined : this.#collector(parts.maxViolations);
     this.#expander = new Expander(tools, this, look, thread);
     this.#batches = new BatchWriter(parts.codec);
     this.#current = tools.problem.program.variables.map(() => false);
@@ -166,13 +166,6 @@ export class Explorer implements Visitor {
     return true;
   }
 
-  continuesAfter(check: number, state: State): boolean {
-    if (this.#parts.maxViolations === undefined) return false;
-    if (this.#isReported(check))
-      this.violations.push({ parent: this.#parent, claim: { kind: "violated", check }, hash: hashOfState(state) });
-    return true;
-  }
-
   keep(state: State): void {
     this.#batches.add(this.#last[0], state);
     writeLink(this.#links, this.#last[1], this.#last[2], this.#parent);
@@ -194,6 +187,14 @@ export class Explorer implements Visitor {
     Object.assign(facts, { level, behaviour });
     this.#known = { state, way };
     return way;
+  }
+
+  #collector(max: number): Visitor["onViolation"] {
+    const isReported = violationFilter(max);
+    return (check, state) => {
+      if (isReported(check))
+        this.violations.push({ parent: this.#parent, claim: { kind: "violated", check }, hash: hashOfState(state) });
+    };
   }
 
   #finding(claim: Claim | null): Finding | null {

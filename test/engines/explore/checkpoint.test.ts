@@ -237,5 +237,6 @@ test.each([
   const model = readModel({ spec: join(stored, "Mail.tla"), config: join(stored, `${name}.cfg`) }, diskHost());
   const answer = await resume(model, folder, { continue: true });
   expect(answer.stats.distinct).toBe(distinct);
+  expect(answer.others.filter(({ kind }) => kind !== "violated")).toEqual([]);
   expect(resultOf(answer)).toEqual(resultOf(await explore(model, { continue: true })));
 });

@@ -61,3 +61,11 @@ test("an interrupted search keeps its violations, and claims no depth beyond the
   expect(headline(verdict)).toBe("Invariant Sparse is violated after 14 steps.");
   expect(others.at(-1)).toMatchObject({ kind: "unknown", reason: "interrupted", depth: 13 });
 });
+
+test("the effects of invariants happen once in each state, violating or not", async () => {
+  const counting = ["ASSUME TLCSet(1, 0)", "Count == TLCSet(1, TLCGet(1) + 1)", "Show == PrintT(TLCGet(1))"];
+  const config = "INIT Init\nNEXT Next\nCHECK_DEADLOCK FALSE\nINVARIANTS Count Small\nPOSTCONDITION Show";
+  const notes: string[] = [];
+  await explore(modelOfLines([...lines, ...counting], config), { continue: true, onNote: (text) => notes.push(text) });
+  expect(notes).toEqual(["7"]);
+});
