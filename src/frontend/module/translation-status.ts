@@ -52,7 +52,10 @@ export function translationStatus(
   const ownNext =
     sameSteps && [true, false].every((stutterWhenDone) => differences({ stutterWhenDone }).includes("Next"));
   const ownSpec = written.units.some((u) => u.kind === "operator" && u.name.text === "Spec" && !isGenerated(u.body));
-  return { kind: ownNext || ownSpec ? "edited" : "stale" };
+  // A translator ends with Spec and Termination. The model may use a definition that was added below them.
+  const names = written.units.flatMap((u) => (u.kind === "operator" || u.kind === "function" ? [u.name.text] : []));
+  const added = names.includes("Spec") && names.slice(names.indexOf("Spec") + 1).some((name) => name !== "Termination");
+  return { kind: ownNext || ownSpec || added ? "edited" : "stale" };
 }
 
 /** The definitions that translator options change, and that people extend. */
