@@ -8,7 +8,7 @@ import { parseJson } from "./parse-json.ts";
 export function fromJson(text: string): Value {
   let json: unknown;
   try {
-    json = parseJson(text, BigInt);
+    json = parseJson(text.replace(/^\uFEFF/, ""), BigInt);
   } catch (error) {
     throw new Refusal(error instanceof Error ? error.message : String(error));
   }
@@ -29,7 +29,7 @@ function atLine(line: string, number: number): Value {
   }
 }
 
-function valueOf(json: unknown): Value {
+function valueOf(json: unknown, field?: string): Value {
   switch (typeof json) {
     case "boolean":
       return json;
@@ -43,10 +43,11 @@ function valueOf(json: unknown): Value {
       return Number.isSafeInteger(whole) ? makeInteger(whole) : makeInteger(BigInt(whole));
     }
     case "object":
-      if (json === null) throw new Refusal("null has no value in TLA+");
+      if (json === null)
+        throw new Refusal(`null${field === undefined ? "" : ` in the field "${field}"`} has no value in TLA+`);
       return Array.isArray(json)
-        ? makeTuple(json.map(valueOf))
-        : makeRecord(Object.entries(json).map(([key, value]) => [key, valueOf(value)] as const));
+        ? makeTuple(json.map((element) => valueOf(element, field)))
+        : makeRecord(Object.entries(json).map(([key, value]) => [key, valueOf(value, key)] as const));
     default:
       throw new Refusal(`a ${typeof json} has no value in TLA+`);
   }

@@ -1,5 +1,6 @@
-import { makeRecord, makeTuple } from "../value/construct.ts";
+import { makeRecord } from "../value/construct.ts";
 import type { Value } from "../value/value.ts";
+import { fromCsv } from "./from-csv.ts";
 import { fromJson, fromJsonLines } from "./from-json.ts";
 import { type Outside, type OutsideFunction, Refusal, stringArgument } from "./outside.ts";
 
@@ -20,14 +21,9 @@ export const csvRead: OutsideFunction = (args, outside) => {
     throw new Refusal("the first argument is a sequence of names");
   const names = columns.elements.map((_, i) => stringArgument(columns.elements, i, "a name of a column"));
   const delimiter = regularExpression(stringArgument(args, 1, "the delimiter"));
-  return makeTuple(
-    linesOf(textOrNone(fileName(args, 2), outside)).map((line, i) => {
-      const fields = splitLine(line, delimiter);
-      if (fields.length !== names.length)
-        throw new Refusal(`line ${i + 1} has ${fields.length} fields, and there are ${names.length} columns`);
-      return makeRecord(names.map((name, at) => [name, fields[at]] as const));
-    }),
-  );
+  const path = fileName(args, 2);
+  const lines = linesOf(textOrNone(path, outside));
+  return understanding(path, () => fromCsv(lines, names, delimiter));
 };
 
 /** Deserialize(file, [format |-> "TXT", ...]): text of the file in `stdout`, or an `exitValue` that is not 0. */
@@ -85,21 +81,14 @@ function understanding(path: string, understand: () => Value): Value {
 }
 
 function linesOf(text: string): readonly string[] {
-  const lines = text.split(/\r\n|\n|\r/);
+  const lines = text.replace(/^\uFEFF/, "").split(/\r\n|\n|\r/);
   return lines[lines.length - 1] === "" ? lines.slice(0, -1) : lines;
 }
 
 function regularExpression(source: string): RegExp {
   try {
-    return new RegExp(source);
+    return new RegExp(source, "g");
   } catch {
     throw new Refusal(`"${source}" is not a regular expression`);
   }
-}
-
-/** As Java splits: without the empty fields at the end. */
-function splitLine(line: string, delimiter: RegExp): readonly string[] {
-  const fields = line.split(delimiter);
-  while (fields.length > 1 && fields[fields.length - 1] === "") fields.pop();
-  return fields;
 }
