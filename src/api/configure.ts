@@ -4,6 +4,9 @@ import { noSpan, type Span } from "../base/span.ts";
 import type { Written } from "../answer/index.ts";
 import { customaryNames } from "../frontend/config/customary-names.ts";
 import { type Diagnostic, hasErrors } from "../core/diagnostic/index.ts";
+import { propertyCandidates } from "../frontend/config/property-candidates.ts";
+import type { Expr } from "../core/ir/ir.ts";
+import { modelValueEntry } from "../core/ir/model-value-entry.ts";
 import { sampleConstants } from "../frontend/generate/index.ts";
 import type { Lowered } from "../frontend/lower/lowered.ts";
 import { memoryHost } from "../frontend/model/memory-host.ts";
@@ -23,7 +26,7 @@ export interface ConfigureOptions extends RunOptions {
 }
 
 /** A first configuration for a spec: samples of its CONSTANTS, which the ASSUMEs allow where such are found, its
- *  behaviour and its invariants. The answer has its text; `filesOf` makes it a file. */
+ *  behaviour and its properties. The answer has its text; `filesOf` makes it a file. */
 export async function configure(given: Model, options: ConfigureOptions = {}): Promise<Written> {
   const run = begin(options);
   const answer = (model: Model, text: string | null, warnings: readonly Diagnostic[]): Written => ({
@@ -46,7 +49,12 @@ export async function configure(given: Model, options: ConfigureOptions = {}): P
     return answer(model, null, model.diagnostics);
   const constants = [...samplesOf(lowered), ...withoutSet(lowered)];
   const names = customaryNames(lowered, root, config);
-  const { draft, unfit } = await evaluable({ spec: fileName(files.spec), constants, names, withheld: [] }, model, run);
+  const behaviour = [names.specification, names.init, names.next].flatMap((name): Expr[] => {
+    const found = name === null ? null : lowered.find(name);
+    return found === null ? [] : [{ kind: "apply", definition: found.id, arguments: [], span: found.span }];
+  });
+  const candidates = propertyCandidates(lowered, behaviour);
+  const { draft, unfit } = await evaluable({ spec: fileName(files.spec), constants, names, candidates }, model, run);
   const missing = constants.filter((c) => c.value === null).map((c) => c.name);
   return answer(model, draftConfig(draft), [
     ...model.diagnostics,
@@ -73,13 +81,11 @@ function samplesOf({ program, unassignedConstants, names }: Lowered): readonly C
 }
 
 /** Definitions such as `None == CHOOSE v : v \notin Value`, which only a model value makes computable. */
-function withoutSet({ names, find }: Lowered): readonly Constant[] {
-  return names
-    .filter((name) => {
-      const definition = find(name);
-      return definition?.parameters.length === 0 && definition.body.kind === "choose" && definition.body.set === null;
-    })
-    .map((name) => ({ name, value: name.replace(/^.*!/, "") }));
+function withoutSet({ program }: Lowered): readonly Constant[] {
+  const entries = program.definitions.flatMap((one) =>
+    one.span.file.startsWith("<") ? [] : (modelValueEntry(one) ?? []),
+  );
+  return [...new Map(entries.map((entry) => [`${entry.name} ${entry.value}`, entry])).values()];
 }
 
 interface Tried {
@@ -88,19 +94,22 @@ interface Tried {
   readonly unfit: Span | null;
 }
 
-/** The draft without invariants that cannot be evaluated in initial states: TLC cannot either. */
+/** Marks as doubtful the invariants that cannot be evaluated in an initial state, and the undeclared ones that are false
+ *  there: those usually describe a goal. */
 async function evaluable(draft: Draft, model: Model, run: Run): Promise<Tried> {
-  const { verdict } = await bounded(withConfig(model, draftConfig(draft)), {
+  const invariants = draft.candidates.filter(({ kind, doubt }) => kind === "invariant" && doubt === null);
+  const { verdict } = await bounded(withConfig(model, draftConfig({ ...draft, candidates: invariants })), {
     length: 0,
     findVacuous: false,
     signal: budgetOf(run.signal, tuning.budgets.configure).signal,
     timeoutSeconds: run.left() ?? undefined,
   });
   if (verdict.kind === "assumption") return { draft, unfit: verdict.diagnostic.span };
-  if (verdict.kind !== "evaluation-error" || verdict.in !== "invariant") return { draft, unfit: null };
-  const { property } = verdict;
-  const invariants = draft.names.invariants.filter((name) => name !== property);
-  if (property === null || invariants.length === draft.names.invariants.length) return { draft, unfit: null };
-  const names = { ...draft.names, invariants };
-  return evaluable({ ...draft, names, withheld: [...draft.withheld, property] }, model, run);
+  const isFalse = verdict.kind === "violated";
+  const property = isFalse || verdict.kind === "evaluation-error" ? verdict.property : null;
+  const failed = invariants.find(({ name }) => name === property);
+  if (failed === undefined || (isFalse && failed.isDeclared)) return { draft, unfit: null };
+  const doubt = isFalse ? "is false in an initial state" : "cannot be evaluated";
+  const candidates = draft.candidates.map((one) => (one === failed ? { ...one, doubt } : one));
+  return evaluable({ ...draft, candidates }, model, run);
 }

@@ -1,4 +1,5 @@
 import type { CustomaryNames } from "../frontend/config/customary-names.ts";
+import type { Candidate } from "../frontend/config/property-candidates.ts";
 
 /** What a new configuration says. */
 export interface Draft {
@@ -6,8 +7,7 @@ export interface Draft {
   readonly spec: string;
   readonly constants: readonly Constant[];
   readonly names: CustomaryNames;
-  /** Invariants that cannot be evaluated. */
-  readonly withheld: readonly string[];
+  readonly candidates: readonly Candidate[];
 }
 
 export interface Constant {
@@ -17,13 +17,17 @@ export interface Constant {
 }
 
 /** The text of a `.cfg` file, with comments that say where to look. */
-export function draftConfig({ spec, constants, names, withheld }: Draft): string {
-  const { specification, init, next, invariants } = names;
+export function draftConfig({ spec, constants, names, candidates }: Draft): string {
+  const { specification, init, next } = names;
   const section = (title: string, lines: readonly string[]): readonly string[] =>
     lines.length === 0 ? [] : ["", title, ...lines.map((line) => `  ${line}`)];
   const values = constants.map(({ name, value }) =>
     value === null ? `\\* ${name} <- the name of a definition` : `${name} = ${value}`,
   );
+  const listed = (kind: Candidate["kind"]): readonly string[] =>
+    candidates
+      .filter((one) => one.kind === kind)
+      .map(({ name, doubt }) => (doubt === null ? name : `\\* ${name} \\* ${doubt}`));
   return [
     `\\* A model of ${spec}, written by talus init.`,
     ...(constants.length === 0 ? [] : ["\\* The constants have sample values: choose your own."]),
@@ -32,7 +36,8 @@ export function draftConfig({ spec, constants, names, withheld }: Draft): string
     ...(specification === null ? [] : [`SPECIFICATION ${specification}`]),
     ...(init === null ? [] : [`INIT ${init}`]),
     ...(next === null ? [] : [`NEXT ${next}`]),
-    ...section("INVARIANTS", [...invariants, ...withheld.map((name) => `\\* ${name} cannot be evaluated`)]),
+    ...section("INVARIANTS", listed("invariant")),
+    ...section("PROPERTIES", listed("property")),
     "",
     "\\* If the algorithm may end, a state without a successor is not an error:",
     "\\* CHECK_DEADLOCK FALSE",

@@ -16,4 +16,9 @@ export function inDirectory(directory: string, name: string): string {
   return directory === "" ? name : `${directory.replace(/[\\/]$/, "")}/${name}`;
 }
 
+/** Whether the path starts at the working directory. */
+export function isRelative(path: string): boolean {
+  return !/^(?:[\\/]|[A-Za-z]:)/.test(path);
+}
+
 const lastSlash = (path: string): number => Math.max(path.lastIndexOf("/"), path.lastIndexOf("\\"));

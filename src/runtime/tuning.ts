@@ -218,6 +218,9 @@ export const tuning = {
     warmUp: 0.3,
   },
 
+  /** Ticks for one ASSUME of an instantiated module: it can only yield a warning, and must not delay the verdict. */
+  instanceAssumptionTicks: 1_000_000,
+
   /** Steps that a command can do without. Work may be counted up to twice over, so each is twice the time it should get. */
   budgets: {
     /** The explicit search whose states suggest finite domains: enough for 150,000 states of most specs. */

@@ -49,7 +49,7 @@ test.each<{ readonly title: string; readonly lines: readonly string[]; readonly 
       "SafetyBound == 3",
       "THEOREM MySpec => [](TypeOK /\\ Small)",
     ],
-    config: ["SPECIFICATION MySpec", "INVARIANTS", "TypeOK", "Small"],
+    config: ["SPECIFICATION MySpec", "INVARIANTS", "TypeOK", "Small", "Other", "PROPERTIES"],
   },
   {
     title: "Init and Next, without an invariant that cannot be evaluated",

@@ -95,12 +95,12 @@ const rows: readonly {
   {
     name: "what does not fit",
     texts: { Root: "EXTENDS Naturals\nCONSTANTS C, F(_)\nVARIABLE x\nD(a) == a\nE == 1" },
-    cfg: "CONSTANTS C <- Nothing F <- E x = 1 F = 2 Q <- E R = 5 r = r",
+    cfg: "CONSTANTS C <- Nothing F <- E x = 1 F(1, 2) = 2 Q <- E R = 5 r = r",
     findings: [
-      "E393 Root.cfg «Nothing» the config replaces 'C' by 'Nothing', which is not defined",
+      "E393 Root.cfg «Nothing» the config replaces 'C' by 'Nothing', which is not defined | define it in the root module, or extend the module that defines it",
       "E394 Root.cfg «E» the config replaces 'F' by 'E', which takes other arguments",
       "E396 Root.cfg «x» the config gives a value to 'x', which is a VARIABLE",
-      "E395 Root.cfg «F» the config gives 'F' a value for a number of arguments that it does not take",
+      "E395 Root.cfg «F» the config gives 'F' a value for a number of arguments that it does not take | write Op(a, b) = value with one argument for each parameter, or Op <- Definition",
       "E391 Root.cfg «Q» the config replaces 'Q', which the specification does not have",
       "W391 Root.cfg «R» the config gives a value to 'R', which the specification does not have",
     ],

@@ -264,7 +264,7 @@ const rows: readonly { readonly name: string; readonly texts: Texts; readonly ex
       Other: "---- MODULE Another ----\n====",
     },
     expected: [
-      "E202 Root «Missing» module 'Missing' is not found | looked for Missing.tla in dir, and among the built-in modules",
+      "E202 Root «Missing» module 'Missing' is not found | looked for Missing.tla in dir, the current directory, and among the built-in modules; --library DIR adds a directory",
       "E203 B «A» modules depend on themselves: A -> B -> A | move what both need into a third module",
       "E204 Root «Other» the file 'dir/Other.tla' does not contain module 'Other' | a module M belongs in the file M.tla",
     ],

@@ -66,11 +66,11 @@ test.each<readonly [string, string, Readonly<Record<string, string>>]>([
 
 const only = "W310 no invariant or property is configured: only deadlocks and evaluation errors are reported";
 test.each<readonly [string, readonly string[], readonly string[]]>([
-  [behaviour, base, [`${only}; the spec defines TypeOK, Mutex`]],
+  [behaviour, base, [`${only}; the spec defines TypeOK, Mutex, None, Never`]],
   [
     behaviour,
     [...base, "Calm == key < 2", "Spec == Init /\\ [][Next]_key", "THEOREM Spec => [](Calm /\\ Mutex)"],
-    [`${only}; the spec defines Calm, Mutex, TypeOK`],
+    [`${only}; the spec defines Calm, Mutex, TypeOK, None, Never`],
   ],
   [
     `${behaviour}CHECK_DEADLOCK FALSE`,

@@ -25,6 +25,15 @@ export interface OutFile {
 /** Everything of an answer that is worth a file: counterexamples in all formats and as pages, certificates, explanations,
  *  exported systems, profiles, and what several checkers said. `started` and `finished`: of the run, for TLC's format. */
 export function filesOf(answer: Answer, started: Date, finished: Date): readonly OutFile[] {
+  const own = resultFiles(answer, started, finished);
+  const { request, files, sources } = answer.model;
+  // written modules extend the root module, which for a Toolbox model exists in memory only
+  const root = { name: fileName(files.spec), text: sources.get(files.spec) ?? "" };
+  const needsRoot = request.config?.endsWith(".launch") === true && own.some(({ name }) => name.endsWith(".tla"));
+  return needsRoot ? [...own.filter(({ name }) => name !== root.name), root] : own;
+}
+
+function resultFiles(answer: Answer, started: Date, finished: Date): readonly OutFile[] {
   if (answer.kind === "compared") return comparisonFiles(answer);
   if (answer.kind === "written")
     return isNew(answer) ? [{ name: fileName(answer.path), text: answer.text ?? "", isUserFile: true }] : [];

@@ -49,7 +49,7 @@ export function readArguments(argv: readonly string[], commandNames: readonly Co
     return { kind: "run", command: known, spec: "", operands: noOperands, given };
   }
   if (known in ofJobs) return jobs(known, files, given);
-  const config = files.find((file) => file.endsWith(".cfg"));
+  const config = files.find((file) => /\.(?:cfg|launch)$/.test(file));
   if (config !== undefined) throw configAmongFiles(known, config, files);
   if (known === "trace") return logs(files, given);
   const trace =
@@ -105,7 +105,8 @@ function logs(files: readonly string[], given: GivenOptions): Request {
 /** `talus check Lock.tla Lock.cfg` */
 function configAmongFiles(command: CommandName, config: string, files: readonly string[]): UsageError {
   const others = files.filter((file) => file !== config);
-  const spec = others.length === 0 ? config.replace(/cfg$/, "tla") : others.join(" ");
+  const spec =
+    others.length === 0 ? config.replace(/\.cfg$|(?:\.toolbox[\\/].*|___.*)?\.launch$/, ".tla") : others.join(" ");
   return new UsageError(
     `'${config}' is a configuration, not a spec`,
     `did you mean talus ${command} ${spec} --config ${config}?`,

@@ -284,9 +284,9 @@ export const commands: Readonly<Record<CommandName, Command>> = {
   init: {
     summary: "write a configuration for a spec",
     about: [
-      "Writes SPEC.cfg with a sample value for each CONSTANT, the behaviour (Spec, or Init and Next), and the invariants,",
-      "which are found by their names and in theorems Spec => []Inv. The samples satisfy the ASSUMEs where that is",
-      "possible; look at them before you trust a result.",
+      "Writes SPEC.cfg with a sample value for each CONSTANT, the behaviour (Spec, or Init and Next), and every",
+      "formula that may be an invariant or a property; doubtful ones are comments with the reason. The samples satisfy the",
+      "ASSUMEs where that is possible; look at them before you trust a result.",
     ],
     examples: ["talus init Spec.tla", "talus init Spec.tla --force"],
     ask: async (model, { force }, common) =>

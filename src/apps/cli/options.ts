@@ -41,7 +41,7 @@ export const options = {
   config: {
     group: "What to check",
     value: "FILE",
-    text: "model configuration; without it SPEC.cfg, MCSPEC.cfg or a CONFIG section of the spec",
+    text: "a .cfg or Toolbox .launch file; without it SPEC.cfg, MCSPEC.cfg or a CONFIG section of the spec",
     default: null,
     commands: ofModels,
   },

@@ -59,7 +59,7 @@ export function bundleHost({ text }: Bundle): { readonly host: FileHost; readonl
     host: {
       environment,
       list: (directory) =>
-        [...texts.keys()].filter((path) => isJavaFile(path) && directoryOf(path) === directory).map(fileName),
+        [...texts.keys()].filter((path) => texts.get(path) !== null && directoryOf(path) === directory).map(fileName),
       read: (path) => {
         // a certificate may extend a standard module that the spec does not; no file can replace one
         const isStandard = isAlwaysBuiltIn(/(\w+)\.tla$/.exec(path)?.[1] ?? "");

@@ -1,4 +1,5 @@
 import { posix } from "node:path";
+import { parse } from "@humanwhocodes/momoa";
 import type { Span } from "../../base/span.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { suiteDiagnostic } from "./catalogue.ts";
@@ -28,7 +29,7 @@ export function readExpectations(
   try {
     read = JSON.parse(text);
   } catch (error) {
-    return answer(suiteDiagnostic("E741", { reason: error instanceof Error ? error.message : String(error) }, start));
+    return answer(syntaxError(path, text, error));
   }
   const reason = unsupportedFormat("expectations", read);
   if (reason !== null) return answer(suiteDiagnostic("E749", { reason }, start));
@@ -45,6 +46,22 @@ export function readExpectations(
     if (wrong.length === 0) models.set(model, { expected: entry as Expectation, span }); // its fields were looked at
   }
   return answer(...diagnostics);
+}
+
+/** E741 at the first syntax error. JSON.parse, which has thrown `original`, gives a position for only some errors. */
+function syntaxError(file: string, text: string, original: unknown): Diagnostic {
+  const message = original instanceof Error ? original.message : String(original);
+  const [, known = message, position] = /^(.*?)(?: in JSON)? at position (\d+)/.exec(message) ?? [];
+  const at = (reason: string, start: number): Diagnostic =>
+    suiteDiagnostic("E741", { reason }, { file, start, end: Math.min(start + 1, text.length) });
+  if (position !== undefined) return at(known, Number(position));
+  try {
+    if (!message.startsWith("Unexpected end")) parse(text);
+  } catch (error) {
+    if (error instanceof Error && "offset" in error)
+      return at(error.message.replace(/(?: found)?\.? \(\d+:\d+\)$/, ""), Number(error.offset));
+  }
+  return at(known, text.trimEnd().length);
 }
 
 function findingsOf(name: string, entry: unknown, span: Span): readonly Diagnostic[] {

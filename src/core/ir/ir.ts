@@ -51,6 +51,8 @@ export interface Definition {
   readonly body: Expr;
   readonly recursive: boolean; // reaches itself
   readonly local?: true; // LOCAL: a module that extends the spec does not see it
+  /** Set if it comes through an INSTANCE: its module, and whether it is the expression substituted for a variable. */
+  readonly instance?: { readonly module: string; readonly isVariable: boolean };
   readonly level: Level; // of the body, its parameters taken as constants
   readonly span: Span; // of the defined name
 }

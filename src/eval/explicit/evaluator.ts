@@ -5,6 +5,7 @@ import type { Value } from "../../core/value/value.ts";
 import { Analysis } from "./compile/analysis.ts";
 import { CodeBase, type StaticLabel } from "./compile/unit.ts";
 import { CompiledCode, type Purpose } from "./compiled.ts";
+import { withSpecificHint } from "./specific-hint.ts";
 import { evaluationDiagnostic } from "./catalogue.ts";
 import { EvaluationError } from "./evaluation-error.ts";
 import { demand } from "./runtime/demand.ts";
@@ -321,7 +322,7 @@ class CompiledEvaluator implements Evaluator {
     if (!(error instanceof Failure)) return error;
     const failure = thrownBy(rerun, Failure) ?? error;
     const span = this.#base.spans[failure.site] ?? expr.span;
-    return new EvaluationError(failure.diagnose(span), failure.frames);
+    return new EvaluationError(withSpecificHint(failure.diagnose(span), failure.frames, this.program), failure.frames);
   }
 }
 

@@ -362,7 +362,7 @@ function byWhatTheyAreAbout(checks: readonly Check[]): readonly Check[] {
 }
 
 /** Every formula that a run may evaluate. */
-function formulasOf(problem: Problem): readonly Expr[] {
+export function formulasOf(problem: Problem): readonly Expr[] {
   const { program, init, next, checks, liveness, fairness, view, alias, symmetry, postcondition } = problem;
   const named = [...program.assumptions, ...checks, ...liveness, view, alias, symmetry, postcondition];
   return [init, next, ...fairness, ...named.map((formula) => formula?.expr ?? null)].filter((e) => e !== null);

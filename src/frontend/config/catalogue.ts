@@ -62,6 +62,10 @@ export const catalogue = {
     text: (p: { what: string; close: string; found: string }) =>
       `expected another part of this ${p.what} or '${p.close}', but found ${p.found}`,
   },
+  E342: {
+    text: (p: { section: string }) => `${p.section} takes the name of a definition, not an expression`,
+    hint: "define the expression in the spec, and name that definition here",
+  },
   E319: {
     text: (p: { role: string; name: string }) => `the ${p.role} '${p.name}' is a variable`,
     hint: "define an operator that is this variable, and name that",
@@ -169,6 +173,21 @@ export const catalogue = {
       `--init and --next replace the specification '${p.name}', so temporal properties are checked without fairness`,
     hint: "define a specification with that initial predicate or next-state relation, and name it under SPECIFICATION",
   },
+  W339: {
+    severity: "warning",
+    text: (p: { name: string; module: string }) =>
+      `this override of '${p.name}' has no effect inside the INSTANCE of ${p.module}, as in TLC`,
+    hint: "name the module: Op <- [Module] MyOp",
+  },
+  W340: {
+    severity: "warning",
+    text: (p: { name: string }) => `this replacement has no effect: nothing that is checked uses '${p.name}'`,
+  },
+  W341: {
+    severity: "warning",
+    text: (p: { module: string }) => `this ASSUME of ${p.module} is false in an INSTANCE`,
+    hint: "as in TLC, this does not stop the run; check the values that the INSTANCE substitutes",
+  },
   W307: {
     severity: "warning",
     text: (p: { what: string }) => `TLC reads no ${p.what} here`,
@@ -195,6 +214,11 @@ export const catalogue = {
     severity: "warning",
     text: (p: { name: string }) => `nothing was checked: ${p.name} has no variable, no behaviour and no assumption`,
     hint: "define Init and Next, or write ASSUME before a formula to check",
+  },
+  E350: { text: (p: { reason: string }) => `cannot read this Toolbox model: ${p.reason}` },
+  W350: {
+    severity: "warning",
+    text: (p: { setting: string }) => `a setting of this Toolbox model is ignored: ${p.setting}`,
   },
   N301: {
     severity: "note",

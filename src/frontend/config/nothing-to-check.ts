@@ -6,10 +6,7 @@ import { reaches } from "../../core/ir/reaches.ts";
 import type { Lowered } from "../lower/lowered.ts";
 import { configDiagnostic } from "./catalogue.ts";
 import type { Config } from "./config.ts";
-import { nonBooleanKind } from "./non-boolean.ts";
-
-/** How the names of invariants end, by custom. */
-const customary = /(TypeOK|TypeOk|Inv|Invariant|Safety|Mutex|MutualExclusion|Agreement|Consistent|Consistency)$/;
+import { propertyCandidates } from "./property-candidates.ts";
 
 /** Most names to suggest. */
 const mostNames = 5;
@@ -31,21 +28,17 @@ export function nothingToCheck(lowered: Lowered, config: Config | null, problem:
   const { variables, assumptions } = lowered.program;
   if (variables.length === 0)
     return assumptions.length > 0 ? [] : [configDiagnostic("W311", { name: program.name }, place)];
-  return [configDiagnostic("W310", { checkDeadlock, names: candidates(lowered) }, place)];
+  return [configDiagnostic("W310", { checkDeadlock, names: candidates(lowered, problem) }, place)];
 }
 
 /** Definitions of the spec that look like invariants: those that its theorems call so come first. */
-function candidates({ program, names, find, theorems }: Lowered): readonly string[] {
-  const isStatePredicate = (name: string): boolean => {
-    const definition = find(name);
-    return (
-      definition !== null &&
-      definition.level === 1 &&
-      definition.parameters.length === 0 &&
-      !definition.span.file.startsWith("<") && // a module of the library
-      nonBooleanKind(program, definition.body) === null
-    );
-  };
-  const all = new Set([...theorems, ...names.filter((name) => /^\w+$/.test(name) && customary.test(name))]);
-  return [...all].filter(isStatePredicate).slice(0, mostNames);
+function candidates(lowered: Lowered, problem: Problem): readonly string[] {
+  const behaviour = [problem.init, problem.next, ...problem.checks.map(({ expr }) => expr), problem.view?.expr];
+  const names = propertyCandidates(
+    lowered,
+    behaviour.filter((e) => e != null),
+  )
+    .filter(({ kind, doubt }) => kind === "invariant" && doubt === null)
+    .map(({ name }) => name);
+  return [...new Set([...lowered.theorems.filter((name) => names.includes(name)), ...names])].slice(0, mostNames);
 }

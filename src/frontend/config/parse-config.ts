@@ -56,7 +56,7 @@ export function parseConfig(
 ): { readonly config: Config; readonly diagnostics: readonly Diagnostic[] } {
   const embedded = file.endsWith(".tla") ? embeddedConfig(text, file) : { text, diagnostics: [] };
   const scanned = scanConfig(embedded.text, file);
-  const parser = new ConfigParser(scanned.tokens);
+  const parser = new ConfigParser(scanned.tokens, embedded.text);
   const config = parser.parse(file);
   return { config, diagnostics: [...embedded.diagnostics, ...scanned.diagnostics, ...parser.reader.diagnostics] };
 }
@@ -75,6 +75,7 @@ function embeddedConfig(
 
 class ConfigParser {
   readonly reader: TokenReader;
+  readonly #text: string;
   // By what they are about: the last entry of the same counts.
   readonly #constants = new Map<string, ConstantAssignment>();
   readonly #replacements = new Map<string, ConstantReplacement>();
@@ -82,7 +83,8 @@ class ConfigParser {
   readonly #lists = new Map<ListSection, Map<string, Name>>();
   #checkDeadlock: { readonly value: boolean; readonly span: Span } | null = null;
 
-  constructor(tokens: readonly ConfigToken[]) {
+  constructor(tokens: readonly ConfigToken[], text: string) {
+    this.#text = text;
     this.reader = new TokenReader(tokens, (token) => token.kind === "word" && sections.has(token.text));
   }
 
@@ -155,7 +157,25 @@ class ConfigParser {
     }
   }
 
+  /** Reports and skips an expression in place of a name, up to the end of its line: `SYMMETRY Permutations(S)`. */
+  #skipExpression(keyword: ConfigToken): boolean {
+    const { reader } = this;
+    const first = reader.peek();
+    const isOnLine = ({ span }: ConfigToken): boolean => !/[\r\n]/.test(this.#text.slice(first.span.end, span.start));
+    if (!isName(first) && !/^(?:[[({~]|<[<>]|\\[AE]$)/.test(first.text)) return false;
+    const operator = isName(first) ? reader.peek(1) : first;
+    if (reader.atSection() || operator.kind !== "symbol" || !isOnLine(operator) || /^[,;:!]/.test(operator.text))
+      return false;
+    while (!reader.atSection() && isOnLine(reader.peek())) reader.next();
+    const span = joinSpans(first.span, reader.peek(-1).span);
+    const name = keyword.text === "SYMMETRY" ? "Symmetry" : "Formula";
+    const hint = `define ${name} == ${this.#text.slice(span.start, span.end)} in the spec, and write ${keyword.text} ${name}`;
+    reader.report({ ...configDiagnostic("E342", { section: keyword.text }, span), hint });
+    return true;
+  }
+
   #nameAfter(keyword: ConfigToken): Name | null {
+    if (this.#skipExpression(keyword)) return null;
     const found = this.reader.peek();
     if (isName(found) && !this.reader.atSection()) return parseName(this.reader);
     this.reader.report(
@@ -188,6 +208,7 @@ class ConfigParser {
     const names = this.#lists.get(field) ?? new Map<string, Name>();
     this.#lists.set(field, names);
     while (!this.reader.atSection()) {
+      if (this.#skipExpression(keyword)) continue;
       const token = this.reader.peek();
       if (isName(token)) {
         const name = parseName(this.reader);

@@ -81,7 +81,6 @@ function parseReplacement(reader: TokenReader, name: Name): ParsedConstant | nul
 /** Whether a value follows that no definition has as its name. */
 function beginsValue(reader: TokenReader): boolean {
   const { kind, text } = reader.peek();
-  if (kind === "word") return text === "TRUE" || text === "FALSE";
   if (kind === "symbol") return ["{", "<<", "⟨"].includes(text) || (text === "-" && reader.peek(1).kind === "number");
   return kind === "number" || kind === "string";
 }

@@ -122,6 +122,7 @@ export const lowerCatalogue = {
   E393: {
     text: (p: { name: string; target: string }) =>
       `the config replaces '${p.name}' by '${p.target}', which is not defined`,
+    hint: "define it in the root module, or extend the module that defines it",
   },
   E394: {
     text: (p: { name: string; target: string }) =>
@@ -130,6 +131,7 @@ export const lowerCatalogue = {
   E395: {
     text: (p: { name: string }) =>
       `the config gives '${p.name}' a value for a number of arguments that it does not take`,
+    hint: "write Op(a, b) = value with one argument for each parameter, or Op <- Definition",
   },
   E396: { text: (p: { name: string }) => `the config gives a value to '${p.name}', which is a VARIABLE` },
   E397: {

@@ -2,6 +2,7 @@ import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import type { Config } from "../config/config.ts";
 import type { Name } from "../syntax/tree.ts";
 import type { Value } from "../../core/value/value.ts";
+import { makeSet } from "../../core/value/construct.ts";
 import type { Scopes } from "./build-scope.ts";
 import { lowerDiagnostic, withNearest } from "./catalogue.ts";
 import { exported, isClosed, type ModuleScope } from "./module-scope.ts";
@@ -12,6 +13,16 @@ import { innermost, type InstanceSite, type ModuleSymbol, signatureOf } from "./
 
 type Assignments = Pick<Config, "constants" | "replacements">;
 type Case = Extract<Override, { kind: "value" }>["cases"][number];
+
+/** Values that TLC accepts after `<-`, for an operator with any number of arguments. */
+const namedValues: ReadonlyMap<string, Value> = new Map<string, Value>([
+  ["TRUE", true],
+  ["FALSE", false],
+  ["BOOLEAN", makeSet([false, true])],
+]);
+
+/** TLC always loads these modules, so their operators may follow `<-` without EXTENDS. */
+const preloaded: readonly string[] = ["Integers", "Sequences", "FiniteSets", "TLC"];
 
 /** What the config puts in place of constants and definitions. A name without a module is looked up in the root module,
  *  `[M]` in M; a path `A!B!c` follows instances. Reports E391 to E397; like TLC, a value for a
@@ -37,7 +48,7 @@ export function configOverrides(
     for (const symbol of symbolsOf(scopes, root, name, module, "W391", isModelValue ? null : diagnostics)) {
       const takes = signatureOf(symbol)?.length ?? 0;
       if (symbol.kind === "variable") diagnostics.push(lowerDiagnostic("E396", { name: name.text }, name.span));
-      else if (cases.some((entry) => (entry.arguments?.length ?? 0) !== takes))
+      else if (cases.some((entry) => entry.arguments !== null && entry.arguments.length !== takes))
         diagnostics.push(lowerDiagnostic("E395", { name: name.text }, name.span));
       else
         overrides.set(symbol, {
@@ -50,8 +61,9 @@ export function configOverrides(
     }
   }
   for (const { name, module, target, span } of config.replacements) {
-    const goal = symbolsOf(scopes, root, target, null, "E391", null)[0];
-    if (goal === undefined) {
+    const value = namedValues.get(target.text);
+    const goal = value === undefined ? replacementFor(scopes, root, target) : null;
+    if (value === undefined && goal === null) {
       const [near] = nearest(target.text, root.entries.keys());
       diagnostics.push(
         withNearest(lowerDiagnostic("E393", { name: name.text, target: target.text }, target.span), near),
@@ -62,25 +74,28 @@ export function configOverrides(
       diagnostics.push(lowerDiagnostic("E397", { name: name.text }, target.span));
       continue;
     }
+    const common = { everywhere: module !== null, path: follow(root, name).path, span };
     for (const symbol of symbolsOf(scopes, root, name, module, "E391", diagnostics)) {
       if (symbol.kind === "variable") diagnostics.push(lowerDiagnostic("E396", { name: name.text }, name.span));
-      else if (signatureOf(symbol)?.join() !== signatureOf(goal)?.join())
-        diagnostics.push(lowerDiagnostic("E394", { name: name.text, target: target.text }, target.span));
-      else
-        overrides.set(symbol, {
-          kind: "redirect",
-          target: goal,
-          everywhere: module !== null,
-          path: follow(root, name).path,
-          span,
-        });
+      else if (value !== undefined)
+        overrides.set(symbol, { kind: "value", cases: [{ arguments: null, value }], isReplacement: true, ...common });
+      else if (goal !== null && signatureOf(symbol)?.join() === signatureOf(goal)?.join())
+        overrides.set(symbol, { kind: "redirect", target: goal, ...common });
+      else diagnostics.push(lowerDiagnostic("E394", { name: name.text, target: target.text }, target.span));
     }
   }
   return { overrides, diagnostics };
 }
 
+/** The operator that a name after `<-` means: one of the root module, else a standard one. */
+function replacementFor(scopes: Scopes, root: ModuleScope, target: Name): ModuleSymbol | null {
+  const [own] = symbolsOf(scopes, root, target, null, "E391", null);
+  const standard = preloaded.map((module) => scopes.scopeOf(module)?.entries.get(canonicalName(target.text))?.symbol);
+  return own ?? standard.find((symbol) => symbol?.kind === "builtin") ?? null;
+}
+
 /** The symbol that `I!J!Op` names in `scope`, and the instances on the way. */
-function follow(
+export function follow(
   scope: ModuleScope,
   name: Name,
 ): { readonly symbol: ModuleSymbol | null; readonly path: readonly InstanceSite[] } {

@@ -19,6 +19,7 @@ export function lowerDefinition(lowering: Lowering, symbol: DefinedSymbol, conte
     span: name.span,
     announced: symbol.recursive === true,
     local: "local" in node && node.local,
+    instance: { module: symbol.home.name, isVariable: false },
     parameters: parameters.map((parameter) => ({ name: parameter.name.text, arity: parameter.arity })),
     lower: (renaming, own) => {
       const frame: LoweringFrame = {

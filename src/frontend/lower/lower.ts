@@ -8,6 +8,8 @@ import { checkEverything } from "./check-everything.ts";
 import { configOverrides, modelValuesOf } from "./config-overrides.ts";
 import type { InstanceContext } from "./context.ts";
 import { lowerDiagnostic } from "./catalogue.ts";
+import { instanceAssumptions } from "./instance-assumptions.ts";
+import { overriddenDefinitions } from "./overridden-definitions.ts";
 import { joinUnknownNames } from "./join-unknown-names.ts";
 import type { LevelAnalysis } from "./level-analysis.ts";
 import { levelDiagnostic, levelName } from "./level-catalogue.ts";
@@ -47,6 +49,10 @@ export function lower(
       span: symbol.name.span,
     }),
   );
+  const overridden = overriddenDefinitions(lowering, config, named);
+  const assumed = instanceAssumptions(lowering);
+  lowering.finish();
+  const withAssumed = lowering.entries.length;
   const late = checkEverything(lowering, loaded);
   const found: Diagnostic[] = [];
   const report = (diagnostic: Diagnostic): void => void found.push(diagnostic);
@@ -67,19 +73,13 @@ export function lower(
       ? lower(loaded, null).diagnostics.filter(({ code }) => code.startsWith("E4"))
       : found;
   for (const diagnostic of asWritten) lowering.report(diagnostic);
-  for (const declared of root.declarations) {
-    const override =
-      declared.kind === "constant" && declared.signature.length === 0
-        ? given.overrides.get(declared, lowering.root)
-        : null;
-    const level = override?.kind === "redirect" ? levelOfEntry(analysis, named.get(declared.name.text)) : 0;
-    if (override !== null && level > 0)
-      lowering.report(lowerDiagnostic("E398", { name: declared.name.text, level: levelName(level) }, override.span));
-  }
-  const definitions = lowering.entries
-    .slice(0, size.definitions)
+  checkReplacedConstants(lowering, analysis, named);
+  const all = lowering.entries
+    .slice(0, withAssumed)
     .map((entry) => definitionOf(entry, recursive[entry.id] === true, analysis.summaryOf(entry.id)?.body.level ?? 0))
     .map((definition) => (loaded.outside.write === undefined ? withoutWrite(definition) : definition));
+  const definitions = all.slice(0, size.definitions);
+  const instances = { assumptions: assumed, definitions: all.slice(size.definitions) };
   rememberLevels(definitions, analysis);
   const diagnostics = inOrder([...scopes.diagnostics, ...given.diagnostics, ...lowering.diagnostics]);
   if (diagnostics.some(({ severity }) => severity === "error")) return { lowered: null, diagnostics };
@@ -95,16 +95,48 @@ export function lower(
   const names = [...named.keys()];
   const find = (name: string): Definition | null => definitions[named.get(name)?.id ?? -1] ?? null;
   return {
-    lowered: { program, find, names, theorems: alwaysTrue(loaded), unassignedConstants: unassigned },
+    lowered: {
+      program,
+      find,
+      names,
+      theorems: alwaysTrue(loaded),
+      unassignedConstants: unassigned,
+      overridden,
+      instances,
+    },
     diagnostics,
   };
 }
 
+/** Reports E398 for a constant whose replacement depends on the state. */
+function checkReplacedConstants(lowering: Lowering, analysis: LevelAnalysis, named: ReadonlyMap<string, Entry>): void {
+  for (const declared of lowering.root.scope.declarations) {
+    const override =
+      declared.kind === "constant" && declared.signature.length === 0
+        ? lowering.overrides.get(declared, lowering.root)
+        : null;
+    const level = override?.kind === "redirect" ? levelOfEntry(analysis, named.get(declared.name.text)) : 0;
+    if (override !== null && level > 0)
+      lowering.report(lowerDiagnostic("E398", { name: declared.name.text, level: levelName(level) }, override.span));
+  }
+}
+
 function definitionOf(entry: Entry, recursive: boolean, level: Level): Definition {
-  const { id, name, parameters, context, local, span } = entry;
+  const { id, name, parameters, context, local, instance, span } = entry;
   const { body } = bodied(entry);
   const captured = context.captured.length;
-  return { id, name, parameters, captured, body, recursive, ...(local ? { local: true } : {}), level, span };
+  return {
+    id,
+    name,
+    parameters,
+    captured,
+    body,
+    recursive,
+    ...(local ? { local: true } : {}),
+    ...(instance && { instance }),
+    level,
+    span,
+  };
 }
 
 /** Asks for every definition that has a name in the root module, also through named instances of the user's modules. */

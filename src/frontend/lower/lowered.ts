@@ -1,5 +1,6 @@
 import type { Span } from "../../base/span.ts";
 import type { DefId, Definition, Program } from "../../core/ir/ir.ts";
+import type { ConstantAssignment, ConstantReplacement } from "../config/config.ts";
 
 /** The program, and the names of the root module's scope for the config and the command line to refer to. */
 export interface Lowered {
@@ -13,6 +14,31 @@ export interface Lowered {
   /** CONSTANTs that the config leaves without a value. Their definitions fail when evaluated; see
    *  `missingConstants`. */
   readonly unassignedConstants: readonly UnassignedConstant[];
+  readonly overridden: readonly Overridden[];
+  /** The ASSUMEs of instantiated modules, which TLC does not check. Their `definitions` continue those of `program`, and
+   *  are kept out of it so that no engine sees them. */
+  readonly instances: {
+    readonly assumptions: readonly InstanceAssumption[];
+    readonly definitions: readonly Definition[];
+  };
+}
+
+/** A definition that an entry of the configuration overrides. */
+export interface Overridden {
+  readonly entry: ConstantAssignment | ConstantReplacement;
+  /** The module that defines it. */
+  readonly module: string;
+  /** The definition after `<-`; null for a value or a standard operator. */
+  readonly replacement: DefId | null;
+  /** Its copies in instances, which the entry leaves unchanged. */
+  readonly originals: readonly DefId[];
+}
+
+export interface InstanceAssumption {
+  readonly module: string;
+  readonly definition: DefId;
+  /** The INSTANCE statements that lead to it, outermost first. */
+  readonly through: readonly Span[];
 }
 
 /** A CONSTANT of the root module without a value, and the definition that stands for it. */

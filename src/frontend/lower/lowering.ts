@@ -1,6 +1,6 @@
 import type { Span } from "../../base/span.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
-import type { DefId, Expr, LocalId, Parameter, UnknownId, Variable, VariableId } from "../../core/ir/ir.ts";
+import type { DefId, Definition, Expr, LocalId, Parameter, UnknownId, Variable, VariableId } from "../../core/ir/ir.ts";
 import type { OperatorDefinition } from "../syntax/tree.ts";
 import { lowerDiagnostic } from "./catalogue.ts";
 import type { Scopes } from "./build-scope.ts";
@@ -21,6 +21,7 @@ export interface Entry {
   /** Declared RECURSIVE. */
   readonly announced: boolean;
   readonly local: boolean;
+  readonly instance: Definition["instance"];
   body: Expr | null; // null until it is lowered
 }
 
@@ -137,6 +138,7 @@ export class Lowering {
       span: shape.span,
       announced: shape.announced === true,
       local: shape.local === true,
+      instance: context.instance === null ? undefined : shape.instance,
       body: null,
     };
     this.entries.push(entry);
@@ -150,6 +152,11 @@ export class Lowering {
   /** The symbol for a part of the definition of `symbol`, made on first use. */
   partOf(symbol: DefinedSymbol, name: string, make: () => DefinedSymbol): DefinedSymbol {
     return madeOnce(this.#parts, symbol, name, make);
+  }
+
+  /** The definitions that were made for `key`, one for each context. */
+  entriesOf(key: object): readonly Entry[] {
+    return [...(this.#entriesByKey.get(key)?.values() ?? [])];
   }
 
   /** Whether a definition was made for `key` in some context. */
@@ -181,6 +188,7 @@ export interface DefinitionShape {
   readonly span: Span;
   readonly announced?: boolean;
   readonly local?: boolean;
+  readonly instance?: Definition["instance"];
   readonly parameters: readonly { readonly name: string; readonly arity: number }[];
   lower(renaming: LoweringFrame["renaming"], own: readonly Parameter[]): Expr;
 }

@@ -16,10 +16,11 @@ export function missingConstants(
     .map(({ name, arity, span }) => lowerDiagnostic("E390", { name, arity }, span));
 }
 
-/** The ids of the definitions that some of `roots` refers to, directly or through others. */
+/** The ids of the definitions that some of `roots` refers to, directly or through others than `opaque`. */
 export function reachableDefinitions(
   definitions: Lowered["program"]["definitions"],
   roots: readonly Argument[],
+  opaque: number | null = null,
 ): ReadonlySet<number> {
   const reached = new Set<number>();
   const work = roots.flatMap((root) => referredDefinitions(root));
@@ -27,7 +28,7 @@ export function reachableDefinitions(
     if (reached.has(next)) continue;
     reached.add(next);
     const body = definitions[next]?.body;
-    if (body !== undefined) work.push(...referredDefinitions(body));
+    if (body !== undefined && next !== opaque) work.push(...referredDefinitions(body));
   }
   return reached;
 }

@@ -11,6 +11,8 @@ export type Override =
   | {
       readonly kind: "value";
       readonly cases: readonly { readonly arguments: readonly Value[] | null; readonly value: Value }[];
+      /** Written with `<-`, as in `Action <- FALSE`. */
+      readonly isReplacement?: true;
       readonly everywhere: boolean;
       readonly path: readonly InstanceSite[];
       readonly span: Span;
@@ -29,7 +31,8 @@ export class ConstantOverrides {
 
   /** Where several overrides apply, TLC's precedence holds: one without `[M]` first, then `<-` before `=`. */
   set(symbol: ModuleSymbol, override: Override): void {
-    const rank = ({ everywhere, kind }: Override): number => (everywhere ? 2 : 0) + (kind === "value" ? 1 : 0);
+    const rank = (one: Override): number =>
+      (one.everywhere ? 2 : 0) + (one.kind === "value" && one.isReplacement !== true ? 1 : 0);
     const all = [...(this.#bySymbol.get(symbol) ?? []), override].sort((a, b) => rank(a) - rank(b));
     this.#bySymbol.set(symbol, all);
   }

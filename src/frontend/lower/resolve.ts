@@ -122,6 +122,7 @@ function resolveSubstitution(lowering: Lowering, symbol: DeclaredSymbol, context
     lowering.define(symbol, context, {
       name: symbol.name.text,
       span: symbol.name.span,
+      instance: { module: symbol.home.name, isVariable: symbol.kind === "variable" },
       parameters,
       lower: (renaming, own): Expr => {
         const at = { ...frame, renaming };

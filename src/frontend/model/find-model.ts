@@ -36,7 +36,10 @@ export function findModel(given: string, config: string | null, host: FileHost):
 export function missingConfig(spec: string, host: FileHost): Diagnostic {
   const directory = directoryOf(spec);
   const name = fileName(spec).replace(/\.tla$/, "");
-  const present = (host.list?.(directory) ?? []).filter((file) => file.endsWith(".cfg"));
+  const launches = (host.list?.(inDirectory(directory, `${name}.toolbox`)) ?? [])
+    .filter((file) => file.endsWith(".launch") && !file.includes("_SnapShot_"))
+    .map((file) => `${name}.toolbox/${file}`);
+  const present = [...(host.list?.(directory) ?? []).filter((file) => file.endsWith(".cfg")), ...launches];
   const shown = present.slice(0, 3).map((file) => inDirectory(directory, file));
   const finding = modelDiagnostic("N701", { looked: [`${name}.cfg`, `MC${name}.tla`] }, noSpan);
   return shown.length === 0
@@ -48,6 +51,6 @@ export function missingConfig(spec: string, host: FileHost): Diagnostic {
 }
 
 function withSuffix(path: string, suffix: string, host: FileHost): string {
-  if (path.endsWith(suffix) || path.endsWith(".tla") || host.read(path) !== null) return path;
+  if (path.endsWith(suffix) || /\.(?:tla|launch)$/.test(path) || host.read(path) !== null) return path;
   return isThere(path, host) && !isThere(path + suffix, host) ? path : path + suffix;
 }

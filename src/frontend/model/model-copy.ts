@@ -45,7 +45,10 @@ function copyOfLowered({ program: { outside, ...program }, find, ...lowered }: L
     const definition = find(name);
     return definition === null ? [] : [[name, definition.id] as const];
   });
-  const bodies = [...program.definitions.map((d) => d.body), ...program.assumptions.map((a) => a.expr)];
+  const bodies = [
+    ...[...program.definitions, ...lowered.instances.definitions].map((d) => d.body),
+    ...program.assumptions.map((a) => a.expr),
+  ];
   const composite = bodies.flatMap((body) =>
     [...reachable(body)].filter((e): e is Literal => e.kind === "literal" && typeof e.value === "object"),
   );

@@ -11,7 +11,8 @@ export interface ModelRequest {
   /** Path of the root module; `.tla` may be left out. Empty: there is no spec, only expressions over the standard
    *  modules. */
   readonly spec: string;
-  /** Path of the TLC configuration. Absent: `X.cfg` beside `X.tla`, else `MCX.tla` with `MCX.cfg`, else a CONFIG section
+  /** Path of the TLC configuration, or of a `.launch` file of the Toolbox.
+   *  Absent: `X.cfg` beside `X.tla`, else `MCX.tla` with `MCX.cfg`, else a CONFIG section
    *  of the spec, else none. */
   readonly config?: string;
   /** Directories with more modules, searched after that of the spec. */

@@ -1,9 +1,10 @@
 import { noSpan } from "../../base/span.ts";
-import { assemble } from "../config/assemble.ts";
+import { assemble, formulasOf } from "../config/assemble.ts";
+import { ineffectiveOverrides } from "../config/ineffective-overrides.ts";
 import { withFreeConstants } from "../config/free-constants.ts";
 import { type Diagnostic, hasErrors } from "../../core/diagnostic/index.ts";
 import { type Generated, withGenerators } from "../generate/index.ts";
-import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
+import type { Expr, NamedExpr, Problem } from "../../core/ir/ir.ts";
 import type { Lowered } from "../lower/lowered.ts";
 import { modelDiagnostic } from "./catalogue.ts";
 import { missingConfig } from "./find-model.ts";
@@ -44,6 +45,7 @@ export function pose(model: Model, can: Abilities = {}): Posed {
   if (files.config === null && diagnostics.some((d) => ofMissingConfig.has(d.code)))
     diagnostics.push(missingConfig(files.spec, host));
   if (assembled.problem === null || hasErrors(diagnostics)) return { ...nothing, diagnostics };
+  diagnostics.push(...overrideWarnings(model, lowered, assembled.problem));
   const { problem, constantInit } = withFreeConstants(assembled.problem, lowered, request.constantInit);
   const generated =
     can.generators === true ? withGenerators(problem, model.types) : { problem, near: null, diagnostics: [] };
@@ -56,6 +58,16 @@ export function pose(model: Model, can: Abilities = {}): Posed {
     near: near === null ? null : { ...near, problem: starting(near.problem) },
     diagnostics: [...diagnostics, ...generated.diagnostics],
   };
+}
+
+function overrideWarnings({ config, request }: Model, lowered: Lowered, problem: Problem): readonly Diagnostic[] {
+  // the problem has temporal formulas in parts, without the definitions that were unfolded to split them
+  const temporal = [config?.specification, ...(config?.properties ?? [])].flatMap((name): Expr[] => {
+    const found = name == null ? null : lowered.find(name.text);
+    return found === null ? [] : [{ kind: "apply", definition: found.id, arguments: [], span: found.span }];
+  });
+  const isWholeModel = Object.keys(overridesOf(request)).every((key) => key === "checkDeadlock");
+  return ineffectiveOverrides(lowered, [...formulasOf(problem), ...temporal], isWholeModel);
 }
 
 /** The expression that an option names: a variable, or a definition without parameters. E702, E703. */

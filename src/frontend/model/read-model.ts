@@ -10,6 +10,8 @@ import { type Given, isName, sourceOf, withExpressions } from "./given-expressio
 import type { Model, ModelRequest } from "./model.ts";
 import { ofMissingConfig, overridesOf } from "./overrides-of.ts";
 import { readConfigFile } from "./read-config.ts";
+import { memoryHost } from "./memory-host.ts";
+import { toolboxModel } from "./toolbox-model.ts";
 import { skippedEffects } from "./skipped-effects.ts";
 import { annotatedTypes } from "./annotated-types.ts";
 import { unrestricted } from "./unrestricted.ts";
@@ -32,17 +34,17 @@ export function readModel(
   parse?: ParseFile,
 ): Model {
   const texts = new Map<string, string | null>();
-  const host: FileHost = {
-    ...from,
-    read: (path) => {
-      const text = request.spec === "" && path === noSpec.file ? noSpec.text : from.read(path);
-      texts.set(path, text);
-      return text;
-    },
-  };
-  const files =
-    request.spec === "" ? { spec: noSpec.file, config: null } : findModel(request.spec, request.config ?? null, host);
-  const loading = load(files.spec, host, { libraryPaths: request.libraries ?? [], parse });
+  const original = recording(request.spec === "" ? memoryHost({ [noSpec.file]: noSpec.text }, from) : from, texts);
+  const found =
+    request.spec === ""
+      ? { spec: noSpec.file, config: null }
+      : findModel(request.spec, request.config ?? null, original);
+  const options = { libraryPaths: request.libraries ?? [], parse };
+  const spec = load(found.spec, original, options);
+  const toolbox = toolboxModel(found, spec.loaded, original);
+  const host = toolbox === null ? original : memoryHost(toolbox.generated, original);
+  const files = toolbox?.files ?? found;
+  const loading = files.spec === found.spec ? spec : load(files.spec, host, options);
   const written = readConfigFile(files.config, host);
   const reading = request.unrestricted === true ? unrestricted(written) : written;
   const constants = withConstants(reading.config, request.constants ?? []);
@@ -50,6 +52,7 @@ export function readModel(
   const given = [constants.given, ...givenIn(request), ...more].filter(({ entries }) => entries.length > 0);
   const sources: Sources = new Map([
     ...loading.sources,
+    ...(toolbox?.sources ?? []),
     ...reading.sources,
     ...given.map((one) => [one.file, sourceOf(one)] as const),
   ]);
@@ -58,6 +61,7 @@ export function readModel(
   const lowered = lowering?.lowered ?? null;
   const diagnostics = [
     ...loading.diagnostics,
+    ...(toolbox?.diagnostics ?? []),
     ...reading.diagnostics,
     ...constants.diagnostics,
     ...(extended?.diagnostics ?? []),
@@ -82,6 +86,16 @@ export function readModel(
     host,
     texts,
   };
+}
+
+/** A host that notes in `texts` every file that it is asked for. */
+function recording(host: FileHost, texts: Map<string, string | null>): FileHost {
+  const read = (path: string): string | null => {
+    const text = host.read(path);
+    texts.set(path, text);
+    return text;
+  };
+  return { ...host, read };
 }
 
 /** The model with the expressions of `more`: the same where there are only names. */

@@ -59,6 +59,12 @@ export const moduleCatalogue = {
       `Talus does not run the Java override of '${p.name}' in ${p.path}; ${p.placeholder ? "its TLA+ definition is a placeholder, so a result that needs it is 'unknown'" : "its TLA+ definition is used"}`,
     hint: "define the operator in TLA+ as the Java code does, or replace it in the configuration: Op <- MyOp",
   },
+  W213: {
+    severity: "warning",
+    text: (p: { file: string; path: string }) =>
+      `'${p.path}' is used, but TLC would read the different '${p.file}' of the working directory`,
+    hint: "rename one of the two, or run from the directory of the spec",
+  },
 } as const satisfies Catalogue;
 
 export const moduleDiagnostic = diagnosticsOf(moduleCatalogue);

@@ -1,6 +1,6 @@
 import { noSpan, type Span } from "../../base/span.ts";
 import { nearest } from "../../base/nearest.ts";
-import { directoryOf, fileName, inDirectory } from "../../base/path.ts";
+import { directoryOf, fileName, inDirectory, isRelative } from "../../base/path.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import type { Algorithm } from "../../core/trace/algorithm.ts";
 import type { ModuleNode, Name } from "../syntax/tree.ts";
@@ -11,12 +11,13 @@ import { libraryModules } from "./library/index.ts";
 import { type FileHost, isThere, type LoadResult, type ParseFile } from "./loaded.ts";
 import { outsideOf } from "./outside-of.ts";
 import { parseFile } from "./parse-file.ts";
-import { standardModules } from "./standard-modules.ts";
+import { isAlwaysBuiltIn, standardModules } from "./standard-modules.ts";
 
 /** Reads the module of `rootPath` and all that it reaches. A module is looked for among the modules nested around,
- *  those of the same file, the files beside the root, those of `libraryPaths` in order, the standard modules, and the
- *  library texts. `loaded` is null when there is an error; all files are read nevertheless, so that their syntax errors
- *  come together. Raises E1xx and E201 to E205. */
+ *  those of the same file, the files beside the root, those of `libraryPaths` in order, the working directory, the
+ *  standard modules, and the library texts.
+ *  `loaded` is null when there is an error; all files are read nevertheless, so that their syntax errors
+ *  come together. Raises E1xx and E201 to E205, W213. */
 export function load(
   rootPath: string,
   host: FileHost,
@@ -125,9 +126,19 @@ class Loader {
   }
 
   #find(name: Name): ModuleNode | null {
-    for (const directory of this.#searchPath) {
-      const path = inDirectory(directory, `${name.text}.tla`);
+    const file = `${name.text}.tla`;
+    const isBuiltIn = standardModules.has(name.text) || libraryModules.has(name.text);
+    // TLC looks in the working directory first, unless the path of the spec is absolute. The listing keeps absent files
+    // out of the texts that identify a model.
+    const isLocal =
+      isRelative(this.#searchPath[0]) && !isAlwaysBuiltIn(name.text) && this.#host.list?.("").includes(file) === true;
+    const working = isRelative(this.#searchPath[0]) ? "" : (this.#host.fullPath?.("") ?? "");
+    const directories = [...new Set([...this.#searchPath, ...(isLocal || !isBuiltIn ? [working] : [])])];
+    for (const directory of directories) {
+      const path = inDirectory(directory, file);
       const text = this.#host.read(path);
+      if (text !== null && isLocal && text !== this.#host.read(file))
+        this.diagnostics.push(moduleDiagnostic("W213", { file, path }, name.span));
       if (text !== null) return this.#ofText(path, text, name);
       if (!isThere(path, this.#host)) continue;
       this.#missing.add(name.text);
@@ -138,13 +149,13 @@ class Loader {
     const library = libraryModules.get(name.text);
     if (library !== undefined) return this.#ofText(`<${name.text}>`, library, name);
     this.#missing.add(name.text);
-    const places = this.#searchPath
-      .map((directory) => (directory === "" ? "the current directory" : directory))
+    const places = directories
+      .map((directory) => (directory === working ? "the current directory" : directory))
       .join(", ");
     const near = nearest(name.text, [...standardModules.keys(), ...libraryModules.keys()])[0] ?? null;
     this.diagnostics.push({
       ...moduleDiagnostic("E202", { name: name.text, near }, name.span),
-      hint: `looked for ${name.text}.tla in ${places}, and among the built-in modules`,
+      hint: `looked for ${name.text}.tla in ${places}, and among the built-in modules; --library DIR adds a directory`,
     });
     return null;
   }

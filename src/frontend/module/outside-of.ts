@@ -1,4 +1,4 @@
-import { directoryOf, inDirectory } from "../../base/path.ts";
+import { directoryOf, inDirectory, isRelative } from "../../base/path.ts";
 import { type Outside, Refusal } from "../../core/outside/outside.ts";
 import type { FileHost } from "./loaded.ts";
 
@@ -6,7 +6,6 @@ import type { FileHost } from "./loaded.ts";
  *  then beside the spec: there TLC is usually run. */
 export function outsideOf(rootPath: string, host: FileHost): Outside {
   const directory = directoryOf(rootPath);
-  const isRelative = (path: string): boolean => !/^(?:[\\/]|[A-Za-z]:)/.test(path);
   const besides = (path: string): readonly string[] =>
     directory !== "" && isRelative(path) ? [inDirectory(directory, path)] : [];
   const first = <T>(path: string, of: (path: string) => T | null): T | null =>

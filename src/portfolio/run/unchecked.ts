@@ -4,17 +4,19 @@ import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Model } from "../../frontend/model/index.ts";
+import { falseInstanceAssumptions } from "./false-instance-assumptions.ts";
 
 /** The commands that look for errors; the others ask something else of a model. */
 const searches: ReadonlySet<CommandName> = new Set(["check", "prove", "explore", "simulate", "dfs"]);
 
-/** What a model leaves unchecked, see `nothingToCheck`; of no interest where an error was found. */
+/** Warns of false assumptions of instances and, unless an error was found, of a model that checks nothing. */
 export function unchecked(
   command: CommandName,
   { lowered, config }: Model,
   problem: Problem,
   verdict: Verdict,
 ): readonly Diagnostic[] {
-  if (lowered === null || !searches.has(command) || weightOf(verdict) === 2) return [];
-  return nothingToCheck(lowered, config, problem);
+  if (lowered === null) return [];
+  const vacuous = searches.has(command) && weightOf(verdict) !== 2 ? nothingToCheck(lowered, config, problem) : [];
+  return [...falseInstanceAssumptions(lowered), ...vacuous];
 }

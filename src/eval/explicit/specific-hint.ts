@@ -1,0 +1,57 @@
+import type { Span } from "../../base/span.ts";
+import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
+import type { Argument, Program } from "../../core/ir/ir.ts";
+import { modelValueEntry } from "../../core/ir/model-value-entry.ts";
+import { reachable } from "../../core/ir/reachable.ts";
+import type { OperatorCall } from "./evaluation-error.ts";
+
+/** Replaces the general hint of an evaluation error if its location and call stack show the cause. */
+export function withSpecificHint(diagnostic: Diagnostic, calls: readonly OperatorCall[], program: Program): Diagnostic {
+  const { code, span } = diagnostic;
+  const stack = [span, ...calls.map((call) => call.span)];
+  const hint =
+    code === "E522" ? modelValueHint(span, program) : code === "E519" ? unassignedHint(stack, program) : null;
+  return hint === null ? diagnostic : { ...diagnostic, hint };
+}
+
+const contains = (outer: Span, inner: Span): boolean =>
+  outer.file === inner.file && outer.start <= inner.start && inner.end <= outer.end;
+
+function modelValueHint(span: Span, { definitions }: Program): string | null {
+  const entries = definitions.flatMap((one) => (contains(one.body.span, span) ? (modelValueEntry(one) ?? []) : []));
+  const entry = entries.at(-1);
+  return entry === undefined
+    ? null
+    : `make it a model value in the configuration: CONSTANT ${entry.name} = ${entry.value}`;
+}
+
+function unassignedHint(stack: readonly Span[], { definitions }: Program): string | null {
+  const isOnStack = (e: Argument): boolean => stack.some((span) => contains(e.span, span));
+  const active = definitions.filter(({ body }) => isOnStack(body));
+  const substituted = active.find(({ instance, body }) => instance?.isVariable === true && body.kind !== "variable");
+  if (substituted !== undefined)
+    return `the INSTANCE substitutes an expression for the variable '${substituted.name}', and an expression cannot be assigned: substitute a variable, or check the instance's specification as a PROPERTY`;
+  const parts = active.flatMap(({ body }) => [...reachable(body)]).filter(isOnStack);
+  const isAssignment = parts.some((e) => {
+    const target = assignedBy(e);
+    return target !== null && isOnStack(target);
+  });
+  // a test that names no action, IF x' = 1, is more likely to stand before the assignment
+  return isAssignment && parts.flatMap(testsOf).some((test) => stack.slice(1).some((call) => contains(test.span, call)))
+    ? "an action that is the test of an IF, CASE, ~ or => assigns nothing: test ENABLED A and take A in the branch, or write A \\/ B"
+    : null;
+}
+
+/** The expression that `e` would assign as a conjunct of an action. */
+function assignedBy(e: Argument): Argument | null {
+  if (e.kind === "unchanged") return e;
+  const isRelation = e.kind === "builtin" && (e.operator === "=" || e.operator === "\\in");
+  return isRelation && e.arguments[0].kind === "prime" ? e.arguments[0] : null;
+}
+
+/** The operands that are only evaluated for their truth value. */
+function testsOf(e: Argument): readonly Argument[] {
+  if (e.kind === "if") return [e.condition];
+  if (e.kind === "case") return e.arms.map(({ guard }) => guard);
+  return e.kind === "builtin" && (e.operator === "~" || e.operator === "=>") ? [e.arguments[0]] : [];
+}

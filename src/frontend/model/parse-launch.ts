@@ -1,0 +1,115 @@
+import { parseXml, XmlElement, XmlError } from "@rgrove/parse-xml";
+import type { Diagnostic } from "../../core/diagnostic/index.ts";
+import { configDiagnostic } from "../config/catalogue.ts";
+
+/** The value of a constant, or the override of a definition. */
+export interface LaunchAssignment {
+  readonly name: string;
+  readonly parameters: readonly string[];
+  readonly value: string;
+  /** Whether `value` is a model value or a set of them, not an expression. */
+  readonly isModelValue: boolean;
+  readonly isSymmetric: boolean;
+}
+
+/** A model of the TLA+ Toolbox. Formulas are TLA+ text. */
+export interface Launch {
+  readonly constants: readonly LaunchAssignment[];
+  readonly overrides: readonly LaunchAssignment[];
+  /** A set of additional model values, `{a, b}`. */
+  readonly modelValues: string;
+  readonly definitions: string;
+  /** A constant expression to print; may be empty. */
+  readonly expression: string;
+  /** The enabled formulas by section of a configuration; null for "no behavior spec". */
+  readonly sections: Readonly<Record<string, readonly string[]>> | null;
+  readonly checkDeadlock: boolean;
+  /** Settings that change what TLC does and have no place in a configuration. */
+  readonly ignored: readonly string[];
+}
+
+/** The values of each setting: one, or the entries of a list. Blank values are left out. */
+type Settings = ReadonlyMap<string, readonly string[]>;
+
+/** The form of the values that are more than text. */
+const assignment = /^([^;]+);([^;]*);([^]*?)(?:;([01]))?(?:;([01]))?$/;
+const forms: Readonly<Record<string, RegExp>> = {
+  modelBehaviorSpecType: /^[012]$/,
+  modelCorrectnessCheckDeadlock: /^(?:true|false)$/,
+  modelCorrectnessInvariants: /^[01]/,
+  modelCorrectnessProperties: /^[01]/,
+  modelParameterConstants: assignment,
+  modelParameterDefinitions: assignment,
+};
+
+/** Reads a `.launch` file of the Toolbox, or returns E350. */
+export function parseLaunch(text: string, file: string): Launch | Diagnostic {
+  const invalid = (reason: string, start = 0): Diagnostic =>
+    configDiagnostic("E350", { reason }, { file, start, end: start });
+  let root: XmlElement | null;
+  try {
+    root = parseXml(text, { includeOffsets: true }).root;
+  } catch (error) {
+    if (!(error instanceof XmlError)) throw error;
+    return invalid(error.message.replace(/ \(line [^]*/, ""), error.pos);
+  }
+  if (root?.attributes["type"] !== "org.lamport.tla.toolbox.tool.tlc.modelCheck")
+    return invalid("it is not a launch configuration for TLC");
+  const settings = new Map<string, readonly string[]>();
+  for (const setting of elementsOf(root)) {
+    const { key } = setting.attributes;
+    const values = [setting, ...elementsOf(setting)]
+      .map(({ attributes }) => attributes["value"] ?? "")
+      .filter((value) => value.trim() !== "");
+    const wrong = Object.hasOwn(forms, key) ? values.find((value) => !forms[key].test(value)) : undefined;
+    if (wrong !== undefined) return invalid(`'${wrong}' is not a value of ${key}`, setting.start);
+    settings.set(key, values);
+  }
+  return launchOf(settings);
+}
+
+const elementsOf = ({ children }: XmlElement): readonly XmlElement[] =>
+  children.filter((child) => child instanceof XmlElement);
+
+function launchOf(settings: Settings): Launch {
+  const all = (key: string): readonly string[] => settings.get(key) ?? [];
+  const one = (key: string): string => all(key)[0] ?? "";
+  const enabled = (key: string): readonly string[] =>
+    all(key).flatMap((entry) => (entry.startsWith("1") ? [entry.slice(1)] : []));
+  const type = one("modelBehaviorSpecType");
+  const sections = {
+    SPECIFICATION: type === "1" ? all("modelBehaviorSpec") : [],
+    INIT: type === "1" ? [] : all("modelBehaviorInit"),
+    NEXT: type === "1" ? [] : all("modelBehaviorNext"),
+    INVARIANT: enabled("modelCorrectnessInvariants"),
+    PROPERTY: enabled("modelCorrectnessProperties"),
+    CONSTRAINT: all("modelParameterContraint"), // the Toolbox's spelling
+    ACTION_CONSTRAINT: all("modelParameterActionConstraint"),
+    VIEW: all("view"),
+    ALIAS: all("alias"),
+    POSTCONDITION: all("postCondition"),
+  };
+  return {
+    constants: all("modelParameterConstants").flatMap(assignmentOf),
+    overrides: all("modelParameterDefinitions").flatMap(assignmentOf),
+    modelValues: one("modelParameterModelValues"),
+    definitions: one("modelParameterNewDefinitions"),
+    expression: one("modelExpressionEval"),
+    sections: type === "0" ? null : sections,
+    checkDeadlock: one("modelCorrectnessCheckDeadlock") !== "false",
+    ignored: [
+      ...all("TLCCmdLineParameters").map((words) => `the TLC options '${words}'`),
+      ...(one("mcMode") === "false" ? ["simulation mode (see talus simulate)"] : []),
+      ...(one("dfidMode") === "true" ? ["depth-first mode (see talus dfs)"] : []),
+    ],
+  };
+}
+
+/** Reads `name;a:b;value;isModelValue;isSymmetric`. A constant that was never filled in stays unassigned. */
+function assignmentOf(entry: string): readonly LaunchAssignment[] {
+  const [, name = "", list = "", value = "", model, symmetric] = assignment.exec(entry) ?? [];
+  const parameters = list === "" ? [] : list.split(":");
+  return value.trim() === ""
+    ? []
+    : [{ name, parameters, value, isModelValue: model === "1", isSymmetric: symmetric === "1" }];
+}

@@ -1,0 +1,58 @@
+import { expect, test } from "vitest";
+import { behaviour, run } from "./project.ts";
+
+const disk = [
+  "VARIABLE up",
+  "Countable(S) == \\E f : f = S",
+  "Flags == {}",
+  "Init == up = {1, 2}",
+  "Crash(d) == up' = up \\ {d}",
+  "Next == UNCHANGED up \\/ \\E d \\in up : Crash(d)",
+  "Up == up = {1, 2}",
+  "Finite == Countable(up)",
+  "Flagged == Up \\in Flags",
+];
+
+test.each([
+  ["Crash <- FALSE INVARIANT Up", "0"],
+  ["Crash = FALSE INVARIANT Up", "0"],
+  ["Crash <- [M] FALSE INVARIANT Up", "0"],
+  ["Countable = TRUE Countable <- FALSE INVARIANT Finite", "12 W337"],
+  ["Countable <- TRUE INVARIANT Finite", "0"],
+  ["Flags <- BOOLEAN INVARIANT Flagged", "0"],
+  ["Countable <- IsFiniteSet INVARIANT Finite", "0"],
+  ["Countable <- Append", "151 E394"],
+  ["Countable <- IsCountable", "151 E393"],
+])("CONSTANT %s", async (entry, expected) => {
+  const { summary } = await run({ "M.tla": disk, "M.cfg": `${behaviour} CONSTANT ${entry}` });
+  expect(summary.replace(/ W(?:303|603)/g, "")).toBe(expected); // a constant invariant, an action never taken
+});
+
+const shop = [
+  "EXTENDS Naturals",
+  "VARIABLE paid",
+  "Amounts == 1..2",
+  "Spare == 0",
+  "Init == paid = 0",
+  "Next == paid' \\in Amounts",
+];
+const unnamed = ["VARIABLE paid", "INSTANCE Shop"];
+
+test.each<[readonly string[], string, string, string?]>([
+  [unnamed, "Amounts <- More", "0 W339", "Amounts <- [Shop] More"],
+  [unnamed, "Amounts <- [Shop] More", "12"],
+  [unnamed, "Amounts = {9}", "0 W339", "Amounts = [Shop] {9}"],
+  [unnamed, "Amounts = [Shop] {9}", "12"],
+  [[...unnamed, "TypeOK == paid = 0 \\/ paid \\in Amounts"], "Amounts <- More INVARIANT TypeOK", "0 W339"],
+  [["EXTENDS Shop"], "Amounts <- More", "12"],
+  [["EXTENDS Shop"], "Spare <- More", "0 W340"],
+  [["EXTENDS Shop", "S == INSTANCE Shop", "Wrapped == paid < 3 /\\ S!Next"], "Next <- Wrapped", "0"],
+])("%j with %s", async (lines, entry, expected, cure) => {
+  const { summary, diagnostics } = await run({
+    "Shop.tla": shop,
+    "M.tla": [...lines, "More == 1..9", "Inv == paid < 5"],
+    "M.cfg": `${behaviour} INVARIANT Inv CONSTANT ${entry}`,
+  });
+  expect(summary).toBe(expected);
+  if (cure !== undefined) expect(diagnostics[0].hint).toContain(cure);
+});
