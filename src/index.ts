@@ -85,6 +85,9 @@ export {
   testModels,
   type TestOptions,
 } from "./apps/suite/index.ts";
+export type { Mutant, MutationReport } from "./answer/mutation.ts";
+export type { MutateOptions } from "./api/mutate.ts";
+export { mutate } from "./apps/cluster/mutant-jobs.ts";
 export type { Trace, TraceState } from "./core/trace/index.ts";
 export type { Value } from "./core/value/value.ts";
 

@@ -20,6 +20,7 @@ import type { Model } from "../frontend/model/index.ts";
 import type { Trace } from "../core/trace/index.ts";
 import type { Value } from "../core/value/value.ts";
 import type { Obligation } from "./obligation.ts";
+import type { MutationReport } from "./mutation.ts";
 
 export type ExportFormat = "aiger" | "smtlib";
 
@@ -31,6 +32,7 @@ export type CommandName =
   | "simulate"
   | "dfs"
   | "compare"
+  | "mutate"
   | "test"
   | "replay"
   | "trace"
@@ -121,6 +123,10 @@ export interface Details {
   readonly end?: SearchEnd;
   /** Explains the first counterexample. */
   readonly explanation?: Explanation | { readonly refused: string };
+  /** Of `mutate`. The rest of the answer is about the original. */
+  readonly mutation?: MutationReport;
+  /** Of a surviving mutant: true if it was shown to change no reachable step. */
+  readonly isEquivalent?: boolean;
   /** Of `export`. */
   readonly exported?: { readonly circuit: Circuit; readonly format: ExportFormat };
   /** Of `export`, in place of a circuit: Horn clauses in SMT-LIB over so many integer and Boolean cells. */

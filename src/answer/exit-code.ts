@@ -2,6 +2,7 @@ import { absurd } from "../base/invariant.ts";
 import type { Diagnostic } from "../core/diagnostic/diagnostic.ts";
 import type { Verdict } from "../eval/verdict/verdict.ts";
 import type { Answer } from "./answer.ts";
+import { outcomeOfMutation } from "./mutation.ts";
 
 /** Exit codes, as TLC has them where TLC has one. The reference's table is made from this one. */
 export const exitCodes = {
@@ -26,7 +27,7 @@ export const exitCodes = {
   },
   disagree: {
     code: 21,
-    text: "`compare`: the checkers disagree; `replay`, `trace`: the spec does not allow the trace, or the log; `test`: a model is not as expected",
+    text: "`compare`: the checkers disagree; `replay`, `trace`: the spec does not allow the trace, or the log; `test`: a model is not as expected; `mutate`: the score is below `--threshold`",
   },
   evaluationNext: { code: 75, text: "Init or Next fails to evaluate" },
   evaluationInvariant: { code: 76, text: "an invariant fails to evaluate" },
@@ -41,6 +42,11 @@ export const exitCodes = {
 export function exitCodeOf(answer: Answer): number {
   switch (answer.kind) {
     case "checked": {
+      const { mutation } = answer.details;
+      if (mutation !== undefined)
+        return { passed: exitCodes.ok, failed: exitCodes.disagree, unknown: exitCodes.unknown }[
+          outcomeOfMutation(mutation)
+        ].code;
       const failed = answer.details.induction?.obligations.some((o) => o.answer === "fails") === true;
       return failed ? exitCodes.invariant.code : exitCodeOfVerdict(answer.verdict);
     }

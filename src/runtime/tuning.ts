@@ -393,6 +393,23 @@ export const tuning = {
     linesPerCheckpoint: 20,
   },
 
+  mutation: {
+    /** The first budget of a mutant is twice the effort of the original, and at least this. */
+    minBudget: 4,
+    /** A retry starts from scratch, so its budget is much larger. */
+    growth: 4,
+    /** With a time limit. The last budget is about an hour. */
+    maxRetries: 5,
+    /** Only the concrete searches run for this long: they kill most mutants before a solver has a formula. */
+    hunt: 0.2,
+    /** Weights beside the engine that decided the original. A mutant may have infinitely many states, or a deep bug. */
+    besideLead: { proof: 0.5, walks: 0.15, explore: 0.1, bounded: 0.1 },
+    /** Comparing a survivor's steps with the original's gets the effort of its check again, and at least this. */
+    minComparison: 1,
+    /** Partial reports in a run, in case it is killed. Each holds all traces so far. */
+    drafts: 20,
+  },
+
   prove: {
     /** The weight of `guards` while IC3's domains are open: guards are not used there, so it would repeat IC3's work. */
     idleGuards: 0.01,

@@ -22,6 +22,7 @@ const layers: readonly (string | readonly string[])[] = [
   "src/frontend/lower",
   "src/frontend/config",
   "src/frontend/generate",
+  "src/frontend/mutation",
   "src/frontend/model",
   ["src/solver/term", "encodings/integer-encoding.ts"], // the port of the encodings, which terms mention for ranges and models
   "encodings",

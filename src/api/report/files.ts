@@ -11,6 +11,7 @@ import { pageFiles } from "./page-files.ts";
 import { recordOf } from "./record.ts";
 import { type TraceFileContext, traceFiles } from "./trace-files.ts";
 import { version } from "./version.ts";
+import { strykerReport } from "./mutation-json.ts";
 
 /** A file of an answer; its name has no folder. */
 export interface OutFile {
@@ -40,6 +41,10 @@ function resultFiles(answer: Answer, started: Date, finished: Date): readonly Ou
   if (answer.kind === "covered") return testFiles(answer);
   if (answer.kind !== "checked") return pageFiles(answer);
   const { details, model } = answer;
+  if (details.mutation !== undefined)
+    return [
+      { name: `${model.name}_mutation.json`, text: `${JSON.stringify(strykerReport(details.mutation, model))}\n` },
+    ];
   const { certificate, theorem, liveness = [], induction, explanation, exported, profile } = details;
   const times = { started, finished };
   return [

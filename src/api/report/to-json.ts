@@ -26,6 +26,7 @@ import { profileJson } from "./profile-json.ts";
 import { refusalSentence } from "./refusal-sentence.ts";
 import { type Report, reportOf } from "./report.ts";
 import { trustedProgram } from "./trusted-program.ts";
+import { mutationJson } from "./mutation-json.ts";
 
 /** The answer as one object that JSON can hold. A failed Assert is `violated`, its message the reason. */
 export function toJson(answer: Answer): Report {
@@ -188,6 +189,7 @@ function detailFields({ details, model }: Checked): Partial<Report> {
   const { sources } = model;
   const { induction, explanation, profile, engines, isShortest, fair, sweep } = details;
   return {
+    ...(details.mutation === undefined ? {} : { mutation: mutationJson(details.mutation, model) }),
     ...(sweep === undefined ? {} : { sweep: sweep.map(sweptJson) }),
     ...(engines === undefined ? {} : { engines: engines.map(engineJson) }),
     ...(details.coverage === undefined ? {} : { coverage: coverageJson(details.coverage) }),

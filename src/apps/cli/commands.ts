@@ -193,6 +193,25 @@ export const commands: Readonly<Record<CommandName, Command>> = {
       return compare(model, { ...common, length, solver, encoding, seed, ...(jar === undefined ? {} : { tlc: jar }) });
     },
   },
+  mutate: {
+    summary: "mutation testing: would the properties notice a bug?",
+    about: [
+      "Checks the spec, then changes one place of its behaviour at a time: drops a guard or a fairness condition, shifts a",
+      "comparison, replaces \\A with \\E, or leaves a variable unchanged. Shows the mutants that no property kills.",
+      "--out writes a report for Stryker's viewer.",
+    ],
+    examples: [
+      "talus mutate Spec.tla",
+      "talus mutate Spec.tla --mutant 7 --explain",
+      "talus mutate Spec.tla --threshold 60",
+    ],
+    ask: async (model, { seed, workers, mutant, threshold, cluster }, common) => {
+      const options = { ...common, seed, workers: workers ?? undefined, mutant, threshold };
+      return cluster === null
+        ? (await import("../cluster/mutant-jobs.ts")).mutate(model, options)
+        : (await import("../cluster/queue/mutate-on-cluster.ts")).mutateOnCluster(model, options, cluster);
+    },
+  },
   test: {
     summary: "check all models of a repository against what is expected of them: [PATH...]",
     about: [

@@ -58,6 +58,9 @@ function followUp(answer: Answer, directory: string | null): string {
   if (answer.kind !== "checked") return "";
   const { request } = answer.model;
   const given = optionsOfRequest(request);
+  if (answer.details.mutation !== undefined)
+    return `To re-run one mutant: ${commandLine("mutate", [request.spec], [...given, ["mutant", "N"]])}`;
+  if (request.mutation !== undefined) return isCounterexample(answer.verdict) ? afterTrace(answer, given, null) : "";
   if (isCounterexample(answer.verdict)) return afterTrace(answer, given, directory);
   if (isWorthMoreTime(answer)) {
     const command = answer.command === "simulate" ? "simulate" : "check";

@@ -26,3 +26,11 @@ export function seconds(name: OptionName, text: string | null): number | null {
   if (!(value > 0) || value > 1e9) throw new UsageError(`--${name} takes a number of seconds above 0, not '${text}'`);
   return value;
 }
+
+/** A number from 0 to 100, with or without a percent sign. */
+export function percentage(name: string, text: string | null): number | undefined {
+  if (text === null) return undefined;
+  const value = Number.parseFloat(text);
+  if (/^\d+(\.\d+)?%?$/.test(text) && value <= 100) return value;
+  throw new UsageError(`--${name} needs a percentage from 0 to 100, not '${text}'`, null);
+}

@@ -29,6 +29,7 @@ const withTraces: readonly CommandName[] = [
   "explain",
   "simulate",
   "dfs",
+  "mutate",
 ];
 
 /** The commands that ask something of the behaviours of a model. */
@@ -96,7 +97,7 @@ export const options = {
     text: "temporal properties to check, instead of the PROPERTIES of the config",
     default: null,
     repeatable: true,
-    commands: ["check", "prove", "explore", "compare", "simulate", "replay", "explain", "split"],
+    commands: ["check", "mutate", "prove", "explore", "compare", "simulate", "replay", "explain", "split"],
   },
   safety: {
     group: "What to check",
@@ -118,7 +119,19 @@ export const options = {
     value: null,
     text: "do not report states without a successor",
     default: null,
-    commands: ["check", "prove", "explore", "export", "compare", "replay", "explain", "simulate", "dfs", "split"],
+    commands: [
+      "check",
+      "mutate",
+      "prove",
+      "explore",
+      "export",
+      "compare",
+      "replay",
+      "explain",
+      "simulate",
+      "dfs",
+      "split",
+    ],
   },
   length: {
     group: "How",
@@ -156,7 +169,21 @@ export const options = {
     value: "URL",
     text: "also use the machines where `talus worker URL` runs: redis://HOST:PORT, or rediss:// for TLS; TALUS_REDIS_PASSWORD holds the password",
     default: null,
-    commands: ["check", "induct"],
+    commands: ["check", "mutate", "induct"],
+  },
+  mutant: {
+    group: "What to check",
+    value: "N",
+    text: "check only this mutant, and show its trace",
+    default: null,
+    commands: ["mutate"],
+  },
+  threshold: {
+    group: "What to check",
+    value: "PERCENT",
+    text: "fail with exit code 21 if the mutation score is lower",
+    default: null,
+    commands: ["mutate"],
   },
   "accept-other-builds": {
     group: "How",
@@ -257,7 +284,7 @@ export const options = {
     value: "N",
     text: "number of threads; of test and worker: models or jobs to check at a time (default: one for each processor)",
     default: null,
-    commands: ["check", "explain", "prove", "induct", "explore", "simulate", "test", "worker"],
+    commands: ["check", "mutate", "explain", "prove", "induct", "explore", "simulate", "test", "worker"],
   },
   tlc: {
     group: "How",
@@ -329,14 +356,14 @@ export const options = {
     value: null,
     text: "skip the cross-check, which tests (it does not prove) a symbolic result on sampled behaviours",
     default: null,
-    commands: ["check", "prove", "induct", "explain"],
+    commands: ["check", "mutate", "prove", "induct", "explain"],
   },
   seed: {
     group: "How",
     value: "N",
     text: "random seed",
     default: "1",
-    commands: ["check", "explore", "compare", "explain", "simulate", "split"],
+    commands: ["check", "mutate", "explore", "compare", "explain", "simulate", "split"],
   },
   format: {
     group: "Output",
@@ -351,7 +378,7 @@ export const options = {
     value: null,
     text: "explain the first counterexample: what fails, with which values, and why",
     default: null,
-    commands: ["check", "prove", "induct", "explore", "simulate", "dfs", "merge"],
+    commands: ["check", "mutate", "prove", "induct", "explore", "simulate", "dfs", "merge"],
   },
   markdown: {
     group: "Output",
@@ -379,7 +406,7 @@ export const options = {
     value: null,
     text: "show all variables in every state of a trace, not only those that change",
     default: null,
-    commands: ["check", "prove", "induct", "explore", "replay", "explain", "simulate", "dfs", "merge"],
+    commands: ["check", "mutate", "prove", "induct", "explore", "replay", "explain", "simulate", "dfs", "merge"],
   },
   out: {
     group: "Output",
@@ -388,6 +415,7 @@ export const options = {
     default: null,
     commands: [
       "check",
+      "mutate",
       "prove",
       "induct",
       "explore",

@@ -115,6 +115,7 @@ function statusLine(running: readonly StepProgress[], { now, startedAt, length }
 
 function describe(progress: StepProgress, length: number): string {
   if (progress.states !== undefined) return describeStates(progress, progress.states);
+  if (progress.unit === "mutant") return `${progress.phase} · ${progress.seconds.toFixed(1)} s`;
   if (progress.unit === "line") return `line ${progress.depth} · ${progress.seconds.toFixed(1)} s`;
   const parts = [progress.unit === "frame" ? `frame ${progress.depth}` : `step ${progress.depth} of ${length}`];
   if (progress.done === true) parts.push("no error");

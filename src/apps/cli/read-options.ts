@@ -5,7 +5,7 @@ import { combinationsOf } from "./combinations.ts";
 import type { CommandName } from "../../answer/index.ts";
 import { longSearchOptions } from "./long-search-options.ts";
 import { noOperands, type Operands } from "./operands.ts";
-import { choice, count, seconds } from "./option-values.ts";
+import { choice, count, percentage, seconds } from "./option-values.ts";
 import type { Settings } from "./settings.ts";
 import { splitList } from "./split-list.ts";
 import { type GivenOptions, type OptionName, options } from "./options.ts";
@@ -66,6 +66,8 @@ export function readOptions(
     solver: choice("solver", options.solver.choices, text("solver") ?? options.solver.default),
     encoding: choice("encoding", options.encoding.choices, text("encoding") ?? options.encoding.default),
     cover: choice("cover", coverGoals, text("cover") ?? options.cover.default),
+    mutant: text("mutant") === null ? undefined : count("mutant", text("mutant") ?? "", 1),
+    threshold: percentage("threshold", text("threshold")),
     cluster: text("cluster"),
     acceptOtherBuilds: given["accept-other-builds"] !== undefined,
     allowRead: list("allow-read") ?? [],

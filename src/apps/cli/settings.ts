@@ -93,5 +93,7 @@ export interface Settings extends Operands {
   readonly force: boolean;
   readonly json: boolean;
   readonly quiet: boolean;
+  readonly mutant?: number;
+  readonly threshold?: number;
   readonly debug: boolean;
 }

@@ -30,6 +30,11 @@ export async function answerJob(
 /** Asks about a model what the job does. */
 export async function askEngine({ engine, options }: Job, model: Model, listeners: RunOptions = {}): Promise<Checked> {
   const common = { ...options, ...listeners, workers: 1 }; // other jobs have the other processors
+  const { workSeconds } = options;
+  if (engine !== "induction" && workSeconds !== undefined) {
+    const { checkMutant } = await import("../../portfolio/mutant-portfolio.ts");
+    return checkMutant(model, { ...common, lead: engine, workSeconds });
+  }
   if (engine !== "induction") return engines[engine](model, common);
   const { rest = 0, of = 1 } = options;
   return (await import("../../api/induct.ts")).induct(model, {

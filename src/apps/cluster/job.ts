@@ -37,7 +37,11 @@ export type JobOptions = Pick<
   | "crossCheck"
   | "memoryMegabytes"
 > &
-  Partial<Induction & Share> & { readonly timeoutSeconds: number };
+  Partial<Induction & Share> & {
+    readonly timeoutSeconds: number;
+    /** The budget of a mutant. All engines share it, led by that of the job. */
+    readonly workSeconds?: number;
+  };
 
 /** What `induct` is asked. */
 export type Induction = Pick<InductOptions, "candidate" | "safety" | "length">;
@@ -85,6 +89,8 @@ const requestFields: Readonly<Record<keyof ModelRequest, Kind>> = {
   first: "strings",
   typedItf: "boolean",
   unrestricted: "boolean",
+  mutation: "string",
+  comparesSteps: "boolean",
 };
 
 const optionFields: Readonly<Record<keyof JobOptions, Kind>> = {
@@ -104,6 +110,7 @@ const optionFields: Readonly<Record<keyof JobOptions, Kind>> = {
   rest: "number",
   of: "number",
   timeoutSeconds: "number",
+  workSeconds: "number",
 };
 
 /** A value as a job; null where it is not one. It may come from anywhere, so only what a job can have is taken. */

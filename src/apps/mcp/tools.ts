@@ -23,6 +23,7 @@ const optionTexts = {
   "no-deadlock": "accept states without a successor",
   length: "check behaviours of up to this many steps; a longer error is only a warning",
   "beyond-length": "make an error beyond length the verdict",
+  mutant: "check only the mutant with this number, and show its trace",
   timeout: "seconds; undecided checks are then reported as unknown",
 } as const;
 
@@ -70,6 +71,13 @@ export const tools: Readonly<Record<string, Tool>> = {
     needs: ["spec"],
     options: [...model, "temporal", "no-deadlock", "length", "timeout"],
   },
+  mutate: {
+    command: "mutate",
+    about: "Mutation testing: list the small bugs in the actions that no property would notice.",
+    operands: { spec },
+    needs: ["spec"],
+    options: [...model, "no-deadlock", "mutant", "timeout"],
+  },
   replay: {
     command: "replay",
     about: "Say whether a spec allows a trace, and if not, which step is wrong and why.",
@@ -108,5 +116,5 @@ function optionSchema(name: ToolOption): Readonly<Record<string, unknown>> {
   const description = optionTexts[name];
   if (repeatable === true) return { type: "array", items: { type: "string" }, description };
   if (value === null) return { type: "boolean", description };
-  return { type: value === "K" || value === "SECONDS" ? "number" : "string", description };
+  return { type: value === "K" || value === "N" || value === "SECONDS" ? "number" : "string", description };
 }

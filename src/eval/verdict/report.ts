@@ -49,7 +49,7 @@ export interface StepProgress {
    *  not known beforehand. */
   readonly depth: number;
   /** "step" where nothing is said. */
-  readonly unit?: "step" | "frame" | "line";
+  readonly unit?: "step" | "frame" | "line" | "mutant";
   /** Since the check began. */
   readonly seconds: number;
   /** Nodes of the formula so far. */

@@ -14,6 +14,10 @@ export const modelCatalogue = {
     text: (p: { name: string; option: string }) => `--${p.option} names '${p.name}', which takes parameters`,
     hint: "define an operator without parameters that applies it",
   },
+  E795: {
+    text: (p: { mutant: string }) => `the model has no mutant ${p.mutant}`,
+    hint: "talus mutate lists the mutants; their numbers change with the spec",
+  },
   W711: {
     severity: "warning",
     text: (p: { names: readonly string[] }) =>

@@ -38,6 +38,10 @@ export interface ModelRequest {
   readonly typedItf?: boolean;
   /** Ignore CONSTRAINT, ACTION_CONSTRAINT, SYMMETRY, VIEW, ALIAS and POSTCONDITION, as Apalache does. Default false. */
   readonly unrestricted?: boolean;
+  /** Set by `mutate`: the key of a change to Next or fairness. */
+  readonly mutation?: string;
+  /** With `mutation`: a reachable step that only the original or only the mutant allows is an error. */
+  readonly comparesSteps?: boolean;
 }
 
 /** A spec with its configuration, as far as both are right. Every command takes one; a model with errors is answered

@@ -11,6 +11,7 @@ import { missingConfig } from "./find-model.ts";
 import { startingWith } from "./first-steps.ts";
 import type { Model } from "./model.ts";
 import { ofMissingConfig, overridesOf } from "./overrides-of.ts";
+import { applyMutation, comparingSteps } from "../mutation/apply-mutation.ts";
 
 /** What a command knows to check besides states, steps and behaviours: invariants of traces, choices of `Gen`,
  *  sections of the configuration. */
@@ -46,7 +47,12 @@ export function pose(model: Model, can: Abilities = {}): Posed {
     diagnostics.push(missingConfig(files.spec, host));
   if (assembled.problem === null || hasErrors(diagnostics)) return { ...nothing, diagnostics };
   diagnostics.push(...overrideWarnings(model, lowered, assembled.problem));
-  const { problem, constantInit } = withFreeConstants(assembled.problem, lowered, request.constantInit);
+  const { mutation, comparesSteps } = request;
+  const mutant = mutation === undefined ? assembled.problem : applyMutation(assembled.problem, mutation);
+  if (mutant === null)
+    return { ...nothing, diagnostics: [modelDiagnostic("E795", { mutant: mutation ?? "" }, noSpan)] };
+  const asked = comparesSteps === true ? comparingSteps(assembled.problem, mutant) : mutant;
+  const { problem, constantInit } = withFreeConstants(asked, lowered, request.constantInit);
   const generated =
     can.generators === true ? withGenerators(problem, model.types) : { problem, near: null, diagnostics: [] };
   const { near } = generated;

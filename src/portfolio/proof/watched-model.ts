@@ -38,7 +38,8 @@ export async function watchedModels(
   problem: Problem,
   property: NamedExpr,
 ): Promise<readonly WatchedModel[]> {
-  if (model.lowered === null) throw unwritable();
+  // a monitor repeats the text of the spec, which is not that of a mutant
+  if (model.lowered === null || model.request.mutation !== undefined) throw unwritable();
   const taken = takenNames(model);
   const variables = problem.program.variables.map((v) => v.name);
   const spec: Scope = { lowered: model.lowered, sources: model.sources, variables, taken };

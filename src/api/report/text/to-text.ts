@@ -23,6 +23,7 @@ import { summaryText } from "./summary-text.ts";
 import { traceText } from "./trace-text.ts";
 import { verdictsText } from "./verdict-text.ts";
 import { obligationsText } from "./obligations-text.ts";
+import { mutationText } from "./mutation-text.ts";
 
 /** What of an answer is shown. */
 export interface TextOptions extends Style {
@@ -80,6 +81,7 @@ function refusalText({ command, model: { name } }: Answer, errors: number, { col
 
 function checkedText(answer: Checked, options: TextOptions): string {
   const { details, model } = answer;
+  if (details.mutation !== undefined) return mutationText(answer, details.mutation, options);
   const profile = details.profile === undefined ? "" : `\n${profileText(details.profile, model, options)}`;
   const isListed = options.brief !== true && options.markdown === undefined;
   const checks = isListed ? obligationsText(answer.obligations ?? []) : "";

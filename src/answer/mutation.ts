@@ -1,0 +1,63 @@
+import type { Verdict } from "../eval/verdict/verdict.ts";
+import type { ListedMutation } from "../frontend/mutation/list-mutations.ts";
+
+/** "equivalent": it survived, and changes no reachable step. "pending": the run ended before it was checked. */
+export const mutantStatuses = [
+  "killed",
+  "survived",
+  "equivalent",
+  "deadlock",
+  "evaluation-error",
+  "undecided",
+  "pending",
+] as const;
+
+export type MutantStatus = (typeof mutantStatuses)[number];
+
+export interface Mutant extends ListedMutation {
+  /** Counted from 1, in the order of the source. */
+  readonly id: number;
+  readonly status: MutantStatus;
+  /** With the replayed trace, the proof, or the depth covered. Null while it is pending. */
+  readonly verdict: Verdict | null;
+  /** The properties that its trace violates; "Assert" for an assertion. */
+  readonly killedBy: readonly string[];
+  /** The mutant whose trace kills this one too. */
+  readonly traceOf?: number;
+}
+
+export interface MutationReport {
+  readonly mutants: readonly Mutant[];
+  /** The invariants and temporal properties of the model. */
+  readonly properties: readonly string[];
+  /** The required mutation score, in percent. */
+  readonly threshold?: number;
+}
+
+/** Returns the mutants that have one of these statuses. */
+export function withStatus({ mutants }: MutationReport, ...statuses: MutantStatus[]): readonly Mutant[] {
+  return mutants.filter(({ status }) => statuses.includes(status));
+}
+
+/** Returns the percentage of killed mutants among the killed, surviving and open ones; null if there are none. */
+export function mutationScore(report: MutationReport): number | null {
+  const scored = withStatus(report, "killed", "survived", "undecided", "pending").length;
+  return scored === 0 ? null : (100 * withStatus(report, "killed").length) / scored;
+}
+
+/** Returns the properties that no killing trace violates. */
+export function idleProperties({ mutants, properties }: MutationReport): readonly string[] {
+  return properties.filter((name) => !mutants.some(({ killedBy }) => killedBy.includes(name)));
+}
+
+/** "failed": the score stays below the threshold whatever the open mutants turn out to be. Without a threshold, a run
+ *  passes once every mutant was checked. */
+export function outcomeOfMutation(report: MutationReport): "passed" | "failed" | "unknown" {
+  const { threshold } = report;
+  if (threshold === undefined) return withStatus(report, "pending").length === 0 ? "passed" : "unknown";
+  const score = mutationScore(report);
+  if (score === null) return "unknown";
+  if (score >= threshold) return "passed";
+  const atBest = withStatus(report, "killed", "undecided", "pending").length;
+  return 100 * atBest < threshold * (atBest + withStatus(report, "survived").length) ? "failed" : "unknown";
+}

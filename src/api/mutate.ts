@@ -1,0 +1,176 @@
+import { behaviourTest, violatedProperties } from "../analysis/mutation/killing-traces.ts";
+import { type Checked, type EngineName, exitCodeOf } from "../answer/index.ts";
+import type { Mutant, MutantStatus } from "../answer/mutation.ts";
+import { invariant } from "../base/invariant.ts";
+import { noSpan } from "../base/span.ts";
+import { renderPlace } from "../core/diagnostic/index.ts";
+import type { Problem } from "../core/ir/ir.ts";
+import { modelDiagnostic } from "../frontend/model/catalogue.ts";
+import { type Model, type ModelRequest, pose } from "../frontend/model/index.ts";
+import { listMutations } from "../frontend/mutation/list-mutations.ts";
+import { keyOf } from "../frontend/mutation/operators.ts";
+import { checkAbilities } from "../portfolio/conclude.ts";
+import { strengthOf } from "../portfolio/rank.ts";
+import type { Result } from "../portfolio/result.ts";
+import { begin, type RunOptions } from "../portfolio/run/options.ts";
+import { refused } from "../portfolio/run/refused.ts";
+import { timeoutSignal } from "../runtime/clock.ts";
+import { checkpoint, stopwatch, tuning } from "../runtime/index.ts";
+import { check, type CheckOptions } from "./check.ts";
+
+export interface MutateOptions
+  extends RunOptions,
+    Pick<CheckOptions, "seed" | "workers" | "memoryMegabytes" | "onDraft"> {
+  /** Checks only the mutant with this number, and answers as `check` does. */
+  readonly mutant?: number;
+  /** The mutation score that exit code 0 requires, in percent. */
+  readonly threshold?: number;
+}
+
+/** Checks one mutant at a time, see `checkMutant`. Never rejects: without an answer, the verdict is `unknown`. */
+export type MutantChecker = (
+  mutant: { readonly request: ModelRequest; readonly lead: EngineName; readonly workSeconds: number },
+  signal: AbortSignal,
+) => Promise<Result>;
+
+/** Checks the model, and then its mutants on all `checkers`. The answer is that of the original, with the mutants in
+ *  `details.mutation` if it passes. */
+export async function mutateWith(
+  model: Model,
+  options: MutateOptions,
+  checkers: readonly MutantChecker[],
+): Promise<Checked> {
+  const run = begin(options);
+  const { problem, diagnostics } = pose(model, checkAbilities);
+  if (problem === null) return refused("mutate", model, diagnostics, run);
+  const mutants = mutantsOf(model);
+  if (options.mutant !== undefined) return checkOne(model, mutants, options);
+  // with a time limit of its own, `check` would use all of it
+  const signal = AbortSignal.any([run.signal, timeoutSignal(run.left())]);
+  const quiet = { timeoutSeconds: undefined, onDraft: undefined, onProgress: undefined };
+  run.reporter.note("Checking the original.");
+  const original = await check(model, { ...options, ...quiet, signal });
+  if (exitCodeOf(original) !== 0) {
+    run.reporter.note("The original does not pass, so no mutant was checked.");
+    const { verdict } = original;
+    const isLate = verdict.kind === "unknown" && run.expired();
+    return { ...original, command: "mutate", verdict: isLate ? { ...verdict, reason: "timeout" } : verdict };
+  }
+  const checks = [...problem.checks.filter(({ role }) => role === "required"), ...problem.liveness];
+  const report = { properties: [...new Set(checks.map(({ name }) => name))], threshold: options.threshold };
+  const answer = (): Checked => ({
+    ...original,
+    command: "mutate",
+    details: { mutation: { ...report, mutants: [...mutants] } },
+    stats: run.measured({}),
+  });
+  const elapsed = stopwatch();
+  const onResult = (): void => {
+    const depth = mutants.filter(({ status }) => status !== "pending").length;
+    const count = (status: MutantStatus): string => `${mutants.filter((m) => m.status === status).length} ${status}`;
+    const phase = `${depth} of ${mutants.length} mutants: ${count("killed")}, ${count("survived")}, ${count("undecided")}`;
+    run.reporter.step({ unit: "mutant", depth, phase, seconds: elapsed(), terms: 0 });
+    if (depth % Math.ceil(mutants.length / tuning.mutation.drafts) === 0)
+      options.onDraft?.(answer(), (run.left() ?? Infinity) * 1000);
+  };
+  run.reporter.note(`Checking ${mutants.length} ${mutants.length === 1 ? "mutant" : "mutants"}.`);
+  onResult();
+  await checkInRounds({ model, mutants, checkers, signal, onResult }, original, run.left() !== null);
+  return answer();
+}
+
+/** Returns the mutants of a model, all pending. */
+export function mutantsOf(model: Model): Mutant[] {
+  const { problem } = pose(model, { ...checkAbilities, generators: false });
+  const mutations = problem === null ? [] : listMutations(problem, model.algorithms.length > 0);
+  return mutations.map((one, i) => ({ ...one, id: i + 1, status: "pending", verdict: null, killedBy: [] }));
+}
+
+/** Returns the model that every command reads as this mutant. */
+export function mutantModel(model: Model, mutant: Mutant): Model {
+  return { ...model, request: { ...model.request, mutation: keyOf(mutant) } };
+}
+
+/** A certificate extends the spec as it is written, so that of a mutant is left out. */
+async function checkOne(model: Model, mutants: readonly Mutant[], options: MutateOptions): Promise<Checked> {
+  const mutant = mutants.find(({ id }) => id === options.mutant);
+  if (mutant === undefined) {
+    const missing = modelDiagnostic("E795", { mutant: `${options.mutant}: it has ${mutants.length}` }, noSpan);
+    return refused("mutate", model, [missing], begin(options));
+  }
+  const place = renderPlace(mutant.span, model.sources, { color: false });
+  options.onNote?.(`Mutant ${mutant.id}: ${mutant.description}\n${place}`);
+  const shown = ({ details: { certificate, theorem, ...details }, ...rest }: Checked): Checked => ({
+    ...rest,
+    command: "mutate",
+    details,
+  });
+  const onDraft: MutateOptions["onDraft"] = (draft, milliseconds) => options.onDraft?.(shown(draft), milliseconds);
+  return shown(await check(mutantModel(model, mutant), { ...options, onDraft }));
+}
+
+interface Campaign {
+  readonly model: Model;
+  /** Updated in place. */
+  readonly mutants: Mutant[];
+  readonly checkers: readonly MutantChecker[];
+  readonly signal: AbortSignal;
+  readonly onResult: () => void;
+}
+
+/** Dropped guards come second, since the trace of a weakened guard kills them too. Undecided mutants are then retried on
+ *  a larger budget: once, or until the time limit. */
+async function checkInRounds(campaign: Campaign, original: Checked, hasTimeLimit: boolean): Promise<void> {
+  const { minBudget, growth, maxRetries } = tuning.mutation;
+  const winner = original.details.engines?.find(({ verdict }) => verdict && strengthOf(verdict) === "complete");
+  const lead = winner?.engine ?? "walks";
+  const budget = Math.max(minBudget, 2 * (winner?.seconds ?? 0));
+  await checkRound(campaign, ({ operator }) => operator !== "drop-guard", lead, budget);
+  await checkRound(campaign, ({ status }) => status === "pending", lead, budget);
+  for (let retry = 1; retry <= (hasTimeLimit ? maxRetries : 1); retry++)
+    await checkRound(campaign, ({ status }) => status === "undecided", lead, budget * growth ** retry);
+}
+
+/** Only the traces of earlier rounds are tried, so no result depends on which checker finishes first. */
+async function checkRound(
+  { model, mutants, checkers, signal, onResult }: Campaign,
+  isDue: (mutant: Mutant) => boolean,
+  lead: EngineName,
+  workSeconds: number,
+): Promise<void> {
+  const killed = mutants.filter(({ status, traceOf }) => status === "killed" && traceOf === undefined);
+  const decide = async (mutant: Mutant, checker: MutantChecker): Promise<Mutant> => {
+    const mutated = mutantModel(model, mutant);
+    const { problem } = pose(mutated, checkAbilities);
+    invariant(problem !== null, "a listed mutation applies");
+    const allows = behaviourTest(problem);
+    const twin = killed.find(({ verdict }) => verdict?.kind === "violated" && allows(verdict.trace));
+    if (twin !== undefined)
+      return { ...mutant, status: "killed", verdict: twin.verdict, killedBy: twin.killedBy, traceOf: twin.id };
+    const judged = withResult(mutant, problem, await checker({ request: mutated.request, lead, workSeconds }, signal));
+    return signal.aborted && judged.status === "undecided" ? mutant : judged;
+  };
+  const queue = mutants.filter(isDue).values();
+  const drain = async (checker: MutantChecker): Promise<void> => {
+    for (const mutant of queue) {
+      await checkpoint(signal);
+      if (signal.aborted) return;
+      mutants[mutant.id - 1] = await decide(mutant, checker);
+      onResult();
+    }
+  };
+  await Promise.all(checkers.map(drain));
+}
+
+function withResult(mutant: Mutant, problem: Problem, result: Result): Mutant {
+  // the text of each invariant would make memory grow with the number of mutants
+  const verdict = result.verdict.kind === "proved" ? { ...result.verdict, invariant: "" } : result.verdict;
+  return { ...mutant, verdict, status: statusOf(result), killedBy: violatedProperties(problem, verdict) };
+}
+
+function statusOf({ verdict, details }: Result): MutantStatus {
+  if (verdict.kind === "violated" || verdict.kind === "assert" || verdict.kind === "assumption") return "killed";
+  if (verdict.kind === "deadlock" || verdict.kind === "evaluation-error") return verdict.kind;
+  if (strengthOf(verdict) !== "complete") return "undecided";
+  return details.isEquivalent === true ? "equivalent" : "survived";
+}

@@ -1,0 +1,77 @@
+import { headline } from "../../../answer/headline.ts";
+import type { Checked } from "../../../answer/index.ts";
+import {
+  idleProperties,
+  type Mutant,
+  mutantStatuses,
+  type MutationReport,
+  mutationScore,
+  outcomeOfMutation,
+  withStatus,
+} from "../../../answer/mutation.ts";
+import { fileAndLine, paintFor, renderPlace } from "../../../core/diagnostic/index.ts";
+import { inAlgorithm } from "../../../core/trace/algorithm.ts";
+import { oneLine } from "../../../eval/problem/source-text.ts";
+import type { Model } from "../../../frontend/model/index.ts";
+import type { Style } from "./style.ts";
+
+/** The survivors as code frames, the other mutants one to a line unless `brief`, and the totals. */
+export function mutationText(original: Checked, report: MutationReport, style: Style & { brief?: boolean }): string {
+  const { model } = original;
+  const paint = paintFor(style.color);
+  const survivors = withStatus(report, "survived").map(
+    ({ id, description, span }) =>
+      `${paint.error(`Mutant ${id} survived`)}: ${description}\n${renderPlace(span, model.sources, style)}`,
+  );
+  const killers = new Set(report.mutants.flatMap(({ killedBy }) => killedBy));
+  const groups: readonly (readonly [string, readonly Mutant[]])[] = [
+    ["Undecided", withStatus(report, "undecided")],
+    ["Equivalent (no reachable step changes)", withStatus(report, "equivalent")],
+    ...[...killers].map(
+      (name) => [`Killed by ${name}`, report.mutants.filter((m) => m.killedBy.includes(name))] as const,
+    ),
+    ["Deadlock", withStatus(report, "deadlock")],
+    ["Evaluation error", withStatus(report, "evaluation-error")],
+  ];
+  const lists = groups
+    .filter(([, mutants]) => mutants.length > 0 && style.brief !== true)
+    .map(([title, mutants]) => [paint.strong(`${title}:`), ...mutants.map((m) => row(m, model, style))].join("\n"));
+  const totals = [`Original: ${headline(original.verdict)}`, ...summary(report)].join("\n");
+  return `${[...survivors, ...lists, totals].join("\n\n")}\n`;
+}
+
+function row(
+  { id, span, description, status, verdict }: Mutant,
+  { sources, algorithms }: Model,
+  { width }: Style,
+): string {
+  const code = oneLine(sources.get(span.file)?.slice(span.start, span.end) ?? "");
+  const place = fileAndLine(span, sources) || fileAndLine(inAlgorithm(span, algorithms), sources);
+  const line = `${String(id).padStart(5)}  ${place}  ${description}: ${code}`;
+  const covered = status === "undecided" && verdict !== null ? `\n       ${headline(verdict)}` : "";
+  return `${line.length > width ? `${line.slice(0, width - 3)}...` : line}${covered}`;
+}
+
+const labels: Readonly<Record<string, string>> = {
+  deadlock: "with a deadlock",
+  "evaluation-error": "with an evaluation error",
+  pending: "not checked before the run ended",
+};
+
+function summary(report: MutationReport): readonly string[] {
+  const { mutants, threshold, properties } = report;
+  if (mutants.length === 0) return ["No mutants: Next has no guard, comparison, \\A or update."];
+  const counts = mutantStatuses.flatMap((status) => {
+    const { length } = withStatus(report, status);
+    return length === 0 ? [] : [`${length} ${labels[status] ?? status}`];
+  });
+  const [idle, score] = [idleProperties(report), mutationScore(report)];
+  const outcome = { passed: "is met", failed: "is not met", unknown: "is undecided" }[outcomeOfMutation(report)];
+  return [
+    `${mutants.length} ${mutants.length === 1 ? "mutant" : "mutants"}: ${counts.join(", ")}.`,
+    ...(properties.length === 0 ? ["The configuration names no invariant or temporal property."] : []),
+    ...(idle.length === 0 ? [] : [`Properties that killed nothing: ${idle.join(", ")}.`]),
+    ...(score === null ? [] : [`Mutation score: ${Math.floor(score)} %.`]),
+    ...(threshold === undefined ? [] : [`The threshold of ${threshold} % ${outcome}.`]),
+  ];
+}

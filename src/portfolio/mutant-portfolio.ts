@@ -1,0 +1,64 @@
+import type { Checked, EngineName } from "../answer/index.ts";
+import { type Model, pose } from "../frontend/model/index.ts";
+import { tuning, workwatch } from "../runtime/index.ts";
+import { type Attempt, newAttempt, violationsIn } from "./attempt.ts";
+import { checkAbilities, conclude, hidesStates } from "./conclude.ts";
+import { endOfRun } from "./end-of-run.ts";
+import { inlineExecutor } from "./executors.ts";
+import { type Policy, Portfolio } from "./portfolio.ts";
+import { skipsStates, strengthOf } from "./rank.ts";
+import { begin, defaultLength, type RunOptions } from "./run/options.ts";
+import { refused } from "./run/refused.ts";
+import { checkStrategies } from "./strategies.ts";
+import type { PlainOptions } from "./strategy.ts";
+
+export interface MutantOptions extends RunOptions, Pick<PlainOptions, "seed" | "memoryMegabytes"> {
+  /** The engine that decided the original. It is the most likely to decide a survivor. */
+  readonly lead: EngineName;
+  readonly workSeconds: number;
+}
+
+/** Runs the strategies of `check` on a mutant in this thread, on a counted budget and until any counterexample. A
+ *  survivor's steps are then compared with the original's, for `details.isEquivalent`. */
+export async function checkMutant(model: Model, options: MutantOptions): Promise<Checked> {
+  const worked = workwatch();
+  const answer = await decide(model, options);
+  if (strengthOf(answer.verdict) !== "complete") return answer;
+  if (model.request.mutation?.startsWith("drop-fairness") === true) return { ...answer, details: {} };
+  const compared = { ...model, request: { ...model.request, comparesSteps: true } };
+  const workSeconds = Math.min(options.workSeconds, Math.max(tuning.mutation.minComparison, worked()));
+  const { verdict } = await decide(compared, { ...options, workSeconds });
+  return { ...answer, details: { isEquivalent: strengthOf(verdict) === "complete" && !skipsStates(verdict) } };
+}
+
+async function decide(model: Model, options: MutantOptions): Promise<Checked> {
+  const { lead, workSeconds, seed, crossCheck, memoryMegabytes } = options;
+  const { hunt, besideLead } = tuning.mutation;
+  const run = begin(options);
+  const posed = pose(model, checkAbilities);
+  const { problem } = posed;
+  if (problem === null) return refused("check", model, posed.diagnostics, run);
+  const isOver = (attempts: readonly Attempt[]): boolean =>
+    violationsIn(attempts).length > 0 || endOfRun(attempts, defaultLength, true) === 0;
+  const policy: Policy<EngineName> = {
+    endsAt: ({ attempts }) => (isOver(attempts) ? 0 : workSeconds),
+    weight: ({ seconds }, { name }) => (name === lead || seconds < hunt ? 1 : besideLead[name]),
+    react: () => {},
+  };
+  const portfolio = new Portfolio(inlineExecutor({ model, problem, run }), policy, 1, run);
+  const plain: PlainOptions = {
+    seed,
+    crossCheck,
+    memoryMegabytes: memoryMegabytes && memoryMegabytes / checkStrategies.length,
+    workers: 1,
+    walks: Infinity,
+    minimize: "quick",
+    besideOthers: true,
+    besideSearch: true,
+    findVacuous: false,
+  };
+  const delays = { explore: 0, walks: 0, proof: hunt, bounded: lead === "bounded" ? hunt : workSeconds / 2 };
+  for (const strategy of checkStrategies)
+    portfolio.add({ strategy, options: plain }, newAttempt(strategy.name, hidesStates(problem)), delays[strategy.name]);
+  return conclude(model, posed, await portfolio.run(), run);
+}

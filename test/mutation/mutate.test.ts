@@ -1,0 +1,165 @@
+import { createRequire } from "node:module";
+import { Ajv } from "ajv";
+import { describe, expect, test } from "vitest";
+import { compareEngines, refutes } from "../../bench/mutate/agreement.ts";
+import { type MutantChecker, type MutateOptions, mutantModel, mutantsOf, mutateWith } from "../../src/api/mutate.ts";
+import { readModel } from "../../src/frontend/model/read-model.ts";
+import { diskHost, exitCodeOf, explore, filesOf, memoryHost, type Model, prove, toText } from "../../src/index.ts";
+import { checkMutant } from "../../src/portfolio/mutant-portfolio.ts";
+import { bareResult } from "../../src/portfolio/result.ts";
+
+function modelOf(body: string, config: string, head = "VARIABLE x\nInit == x = 0") {
+  const files = { "M.tla": `---- MODULE M ----\nEXTENDS Integers, TLC\n${head}\n${body}\n====`, "M.cfg": config };
+  return readModel({ spec: "M.tla" }, memoryHost(files));
+}
+
+const plain = "INIT Init NEXT Next CHECK_DEADLOCK FALSE";
+
+const inThread =
+  (model: Model): MutantChecker =>
+  ({ request, ...budget }, signal) =>
+    checkMutant({ ...model, request }, { ...budget, signal });
+
+const run = (model: Model, options: MutateOptions = {}, checker = inThread(model)) =>
+  mutateWith(model, { workers: 1, ...options }, [checker]);
+
+const listed = (model: Model, mutants = mutantsOf(model)) =>
+  mutants.map((m) => `${m.description}: ${model.sources.get(m.span.file)?.slice(m.span.start, m.span.end)}`);
+
+async function results(model: Model) {
+  const mutants = (await run(model)).details.mutation?.mutants ?? [];
+  const names = listed(model);
+  return Object.fromEntries(mutants.map((m, i) => [names[i], [m.status, ...m.killedBy].join(" ")]));
+}
+
+const counter = modelOf(
+  "Next == x # 7 /\\ x < 3 /\\ x' = x + 1\nSmall == x <= 3\nNatural == x >= 0",
+  `${plain} INVARIANTS Small Natural`,
+);
+
+describe("the list of mutants", () => {
+  test.each([
+    ["LET Step == x' = 1 IN Step /\\ x = 0", ["leave x unchanged: x' = 1", "drop the guard: x = 0"]],
+    ["Both(x' = 1)", ["leave x unchanged: x' = 1"]],
+    ["Assert(x < 1, 0) /\\ PrintT(x) /\\ x' = x", []],
+    ["x' \\in {1}", ["leave x unchanged: x' \\in {1}"]],
+    ["IF \\A i \\in {1} : x = i THEN x' = x ELSE UNCHANGED x", ["replace \\A with \\E: \\A i \\in {1} : x = i"]],
+  ])("of %s", (next, expected) => {
+    expect(listed(modelOf(`Both(A) == A /\\ TRUE\nNext == ${next}`, plain))).toEqual(expected);
+  });
+
+  test("of PlusCal names the algorithm's own lines, and leaves its control flow alone", () => {
+    const algorithm = `(* --algorithm A { variable n = 0; process (p \\in 1..2) {
+      a: await pc[3 - self] = "a"; b: if (n < 1) { n := n + 1; goto a } } } *)`;
+    expect(listed(modelOf(algorithm, "SPECIFICATION Spec", ""))).toEqual([
+      'drop the guard: pc[3 - self] = "a"',
+      "replace < with <=: n < 1",
+      "leave n unchanged: n := n + 1",
+    ]);
+  });
+});
+
+describe("a mutant", () => {
+  test("is killed, survives, or is equivalent", async () => {
+    expect(await results(counter)).toEqual({
+      "drop the guard: x # 7": "equivalent",
+      "drop the guard: x < 3": "killed Small",
+      "replace < with <=: x < 3": "killed Small",
+      "leave x unchanged: x' = x + 1": "survived",
+    });
+  });
+
+  test("with a deadlock or an evaluation error is not a kill, but one with a failed assertion is", async () => {
+    const next = `Next == \\/ x < 1 /\\ x' = <<1>>[x + 1]
+        \\/ x = 1 /\\ Assert(x = 1, 0) /\\ x' = 2
+        \\/ x >= 2 /\\ x' = 0`;
+    expect(await results(modelOf(next, "INIT Init NEXT Next"))).toMatchObject({
+      "drop the guard: x < 1": "evaluation-error",
+      "drop the guard: x = 1": "killed Assert",
+      "replace >= with >: x >= 2": "deadlock",
+    });
+  });
+
+  test.each([
+    "Ok(n) == n < 3\nNext == Ok(x + 1) /\\ x' = x + 1\nP == []Ok(x)",
+    "Ok(n) == LET a == n < 3 IN a\nNext == Ok(x + 1) /\\ x' = x + 1\nP == []Ok(x)",
+    "Next == x < 3 /\\ x' = x + 1\nP == [][Next]_x",
+    "Ok(n) == n < 3\nNext == Ok(x + 1) /\\ x' = x + 1 /\\ Assert(Ok(x'), 0)\nP == [](x >= 0)",
+  ])("keeps a property that shares a definition with its action: %s", async (body) => {
+    const model = modelOf(body, `${plain} PROPERTY P`);
+    const [shifted] = mutantsOf(model).filter(({ operator }) => operator === "shift-comparison");
+    for (const engine of [explore, prove])
+      expect((await engine(mutantModel(model, shifted), { workers: 1 })).verdict.kind).toMatch(/violated|assert/);
+  });
+
+  test("without a fairness condition is killed by liveness, and is not proved from the original's text", async () => {
+    const model = modelOf(
+      "Go(i) == x = 0 /\\ x' = i\nSpec == Init /\\ [][Go(1)]_x /\\ \\A i \\in {1} : WF_x(Go(i))\nDone == <>(x = 1)",
+      "SPECIFICATION Spec PROPERTY Done CHECK_DEADLOCK FALSE",
+    );
+    expect(await results(model)).toEqual({
+      "drop the guard: x = 0": "survived",
+      "leave x unchanged: x' = i": "killed Done",
+      "drop the fairness condition: WF_x(Go(i))": "killed Done",
+    });
+    for (const mutant of mutantsOf(model).slice(1))
+      expect(exitCodeOf(await prove(mutantModel(model, mutant), { workers: 1 }))).not.toBe(0);
+  });
+
+  test("is re-run by its number", async () => {
+    expect((await run(counter, { mutant: 2 })).verdict).toMatchObject({ kind: "violated", property: "Small" });
+    expect(exitCodeOf(await run(counter, { mutant: 5 }))).toBe(64);
+  });
+});
+
+describe("a run", () => {
+  test("stops if the original fails", async () => {
+    const answer = await run(modelOf("Next == x' = 1\nZero == x = 0", `${plain} INVARIANT Zero`));
+    expect([exitCodeOf(answer), answer.details.mutation]).toEqual([12, undefined]);
+  });
+
+  test("reuses traces, leads with the survivors, and writes Stryker's schema", async () => {
+    const answer = await run(counter, { threshold: 67 });
+    expect(answer.details.mutation?.mutants[1].traceOf).toBe(3);
+    expect(toText(answer, { color: false, width: 100, full: false })).toMatch(
+      /^Mutant 4 survived.*killed nothing: Natural\.\nMutation score: 66 %\.\nThe threshold of 67 % is not met/s,
+    );
+    expect(exitCodeOf(answer)).toBe(21);
+    const schema = createRequire(import.meta.url)("mutation-testing-report-schema/mutation-testing-report-schema.json");
+    const validate = new Ajv({ strict: false, validateFormats: false }).compile(schema);
+    const report = JSON.parse(filesOf(answer, new Date(), new Date())[0].text);
+    expect(report.files["M.tla"].mutants[0].location.start).toEqual({ line: 5, column: 9 });
+    expect(validate(report) || validate.errors).toBe(true);
+  });
+
+  test("keeps its results when it is interrupted", async () => {
+    const stop = new AbortController();
+    const answer = await run(counter, { signal: stop.signal, onProgress: ({ depth }) => depth === 1 && stop.abort() });
+    expect(answer.details.mutation?.mutants.map((m) => m.status)).toEqual(["pending", "pending", "killed", "pending"]);
+    expect(exitCodeOf(answer)).toBe(20);
+  });
+
+  test("does not count a bounded success as survival", async () => {
+    const bounded = async () => bareResult({ kind: "holds", depth: 9, complete: false });
+    const answer = await run(counter, { threshold: 50 }, bounded);
+    expect(toText(answer, { color: false, width: 100, full: false })).toMatch(/up to 9 steps.*4 undecided/s);
+    expect(exitCodeOf(answer)).toBe(20);
+  });
+});
+
+test.each(["classics/Peterson", "small/BoundedQueue"])("the engines agree on the mutants of %s", async (name) => {
+  const model = readModel({ spec: `specs/${name}.tla` }, diskHost());
+  const mutants = mutantsOf(model);
+  let decided = 0;
+  for (const mutant of mutants) {
+    const { isDecidedTwice, disagreements } = await compareEngines(mutantModel(model, mutant), 0.3);
+    expect(disagreements).toEqual([]);
+    decided += Number(isDecidedTwice);
+  }
+  expect(decided).toBeGreaterThan(mutants.length / 2);
+});
+
+test("a counterexample refutes a bound that covers it", async () => {
+  const { verdict } = await explore(mutantModel(counter, mutantsOf(counter)[1]), { workers: 1 });
+  expect([3, 4].map((depth) => refutes(verdict, { kind: "holds", depth, complete: false }))).toEqual([false, true]);
+});
