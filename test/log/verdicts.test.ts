@@ -171,6 +171,13 @@ describe("a variable with a reserved name", () => {
   });
 });
 
+test("a trace starts in an initial state", async () => {
+  const traceOf = (...sets: string[][]): Log[] => [[{ states: sets.map((inside) => ({ inside })) }]];
+  await check(door, traceOf([], ["a"]), "0");
+  await check(door, traceOf(["a"], []), "21");
+  await check(door, traceOf(["a"], []), "0", "", { unlogged: 1 });
+});
+
 describe("fields and skipped lines", () => {
   test("a log without a checked line fails", async () => {
     const spec = `${door}FromLog(e) == IF e.msg = "leave" THEN [action |-> "Leave"] ELSE <<>>`;

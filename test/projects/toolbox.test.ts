@@ -60,6 +60,7 @@ test.each<[Settings, string]>([
 
 test.each<[Settings, number]>([
   [{}, 8],
+  [{ modelBehaviorSpecType: "", modelBehaviorSpec: "done = Job /\\ [][Next]_done" }, 1],
   [{ modelParameterConstants: constants.with(0, "Job;;{j1, j2, j3};1;1") }, 4],
   [{ modelParameterContraint: "Few" }, 7],
   [{ modelParameterActionConstraint: "j1 \\notin done'" }, 4],

@@ -2,7 +2,7 @@ import type { Follower } from "../../analysis/trace-validation/index.ts";
 import { noSpan } from "../../base/span.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import type { Program } from "../../core/ir/ir.ts";
-import { isList, isObject, type Json, LineReader } from "../../core/log/index.ts";
+import { isCheckable, isList, isObject, type Json, LineReader } from "../../core/log/index.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import { runDiagnostic } from "../../portfolio/run/catalogue.ts";
 import { FromLog } from "./from-log.ts";
@@ -13,8 +13,11 @@ export class StepReader {
   readonly fields: LineReader;
   readonly #fromLog: FromLog | null;
   readonly #required: readonly string[];
+  /** False if steps may precede the first line: unlogged ones, or those of another log. */
+  readonly #startsAtInit: boolean;
 
-  constructor(model: Model, program: Program, { fields = {} }: LogOptions, needsClock = false) {
+  constructor(model: Model, program: Program, { fields = {}, unlogged = 0 }: LogOptions, needsClock = false) {
+    this.#startsAtInit = unlogged === 0 && !needsClock;
     this.fields = new LineReader(
       program.variables.map(({ name }) => name),
       fields,
@@ -36,7 +39,12 @@ export class StepReader {
     for (const field of logged) if (this.#fromLog?.mentioned.has(field) === false) this.fields.ignore(field);
     if (isList(json) && json.length === 0) return null;
     const mayIgnore = (field: string): boolean => logged.includes(field);
-    return this.fields.read(json, { file, line, mayIgnore, isState: isState && this.#fromLog === null });
+    const source = { file, line, mayIgnore, isState: isState && this.#fromLog === null };
+    const read = this.fields.read(json, source);
+    if (read === null || "problem" in read) return read;
+    // a trace lists states, not steps, so its first entry is an initial state
+    const isInitial = this.#startsAtInit && source.isState && line === 1 && read.action === null && isCheckable(read);
+    return isInitial ? { ...read, action: "Init" } : read;
   }
 
   /** E770 if no line has had a field that the options name: a misspelling there would turn its check off. */

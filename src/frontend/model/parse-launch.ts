@@ -76,7 +76,8 @@ function launchOf(settings: Settings): Launch {
   const one = (key: string): string => all(key)[0] ?? "";
   const enabled = (key: string): readonly string[] =>
     all(key).flatMap((entry) => (entry.startsWith("1") ? [entry.slice(1)] : []));
-  const type = one("modelBehaviorSpecType");
+  // the Toolbox defaults to Init and Next, which must not drop a formula that is the only behaviour given
+  const type = one("modelBehaviorSpecType") || (one("modelBehaviorInit") + one("modelBehaviorNext") === "" ? "1" : "2");
   const sections = {
     SPECIFICATION: type === "1" ? all("modelBehaviorSpec") : [],
     INIT: type === "1" ? [] : all("modelBehaviorInit"),
