@@ -20,7 +20,7 @@ export interface ExportOptions extends RunOptions {
 }
 
 /** The finite transition system that `prove` works on, for other checkers: as a circuit in `details.exported`, as text
- *  in the files of the answer. In SMT-LIB, a system with wide integers is in `details.horn` instead. */
+ *  in the files of the answer. In SMT-LIB, a system whose integers are too wide for a circuit is in `details.horn` instead. */
 export async function exportModel(model: Model, options: ExportOptions = {}): Promise<Checked> {
   const run = begin(options);
   const { problem, diagnostics } = pose(model);
@@ -41,9 +41,6 @@ export async function exportModel(model: Model, options: ExportOptions = {}): Pr
   };
   const wrong = checkAssumptions(problem);
   if (wrong !== null) return answer(wrong, "none", 0);
-  const horn = options.format === "smtlib" ? await withIntegers(model, problem, run) : null;
-  if (horn !== null && typeof horn !== "string")
-    return answer({ kind: "holds", depth: -1, complete: false }, "z3-wasm", 0, { horn });
   const machine = createMachine(problem.program, "bits");
   const elapsed = stopwatch();
   const built = await buildSystem(machine, problem, (round) => {
@@ -56,7 +53,11 @@ export async function exportModel(model: Model, options: ExportOptions = {}): Pr
   const unknown = (reason: "interrupted" | "timeout" | "incomplete", detail: string): Checked =>
     answer({ kind: "unknown", depth: -1, reason, detail }, "talus-sat", size);
   if (built.kind === "stopped") return unknown(run.signal.aborted ? "interrupted" : "timeout", "");
-  if (built.kind === "unbounded") return unknown("incomplete", horn ?? built.reason);
+  if (built.kind === "unbounded") {
+    const horn = options.format === "smtlib" ? await withIntegers(model, problem, run) : null;
+    if (horn === null || typeof horn === "string") return unknown("incomplete", horn ?? built.reason);
+    return answer({ kind: "holds", depth: -1, complete: false }, "z3-wasm", 0, { horn });
+  }
   const circuit = circuitOf(problem.program, built.system);
   return answer({ kind: "holds", depth: -1, complete: false }, "talus-sat", size, {
     exported: { circuit, format: options.format ?? "aiger" },
