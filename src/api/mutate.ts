@@ -10,7 +10,7 @@ import { type Model, type ModelRequest, pose } from "../frontend/model/index.ts"
 import { listMutations } from "../frontend/mutation/list-mutations.ts";
 import { keyOf } from "../frontend/mutation/operators.ts";
 import { checkAbilities } from "../portfolio/conclude.ts";
-import { strengthOf } from "../portfolio/rank.ts";
+import { skipsStates, strengthOf } from "../portfolio/rank.ts";
 import type { Result } from "../portfolio/result.ts";
 import { begin, type RunOptions } from "../portfolio/run/options.ts";
 import { refused } from "../portfolio/run/refused.ts";
@@ -75,7 +75,8 @@ export async function mutateWith(
   };
   run.reporter.note(`Checking ${mutants.length} ${mutants.length === 1 ? "mutant" : "mutants"}.`);
   onResult();
-  await checkInRounds({ model, mutants, checkers, signal, onResult }, original, run.left() !== null);
+  const maySkip = skipsStates(original.verdict);
+  await checkInRounds({ model, mutants, checkers, maySkip, signal, onResult }, original, run.left() !== null);
   return answer();
 }
 
@@ -114,6 +115,8 @@ interface Campaign {
   /** Updated in place. */
   readonly mutants: Mutant[];
   readonly checkers: readonly MutantChecker[];
+  /** Whether a search that skips states, as with a VIEW, shows survival: only if the original has that caveat too. */
+  readonly maySkip: boolean;
   readonly signal: AbortSignal;
   readonly onResult: () => void;
 }
@@ -133,7 +136,7 @@ async function checkInRounds(campaign: Campaign, original: Checked, hasTimeLimit
 
 /** Only the traces of earlier rounds are tried, so no result depends on which checker finishes first. */
 async function checkRound(
-  { model, mutants, checkers, signal, onResult }: Campaign,
+  { model, mutants, checkers, maySkip, signal, onResult }: Campaign,
   isDue: (mutant: Mutant) => boolean,
   lead: EngineName,
   workSeconds: number,
@@ -147,7 +150,8 @@ async function checkRound(
     const twin = killed.find(({ verdict }) => verdict?.kind === "violated" && allows(verdict.trace));
     if (twin !== undefined)
       return { ...mutant, status: "killed", verdict: twin.verdict, killedBy: twin.killedBy, traceOf: twin.id };
-    const judged = withResult(mutant, problem, await checker({ request: mutated.request, lead, workSeconds }, signal));
+    const result = await checker({ request: mutated.request, lead, workSeconds }, signal);
+    const judged = withResult(mutant, problem, result, maySkip);
     return signal.aborted && judged.status === "undecided" ? mutant : judged;
   };
   const queue = mutants.filter(isDue).values();
@@ -162,15 +166,16 @@ async function checkRound(
   await Promise.all(checkers.map(drain));
 }
 
-function withResult(mutant: Mutant, problem: Problem, result: Result): Mutant {
+function withResult(mutant: Mutant, problem: Problem, result: Result, maySkip: boolean): Mutant {
   // the text of each invariant would make memory grow with the number of mutants
   const verdict = result.verdict.kind === "proved" ? { ...result.verdict, invariant: "" } : result.verdict;
-  return { ...mutant, verdict, status: statusOf(result), killedBy: violatedProperties(problem, verdict) };
+  return { ...mutant, verdict, status: statusOf(result, maySkip), killedBy: violatedProperties(problem, verdict) };
 }
 
-function statusOf({ verdict, details }: Result): MutantStatus {
+function statusOf({ verdict, details }: Result, maySkip: boolean): MutantStatus {
   if (verdict.kind === "violated" || verdict.kind === "assert" || verdict.kind === "assumption") return "killed";
   if (verdict.kind === "deadlock" || verdict.kind === "evaluation-error") return verdict.kind;
   if (strengthOf(verdict) !== "complete") return "undecided";
-  return details.isEquivalent === true ? "equivalent" : "survived";
+  if (details.isEquivalent === true) return "equivalent";
+  return skipsStates(verdict) && !maySkip ? "undecided" : "survived";
 }

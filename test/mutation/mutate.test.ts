@@ -40,12 +40,17 @@ const counter = modelOf(
 describe("the list of mutants", () => {
   test.each([
     ["LET Step == x' = 1 IN Step /\\ x = 0", ["leave x unchanged: x' = 1", "drop the guard: x = 0"]],
+    ["LET ok == x < 1 IN Assert(x = 0 => ~ok, 0) /\\ x' = x", []],
+    ["Check(x < 1) /\\ x' = x", []],
+    ["LET n == IF x < 1 THEN 1 ELSE 0 IN Assert(n = 1, 0)", ["replace < with <=: x < 1"]],
     ["Both(x' = 1)", ["leave x unchanged: x' = 1"]],
     ["Assert(x < 1, 0) /\\ PrintT(x) /\\ x' = x", []],
     ["x' \\in {1}", ["leave x unchanged: x' \\in {1}"]],
     ["IF \\A i \\in {1} : x = i THEN x' = x ELSE UNCHANGED x", ["replace \\A with \\E: \\A i \\in {1} : x = i"]],
   ])("of %s", (next, expected) => {
-    expect(listed(modelOf(`Both(A) == A /\\ TRUE\nNext == ${next}`, plain))).toEqual(expected);
+    expect(listed(modelOf(`Check(c) == Assert(c, 0)\nBoth(A) == A /\\ TRUE\nNext == ${next}`, plain))).toEqual(
+      expected,
+    );
   });
 
   test("of PlusCal names the algorithm's own lines, and leaves its control flow alone", () => {
@@ -137,6 +142,14 @@ describe("a run", () => {
     const answer = await run(counter, { signal: stop.signal, onProgress: ({ depth }) => depth === 1 && stop.abort() });
     expect(answer.details.mutation?.mutants.map((m) => m.status)).toEqual(["pending", "pending", "killed", "pending"]);
     expect(exitCodeOf(answer)).toBe(20);
+  });
+
+  test("does not count a search that a VIEW cut short as survival", async () => {
+    const body = "Next == x # 1 /\\ x' = x + 1\nSign == x > 0\nSmall == x < 300";
+    const viewed = modelOf(body, `${plain} INVARIANT Small VIEW Sign`);
+    const search = () => explore(mutantModel(viewed, mutantsOf(viewed)[0]), { workers: 1 });
+    const answer = await run(modelOf(body, `${plain} INVARIANT Small`), {}, search);
+    expect(answer.details.mutation?.mutants[0].status).toBe("undecided");
   });
 
   test("does not count a bounded success as survival", async () => {

@@ -17,8 +17,10 @@ export interface ListedMutation extends Mutation {
 export function listMutations(problem: Problem, hasAlgorithm: boolean): readonly ListedMutation[] {
   const { program, next, fairness, liveness } = problem;
   if (next === null) return [];
-  const isGuard = guardTest(program, next);
-  const all = candidates(program, next);
+  const meanings = meaningsOf(program, next);
+  const isGuard = guardTest(program, meanings);
+  const asserted = new Set(assertedByName(program, next, meanings).flatMap((e) => candidates(program, e).map(keyOf)));
+  const all = candidates(program, next).filter((one) => !asserted.has(keyOf(one)));
   // a call or return updates more than `pc` in one place
   const jumps = new Set(all.filter(({ original }) => hasAlgorithm && isJump(program, original)).map(keyOf));
   const ofNext = all.filter(({ operator, original, span }) => {
@@ -42,7 +44,7 @@ interface Candidate extends Mutation {
   readonly result: Expr;
 }
 
-function candidates(program: Program, root: Expr): readonly Candidate[] {
+function candidates(program: Program, root: Argument): readonly Candidate[] {
   const parts = (e: Argument): readonly Argument[] => (isAssertion(e) ? [] : evaluatedParts(e, program));
   const at = (original: Argument, parent: Argument | null): readonly Candidate[] =>
     original.kind === "lambda" ? [] : replacementsOf(original, parent).map((one) => ({ ...one, original }));
@@ -51,8 +53,10 @@ function candidates(program: Program, root: Expr): readonly Candidate[] {
 
 const effects: ReadonlySet<string> = new Set(["Assert", "Print", "PrintT", "TLCSet"]);
 
-/** A guard is a conjunct without primes and effects, also in the LET definitions and arguments that it names. */
-function guardTest(program: Program, next: Expr): (conjunct: Expr) => boolean {
+/** The body of each LET definition, and the arguments of each parameter. */
+type Meanings = ReadonlyMap<LocalId, readonly Argument[]>;
+
+function meaningsOf(program: Program, next: Expr): Meanings {
   const meanings = new Map<LocalId, readonly Argument[]>();
   const add = (id: LocalId, e: Argument): void => void meanings.set(id, [...(meanings.get(id) ?? []), e]);
   for (const e of reachable(next, (part) => evaluatedParts(part, program))) {
@@ -60,6 +64,23 @@ function guardTest(program: Program, next: Expr): (conjunct: Expr) => boolean {
     if (e.kind === "apply")
       for (const [i, { id }] of program.definitions[e.definition].parameters.entries()) add(id, e.arguments[i]);
   }
+  return meanings;
+}
+
+const connectives: ReadonlySet<string> = new Set(["and", "or", "~", "=>", "<=>", "lambda"]);
+
+/** Returns the conditions that reach an Assert through a parameter or LET. Mutating one would change the assertion. */
+function assertedByName(program: Program, next: Expr, meanings: Meanings): readonly Argument[] {
+  const named = (e: Argument): readonly Argument[] =>
+    e.kind === "local" || e.kind === "apply-local" ? (meanings.get(e.id) ?? []) : [];
+  const conditions = (e: Argument): readonly Argument[] =>
+    connectives.has(e.kind === "builtin" ? e.operator : e.kind) ? children(e) : named(e);
+  const assertions = [...reachable(next, (e) => evaluatedParts(e, program))].filter(isAssertion);
+  return assertions.flatMap((e) => [...reachable(children(e)[0], conditions)]).flatMap(named);
+}
+
+/** A guard is a conjunct without primes and effects, also in the LET definitions and arguments that it names. */
+function guardTest(program: Program, meanings: Meanings): (conjunct: Expr) => boolean {
   const acts = reaches(
     (e) => isPrimed(e) || (e.kind === "builtin" && effects.has(e.operator)),
     (e) => (e.kind === "enabled" ? [] : evaluatedParts(e, program)),
