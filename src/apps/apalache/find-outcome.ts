@@ -80,7 +80,7 @@ async function walk(model: Model, request: ApalacheRequest, options: Options): P
   const common = { ...options, walks, length };
   const answer = outputTraces
     ? (await sampleWalks(model, { ...common, mode: "simulate", onWalk: (trace) => examples.push(trace) })).answer
-    : await simulate(model, common);
+    : await simulate(model, { ...common, uniform: true });
   const { verdict, warnings, details } = answer;
   if (verdict.kind === "unknown" && verdict.detail.startsWith("no error in ")) {
     const caveat = ` in ${walks} random runs (this is not a proof)`;
