@@ -9,6 +9,8 @@ export const ticks = {
   /** A state that a search generates or expands, and each of its variables. */
   state: 30,
   variable: 3,
+  /** One level of a breadth-first search, apart from its states. */
+  level: 200,
   /** One lookup in the file of spilled fingerprints, from the page cache. */
   diskRead: 80,
   /** Guided search: one random choice of an action, and one visit of a cell in the archive. */
@@ -117,6 +119,8 @@ export const tuning = {
   secondsAlone: 1,
 
   bfs: {
+    /** Deeper levels are reported at the rate of `progress`: a report costs far more than a narrow level. */
+    reportedLevels: 1000,
     /** Fingerprints that the coordinator adds to a full shard before it blocks for the helpers; a shard has 1,200 spare. */
     maxOverfill: 200,
     /** Traces of a search that continues after violations: each is rebuilt by running the spec, and kept in memory. */

@@ -77,3 +77,17 @@ Next == x' = x /\\ y' = (y + 1) % 12
   };
   expect(await run(200)).toBe(await run(0));
 });
+
+test("a deep, narrow search reports few of its levels, including the last", async () => {
+  const text = `---- MODULE Deep ----
+EXTENDS Naturals
+VARIABLE n
+Init == n = 0
+Next == n' = (n + 1) % 5000
+====`;
+  const model = await readModel({ spec: "Deep.tla" }, memoryHost({ "Deep.tla": text }));
+  const depths: number[] = [];
+  await explore(model, { workers: 1, onProgress: ({ depth }) => void depths.push(depth) });
+  expect(depths.length).toBeLessThan(1100);
+  expect(depths.at(-1)).toBe(4999);
+});

@@ -1,4 +1,4 @@
-import { every, tuning } from "../../runtime/index.ts";
+import { every, spend, ticks, tuning } from "../../runtime/index.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import { Asymmetry } from "../../eval/explicit/index.ts";
 import { isOutOfMemory } from "../../runtime/is-out-of-memory.ts";
@@ -49,6 +49,7 @@ export class BreadthFirstSearch {
   /** Steps from an initial state to the states of the level; -1 until all initial states are known. */
   #steps = -1;
   readonly #isReportDue = every(tuning.progress);
+  readonly #isLevelReportDue = every(tuning.progress);
 
   constructor(tools: SearchTools, settings: BreadthFirstSettings, reporter: Reporter) {
     const note = (text: string): void => reporter.note(text);
@@ -152,7 +153,8 @@ export class BreadthFirstSearch {
       const found = await this.#expandLevel();
       this.#threads.rate?.chargeUpTo(total); // the whole level, wherever a violation has ended it
       if (found !== null) return this.#conclude(found);
-      this.#tell(true);
+      const isLast = this.#store.queued === 0 || this.#steps === depth;
+      if (this.#steps <= tuning.bfs.reportedLevels || isLast || this.#isLevelReportDue()) this.#tell(true);
       const seen = await observe();
       if (seen !== null) return seen;
     }
@@ -163,6 +165,7 @@ export class BreadthFirstSearch {
 
   /** `edges`: those of each batch of the level before. */
   #beginLevel(edges: readonly Edges[]): void {
+    spend(ticks.level);
     this.#store.beginLevel();
     if (this.#settings.wantsGraph) this.graph.grow(edges, this.#store.current.batches);
     this.#steps++;
@@ -235,7 +238,7 @@ export class BreadthFirstSearch {
     );
   }
 
-  /** Reports progress, at the end of each level and at counted points within it. */
+  /** Reports progress, at the end of a level and at counted points within it. */
   #tell(done: boolean): void {
     if (!done && !this.#isReportDue()) return;
     const { generated, distinct, expanded } = this.#tools.facts.shared;
