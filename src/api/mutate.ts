@@ -77,7 +77,16 @@ export async function mutateWith(
   onResult();
   const maySkip = skipsStates(original.verdict);
   await checkInRounds({ model, mutants, checkers, maySkip, signal, onResult }, original, run.left() !== null);
-  return answer();
+  const missed = bugOfOriginal(problem, mutants);
+  if (missed === undefined) return answer();
+  run.reporter.note("The trace of a mutant is a behaviour of the original, so the original does not pass.");
+  return { ...answer(), verdict: missed, others: [], obligations: undefined, details: { isShortest: false } };
+}
+
+/** An original that passed only up to a bound may have a deeper bug of its own, which must not count as a kill. */
+function bugOfOriginal(original: Problem, mutants: readonly Mutant[]): Checked["verdict"] | undefined {
+  const allows = behaviourTest(original);
+  return mutants.flatMap(({ verdict }) => verdict ?? []).find((v) => v.kind === "violated" && allows(v.trace));
 }
 
 /** Returns the mutants of a model, all pending. */

@@ -137,6 +137,14 @@ describe("a run", () => {
     expect(validate(report) || validate.errors).toBe(true);
   });
 
+  test("reports a bug that the check of the original missed", async () => {
+    const body = "Next == x' = x + 1\nSmall == x < 3";
+    const { verdict } = await explore(modelOf(body, `${plain} INVARIANT Small`));
+    const shallow = { workers: 1, length: 2, engines: ["explore"] };
+    const answer = await run(modelOf(body, `${plain} INVARIANT Small`), shallow, async () => bareResult(verdict));
+    expect([exitCodeOf(answer), answer.details.mutation]).toEqual([12, undefined]);
+  });
+
   test("keeps its results when it is interrupted", async () => {
     const stop = new AbortController();
     const answer = await run(counter, { signal: stop.signal, onProgress: ({ depth }) => depth === 1 && stop.abort() });
