@@ -36,6 +36,9 @@ const examples: readonly string[] = [
   "SpecifyingSystems/FIFO/MCInnerFIFO",
   "TeachingConcurrency/Simple",
   "Majority/MCMajority",
+  "glowingRaccoon/stages",
+  "glowingRaccoon/product",
+  "btree/kvstore",
 ];
 
 /** The command line. Returns the exit code: 0, or 1 if engines disagree; 64 for wrong usage. */

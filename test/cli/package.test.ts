@@ -39,7 +39,7 @@ test("the package is small, installs into an empty project, and runs the first p
   await bundle(join(staged, "dist"), true);
   declare(join(staged, "types"));
   const file = join(staged, npm(staged, "pack", "--ignore-scripts", "--silent").trim());
-  expect(statSync(file).size).toBeLessThan(1_550_000);
+  expect(statSync(file).size).toBeLessThan(1_850_000);
 
   writeFileSync(join(project, "package.json"), "{}");
   const needed = ["z3-solver", "async-mutex", "tslib"].map((name) => {

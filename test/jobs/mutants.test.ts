@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
 import { work } from "../../src/apps/cluster/queue/work.ts";
 import { runJob } from "../../src/apps/cluster/run-job.ts";
-import { talus } from "../cli/talus.ts";
+import { mutateOnCluster } from "../../src/apps/cluster/queue/mutate-on-cluster.ts";
+import { memoryHost, readModel, toJson } from "../../src/index.ts";
 import { hasRedis, startRedis } from "./redis.ts";
 
 const spec = `---- MODULE Lock ----
@@ -25,11 +26,13 @@ test.skipIf(!hasRedis)("this machine and the workers of a queue share the mutant
   await new Promise<void>((onReady, reject) => {
     work(server.url, { places: 1, answer, signal: end.signal, onReady }).catch(reject);
   });
-  const { stdout } = await talus.run(["mutate", "Lock.tla", "--cluster", server.url, "--workers", "1", "--json"], {
+  const host = memoryHost({
     "Lock.tla": spec,
     "Lock.cfg": "CONSTANT Client = {a, b} SPECIFICATION Spec INVARIANTS TypeOK Mutex",
   });
-  expect(JSON.parse(stdout).mutation).toMatchObject({
+  const report = toJson(await mutateOnCluster(await readModel({ spec: "Lock.tla" }, host), { workers: 1 }, server.url));
+  expect(report.warnings).toEqual([]);
+  expect(report.mutation).toMatchObject({
     killedNothing: ["TypeOK"],
     mutants: [{ status: "killed", killedBy: ["Mutex"] }, { status: "survived" }, { status: "survived" }],
   });

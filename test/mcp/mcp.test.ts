@@ -61,8 +61,17 @@ async function call(name: string, input: Readonly<Record<string, unknown>>): Pro
 
 test("an agent reads little before it begins", async () => {
   const { tools } = await client.listTools();
-  expect(tools.map(({ name }) => name)).toEqual(["parse", "init", "check", "prove", "explain", "replay", "evaluate"]);
-  expect(JSON.stringify(tools).length).toBeLessThan(6_000);
+  expect(tools.map(({ name }) => name)).toEqual([
+    "parse",
+    "init",
+    "check",
+    "prove",
+    "explain",
+    "mutate",
+    "replay",
+    "evaluate",
+  ]);
+  expect(JSON.stringify(tools).length).toBeLessThan(7_200);
   expect(client.getInstructions()).toContain('"unknown" means that nothing was decided');
 });
 
