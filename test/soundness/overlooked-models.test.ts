@@ -51,6 +51,7 @@ test("--update in a subfolder writes to the file above", async () => {
   expect(existsSync(join(root, "specs/talus.json"))).toBe(false);
   const recorded = expect.objectContaining({ states: 2 });
   expect(JSON.parse(readFileSync(join(root, "talus.json"), "utf8"))).toEqual({
+    formatVersion: 1,
     models: { "other/Tank.cfg": {}, "specs/a/Tank.cfg": recorded, "specs/b/Tank.cfg": recorded },
   });
 });

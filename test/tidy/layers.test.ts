@@ -57,6 +57,7 @@ const layers: readonly (string | readonly string[])[] = [
   "src/analysis/explain",
   "src/analysis/trace-validation",
   "src/analysis/test-generation",
+  "src/analysis/mutation",
   "src/answer", // above the analyses, whose results an answer contains
   "src/portfolio",
   "src/api/report",
