@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { withStatus } from "../../src/answer/mutation.ts";
 import { mutantModel, mutantsOf } from "../../src/api/mutate.ts";
-import { mutate, readModel } from "../../src/index.ts";
+import { mutate, readModel, toText } from "../../src/index.ts";
 import { compareEngines } from "./agreement.ts";
 
 const timed: readonly (readonly [spec: string, seconds: number])[] = [
@@ -60,13 +60,15 @@ export async function main(args: readonly string[], root: string): Promise<numbe
 
 async function speed(root: string, spec: string, timeoutSeconds: number): Promise<void> {
   const resident: number[] = [];
-  const { details, stats } = await mutate(await readModel({ spec: join(root, "specs", spec) }), {
+  const answer = await mutate(await readModel({ spec: join(root, "specs", spec) }), {
     timeoutSeconds,
     workers: 2,
     onProgress: ({ depth }) => {
       resident[depth] = Math.round(process.memoryUsage.rss() / 2 ** 20);
     },
   });
+  console.error(toText(answer, { color: false, width: 120, full: false }));
+  const { details, stats } = answer;
   if (details.mutation === undefined) throw new Error(`${spec} does not pass`);
   const { length } = details.mutation.mutants;
   const decided = length - withStatus(details.mutation, "undecided", "pending").length;

@@ -15,7 +15,7 @@ import type { Result } from "../portfolio/result.ts";
 import { begin, type RunOptions } from "../portfolio/run/options.ts";
 import { refused } from "../portfolio/run/refused.ts";
 import { timeoutSignal } from "../runtime/clock.ts";
-import { checkpoint, stopwatch, tuning } from "../runtime/index.ts";
+import { checkpoint, linkedSignal, stopwatch, tuning } from "../runtime/index.ts";
 import { check, type CheckOptions } from "./check.ts";
 
 export interface MutateOptions
@@ -46,7 +46,7 @@ export async function mutateWith(
   const mutants = mutantsOf(model);
   if (options.mutant !== undefined) return checkOne(model, mutants, options);
   // with a time limit of its own, `check` would use all of it
-  const signal = AbortSignal.any([run.signal, timeoutSignal(run.left())]);
+  const signal = linkedSignal(run.signal, timeoutSignal(run.left()));
   const quiet = { timeoutSeconds: undefined, onDraft: undefined, onProgress: undefined };
   run.reporter.note("Checking the original.");
   const original = await check(model, { ...options, ...quiet, signal });

@@ -47,9 +47,13 @@ export function budgetOf(signal: AbortSignal, seconds: number): Budget {
 /** How the task of each signal gives way to the other tasks of its thread. */
 const yielders = new WeakMap<AbortSignal, () => Promise<void>>();
 
+/** Node holds the sources of `AbortSignal.any` weakly, so a timeout that nothing else names would never fire. */
+const sources = new WeakMap<AbortSignal, readonly AbortSignal[]>();
+
 /** `AbortSignal.any` for the signal of a task: `checkpoint` finds the task from the result too. */
 export function linkedSignal(signal: AbortSignal, other: AbortSignal, yielder = yielders.get(signal)): AbortSignal {
   const linked = AbortSignal.any([signal, other]);
+  sources.set(linked, [signal, other]);
   if (yielder !== undefined) yielders.set(linked, yielder);
   return linked;
 }
