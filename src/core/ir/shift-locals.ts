@@ -1,23 +1,27 @@
-import type { Program } from "./ir.ts";
+import { boundLocals } from "./bound-locals.ts";
+import type { Expr, Program } from "./ir.ts";
+import { reachable } from "./reachable.ts";
 
-/** Returns a number above every `LocalId` of the program. */
-export function localLimit({ definitions, assumptions }: Program): number {
-  let limit = 0;
-  mapLocals([definitions, assumptions], (id) => (limit = Math.max(limit, id + 1)));
-  return limit;
+/** Returns a number above every `LocalId` of the program's definitions and of `formulas`. */
+export function localLimit({ definitions }: Program, formulas: readonly Expr[]): number {
+  let last = 0;
+  for (const { parameters } of definitions) last = Math.max(last, ...parameters.map(({ id }) => id));
+  for (const formula of [...definitions.map(({ body }) => body), ...formulas])
+    for (const e of reachable(formula)) last = Math.max(last, ...boundLocals(e));
+  return last + 1;
 }
 
 /** Returns a copy of a closed part of a program with `offset` added to each `LocalId`, so that these stay unique. */
 export function shiftLocals<T>(part: T, offset: number): T {
-  return mapLocals(part, (id) => id + offset) as T; // only numbers change
+  return shifted(part, offset) as T; // only numbers change
 }
 
-function mapLocals(node: unknown, change: (id: number) => number): unknown {
+function shifted(node: unknown, offset: number): unknown {
   if (typeof node !== "object" || node === null || ("kind" in node && node.kind === "literal")) return node;
-  if (Array.isArray(node)) return node.map((item) => mapLocals(item, change));
+  if (Array.isArray(node)) return node.map((item) => shifted(item, offset));
   const fields = Object.entries(node).map(([name, value]) => {
-    if (typeof value === "number" && (name === "id" || name === "self" || name === "at")) return [name, change(value)];
-    return [name, name === "span" ? value : mapLocals(value, change)];
+    if (typeof value === "number" && (name === "id" || name === "self" || name === "at")) return [name, value + offset];
+    return [name, name === "span" ? value : shifted(value, offset)];
   });
   return Object.fromEntries(fields);
 }

@@ -1,6 +1,7 @@
 import { domainList, isFunction, rangeList, shownRecord, type Value } from "../value/index.ts";
 import type { ItfExpr } from "./to-itf.ts";
 import { parseType, type Type, type Types } from "./type.ts";
+import { isJsonObject } from "./from-tlc-json.ts";
 
 /** Apalache turns the model value `a` into the string "ModelValue_a". */
 export const modelValuePrefix = "ModelValue_";
@@ -68,25 +69,27 @@ export interface ItfScope {
 /** Returns a trace in which variants and model values have their untyped forms, and the `params` that the spec treats as
  *  variables are among the `vars`. The other typed forms need no type to be read. Malformed parts are left to `fromItf`. */
 export function withoutTypes(json: unknown, scope: ItfScope): unknown {
-  if (!isObject(json) || !Array.isArray(json.states) || !Array.isArray(json.vars)) return json;
-  const meta = isObject(json["#meta"]) ? json["#meta"] : {};
+  if (!isJsonObject(json) || !Array.isArray(json.states) || !Array.isArray(json.vars)) return json;
+  const meta = isJsonObject(json["#meta"]) ? json["#meta"] : {};
   const declared = meta.varTypes;
   // our own untyped traces, and the variables that were written untyped, have the forms that `fromItf` reads
   if (declared === undefined && "modelValues" in meta) return json;
   const types = new Map([...scope.types].filter(([name]) => ![meta.typeMismatches].flat().includes(name)));
-  for (const [name, text] of Object.entries(isObject(declared) ? declared : {})) {
+  for (const [name, text] of Object.entries(isJsonObject(declared) ? declared : {})) {
     const type = parseType(String(text));
     if (typeof type !== "string") types.set(name, type);
   }
   const params = Array.isArray(json.params) ? json.params.filter((name) => scope.variables.includes(name)) : [];
   // ITF requires the parameters in the first state only
   const [first] = json.states;
-  const fixed = Object.fromEntries(Object.entries(isObject(first) ? first : {}).filter(([k]) => params.includes(k)));
+  const fixed = Object.fromEntries(
+    Object.entries(isJsonObject(first) ? first : {}).filter(([k]) => params.includes(k)),
+  );
   const models = new Map(
     declared === undefined ? [] : scope.modelValues.map((name) => [modelValuePrefix + name, name]),
   );
   const states = json.states.map((state) =>
-    isObject(state) ? erase({ ...fixed, ...state }, { kind: "record", fields: types }, models) : state,
+    isJsonObject(state) ? erase({ ...fixed, ...state }, { kind: "record", fields: types }, models) : state,
   );
   return { ...json, vars: [...json.vars, ...params], states };
 }
@@ -95,7 +98,7 @@ function erase(json: unknown, type: Type | undefined, models: ReadonlyMap<string
   if (type === undefined) return json;
   if (typeof json === "string") return models.has(json) ? { "#unserializable": models.get(json) } : json;
   if (Array.isArray(json)) return json.map((element, i) => erase(element, elementType(type, i), models));
-  if (!isObject(json)) return json;
+  if (!isJsonObject(json)) return json;
   if (type.kind === "variant" && typeof json.tag === "string" && "value" in json)
     return { [json.tag]: erase(json.value, type.fields.get(json.tag), models) };
   const typeAt = (key: string): Type | undefined =>
@@ -107,8 +110,4 @@ function erase(json: unknown, type: Type | undefined, models: ReadonlyMap<string
 export function elementType(type: Type, index: number): Type | undefined {
   if (type.kind === "function") return { kind: "tuple", elements: [type.key, type.value] };
   return type.kind === "tuple" ? type.elements[index] : "element" in type ? type.element : undefined;
-}
-
-function isObject(json: unknown): json is Readonly<Record<string, unknown>> {
-  return typeof json === "object" && json !== null && !Array.isArray(json);
 }

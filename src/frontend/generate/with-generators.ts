@@ -1,6 +1,6 @@
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import { withoutChecks } from "../../core/ir/checks-of.ts";
-import { boundLocals } from "../../core/ir/bound-locals.ts";
+import { localLimit } from "../../core/ir/shift-locals.ts";
 import type { Argument, Check, Expr, LocalId, Problem, Program } from "../../core/ir/ir.ts";
 import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
 import { generateDiagnostic } from "./catalogue.ts";
@@ -131,10 +131,6 @@ function refusal(generator: Generator, reason: string): Expr {
 
 /** Numbers of locals that the program does not use. */
 function freshLocals(program: Program, formulas: readonly Expr[]): () => LocalId {
-  let next = 0;
-  const use = (ids: readonly LocalId[]): void => void (next = Math.max(next, ...ids));
-  for (const d of program.definitions) use(d.parameters.map((p) => p.id));
-  for (const formula of [...program.definitions.map((d) => d.body), ...formulas])
-    for (const e of reachable(formula)) use(boundLocals(e));
-  return () => ++next as LocalId; // a number that no local has
+  let next = localLimit(program, formulas);
+  return () => next++ as LocalId; // a number that no local has
 }

@@ -1,9 +1,8 @@
 import type { Argument, Check, DefId, Definition, Expr, Problem } from "../../core/ir/ir.ts";
 import { mapParts } from "../../core/ir/map-parts.ts";
-import { evaluatedParts } from "../../core/ir/reachable.ts";
 import { reaches } from "../../core/ir/reaches.ts";
 import { localLimit, shiftLocals } from "../../core/ir/shift-locals.ts";
-import { isAssertion, keyOf, replacementsOf } from "./operators.ts";
+import { isAssertion, keyOf, mutableParts, replacementsOf } from "./operators.ts";
 
 /** Returns the problem with the mutation `key` in Next and fairness; null if they do not contain its place. Each
  *  definition on the way to that place is copied, so Init, the properties and the constraints keep their meaning. */
@@ -12,12 +11,15 @@ export function applyMutation(problem: Problem, key: string): Problem | null {
   if (next === null) return null;
   const replacement = (e: Argument, parent: Argument | null): Expr | undefined =>
     e.kind === "lambda" ? undefined : replacementsOf(e, parent).find((one) => keyOf(one) === key)?.result;
-  const parts = (e: Argument): readonly Argument[] => (isAssertion(e) ? [] : evaluatedParts(e, program));
+  const parts = (e: Argument): readonly Argument[] => mutableParts(e, program);
   const contains = reaches((e) => parts(e).some((part) => replacement(part, e) !== undefined), parts);
   const isAffected = (e: Expr): boolean => replacement(e, null) !== undefined || contains(program, e);
   if (![next, ...fairness].some(isAffected)) return null;
 
-  const offset = localLimit(program);
+  const offset = localLimit(
+    program,
+    program.assumptions.map(({ expr }) => expr),
+  );
   const definitions: Definition[] = [...program.definitions];
   const copies = new Map<DefId, DefId>();
   const copyOf = (original: Definition): DefId => {

@@ -5,7 +5,7 @@ import { isPrimed } from "../../core/ir/mentions-prime.ts";
 import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
 import { reaches } from "../../core/ir/reaches.ts";
 import { sameExpression } from "../../core/ir/same-expression.ts";
-import { isAssertion, keyOf, type Mutation, type MutationOperator, replacementsOf } from "./operators.ts";
+import { isAssertion, keyOf, mutableParts, type Mutation, type MutationOperator, replacementsOf } from "./operators.ts";
 
 export interface ListedMutation extends Mutation {
   /** "drop the guard", "leave x unchanged". */
@@ -45,7 +45,7 @@ interface Candidate extends Mutation {
 }
 
 function candidates(program: Program, root: Argument): readonly Candidate[] {
-  const parts = (e: Argument): readonly Argument[] => (isAssertion(e) ? [] : evaluatedParts(e, program));
+  const parts = (e: Argument): readonly Argument[] => mutableParts(e, program);
   const at = (original: Argument, parent: Argument | null): readonly Candidate[] =>
     original.kind === "lambda" ? [] : replacementsOf(original, parent).map((one) => ({ ...one, original }));
   return [...at(root, null), ...[...reachable(root, parts)].flatMap((e) => parts(e).flatMap((part) => at(part, e)))];

@@ -1,7 +1,8 @@
 import { fileName } from "../../base/path.ts";
 import type { Span } from "../../base/span.ts";
 import type { BuiltinName } from "../../core/ir/builtins.ts";
-import type { Argument, Expr } from "../../core/ir/ir.ts";
+import type { Argument, Expr, Program } from "../../core/ir/ir.ts";
+import { evaluatedParts } from "../../core/ir/reachable.ts";
 
 export type MutationOperator =
   "drop-guard" | "shift-comparison" | "weaken-quantifier" | "skip-update" | "drop-fairness";
@@ -45,3 +46,7 @@ export function replacementsOf(e: Expr, parent: Argument | null): readonly (Muta
 
 /** An assertion is a property, although it stands in an action: nothing in it is mutated. */
 export const isAssertion = (e: Argument): boolean => e.kind === "builtin" && e.operator === "Assert";
+
+/** Returns the parts of an expression in which a mutation may stand. */
+export const mutableParts = (e: Argument, program: Program): readonly Argument[] =>
+  isAssertion(e) ? [] : evaluatedParts(e, program);
