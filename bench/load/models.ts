@@ -27,15 +27,9 @@ export const models: readonly LoadModel[] = [
   ...inFolder("guide", "first-ten-minutes", "check Lock.tla"),
   ...inFolder("guide", "pluscal", "check Safe.tla --inv NoDebt --temporal Termination"),
   ...inFolder("guide", "traces", "check Queue.tla --inv Short"),
-  ...inFolder(
-    "guide",
-    "prove-an-invariant",
-    "prove Lock.tla --inv Mutex",
-    "prove Election.tla",
-    "prove Tickets.tla --inv NoneSkipped",
-    "prove Door.tla",
-    "prove FairDoor.tla",
-  ),
+  ...inFolder("guide", "prove-an-invariant", "prove Lock.tla --inv Mutex", "prove Tickets.tla --inv NoneSkipped"),
+  ...inFolder("guide", "any-size", "prove Election.tla"),
+  ...inFolder("guide", "liveness", "prove Door.tla", "prove FairDoor.tla"),
   ...inFolder(
     "specs",
     "small",

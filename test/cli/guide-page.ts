@@ -1,4 +1,4 @@
-import { writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
 /** What a command has printed. */
@@ -9,7 +9,7 @@ export interface Printed {
 
 /** A page of the guide with what its commands print now. `run` takes the words behind `$ talus`. A block in `tla` is a
  *  file of its module's name, one with a name behind its language that file; the commands below find them in
- *  `directory`. */
+ *  `directory`. A named `diff` block edits its file. */
 export async function renewPage(
   page: string,
   directory: string,
@@ -22,10 +22,21 @@ export async function renewPage(
     text += page.slice(end, index);
     end = index + block.length;
     const file = name ?? (language === "tla" ? `${/MODULE (\w+)/.exec(body)?.[1]}.tla` : undefined);
-    if (file !== undefined) writeFileSync(join(directory, file), body);
+    if (file !== undefined) {
+      const path = join(directory, file);
+      writeFileSync(path, language === "diff" ? patch(readFileSync(path, "utf8"), body) : body);
+    }
     text += language === "console" ? `\`\`\`console\n${await renewSession(body, run)}\`\`\`` : block;
   }
   return text + page.slice(end);
+}
+
+/** Applies a single hunk without a header. Throws unless it matches exactly once. */
+function patch(text: string, hunk: string): string {
+  const without = (lines: RegExp): string => hunk.replace(lines, "").replace(/^./gm, "");
+  const parts = text.split(without(/^\+.*\n/gm));
+  if (parts.length !== 2) throw new Error(`this hunk matches ${parts.length - 1} times:\n${hunk}`);
+  return parts.join(without(/^-.*\n/gm));
 }
 
 /** The commands of a block, each with its output; an empty line before all but the first. */

@@ -64,8 +64,7 @@ test.each([3600, 35 * 86_400, null])("a job that cannot be split gets the run's 
 });
 
 describe.skipIf(!hasRedis)("a real server", () => {
-  const rights =
-    /^ACL SETUSER talus on >PASSWORD (.*)$/m.exec(readFileSync("docs/guide/cluster.md", "utf8"))?.[1] ?? "";
+  const rights = /^ACL SETUSER talus on >PASSWORD (.*)$/m.exec(readFileSync("docs/guide/queue.md", "utf8"))?.[1] ?? "";
   const password = "made/up#%@sesame";
 
   /** Starts a server with the user `talus`, whose address is `login`. */
