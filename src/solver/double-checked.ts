@@ -29,7 +29,7 @@ class DoubleChecked implements Solver {
       case "program":
         return this.#program.name;
       case "own":
-        return `${this.#own.name}, after a wrong answer of ${this.#program.name}`;
+        return `${this.#own.name}, after a wrong answer from ${this.#program.name}`;
     }
   }
 

@@ -13,7 +13,11 @@ export type Answer =
     };
 
 /** The answer to a query that has used up its `workSeconds`. */
-export const budgetSpent = { kind: "unknown", reason: "incomplete", detail: "the solver's budget is spent" } as const;
+export const budgetSpent = {
+  kind: "unknown",
+  reason: "incomplete",
+  detail: "the solver's budget is exhausted",
+} as const;
 
 /** Returns the deadline of a query that begins now. */
 export const deadlineOf = ({ milliseconds }: CheckLimits): Deadline =>

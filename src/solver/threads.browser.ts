@@ -10,4 +10,4 @@ const missing = (name: string): Solver => {
 
 export const dimacsSolver = missing;
 export const smtLibSolver = missing;
-export const satThread = (): Solver => missing("a thread for the propositional core");
+export const satThread = (): Solver => missing("a SAT solver thread");

@@ -24,9 +24,9 @@ const megabytes = 1800;
  *  memory is shared, which browsers allow only to pages with the headers COOP and COEP. */
 export async function z3InPage(table: TermTable): Promise<Solver> {
   const { z3Folder, crossOriginIsolated } = page;
-  if (z3Folder === undefined) throw new SolverUnavailable("Z3 does not belong to this page");
+  if (z3Folder === undefined) throw new SolverUnavailable("Z3 is not bundled with this page");
   if (crossOriginIsolated !== true)
-    throw new SolverUnavailable("Z3 needs a page with the headers COOP and COEP, and this one has none");
+    throw new SolverUnavailable("Z3 needs cross-origin isolation, but this page lacks the COOP and COEP headers");
   if (page.initZ3 === undefined) page.importScripts?.(`${z3Folder}z3-built.js`);
   compiled ??= fetch(`${z3Folder}z3-built.wasm`)
     .then((response) => response.arrayBuffer())

@@ -66,6 +66,19 @@ test("every code has a page, and no text of a page lacks a word", () => {
   expect(messages.filter((message) => /undefined|NaN|\[object|^$/.test(message))).toEqual([]);
 });
 
+test.each([
+  ["E323", "the ... '...' must be a state-level expression, but it is ..."],
+  ["E398", "the config replaces the constant '...' by ..."],
+  ["E402", "an operand of ... is ..., but can be at most ..."],
+])("the page of %s shows a placeholder for the level", (code, message) => {
+  expect(codePage(code)?.message).toBe(message);
+});
+
+test("no page shows a number in place of a parameter", () => {
+  const fixedNumbers = /UTF-8|format 1|assumed to be 0/g;
+  expect(codes.filter((code) => /\d/.test(codePage(code)?.message.replace(fixedNumbers, "") ?? ""))).toEqual([]);
+});
+
 test("there are examples for the most common codes", () => expect(codeExamples.size).toBeGreaterThanOrEqual(50));
 
 test.each([...codeExamples])(
@@ -91,11 +104,13 @@ test("the page of the guide lists every code", async () => {
   ]);
   const head = [
     "# Codes",
-    "Every finding has a code. `talus help E520` prints what stands here about it. `...` is what differs from case to case.",
+    "Every diagnostic has a code. `talus help E520` prints the entry for that code. `...` marks the variable parts of a message.",
   ];
   const path = fileURLToPath(new URL("../../docs/guide/codes.md", import.meta.url));
   await expect(`${[...head, ...sections].join("\n\n")}\n`).toMatchFileSnapshot(path);
 });
+
+const inlineCode = (text: string): string => (text.includes("`") ? `\`\` ${text} \`\`` : `\`${text}\``);
 
 function sectionOf(code: string): string {
   const page = codePage(code);
@@ -105,16 +120,16 @@ function sectionOf(code: string): string {
     `${title}:\n\n\`\`\`${example?.language ?? ""}\n${text}\n\`\`\``;
   return [
     `### ${code}`,
-    `\`${message}\`${hint === null ? "" : `\n\nHint: \`${hint}\``}`,
+    `${inlineCode(message)}${hint === null ? "" : `\n\nHint: ${inlineCode(hint)}`}`,
     ...(example === null ? [] : [fence("Wrong", example.wrong), fence("Right", example.right)]),
   ].join("\n\n");
 }
 
 test("talus help prints the page of a code, and explain does too", async () => {
   const help = await talus.run(["help", "E520"]);
-  expect(help.stdout).toBe(`error E520: ... leaves ... without a value
+  expect(help.stdout).toBe(`error E520: ... leaves ... unassigned
 
-About the value of an expression.
+Category: evaluation.
 
 hint: write x = e in Init, and x' = e or UNCHANGED x in an action
 

@@ -78,7 +78,9 @@ test.each([
     said: {
       verdict: "unknown",
       stats: { distinct: 2 },
-      reason: expect.stringMatching(/^incomplete: Even: the VIEW leaves out what makes more than \d+ states/),
+      reason: expect.stringMatching(
+        /^incomplete: Even: liveness is checked without the VIEW, which gives more than \d+ states/,
+      ),
     },
   },
 ])(
@@ -171,5 +173,5 @@ test("a lasso is written in all forms, and replay judges it", async () => {
     { directory },
   );
   expect(unfair.code).toBe(21);
-  expect(unfair.stdout).toContain("Spec does not allow this trace: the behaviour is not fair");
+  expect(unfair.stdout).toContain("Spec does not allow this trace: the behaviour violates a fairness condition");
 });

@@ -49,7 +49,7 @@ test.skipIf(process.platform === "win32").each(["cadical", "kissat", "minisat", 
     expect(JSON.parse(run.stdout)).toMatchObject({
       verdict: "violated",
       depth: 3,
-      solver: `talus-sat, after a wrong answer of ${solver}`,
+      solver: `talus-sat, after a wrong answer from ${solver}`,
     });
   },
 );

@@ -147,7 +147,7 @@ const rows: readonly Row[] = [
       "VARIABLE x\nInit == x = 0\nNext == \\/ x' = [i \\in Int |-> i] /\\ x > 0\n        \\/ x' = 0 - 1\nInv == x = 0",
   },
   {
-    cause: "functions that cannot be listed are not compared",
+    cause: "functions that cannot be enumerated are not compared",
     verdict: "evaluation-error 1",
     module: "VARIABLE x\nf == [i \\in Int |-> i]\nInit == x = 0\nNext == x' = 1\nInv == x = 0 \\/ <<f>> = <<f>>",
   },

@@ -32,7 +32,7 @@ async function check(module: string): Promise<readonly string[]> {
       : "depth" in verdict
         ? verdict.depth
         : "";
-  const taken = diagnostics.map((d) => /element of (.*), by its uses/.exec(d.message)?.[1] ?? d.message);
+  const taken = diagnostics.map((d) => /ranges over (.*), as inferred/.exec(d.message)?.[1] ?? d.message);
   const refused =
     verdict.kind === "unknown" ? [/Gen, where (.*?) \(write/.exec(verdict.detail)?.[1] ?? verdict.detail] : [];
   return [`${verdict.kind} ${depth}`, ...taken, ...refused];
@@ -84,11 +84,11 @@ const rows: readonly (readonly [init: string, inv: string, ...expected: string[]
   ],
   ["x \\in {s \\in SUBSET ((1..20) \\X (1..20)) : Cardinality(s) <= 3}", "x # {<<20, 20>>}", "violated 0"],
   ["x \\in {s \\in SUBSET ((1..20) \\X (1..20)) : Cardinality(s) <= 3}", "x # {}", "violated 0"],
-  ["x = Gen(1)", "TRUE", "unknown -1", "no use says what its values are"],
-  ["x = Gen(1)", "Cardinality(x) < 2", "unknown -1", "no use says what its values are made of"],
-  ["x = Gen(1)", 'x = 1 \\/ x = "a"', "unknown -1", "its uses do not agree on what its values are"],
-  ["x = Gen(1)", "x \\in STRING", "unknown -1", "no strings are written that it could be"],
-  ["x = Gen(1)", "x \\in [Int -> BOOLEAN]", "unknown -1", "no use says what the domains of its functions are"],
+  ["x = Gen(1)", "TRUE", "unknown -1", "its type cannot be inferred"],
+  ["x = Gen(1)", "Cardinality(x) < 2", "unknown -1", "its element type cannot be inferred"],
+  ["x = Gen(1)", 'x = 1 \\/ x = "a"', "unknown -1", "its uses have conflicting types"],
+  ["x = Gen(1)", "x \\in STRING", "unknown -1", "the spec has no string literals for it"],
+  ["x = Gen(1)", "x \\in [Int -> BOOLEAN]", "unknown -1", "the domains of its functions cannot be inferred"],
 ];
 
 test.each(rows)("%s, where %s", async (init, inv, ...expected) => {

@@ -47,7 +47,7 @@ test.each<[string, readonly string[], string, readonly string[]]>([
     `${model}INVARIANT Inv`,
     [
       "holds 4",
-      "N604 Inv could not have been violated within 4 steps: true of every combination of the values that the variables take up to that bound",
+      "N604 Inv could not have been violated within 4 steps: true for every combination of the values that the variables take up to that bound",
     ],
   ],
   [

@@ -5,8 +5,8 @@ import { failureOf, initialStates, initOf, nextOf, specOf, successors } from "./
 const xy = (next: string): string => `VARIABLES x, y\nInit == x = 0 /\\ y = 0\n${next}`;
 
 test.each([
-  ["Next == x' = 1", "E520: Next: Next leaves y without a value"],
-  ["A == x' = 1\nB == y' = 1\nNext == A \\/ B", "E520: A: A leaves y without a value"],
+  ["Next == x' = 1", "E520: Next: Next leaves y unassigned"],
+  ["A == x' = 1\nB == y' = 1\nNext == A \\/ B", "E520: A: A leaves y unassigned"],
   ["Next == x' = y' /\\ y' = 1", "E519: y: y' is used before it has a value"],
   ["Next == (x' = 1 \\/ y' = 2) /\\ y' > 1", "E519: y: y' is used before it has a value"],
   ["Next == x' \\in Nat /\\ y' = 1", "E514: Nat: the elements of Nat cannot be enumerated, because it is infinite"],
@@ -37,7 +37,7 @@ test.each([
 
 test.each([
   ["x = y /\\ y = 1", "E519: y: y is used before it has a value"],
-  ["x = 1", "E520: x = 1: Init leaves y without a value"],
+  ["x = 1", "E520: x = 1: Init leaves y unassigned"],
   ["x \\in {1} /\\ y > 0", "E519: y: y is used before it has a value"],
 ])("Init == %s", (init, expected) => {
   const spec = specOf(`VARIABLES x, y\nInit == ${init}\nNext == UNCHANGED <<x, y>>`);
@@ -86,7 +86,7 @@ test("EXCEPT outside the domain is a warning, once for each place", () => {
     warn: (w) => warnings.push(`${w.severity} ${w.code} ${w.message}`),
   });
   expect(successors(spec)).toEqual(["Next: x = 1, y = <<0>>", "Next: x = 2, y = <<0>>"]);
-  expect(warnings).toEqual(["warning W501 EXCEPT changes nothing, because 5 is not in the domain of <<0>>"]);
+  expect(warnings).toEqual(["warning W501 EXCEPT has no effect, because 5 is not in the domain of <<0>>"]);
 });
 
 test("Print, TLCGet and TLCSet reach the surroundings", () => {

@@ -41,16 +41,16 @@ test("a definition gets another name in modules and configurations", () => {
 });
 
 test.each([
-  ["Next", /there would be an error: 'Next' is defined or declared twice/],
-  ["IF", /^'IF' cannot be a name/],
-  ["a b", /^'a b' cannot be a name/],
+  ["Next", /would cause an error: 'Next' is defined or declared twice/],
+  ["IF", /^'IF' is not a valid identifier/],
+  ["a b", /^'a b' is not a valid identifier/],
 ])("the name %s is refused", (to, reason) => {
   expect(renamed({ "Count.tla": count.replace("Small", "Sm¦all") }, to)).toMatch(reason);
 });
 
 test("an instance that replaces a variable by the one of the same name keeps its meaning", () => {
   const user = module("User", "VARIABLE n¦", "C == INSTANCE Count", "Stop == C!Small");
-  expect(renamed({ "Count.tla": count, "User.tla": user }, "m")).toMatch(/INSTANCE Count gives no expression for 'n'/);
+  expect(renamed({ "Count.tla": count, "User.tla": user }, "m")).toMatch(/INSTANCE Count has no substitution for 'n'/);
 });
 
 test("the translation of an algorithm follows", () => {
@@ -93,5 +93,5 @@ test("a translation that was changed by hand is kept", () => {
     "Init == n = 7",
     "\\* END TRANSLATION",
   );
-  expect(renamed({ "Up.tla": algorithm }, "m")).toMatch(/was changed by hand/);
+  expect(renamed({ "Up.tla": algorithm }, "m")).toMatch(/was edited manually/);
 });

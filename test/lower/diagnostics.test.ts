@@ -97,8 +97,8 @@ const rows: readonly { readonly name: string; readonly texts: Texts; readonly ex
     name: "'!=' before a minus sign reads as a selector",
     texts: { Root: "EXTENDS Integers\nVARIABLE x\nf == 1\nA == x != -1\nB == f != -1" },
     expected: [
-      "E237 Root «x !=» 'x' is not an instance of a module, so it has no '!' | inequality is written '#' or '/='",
-      "E242 Root «f !=» 'f' has no part '!=' | inequality is written '#' or '/='",
+      "E237 Root «x !=» 'x' is not a module instance, so '!' cannot follow it | inequality is written '#' or '/='",
+      "E242 Root «f !=» 'f' has no subexpression '!=' | inequality is written '#' or '/='",
     ],
   },
   {
@@ -108,9 +108,9 @@ const rows: readonly { readonly name: string; readonly texts: Texts; readonly ex
     },
     expected: [
       "E227 Root «2» 'argument 1 of F' must be an operator that takes 1 argument, but is given an expression | pass the name of an operator, or LAMBDA x : e",
-      "E229 Root «H» 'argument 1 of F' must be an operator that takes 1 argument; 'H' does not fit",
+      "E229 Root «H» 'argument 1 of F' must be an operator that takes 1 argument; 'H' has a different signature",
       "E228 Root «LAMBDA x : x» LAMBDA is an operator where an expression is expected",
-      "E229 Root «LAMBDA u, v : u» 'argument 1 of F' must be an operator that takes 1 argument; this LAMBDA does not fit",
+      "E229 Root «LAMBDA u, v : u» 'argument 1 of F' must be an operator that takes 1 argument; this LAMBDA has a different signature",
     ],
   },
   {
@@ -133,7 +133,7 @@ const rows: readonly { readonly name: string; readonly texts: Texts; readonly ex
   {
     name: "two definitions of one name from two modules",
     texts: { Root: "EXTENDS M, N\nA == F", M: "F == 1", N: "F == 2" },
-    expected: ["W225 Root «N» 'F' comes from two modules; the first of them is used"],
+    expected: ["W225 Root «N» 'F' is imported from two modules; the first is used"],
   },
   {
     name: "a name that a library module only passes on gives way to one of the user's",
@@ -157,14 +157,14 @@ const rows: readonly { readonly name: string; readonly texts: Texts; readonly ex
     texts: { Root: "EXTENDS M\nI == INSTANCE M\nA == F\nB == I!F", M: "LOCAL F == 1\nG == F" },
     expected: [
       "E220 Root «F» unknown name 'F' | declare or define it, or add its module to EXTENDS",
-      "E238 Root «F» module 'M' exports no 'F' | LOCAL definitions and declarations are not exported",
+      "E238 Root «F» module 'M' does not export 'F' | LOCAL definitions and declarations are not exported",
     ],
   },
   {
     name: "INSTANCE must replace everything, and only what there is",
     texts: { Root: "I == INSTANCE M WITH N <- 1, Q <- 2, N <- 3", M: "CONSTANT N\nVARIABLE v" },
     expected: [
-      "E230 Root «INSTANCE M WITH N <- 1, Q <- 2, N <- 3» INSTANCE M gives no expression for 'v', and nothing of that name is defined here | add WITH name <- expression",
+      "E230 Root «INSTANCE M WITH N <- 1, Q <- 2, N <- 3» INSTANCE M has no substitution for 'v', and that name is not defined here | add WITH name <- expression",
       "E231 Root «Q» 'Q' is not a CONSTANT or VARIABLE of module 'M'",
       "E232 Root «N» 'N' is substituted twice",
     ],
@@ -174,7 +174,7 @@ const rows: readonly { readonly name: string; readonly texts: Texts; readonly ex
     texts: { Root: "I == INSTANCE M\nA == I\nB == A!x", M: "F == 1" },
     expected: [
       "E236 Root «I» 'I' is an instance of a module, not an operator | name one of its operators: I!Op",
-      "E237 Root «A!x» 'A' is not an instance of a module, so it has no '!'",
+      "E237 Root «A!x» 'A' is not a module instance, so '!' cannot follow it",
     ],
   },
   {
@@ -182,7 +182,7 @@ const rows: readonly { readonly name: string; readonly texts: Texts; readonly ex
     texts: { Root: "RECURSIVE F(_), G(_)\nF(x, y) == x" },
     expected: [
       "E233 Root «G» 'G' is declared RECURSIVE but not defined",
-      "E234 Root «F» the definition of 'F' does not fit its RECURSIVE declaration",
+      "E234 Root «F» the definition of 'F' does not match its RECURSIVE declaration",
     ],
   },
   {
@@ -215,10 +215,10 @@ const rows: readonly { readonly name: string; readonly texts: Texts; readonly ex
       Root: "VARIABLE x\nA == x''\nB == x'\nC == B'\nD(p) == p'\nE == D(x')\nF(G(_)) == G(x')\nH == F(LAMBDA u : u')",
     },
     expected: [
-      "E401 Root «x''» the operand of ' is an action; only what contains no prime can be primed | is a prime written twice, perhaps once in a definition that is used here?",
-      "E401 Root «B'» the operand of ' is an action; only what contains no prime can be primed | is a prime written twice, perhaps once in a definition that is used here?",
-      "E403 Root «x'» 'p' of D is given an action, but can be a state function at most",
-      "E403 Root «F(LAMBDA u : u')» 'u' of LAMBDA is given an action, but can be a state function at most",
+      "E401 Root «x''» the operand of ' is an action; only a constant or a state function can be primed | is a prime written twice, perhaps once in a definition that is used here?",
+      "E401 Root «B'» the operand of ' is an action; only a constant or a state function can be primed | is a prime written twice, perhaps once in a definition that is used here?",
+      "E403 Root «x'» 'p' of D is given an action, but can be at most a state function",
+      "E403 Root «F(LAMBDA u : u')» 'u' of LAMBDA is given an action, but can be at most a state function",
     ],
   },
   {
@@ -227,20 +227,20 @@ const rows: readonly { readonly name: string; readonly texts: Texts; readonly ex
       Root: "VARIABLE x\nA == [](x' = x)\nB == <>(x' = x)\nC == (x' = x) ~> TRUE\nD == {[]TRUE}\nE == \\A y \\in {x'} : []TRUE\nF == [x' = x]_(x')\nG == ENABLED []TRUE",
     },
     expected: [
-      "E405 Root «[](x' = x)» [] is followed by an action that is not of the form [A]_v | write [][A]_v, which allows steps that leave v unchanged",
+      "E405 Root «[](x' = x)» [] is followed by an action that is not of the form [A]_v | write [][A]_v, which allows stuttering steps",
       "E406 Root «<>(x' = x)» <> is followed by an action that is not of the form <<A>>_v | write <><<A>>_v",
       "E407 Root «x' = x» an operand of ~> is an action, where a temporal formula or a state predicate is needed",
-      "E402 Root «[]TRUE» an operand of {...} is a temporal formula, but can be an action at most",
-      "E408 Root «{x'}» the body is a temporal formula, so the set of the quantifier must not contain a prime",
-      "E402 Root «x'» an operand of the subscript is an action, but can be a state function at most",
-      "E402 Root «[]TRUE» an operand of ENABLED is a temporal formula, but can be an action at most",
+      "E402 Root «[]TRUE» an operand of {...} is a temporal formula, but can be at most an action",
+      "E408 Root «{x'}» the bounding set of a quantified temporal formula must not contain a prime",
+      "E402 Root «x'» an operand of the subscript is an action, but can be at most a state function",
+      "E402 Root «[]TRUE» an operand of ENABLED is a temporal formula, but can be at most an action",
     ],
   },
   {
     name: "assumptions are constant",
     texts: { Root: "VARIABLE x\nASSUME x = 1" },
     expected: [
-      "E404 Root «x = 1» an ASSUME must be a constant formula, and this is a state function | an assumption cannot mention variables",
+      "E404 Root «x = 1» an ASSUME must be a constant formula, but this is a state function | an assumption cannot mention variables",
     ],
   },
   {
@@ -251,8 +251,8 @@ const rows: readonly { readonly name: string; readonly texts: Texts; readonly ex
       C: "CONSTANT K\nF == K",
     },
     expected: [
-      "E409 Root «INSTANCE M WITH N <- x, v <- x'» INSTANCE M replaces 'N' by a state function, but it can be a constant at most",
-      "E409 Root «INSTANCE M WITH N <- x, v <- x'» INSTANCE M replaces 'v' by an action, but it can be a state function at most",
+      "E409 Root «INSTANCE M WITH N <- x, v <- x'» INSTANCE M replaces 'N' by a state function, but it can be at most a constant",
+      "E409 Root «INSTANCE M WITH N <- x, v <- x'» INSTANCE M replaces 'v' by an action, but it can be at most a state function",
     ],
   },
   {
@@ -265,7 +265,7 @@ const rows: readonly { readonly name: string; readonly texts: Texts; readonly ex
     },
     expected: [
       "E202 Root «Missing» module 'Missing' is not found | looked for Missing.tla in dir, the current directory, and among the built-in modules; --library DIR adds a directory",
-      "E203 B «A» modules depend on themselves: A -> B -> A | move what both need into a third module",
+      "E203 B «A» circular module dependency: A -> B -> A | move the shared definitions into a third module",
       "E204 Root «Other» the file 'dir/Other.tla' does not contain module 'Other' | a module M belongs in the file M.tla",
     ],
   },

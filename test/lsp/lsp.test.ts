@@ -113,7 +113,7 @@ test("other questions have answers in the protocol's form", async () => {
     editor.uri("Count.tla"),
     editor.uri("Count.cfg"),
   ]);
-  await expect(ask("textDocument/rename", { ...small, newName: "Next" })).rejects.toThrow("there would be an error");
+  await expect(ask("textDocument/rename", { ...small, newName: "Next" })).rejects.toThrow("would cause an error");
   expect(await ask("workspace/symbol", { query: "sml" })).toMatchObject([{ name: "Small", containerName: "Count" }]);
   expect(await ask("textDocument/documentSymbol", { textDocument })).toMatchObject([{ name: "Count", kind: 2 }]);
   await editor.change("Count.tla", wrong);

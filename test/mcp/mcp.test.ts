@@ -99,7 +99,7 @@ test.each<[string, Readonly<Record<string, unknown>>, string, string]>([
   ["check", { spec: "Count.tla", inv: ["Smal"] }, "error", "error E320: the invariant 'Smal' is not defined"],
   ["check", { spec: "Gone.tla" }, "error", "error E"],
   ["check", { spec: "Count.tla", length: -1 }, "error", "--length takes a whole number from 0 on, not '-1'"],
-  ["init", { spec: "Count.tla" }, "error", "error E713: the spec has a configuration already"],
+  ["init", { spec: "Count.tla" }, "error", "error E713: the spec already has a configuration"],
   ["evaluate", { expression: "1 +" }, "error", "error E"],
 ])("%s %j is not a success", async (name, input, verdict, start) => {
   const reply = await call(name, input);

@@ -81,7 +81,7 @@ test("what cannot be loaded", () => {
     loadFiles({ "dir/Root.tla": module("Root", "EXTENDS Gone, Gone2") }).findings.map((finding) => finding.slice(0, 4)),
   ).toEqual(["E202", "E202"]);
   expect(loadFiles({ "dir/Root.tla": module("Root", "EXTENDS Root") }).findings).toEqual([
-    "E203 dir/Root.tla:30 modules depend on themselves: Root -> Root | move what both need into a third module",
+    "E203 dir/Root.tla:30 circular module dependency: Root -> Root | move the shared definitions into a third module",
   ]);
 });
 

@@ -275,7 +275,7 @@ test.each<{ readonly what: string; readonly script: Script; readonly verdict: st
     seconds: 14,
   },
   {
-    what: "beyond the bound walks need a set that cannot be listed",
+    what: "beyond the bound walks need a set that cannot be enumerated",
     script: {
       explore: [
         [7, "passed 10"],

@@ -24,7 +24,7 @@ test.each<[readonly string[], string]>([
   ],
   [[...start, noValue, "Next == x' = NoVal"], "CONSTANT NoVal = NoVal"],
   [[...start, "I == INSTANCE Inner WITH y <- x", "Next == I!Clear"], "CONSTANT NoVal = [Inner] NoVal"],
-  [[...start, "Next == x' = CHOOSE v : v > x"], "give the bound variable a set"],
+  [[...start, "Next == x' = CHOOSE v : v > x"], "bound the variable with a set"],
 ])("%j", async (lines, hint) => {
   const project = { "M.tla": lines, "Inner.tla": inner };
   expect((await run(project)).diagnostics[0].hint).toContain(hint);

@@ -18,7 +18,11 @@ const entries = (text: string): readonly string[] => text.match(/(?<=^ {2}).*/gm
 
 test("the drafted configuration finds the bug, and a run without one names the invariants", async () => {
   const text = await draft({ "M.tla": pay });
-  expect(entries(text)).toEqual(["TypeOK", "AtMostOnce", "\\* Paid \\* may need fairness, which the behaviour lacks"]);
+  expect(entries(text)).toEqual([
+    "TypeOK",
+    "AtMostOnce",
+    "\\* Paid \\* may need fairness, which the specification lacks",
+  ]);
   expect((await run({ "M.tla": pay, "M.cfg": text })).summary).toBe("12");
   const { warnings } = await explore(await modelOf({ "M.tla": pay }), { workers: 1 });
   expect(warnings.at(-1)?.message).toContain("the spec defines TypeOK, AtMostOnce");

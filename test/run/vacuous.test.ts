@@ -80,7 +80,7 @@ test.each<readonly [string, readonly string[], readonly string[]]>([
   [`${behaviour}INVARIANT TypeOK`, base, []],
   [`${behaviour}POSTCONDITION Fine`, [...base, "Fine == TRUE"], []],
   ["INIT Init\nNEXT Checks", [...base, 'Checks == Assert(key < 3, "large") /\\ Next'], []],
-  ["", ["A == 1"], ["W311 nothing was checked: M has no variable, no behaviour and no assumption"]],
+  ["", ["A == 1"], ["W311 nothing was checked: M has no variables, no behaviour spec and no assumptions"]],
   ["", ["ASSUME 1 < 2", "EXTENDS Naturals"].toReversed(), []],
 ])("nothing to check: %j", async (config, lines, expected) => {
   const { warnings } = await explore(modelOf(config, lines));

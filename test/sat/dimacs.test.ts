@@ -11,12 +11,12 @@ test.each([
 });
 
 test.each([
-  ["1 0\n", "line 1: a clause stands before the header"],
+  ["1 0\n", "line 1: a clause precedes the header"],
   ["c nothing\n", "line 2: there is no header"],
   ["p cnf x 1\n", "line 1: expected one header 'p cnf VARIABLES CLAUSES'"],
   ["p cnf 1 1\n2 0\n", "line 2: variable 2 is beyond the header's 1"],
   ["p cnf 1 1\n1 x 0\n", "line 2: 'x' is not a literal"],
-  ["p cnf 1 1\n1\n", "line 3: the last clause is not ended by 0"],
+  ["p cnf 1 1\n1\n", "line 3: the last clause is not terminated by 0"],
   ["p cnf 1 2\n1 0\n", "line 3: the header states 2 clauses, there are 1"],
 ])("refuses %j", (text, message) => {
   expect(() => readDimacs(text)).toThrow(message);

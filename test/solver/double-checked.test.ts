@@ -27,7 +27,7 @@ test("what is true is confirmed, and what is false is corrected, for good", asyn
   expect([solver.name, isProgram(solver.name)]).toEqual(["cadical, confirmed by talus-sat", false]);
   const answer = await solver.check([b]);
   expect(answer.kind === "sat" && answer.model.truth(b)).toBe(true);
-  expect([solver.name, isProgram(solver.name)]).toEqual(["talus-sat, after a wrong answer of cadical", false]);
+  expect([solver.name, isProgram(solver.name)]).toEqual(["talus-sat, after a wrong answer from cadical", false]);
   expect((await solver.check([a, b])).kind).toBe("sat");
 });
 

@@ -91,7 +91,7 @@ test("claims about dead actions and about the end of all behaviours are tested",
   expect(() => testClaim(problem, sample, { untaken: [{ ...back, steps: 2 }] })).not.toThrow();
   expect(() => testClaim(problem, sample, { untaken: [{ ...back, steps: 3 }] })).toThrow("Back is taken");
   expect(() => testClaim(problem, sample, { untaken: [{ ...back, steps: null }] })).toThrow("Back is taken");
-  expect(() => testClaim(problem, sample, { maxSteps: 2 })).toThrow("goes on");
+  expect(() => testClaim(problem, sample, { maxSteps: 2 })).toThrow("is longer than");
 });
 
 test("a proof for any size is tested with one more element", () => {

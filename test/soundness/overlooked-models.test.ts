@@ -76,10 +76,10 @@ test("models that are left out are named", async () => {
   expect(await check(root)).toEqual([
     0,
     "a/Tank.cfg passed",
-    expect.stringContaining("'.old' was left out: hidden folders"),
-    expect.stringContaining("'linked' was left out: symbolic links"),
-    expect.stringContaining("'models/Tank.cfg' was left out: there is no module"),
-    "'target/classes/Tank.cfg' was left out: it is a copy of a/Tank.cfg",
+    expect.stringContaining("'.old' was skipped: hidden folders"),
+    expect.stringContaining("'linked' was skipped: symbolic links"),
+    expect.stringContaining("'models/Tank.cfg' was skipped: there is no module"),
+    "'target/classes/Tank.cfg' was skipped: it is a copy of a/Tank.cfg",
   ]);
   expect(await check(root, ".old", "linked")).toEqual([21, ".old/specs/Tank.cfg failed", "linked/Tank.cfg failed"]);
 });

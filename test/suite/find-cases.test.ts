@@ -144,7 +144,7 @@ test.each<[string, Parameters<typeof check>, readonly string[]]>([
   [
     "no models",
     [{ ...lock, "talus.json": "[]" }],
-    ["talus.json:1: E742 'models' has to be an object with an entry for each model"],
+    ["talus.json:1: E742 'models' must be an object with an entry for each model"],
   ],
   [
     "unknown fields",
@@ -157,9 +157,9 @@ test.each<[string, Parameters<typeof check>, readonly string[]]>([
     "a value of another kind",
     [{ ...lock, "talus.json": expecting(["Lock.cfg", { states: -3, steps: "some", engine: "tlc" }]) }],
     [
-      "talus.json:3: E742 'states' has to be a whole number",
-      "talus.json:3: E742 'steps' has to be a whole number or \"all\"",
-      "talus.json:3: E742 'engine' has to be one of bounded, explore, walks, proof",
+      "talus.json:3: E742 'states' must be a whole number",
+      "talus.json:3: E742 'steps' must be a whole number or \"all\"",
+      "talus.json:3: E742 'engine' must be one of bounded, explore, walks, proof",
     ],
   ],
   [
@@ -179,7 +179,7 @@ test.each<[string, Parameters<typeof check>, readonly string[]]>([
   [
     "the same model twice",
     [{ ...lock, "talus.json": '{"models": {\n"Lock.cfg": {},\n"Lock.cfg": {"verdict": "deadlock"}}}' }],
-    ["talus.json:3: E745 there are two expectations of Lock.cfg"],
+    ["talus.json:3: E745 there are two expectations for Lock.cfg"],
   ],
   [
     "the same model in two files",
@@ -191,7 +191,7 @@ test.each<[string, Parameters<typeof check>, readonly string[]]>([
         "talus.json": expecting(["a/Lock.cfg", {}]),
       },
     ],
-    ["talus.json:3: E745 there are two expectations of a/Lock.cfg"],
+    ["talus.json:3: E745 there are two expectations for a/Lock.cfg"],
   ],
   [
     "a manifest that expects something else",
@@ -202,7 +202,7 @@ test.each<[string, Parameters<typeof check>, readonly string[]]>([
         "manifest.json": { modules: [{ path: "Lock.tla", models: [{ path: "Lock.cfg", result: "success" }] }] },
       },
     ],
-    ["talus.json:3: E745 there are two expectations of Lock.cfg"],
+    ["talus.json:3: E745 there are two expectations for Lock.cfg"],
   ],
 ])("wrong: %s", (_, [files, paths], expected) => {
   expect(check(files, paths)).toEqual(expected);

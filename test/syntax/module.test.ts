@@ -96,11 +96,11 @@ describe("files", () => {
     ],
     ["no module", "x == 1", ["E110 there is no module in this file"]],
     ["an empty file", "", ["E110 there is no module in this file"]],
-    ["no end", "---- MODULE A ----\nx == 1\n", ["E111 module A has no end", "(module A (def x = 1))"]],
+    ["no end", "---- MODULE A ----\nx == 1\n", ["E111 module A has no closing '===='", "(module A (def x = 1))"]],
     [
       "no end of the inner module",
       "---- MODULE A ----\n---- MODULE B ----\n====\n",
-      ["E111 module A has no end", "(module A (module B))"],
+      ["E111 module A has no closing '===='", "(module A (module B))"],
     ],
   ])("%s", (_, text, expected) => checkFile(text, ...expected));
 });

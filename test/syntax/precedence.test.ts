@@ -4,8 +4,7 @@ import { parseExpression } from "../../src/frontend/syntax/index.ts";
 import { checkExpression } from "./check.ts";
 import { printExpression } from "./print.ts";
 
-const conflict = (left: string, right: string): string =>
-  `E108 '${left}' and '${right}' have no order of precedence here`;
+const conflict = (left: string, right: string): string => `E108 '${left}' and '${right}' have conflicting precedence`;
 
 describe("precedence and associativity", () => {
   test.each([
@@ -57,10 +56,7 @@ describe("precedence and associativity", () => {
     ["[]x'", conflict("[]", "'")],
     ["a \\X b + c", conflict("\\X", "+")],
     ["a ~> b <=> c", conflict("~>", "<=>")],
-    [
-      "a * lab :: b + c",
-      "E115 put parentheses around the expression that this label names: the label changes how it is read",
-    ],
+    ["a * lab :: b + c", "E115 put parentheses around the labelled expression: the label changes how it is parsed"],
     ["a * lab :: (b + c)", "(* a (label lab :: (+ b c)))"],
     ["f(x + 1) :: y", "E114 the text before this '::' is not a label"],
   ])("%s", checkExpression);

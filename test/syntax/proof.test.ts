@@ -36,17 +36,11 @@ test.each<[string, readonly string[]]>([
   ["THEOREM a\n<1>1. b\n<1>2. c\nx == 1", ["E124 this proof has no QED step", "(theorem a)", "(def x = 1)"]],
   [
     "THEOREM a\n<1>1. b\n<1>2. c BY\n  <2>1. d\n<1> QED",
-    ["E116 the level of the proof step <2>1. does not fit here", "(theorem a)"],
+    ["E116 the proof step <2>1. has the wrong level", "(theorem a)"],
   ],
-  [
-    "THEOREM a\n<2>1. b\n  <1>2. c OBVIOUS\n<2> QED",
-    ["E116 the level of the proof step <1>2. does not fit here", "(theorem a)"],
-  ],
-  [
-    "THEOREM a\n<1>1. HAVE b\n  OBVIOUS\n<1> QED",
-    ["E119 this step of a proof cannot have a proof of its own", "(theorem a)"],
-  ],
-  ["x == <1>2", ["E117 the proof step <1>2 is named outside of a proof", "(def x = <1>2)"]],
+  ["THEOREM a\n<2>1. b\n  <1>2. c OBVIOUS\n<2> QED", ["E116 the proof step <1>2. has the wrong level", "(theorem a)"]],
+  ["THEOREM a\n<1>1. HAVE b\n  OBVIOUS\n<1> QED", ["E119 this kind of proof step cannot have a proof", "(theorem a)"]],
+  ["x == <1>2", ["E117 the proof step <1>2 is referenced outside a proof", "(def x = <1>2)"]],
   ["THEOREM ASSUME a, ASSUME b PROVE c, l :: ASSUME d PROVE e PROVE f\nx == 1", ["(theorem ...)", "(def x = 1)"]],
   ["THEOREM T == ASSUME NEW x, x > 1 PROVE x > 0\n  BY DEF x\nx == 1", ["(theorem T = ...)", "(def x = 1)"]],
 ])("%j", (body, expected) => checkUnits(body, ...expected));

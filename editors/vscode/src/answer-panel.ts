@@ -17,7 +17,7 @@ export class AnswerPanel {
   /** Shows the panel, without taking the cursor from the editor. */
   open(): void {
     if (this.#last === null) {
-      void window.showInformationMessage("Talus has not run yet: click on check above an invariant.");
+      void window.showInformationMessage("Talus has not run yet: click 'check' above an invariant.");
       return;
     }
     if (this.#panel !== null) {

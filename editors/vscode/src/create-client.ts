@@ -11,7 +11,7 @@ export function createClient(bundled: string, panel: AnswerPanel, lines: Verdict
   const documentSelector = [{ language: "tlaplus" }, { language: "tlaplus_cfg" }];
   const status = languages.createLanguageStatusItem("talus", documentSelector);
   status.text = "Talus";
-  status.command = { command: "talus.showAnswer", title: "Show the last answer" };
+  status.command = { command: "talus.showAnswer", title: "Show the last result" };
   const tell = (question: Question, answer: Answer): void => {
     client.outputChannel.appendLine(`${answer.text}\n`);
     status.text = answer.headline;

@@ -12,9 +12,7 @@ export async function startServer(bundled: string): Promise<ChildProcess> {
     try {
       return await started(spawn(path, words, { shell: process.platform === "win32" })); // npm's commands are scripts there
     } catch {
-      void window.showErrorMessage(
-        `${path} in the setting talus.path cannot be run. The extension uses its own Talus.`,
-      );
+      void window.showErrorMessage(`${path} in the setting talus.path cannot be run. Using the bundled Talus instead.`);
     }
   return started(spawn(process.execPath, [bundled, ...words], { env: { ...process.env, ELECTRON_RUN_AS_NODE: "1" } }));
 }

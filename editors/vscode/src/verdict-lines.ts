@@ -68,7 +68,7 @@ export class VerdictLines {
         const text = tone === "open" ? headline.split(/(?<=\.) /)[0] : brief; // the reason why nothing is known
         const more = new MarkdownString()
           .appendText(headline)
-          .appendMarkdown("\n\n[Show the answer](command:talus.showAnswer)");
+          .appendMarkdown("\n\n[Show the result](command:talus.showAnswer)");
         more.isTrusted = { enabledCommands: ["talus.showAnswer"] };
         return {
           range: document.lineAt(Math.min(line, document.lineCount - 1)).range,

@@ -4,11 +4,11 @@ import { type Catalogue, diagnosticsOf } from "../../core/diagnostic/diagnostic.
 export const cliCatalogue = {
   E704: {
     text: (p: { path: string; reason: string }) => `cannot write to '${p.path}': ${p.reason}`,
-    hint: "give --out a directory that can be written",
+    hint: "give --out a writable directory",
   },
   W705: {
     severity: "warning",
-    text: (p: { cause: string }) => `${p.cause}; the answer is what had been found until then`,
+    text: (p: { cause: string }) => `${p.cause}; this is the last partial result`,
   },
 } as const satisfies Catalogue;
 

@@ -12,7 +12,7 @@ const listed = ({ names, count }: Jobs): string => `${names.join(", ")}${count >
 export const jobCatalogue = {
   E750: {
     text: (p: { path: string; reason: string }) => `'${p.path}' ${p.reason}`,
-    hint: "`talus split SPEC.tla DIR` makes jobs, and `talus run-job DIR/job-1.json` answers one",
+    hint: "`talus split SPEC.tla DIR` creates jobs, and `talus run-job DIR/job-1.json` runs one",
   },
   W750: {
     severity: "warning",
@@ -21,17 +21,17 @@ export const jobCatalogue = {
   W751: {
     severity: "warning",
     text: (p: { url: string; reason: string }) => `no other machine took part: ${p.url}: ${p.reason}`,
-    hint: "this machine has checked the model alone",
+    hint: "the model was checked locally",
   },
   W752: {
     severity: "warning",
     text: (p: Jobs) => `${p.count} ${p.count === 1 ? "job has" : "jobs have"} reached the time limit: ${listed(p)}`,
-    hint: "`talus split --continue DIR` makes smaller jobs of them",
+    hint: "`talus split --continue DIR` splits them into smaller jobs",
   },
   W753: {
     severity: "warning",
     text: (p: { other: string; own: string }) =>
-      `only the counterexamples of another build count: jobs were answered by ${p.other}, and this is ${p.own}`,
+      `only counterexamples are accepted from another build: the jobs were run by ${p.other}, and this is ${p.own}`,
     hint: "run the jobs again with this build, or trust them with --accept-other-builds",
   },
   W754: {
@@ -41,13 +41,13 @@ export const jobCatalogue = {
   },
   W755: {
     severity: "warning",
-    text: () => "these jobs and answers are in format 1, which does not say which build answered",
+    text: () => "these jobs and answers are in format 1, which does not record the build that ran them",
     hint: "their 'no error' is trusted; run the jobs again to replace it",
   },
   W756: {
     severity: "warning",
     text: (p: { url: string; reason: string }) => `the queue became unavailable: ${p.url}: ${p.reason}`,
-    hint: "this machine has finished the check alone",
+    hint: "the check was finished locally",
   },
 } as const satisfies Catalogue;
 

@@ -66,9 +66,9 @@ function endOf(symbol: DefinedSymbol | NamedInstanceSymbol): number {
 
 const roles: Readonly<Record<Local["role"], string>> = {
   parameter: "a parameter",
-  bound: "a bound name",
+  bound: "a bound variable",
   definition: "a local definition",
-  step: "a step of the proof",
+  step: "a proof step",
 };
 
 function usageOf(name: string): Description | null {

@@ -7,19 +7,19 @@ export const suiteCatalogue = {
     hint: "a model is a configuration, X.cfg or X_Small.cfg, beside a module X.tla",
   },
   E741: { text: (p: { reason: string }) => `this file is not JSON: ${p.reason}` },
-  E742: { text: (p: { field: string; words: string }) => `'${p.field}' has to be ${p.words}` },
+  E742: { text: (p: { field: string; words: string }) => `'${p.field}' must be ${p.words}` },
   E743: {
     text: (p: { field: string; known: readonly string[] }) =>
       `unknown field '${p.field}': the fields are ${p.known.join(", ")}`,
   },
   E744: { text: (p: { reason: string }) => `no run can meet this expectation: ${p.reason}` },
   E745: {
-    text: (p: { model: string }) => `there are two expectations of ${p.model}`,
+    text: (p: { model: string }) => `there are two expectations for ${p.model}`,
     hint: "keep one of them",
   },
   E746: { text: (p: { path: string }) => `there is no such file or folder: '${p.path}'` },
   E749: { text: (p: { reason: string }) => `this file ${p.reason}` },
-  W740: { severity: "warning", text: (p: { path: string; reason: string }) => `'${p.path}' was left out: ${p.reason}` },
+  W740: { severity: "warning", text: (p: { path: string; reason: string }) => `'${p.path}' was skipped: ${p.reason}` },
   W741: {
     severity: "warning",
     text: (p: { model: string; reason: string }) => `${p.model} passes vacuously: ${p.reason}`,

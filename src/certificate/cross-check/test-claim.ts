@@ -28,7 +28,8 @@ export function testClaim(problem: Problem, sample: Sample, claim: Claim): void 
     testChecks(probe, checksOf(problem, "required"), walk);
     if (walk.end instanceof EvaluationError) throw new Disagreement(walk.end.message, walk);
     if (walk.end === "deadlock" && problem.checkDeadlock) throw new Disagreement("a deadlock is reachable", walk);
-    if (walk.states.length - 1 > maxSteps) throw new Disagreement("a behaviour goes on after the search ended", walk);
+    if (walk.states.length - 1 > maxSteps)
+      throw new Disagreement("a behaviour is longer than the complete search allows", walk);
     for (const action of untaken) testUntaken(action, walk);
   }
   for (const property of problem.liveness) if (temporal.includes(property.name)) testLassos(problem, sample, property);

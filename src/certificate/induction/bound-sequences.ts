@@ -69,13 +69,13 @@ export function boundSequences(
     if (machine.limits.size > 0 && Math.min(...most) > mostPlaces) return e;
     if (most.length === 0)
       throw new Unsupported(
-        `nothing bounds the length of ${text}: it needs a conjunct like ${quantified(place)}Len(${text}) <= 3`,
+        `the length of ${text} is unbounded: add a conjunct such as ${quantified(place)}Len(${text}) <= 3`,
         e.span,
       );
     const length = Math.max(-1, Math.min(...most));
     if (length > mostPlaces)
       throw new Unsupported(
-        `sequences of up to ${length} elements are too long for ${text}; up to ${mostPlaces} are possible`,
+        `sequences of up to ${length} elements are too long for ${text}; the limit is ${mostPlaces}`,
         e.span,
       );
     return upTo(length, first);

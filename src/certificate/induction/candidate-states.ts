@@ -46,7 +46,7 @@ export function candidateStates(machine: Machine, candidate: NamedExpr, size = 0
   const wrong = step.failures.find((f) => f.guard === TRUE || (f.guard !== FALSE && losesStates[f.kind]));
   if (wrong !== undefined && wrong.kind !== "unassigned")
     throw new Unsupported(
-      `the elements of a set in ${candidate.name} cannot be listed: ${wrong.kind === "infinite" ? "the set is infinite" : "they cannot all be evaluated, or not compared"}`,
+      `the elements of a set in ${candidate.name} cannot be enumerated: ${wrong.kind === "infinite" ? "the set is infinite" : "some cannot be evaluated or compared"}`,
       wrong.span,
     );
   refuseOpen(
@@ -154,7 +154,7 @@ function refuseOpen(step: Step, candidate: NamedExpr, untyped: readonly string[]
   const place = step.failures.find((f) => f.kind === "unassigned")?.span ?? candidate.span;
   const what =
     names.length > 0
-      ? `does not say what ${names.join(", ")} may be: it needs a conjunct like ${names[0]} \\in S`
-      : "reads a variable before it says what it may be: the set S of a conjunct x \\in S has to be a constant";
+      ? `does not constrain ${names.join(", ")}: add a conjunct such as ${names[0]} \\in S`
+      : "reads a variable before constraining it: the set S in a conjunct x \\in S must be constant";
   throw new Unsupported(`${candidate.name} ${what}`, place);
 }

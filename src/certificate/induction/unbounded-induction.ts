@@ -47,7 +47,7 @@ export async function decideUnbounded(
   const larger = await partsWith(options.size);
   const bound = `it holds for sets and sequences of up to ${options.size} elements`;
   const stop = options.signal.aborted ? "interrupted" : "timeout";
-  const reason = isOver() ? stop : isRefuted ? bound : `${bound}; there is no proof for any size: ${obstacle}`;
+  const reason = isOver() ? stop : isRefuted ? bound : `${bound}; it was not proved for arbitrary sizes: ${obstacle}`;
   const [initiation, steps, safety] = revised(isRefuted && isOver() ? parts : larger, (o, part) =>
     o.answer === "holds" && part.isTruncated ? { ...o, answer: "unknown", reason } : o,
   );

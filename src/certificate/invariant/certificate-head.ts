@@ -23,12 +23,12 @@ export function certificateHead({ spec, length, within, properties }: Certificat
         ]
       : [
           `(* Found by Talus. The invariant holds in the first ${length} states of each`,
-          `   behaviour of ${spec}, and in every state after ${length} in a row`,
-          "   in which it holds; and it implies:",
+          `   behaviour of ${spec}, and after any ${length} consecutive states`,
+          "   that satisfy it (k-induction). It implies:",
         ]),
     ...wrapped(properties, 70).map((line) => `   ${line}`),
-    ...(within.length === 0 ? [] : [`   This is so of behaviours within ${restrictionText(within)} only.`]),
-    ...(length === 1 ? [] : [`   To check it again: talus induct --length ${length}`]),
+    ...(within.length === 0 ? [] : [`   This applies only to behaviours within ${restrictionText(within)}.`]),
+    ...(length === 1 ? [] : [`   To validate it: talus induct --length ${length}`]),
     "*)",
   ];
 }

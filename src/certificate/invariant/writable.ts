@@ -15,7 +15,7 @@ export function findMixture(program: Program, system: TransitionSystem): string 
   for (const v of program.variables) {
     const mixture = mixtureIn(system.shapes[v.id]);
     if (mixture !== null)
-      return `the values of ${v.name} are of different kinds (${mixture}), which no TLA+ predicate tells apart without an error; a model value can stand for one of them`;
+      return `the values of ${v.name} are of different kinds (${mixture}), which no TLA+ predicate can distinguish without an error; use a model value for one of them`;
   }
   return null;
 }

@@ -67,9 +67,9 @@ export function theoremModule(model: Model, claim: Claim, evaluator: Evaluator):
   const own = /^\w+$/.test(behaviour.subscript) ? null : supply.global("Variables"); // a name for the subscript
   const goals = implied.length === 0 ? [claim.invariant] : implied;
   const lines = [
-    `(* Why ${goals.join(", ")} ${goals.length === 1 ? "holds" : "hold"} in every reachable state. TLAPS checks it:`,
+    `(* Proof that ${goals.join(", ")} ${goals.length === 1 ? "holds" : "hold"} in every reachable state. Check it with TLAPS:`,
     `     tlapm ${module}.tla`,
-    "   Talus has not run it. If a prover gives up on a step, split that step.",
+    "   Talus has not run TLAPS. If a backend prover fails on a step, split that step.",
     "*)",
     `EXTENDS ${[program.name, "TLAPS", ...(counts ? ["FiniteSetTheorems"] : [])].join(", ")}`,
     "",

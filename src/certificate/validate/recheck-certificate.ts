@@ -100,7 +100,7 @@ export class UnreadableCertificate extends InternalError {
 
   constructor(text: string, diagnostics: readonly Diagnostic[]) {
     const errors = diagnostics.flatMap((d) => (d.severity === "error" ? [`${d.code} ${d.message}`] : [])).join("; ");
-    super(`the text of a certificate can be read again (${errors})\n${text}`);
+    super(`the generated certificate cannot be parsed (${errors})\n${text}`);
     this.errors = errors;
   }
 }

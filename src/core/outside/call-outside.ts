@@ -71,6 +71,6 @@ export function callOutside(name: string, args: readonly Value[], outside: Outsi
 }
 
 function integerOf(text: string): Value {
-  if (!/^[+-]?[0-9]+$/.test(text)) throw new Refusal(`"${text}" is not the text of an integer`);
+  if (!/^[+-]?[0-9]+$/.test(text)) throw new Refusal(`"${text}" cannot be parsed as an integer`);
   return makeInteger(BigInt(text));
 }

@@ -12,9 +12,9 @@ export const chiSquare: OutsideFunction = (args) => {
   if (!(alpha > 0 && alpha <= 0.5))
     throw new Refusal('the third argument is the text of a number above 0 and up to 0.5, such as "0.05"');
   if (expected.length !== actual.length || expected.length < 2)
-    throw new Refusal("the functions have the same number of arguments, two or more");
+    throw new Refusal("the functions must have domains of the same size, at least two");
   if (expected.some((n) => n <= 0) || actual.some((n) => n < 0))
-    throw new Refusal("expected counts are positive, actual ones not negative");
+    throw new Refusal("expected counts must be positive, and actual counts non-negative");
   const ratio = sum(actual) / sum(expected);
   const statistic = sum(actual.map((n, i) => (n - expected[i] * ratio) ** 2 / (expected[i] * ratio)));
   return upperGamma((expected.length - 1) / 2, statistic / 2) >= alpha;
@@ -23,9 +23,9 @@ export const chiSquare: OutsideFunction = (args) => {
 const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
 
 function counts(value: Value, what: string): readonly number[] {
-  if (!isFunction(value)) throw new Refusal(`${what} is a function`);
+  if (!isFunction(value)) throw new Refusal(`${what} must be a function`);
   return rangeList(value).map((n) => {
-    if (typeof n !== "number") throw new Refusal(`${what} is a function to integers`);
+    if (typeof n !== "number") throw new Refusal(`${what} must be a function to integers`);
     return n;
   });
 }

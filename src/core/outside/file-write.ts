@@ -54,7 +54,7 @@ function serialize(args: readonly Value[]): FileWrite {
   return { path: pathAt(args, 1), text, options: options.length === 0 ? replace : options };
 }
 
-const pathAt = (args: readonly Value[], index: number): string => stringArgument(args, index, "the name of a file");
+const pathAt = (args: readonly Value[], index: number): string => stringArgument(args, index, "the file name");
 
 function sequence(value: Value, role: string): readonly Value[] {
   if (typeof value !== "object" || value.kind !== "tuple") throw new Refusal(`${role} must be a sequence`);

@@ -44,11 +44,11 @@ function valueOf(json: unknown, field?: string): Value {
     }
     case "object":
       if (json === null)
-        throw new Refusal(`null${field === undefined ? "" : ` in the field "${field}"`} has no value in TLA+`);
+        throw new Refusal(`null${field === undefined ? "" : ` in the field "${field}"`} has no TLA+ equivalent`);
       return Array.isArray(json)
         ? makeTuple(json.map((element) => valueOf(element, field)))
         : makeRecord(Object.entries(json).map(([key, value]) => [key, valueOf(value, key)] as const));
     default:
-      throw new Refusal(`a ${typeof json} has no value in TLA+`);
+      throw new Refusal(`a ${typeof json} has no TLA+ equivalent`);
   }
 }

@@ -42,6 +42,6 @@ export type OutsideFunction = (args: readonly Value[], outside: Outside) => Valu
 /** The argument at `index` as a string, or a Refusal that says what it stands for. */
 export function stringArgument(args: readonly Value[], index: number, what: string): string {
   const value = args[index];
-  if (typeof value !== "string") throw new Refusal(`${what} is a string`);
+  if (typeof value !== "string") throw new Refusal(`${what} must be a string`);
   return value;
 }

@@ -18,8 +18,8 @@ export const csvRecords: OutsideFunction = (args, outside) => linesOf(textOrNone
 export const csvRead: OutsideFunction = (args, outside) => {
   const [columns] = args;
   if (typeof columns !== "object" || columns.kind !== "tuple")
-    throw new Refusal("the first argument is a sequence of names");
-  const names = columns.elements.map((_, i) => stringArgument(columns.elements, i, "a name of a column"));
+    throw new Refusal("the first argument must be a sequence of names");
+  const names = columns.elements.map((_, i) => stringArgument(columns.elements, i, "a column name"));
   const delimiter = regularExpression(stringArgument(args, 1, "the delimiter"));
   const path = fileName(args, 2);
   const lines = linesOf(textOrNone(path, outside));
@@ -44,7 +44,7 @@ export const deserialize: OutsideFunction = (args, outside) => {
   return makeRecord(answer);
 };
 
-const fileName = (args: readonly Value[], index: number): string => stringArgument(args, index, "the name of a file");
+const fileName = (args: readonly Value[], index: number): string => stringArgument(args, index, "the file name");
 
 const unread = (path: string, outside: Outside): string =>
   `cannot read the file "${path}": ${outside.why(path) ?? "there is no such file"}`;

@@ -11,7 +11,7 @@ export const svgElementText: OutsideFunction = ([element]) => markup(element);
 /** NodeOfRingNetwork(cx, cy, r, n, m): where the n-th of m nodes on a circle is. */
 export const ringPosition: OutsideFunction = (args) => {
   const [cx, cy, r, n, m] = args.map((value) => {
-    if (typeof value !== "number") throw new Refusal("the arguments are integers");
+    if (typeof value !== "number") throw new Refusal("the arguments must be integers");
     return value;
   });
   const angle = ((2 * Math.PI) / m) * n;
@@ -24,21 +24,21 @@ export const ringPosition: OutsideFunction = (args) => {
 
 function markup(element: Value): string {
   if (typeof element !== "object" || element.kind !== "record")
-    throw new Refusal(`an element is a record, and not ${printValue(element)}`);
+    throw new Refusal(`an element must be a record, not ${printValue(element)}`);
   const field = (name: string): Value => {
     const at = element.fields.indexOf(name);
-    if (at < 0) throw new Refusal(`an element has the field ${name}`);
+    if (at < 0) throw new Refusal(`an element must have the field ${name}`);
     return element.values[at];
   };
   const text = (value: Value, what: string): string => {
-    if (typeof value !== "string") throw new Refusal(`${what} is a string, and not ${printValue(value)}`);
+    if (typeof value !== "string") throw new Refusal(`${what} must be a string, not ${printValue(value)}`);
     return value;
   };
   const attributes = field("attrs");
   const children = field("children");
   if (!isFunction(attributes) || (attributes.kind !== "record" && rangeList(attributes).length > 0))
-    throw new Refusal("the attributes are a record");
-  if (!isFunction(children)) throw new Refusal("the children are a sequence");
+    throw new Refusal("the attributes must be a record");
+  if (!isFunction(children)) throw new Refusal("the children must be a sequence");
   const shown =
     attributes.kind === "record"
       ? attributes.fields.map(

@@ -81,7 +81,7 @@ function impossible({ problem, facts, possible, complete }: Finished): readonly 
             kind: "unknown",
             depth,
             reason: "incomplete",
-            detail: `no ${what} so far makes ${name} true, which should be possible`,
+            detail: `no ${what} so far makes ${name} true, as _POSSIBLE requires`,
             span,
           },
     );

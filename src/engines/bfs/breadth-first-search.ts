@@ -233,7 +233,7 @@ export class BreadthFirstSearch {
         kind: "unknown",
         depth: path.length - 1,
         reason: "incomplete",
-        detail: `something is wrong after ${path.length} steps, but the way there was not found a second time: the spec does not do the same twice`,
+        detail: `an error was found after ${path.length} steps, but its trace could not be reconstructed: evaluating the spec is not reproducible`,
       }
     );
   }

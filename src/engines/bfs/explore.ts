@@ -182,7 +182,7 @@ async function searchBehaviours(
     kind: "unknown",
     depth: 0,
     reason: "incomplete",
-    detail: `${liveness.names.join(", ")}: the VIEW leaves out what makes more than ${most} states, and behaviours are judged by whole states`,
+    detail: `${liveness.names.join(", ")}: liveness is checked without the VIEW, which gives more than ${most} states`,
   };
   const verdict = await search.run(async () => (await liveness.look()) ?? (graph.size > most ? tooMany : null));
   if (verdict === null) return search.onGraph(() => liveness.conclude(search.holds(), search.isCut, warn));
@@ -239,7 +239,7 @@ export async function checkLiveness(
 function openBeyondDepth(verdict: Verdict): Verdict {
   if (verdict.kind !== "holds" || verdict.complete) return verdict;
   const { depth, temporal = [] } = verdict;
-  const detail = `${temporal.join(", ")}: no counterexample among the behaviours that never go beyond the depth; others were not checked`;
+  const detail = `${temporal.join(", ")}: no counterexample among the behaviours within the depth bound; others were not checked`;
   return { kind: "unknown", depth, reason: "incomplete", detail };
 }
 

@@ -126,7 +126,7 @@ export class BoundedLiveness {
         if (fails.kind === "sat") {
           this.#giveUp(
             property,
-            "a part of it, or of the fairness, has no value in some reachable state",
+            "the property or a fairness condition cannot be evaluated in a reachable state",
             property.span,
           );
           return null;

@@ -74,7 +74,7 @@ export class PossibleSearch {
         kind: "unknown",
         depth,
         reason: "incomplete",
-        detail: `no ${what} within ${depth} ${depth === 1 ? "step" : "steps"} makes ${name} true, which should be possible`,
+        detail: `no ${what} within ${depth} ${depth === 1 ? "step" : "steps"} makes ${name} true, as _POSSIBLE requires`,
         span,
       };
     });

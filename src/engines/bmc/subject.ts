@@ -25,7 +25,7 @@ export function subjectOf(claim: Wrong): Subject {
 export const errorAt = (span: Span): Subject => ({ about: "an error in evaluating this expression", span });
 
 export const counterexample: Subject = { about: "a counterexample", span: null };
-export const repetition: Subject = { about: "behaviours that repeat themselves", span: null };
-export const emptyChecks: Subject = { about: "whether the check could have found anything", span: null };
-export const exchanges: Subject = { about: "whether values may be exchanged", span: null };
+export const repetition: Subject = { about: "lasso-shaped counterexamples", span: null };
+export const emptyChecks: Subject = { about: "whether the check is vacuous", span: null };
+export const exchanges: Subject = { about: "whether the values are symmetric", span: null };
 export const possibility: Subject = { about: "_POSSIBLE", span: null };

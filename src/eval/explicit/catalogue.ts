@@ -15,7 +15,7 @@ export const evaluationCatalogue = {
   E504: { text: (p: { operator: string }) => `${p.operator} of the empty sequence` },
   E505: {
     text: (p: { sequence: string; from: string; to: string }) =>
-      `SubSeq(${p.sequence}, ${p.from}, ${p.to}) reaches outside the sequence`,
+      `SubSeq(${p.sequence}, ${p.from}, ${p.to}) is out of bounds`,
   },
   E506: { text: (p: { set: string }) => `CHOOSE finds no element of ${p.set} that satisfies its condition` },
   E507: { text: () => "no arm of this CASE applies, and it has no OTHER" },
@@ -46,15 +46,14 @@ export const evaluationCatalogue = {
   E518: {
     limit: true,
     text: () => "the recursion is too deep",
-    hint: "does every recursive operator or function reach a case that does not call it again?",
+    hint: "does every recursive operator or function reach a base case?",
   },
   E519: {
     text: (p: { variable: string }) => `${p.variable} is used before it has a value`,
     hint: "conjuncts are evaluated from left to right: assign the variable first",
   },
   E520: {
-    text: (p: { variables: string; action: string; count: number }) =>
-      `${p.action} leaves ${p.variables} without a value`,
+    text: (p: { variables: string; action: string; count: number }) => `${p.action} leaves ${p.variables} unassigned`,
     hint: "write x = e in Init, and x' = e or UNCHANGED x in an action",
   },
   E521: {
@@ -62,10 +61,10 @@ export const evaluationCatalogue = {
       `${p.operator} needs ${p.wanted}, not ${p.argument}`,
   },
   E522: {
-    text: (p: { construct: string }) => `${p.construct} ranges over everything and cannot be evaluated`,
-    hint: "give the bound variable a set",
+    text: (p: { construct: string }) => `${p.construct} is unbounded and cannot be evaluated`,
+    hint: "bound the variable with a set",
   },
-  E523: { text: (p: { operator: string }) => `${p.operator} is temporal and has no value in a state` },
+  E523: { text: (p: { operator: string }) => `${p.operator} is temporal and cannot be evaluated in a state` },
   E524: {
     text: (p: { pattern: string; value: string }) => `the element ${p.value} does not match the pattern ${p.pattern}`,
   },
@@ -79,7 +78,7 @@ export const evaluationCatalogue = {
     hint: "give the register a value first, with TLCSet",
   },
   E528: {
-    text: (p: { function: string }) => `the function ${p.function} has an infinite domain, so it has no finite value`,
+    text: (p: { function: string }) => `the function ${p.function} has an infinite domain and cannot be enumerated`,
     hint: "apply it to arguments, or give it a finite domain",
   },
   E529: { text: (p: { operator: string; value: string }) => `${p.operator} needs a function, not ${p.value}` },
@@ -91,7 +90,7 @@ export const evaluationCatalogue = {
   E532: { limit: true, text: (p: { construct: string }) => `${p.construct} cannot be evaluated here` },
   E533: {
     limit: true,
-    text: (p: { variable: string }) => `${p.variable} has no value here: this expression is not evaluated over a step`,
+    text: (p: { variable: string }) => `${p.variable} cannot be evaluated here: there is no next state`,
   },
   E534: {
     text: (p: { name: string }) =>
@@ -106,23 +105,23 @@ export const evaluationCatalogue = {
   E537: {
     limit: true,
     text: (p: { variable: string }) =>
-      `the action does not mention ${p.variable}, which its subscript does: such a step cannot be decided here`,
+      `the action does not mention ${p.variable}, but its subscript does; this is not supported here`,
     hint: "give it a next value in the action, or leave it out of the subscript",
   },
   E538: {
     text: (p: { name: string; what: string }) => `no reachable ${p.what} makes ${p.name} true`,
-    hint: "_POSSIBLE in the config says that one does",
+    hint: "_POSSIBLE in the config requires one that does",
   },
   E539: { limit: true, text: (p: { what: string; limit: string }) => `${p.what} of more than ${p.limit} is too large` },
   E541: {
     limit: true,
-    text: (p: { name: string }) => `TLCGet(${p.name}) has no value here`,
-    hint: "talus explore knows what TLC counts while it searches",
+    text: (p: { name: string }) => `TLCGet(${p.name}) is not available here`,
+    hint: "talus explore provides TLC's search statistics",
   },
   W501: {
     severity: "warning",
     text: (p: { function: string; argument: string }) =>
-      `EXCEPT changes nothing, because ${p.argument} is not in the domain of ${p.function}`,
+      `EXCEPT has no effect, because ${p.argument} is not in the domain of ${p.function}`,
   },
 } as const;
 

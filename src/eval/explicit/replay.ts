@@ -163,7 +163,7 @@ class Replay {
   #claimed(claim: Wrong): Replayed {
     const last = this.#trace.states.length - 1;
     if (claim.kind === "evaluation-error") return this.#failing(claim, last);
-    if (last < 0) return refuse(0, "the trace has no state");
+    if (last < 0) return refuse(0, "the trace has no states");
     if (claim.kind === "deadlock") return this.#deadlock(last);
     const truth = this.#property(claim.check, last);
     if (typeof truth !== "boolean")
@@ -232,7 +232,7 @@ class Replay {
 
 function because(truth: Truth, tried: readonly Value[] = []): string {
   if (typeof truth !== "boolean") return `: ${truth.diagnostic.message}`;
-  return isPartial(tried) ? ", as far as elements of infinite sets were tried" : "";
+  return isPartial(tried) ? ", for the sampled elements of infinite sets" : "";
 }
 
 /** `tried`: what stood for the elements of infinite sets. */

@@ -91,7 +91,7 @@ const rules: Readonly<Partial<Record<BuiltinName, Rule>>> = {
   },
   Cardinality: ([value]) => {
     const set = setOf(value);
-    const cover = set.cover?.() ?? noCode("the elements of an unbounded set are counted");
+    const cover = set.cover?.() ?? noCode("the cardinality of an unbounded set is needed");
     const isFirst = (x: Lifted, i: number): Formula => not(any(cover.slice(0, i).map((y) => same(x, y))));
     const ones = cover.map((x, i) => choose(all([set.has(x), isFirst(x, i)]), "1", "0"));
     return total(integer(`(+ 0 0 ${ones.join(" ")})`));

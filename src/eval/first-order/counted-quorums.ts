@@ -11,8 +11,8 @@ type Naming = (set: Lifted) => "q" | "n" | null;
 
 /** Stands for a subset of which only the number of elements is asked. */
 const quorum = described({
-  has: () => noCode("the elements of a subset are asked for"),
-  some: () => noCode("the elements of a subset are asked for"),
+  has: () => noCode("the elements of a subset are needed"),
+  some: () => noCode("the elements of a subset are needed"),
 });
 
 /** `{Q \in SUBSET Node : 2 * Cardinality(Q) > Cardinality(Node)}`; null for any other set. */

@@ -35,12 +35,12 @@ export async function holdForAll(
   isOver?: () => boolean,
 ): Promise<ForAll> {
   const { init, next, program } = problem;
-  if (init === null || next === null) return unknown("there is no behaviour");
+  if (init === null || next === null) return unknown("the model has no behaviour spec");
   if (checksOf(problem, "restriction").length > 0) return unknown("the search is restricted");
   const questions = new SizeQuestions(problem, open, evaluator, refuted, isOver);
   const known = candidate.expr;
   const show = async (what: string, answer: Promise<boolean>): Promise<void> => {
-    if (!(await answer)) throw new NotLifted(`${what} was not shown`);
+    if (!(await answer)) throw new NotLifted(`${what} was not proved`);
   };
   const safety = checksOf(problem, "required", "state").filter((c) => c.name !== candidate.name);
   const steps = checksOf(problem, "required", "step");

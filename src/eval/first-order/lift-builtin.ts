@@ -34,7 +34,7 @@ export const isOpaque = ({ operator, arguments: [name] }: Builtin): boolean =>
 
 /** An operand that is not an operator. */
 export function operand(e: Argument): Expr {
-  if (e.kind === "lambda") throw new NotLifted("an operator is passed on");
+  if (e.kind === "lambda") throw new NotLifted("an operator is passed as an argument");
   return e;
 }
 
@@ -123,7 +123,8 @@ export function combinations(
     found = found.flatMap((f) =>
       ways.map((way) => ({ when: all([f.when, way.when]), values: [...f.values, way.value] })),
     );
-    if (found.length > mostCombinations) throw new NotLifted(`${e.operator} has operands of too many values`);
+    if (found.length > mostCombinations)
+      throw new NotLifted(`${e.operator} has operands with too many possible values`);
   }
   return found;
 }

@@ -133,7 +133,7 @@ export function truthOf(value: Lifted): Formula {
   return test(value, (v) => {
     if (v.kind === "truth") return v.holds;
     if (v.kind === "ground" && typeof v.value === "boolean") return v.value ? yes : no;
-    throw new NotLifted("a formula has a value that is not a boolean");
+    throw new NotLifted("a formula has a non-Boolean value");
   });
 }
 
@@ -232,7 +232,7 @@ export function setOf(value: Lifted, declare: Declare | null = null): LiftedSet 
   if (value.kind === "element" && value.members !== null) return value.members;
   if (value.kind === "ground" && typeof value.value === "object" && value.value.kind === "set")
     return listed(value.value.elements.map(ground), declare);
-  if (value.kind !== "cases") throw new NotLifted("the elements of something else than a set are asked for");
+  if (value.kind !== "cases") throw new NotLifted("a non-set value is used as a set");
   const ways = value.ways.map((way) => ({ when: way.when, set: setOf(way.value, declare) }));
   return {
     kind: "set",
@@ -276,7 +276,7 @@ export function same(a: Lifted, b: Lifted): Formula {
   }
   if (kind !== other) throw new NotLifted("values of different kinds are compared");
   if (kind === "string" && (a.kind === "element" || b.kind === "element"))
-    throw new NotLifted("an element may be another string of the spec");
+    throw new NotLifted("an element may equal another string in the spec");
   if (a.kind === "ground" && b.kind === "ground") return sameGround(a.value, b.value);
   if (kind === "boolean") return iff(truthOf(a), truthOf(b));
   if (kind === "number") return integerTerm(a) === integerTerm(b) ? yes : `(= ${integerTerm(a)} ${integerTerm(b)})`;

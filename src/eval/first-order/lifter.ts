@@ -279,7 +279,7 @@ export class Lifter {
   /** The value of an expression that is fixed. */
   constant(e: Expr): Value {
     const value = this.tryConstant(e);
-    if (value === null) throw new NotLifted("a constant expression has no value");
+    if (value === null) throw new NotLifted("a constant expression cannot be evaluated");
     return value;
   }
 
@@ -321,7 +321,7 @@ export class Lifter {
       );
     const keys = domainList(value);
     if (keys.some((key) => this.#literal(key).kind !== "ground"))
-      throw new NotLifted("a constant function has elements as keys");
+      throw new NotLifted("the domain of a constant function contains elements of a parameter set");
     return withKeys(
       keys,
       rangeList(value).map((v) => this.#literal(v)),
@@ -441,7 +441,7 @@ export class Lifter {
 
 export function asFunction(v: Single): LiftedFunction {
   const f = functionOf(v);
-  if (f === null) throw new NotLifted("something else than a function is applied");
+  if (f === null) throw new NotLifted("a non-function value is applied");
   return f;
 }
 
@@ -449,6 +449,6 @@ export function asFunction(v: Single): LiftedFunction {
 function withLength(v: Single, length: number): Lifted {
   const { keys } = asFunction(v);
   if (keys?.length !== length || keys.some((key, i) => key !== i + 1))
-    throw new NotLifted("a value may not match the pattern of a tuple");
+    throw new NotLifted("a value may not match a tuple pattern");
   return v;
 }

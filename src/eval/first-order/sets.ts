@@ -32,7 +32,7 @@ export function described(set: Pick<LiftedSet, "has" | "some"> & Partial<LiftedS
     pick: set.some,
     sample: set.some,
     arbitrary: () => noCode("a value is chosen from a set that depends on the state"),
-    code: () => noCode("a set has elements that cannot be told apart by single terms"),
+    code: () => noCode("a set has elements that cannot be encoded as first-order terms"),
     ...set,
   };
 }
@@ -135,7 +135,7 @@ export function subsets(set: LiftedSet, declare: Declare): LiftedSet {
   };
   return described({
     has: (value) => test(value, (v) => within(setOf(v), set)),
-    some: () => noCode("it is said of all subsets of a set"),
+    some: () => noCode("a quantifier ranges over all subsets of a set"),
     pick: (check) => check(arbitrary([])([])),
     sample: (check) => any([check(listed([], null)), check(set), set.some((v) => check(listed([v], null)))]),
     arbitrary,
@@ -157,7 +157,7 @@ export function functions(domain: LiftedSet, range: LiftedSet): LiftedSet {
           ? foreignMember(v)
           : all([same(f.domain, domain), not(f.domain.some((key) => not(range.has(f.at(key)))))]);
       }),
-    some: () => noCode("it is said of all functions of a set"),
+    some: () => noCode("a quantifier ranges over a set of functions"),
     pick: (check) => check(arbitrary([])([])),
     sample: (check) => range.sample((value) => check({ kind: "function", domain, keys: null, at: () => value })),
     arbitrary,

@@ -86,7 +86,8 @@ export class Vocabulary {
     });
     const list = [...this.#quorums.values()];
     for (const [i, a] of list.entries()) {
-      if (!(await areMany(a.quorums, refuted))) throw new NotLifted("not every set that contains a quorum is one");
+      if (!(await areMany(a.quorums, refuted)))
+        throw new NotLifted("the quorums may not be a non-empty family closed under supersets");
       for (const b of list.slice(i)) {
         if (a.of !== b.of || !(await meet(a.quorums, b.quorums, refuted))) continue;
         const both = all([call(`${a.sort}_has`, ["a", "x"]), call(`${b.sort}_has`, ["b", "x"])]);

@@ -208,7 +208,7 @@ class LassoSemantics {
           throw new NoMeaning("a temporal formula under a quantifier whose set depends on the state", set.span);
         const values = this.#evaluator.constant(range);
         if (typeof values !== "object" || values.kind !== "set")
-          throw new NoMeaning("a quantifier over what is not a finite set", set.span);
+          throw new NoMeaning("a quantifier that does not range over a finite set", set.span);
         const frameFor = (value: Value): readonly Frame[] => {
           const literal: Expr = { kind: "literal", value, span: set.span };
           const bound: Frame = {

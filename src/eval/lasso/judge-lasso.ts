@@ -124,7 +124,11 @@ function unfair(
   for (const fairness of problem.fairness) {
     const truth = truthOverLasso(problem, evaluator, trace, fairness, atLevel);
     if (truth.kind === "false")
-      return { kind: "rejected", state: end, reason: "the behaviour is not fair as the specification demands" };
+      return {
+        kind: "rejected",
+        state: end,
+        reason: "the behaviour violates a fairness condition of the specification",
+      };
     if (truth.kind === "undecided") return { kind: "undecided", state: end, reason: truth.reason };
   }
   return { kind: "accepted" };

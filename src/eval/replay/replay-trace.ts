@@ -52,7 +52,7 @@ export function replayTrace(problem: Problem, trace: Trace): TraceReplay {
   if (trace.loop !== undefined) return replayLasso(problem, levelled, trace, trace.loop);
   const violations = violationsOf(problem, levelled, trace);
   if (trace.states.length === 0)
-    return { kind: "rejected", state: 0, reason: "the trace has no state", explanation: null, violations };
+    return { kind: "rejected", state: 0, reason: "the trace has no states", explanation: null, violations };
   const replayed = replay(problem, evaluator, trace, null, atLevel);
   if (replayed.ok) return { kind: "accepted", violations };
   const { step: state, reason } = replayed;

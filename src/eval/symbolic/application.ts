@@ -63,7 +63,10 @@ function isDomainOfRules(domains: readonly (Sym | null)[], { span }: Expr): bool
     const parts = s === null ? [] : partsOf(s).filter((p) => p.guard !== FALSE);
     const rules = parts.filter((p) => isRule(p.value));
     if (rules.length > 0 && rules.length < parts.length)
-      throw new Unsupported("a function some of whose values are errors, over one of several kinds of sets", span);
+      throw new Unsupported(
+        "a function with undefined values whose domain may be one of several kinds of set is not supported",
+        span,
+      );
     return rules.length > 0;
   });
 }

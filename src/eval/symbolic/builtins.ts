@@ -179,9 +179,10 @@ function register(cx: Context, name: Sym, span: Span): Sym {
 function toText(cx: Context, value: Sym, span: Span): Sym {
   const failures: Failure[] = [];
   const s = listedInside({ ...cx, failures }, value, span);
-  if (failures.length > 0) throw new Unsupported("ToString of a function some of whose values may be errors", span);
+  if (failures.length > 0)
+    throw new Unsupported("ToString of a function that may have undefined values is not supported", span);
   const alternatives = alternativesOf(cx, s, cx.machine.limits.expansion);
-  if (alternatives === null) throw new Unsupported("ToString of a value with too many possibilities", span);
+  if (alternatives === null) throw new Unsupported("ToString has an argument with too many possible values", span);
   doubtNames(cx, alternatives);
   const texts = new Map<Sym & { kind: "ground" }, Term>();
   for (const a of alternatives) {

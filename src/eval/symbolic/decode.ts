@@ -52,7 +52,10 @@ function decodeLazy(m: SymTable, set: Extract<Sym, { kind: "lazy" }>["set"], mod
     const high = decode(m, set.high, model);
     invariant(isInteger(low) && isInteger(high), "an interval has integer bounds");
     if (intervalSize(low, high) > maxDecoded)
-      throw new Unsupported(`a counterexample contains the set ${low}..${high}, which is too large to list`, noSpan);
+      throw new Unsupported(
+        `a counterexample contains the set ${low}..${high}, which is too large to enumerate`,
+        noSpan,
+      );
     return makeSet(Array.from({ length: intervalSize(low, high) }, (_, i) => fromBigInt(BigInt(low) + BigInt(i))));
   }
   const elements = (s: Sym): readonly Value[] => {

@@ -139,9 +139,9 @@ function valueOf(cx: Context, e: Expr): Sym {
     case "prime":
       return evaluate(primed(cx, e.span), e.body);
     case "unbounded":
-      throw new Unsupported("a quantifier without a set has no value that could be computed", e.span);
+      throw new Unsupported("an unbounded quantifier cannot be evaluated", e.span);
     case "temporal":
-      throw new Unsupported("a temporal formula has no value in a state", e.span);
+      throw new Unsupported("a temporal formula cannot be evaluated in a state", e.span);
     default:
       return absurd(e);
   }
@@ -259,7 +259,7 @@ export function unchanged(cx: Context, e: Expr, span: Span): Term {
 }
 
 function evaluateChoose(cx: Context, e: Extract<Expr, { kind: "choose" }>): Sym {
-  if (e.set === null) throw new Unsupported("CHOOSE without a set has no value that could be computed", e.span);
+  if (e.set === null) throw new Unsupported("an unbounded CHOOSE cannot be evaluated", e.span);
   const { variable, set, body } = e;
   const from = evaluate(cx, set);
   const holds = (inside: Context, x: Sym): Term => evaluateBool(bindVariable(inside, variable, x, set.span), body);

@@ -198,7 +198,7 @@ function expandForm(cx: Context, set: LazySet, span: Span): PlainSym {
       );
     }
     case "bounded":
-      if (!isInfinite(set.set)) throw new Unsupported("a set of very many sets is too large to list", span);
+      if (!isInfinite(set.set)) throw new Unsupported("a set of sets is too large to enumerate", span);
       fail(cx, TRUE, "infinite", span);
       return asSet(m.set([]));
     case "intersection":
@@ -220,7 +220,7 @@ function asSet(s: Sym): PlainSym {
 
 function powerset(cx: Context, base: readonly Guarded<Sym>[], span: Span): Sym {
   if (2 ** base.length > cx.machine.limits.enumeration)
-    throw new Unsupported(`a set of 2^${base.length} sets is too large to list`, span);
+    throw new Unsupported(`a set of 2^${base.length} sets is too large to enumerate`, span);
   let subsets: { guard: Term; cells: Guarded<Sym>[] }[] = [{ guard: TRUE, cells: [] }];
   for (const b of base) {
     subsets = subsets
@@ -249,7 +249,7 @@ function products(cx: Context, columns: readonly Column[], span: Span): Sym {
   let rows: { guard: Term; cells: FunctionCell[] }[] = [{ guard: TRUE, cells: [] }];
   for (const { key, values } of columns) {
     if (key.value.kind !== "ground")
-      throw new Unsupported("a set of functions over a domain that is not fixed cannot be listed", span);
+      throw new Unsupported("a set of functions over a domain that is not fixed cannot be enumerated", span);
     const ground = key.value;
     const next: { guard: Term; cells: FunctionCell[] }[] = [];
     for (const row of rows) {
@@ -262,7 +262,10 @@ function products(cx: Context, columns: readonly Column[], span: Span): Sym {
       }
     }
     if (next.length > cx.machine.limits.enumeration)
-      throw new Unsupported(`a set of more than ${cx.machine.limits.enumeration} functions is too large to list`, span);
+      throw new Unsupported(
+        `a set of more than ${cx.machine.limits.enumeration} functions is too large to enumerate`,
+        span,
+      );
     rows = next;
   }
   return setOfCells(
@@ -277,8 +280,10 @@ function interval(cx: Context, low: Sym, high: Sym, span: Span): Sym {
   const range = hullOf(cx.m, { low, high });
   if (range === null) return cx.m.set([]);
   const { low: from, high: to } = range;
-  if (from === null || to === null) throw new Unsupported("an interval without known bounds cannot be listed", span);
-  if (to - from > limit) throw new Unsupported(`an interval of ${to - from + 1n} integers is too large to list`, span);
+  if (from === null || to === null)
+    throw new Unsupported("an interval without known bounds cannot be enumerated", span);
+  if (to - from > limit)
+    throw new Unsupported(`an interval of ${to - from + 1n} integers is too large to enumerate`, span);
   const cells: Guarded<Sym>[] = [];
   for (let n = from; n <= to; n++) {
     const value = cx.m.ground(fromBigInt(n));

@@ -75,7 +75,7 @@ export interface Doubt {
 export class OrderMatters extends Error {
   readonly exchanges: readonly Exchange[];
   constructor(exchanges: readonly Exchange[]) {
-    super("values that were taken for exchangeable are told apart");
+    super("the spec distinguishes values that were assumed to be symmetric");
     this.exchanges = exchanges;
   }
 }

@@ -179,7 +179,7 @@ function keysOf(cx: Context, written: Sym, guard: Term, span: Span): readonly Gu
   if (keys !== null) return keys;
   return partsOf(key).flatMap((p): readonly Guarded<Sym>[] => {
     if (p.value.kind === "lazy" || p.value.kind === "pointwise")
-      throw new Unsupported("a function whose domain has too many possible elements", span);
+      throw new Unsupported("the domain of a function has too many possible elements", span);
     if (!isScalar(p.value)) return [p];
     // a scalar alternative gets a ground key, which `keyHit` relies on
     return scalarsOf(cx.m, p.value).map(({ guard, value }) => ({ guard: cx.m.terms.and(p.guard, guard), value }));

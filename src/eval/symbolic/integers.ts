@@ -86,7 +86,7 @@ function arithmeticParts(cx: Context, op: Arithmetic, p: PlainSym, q: PlainSym, 
 
 function compute(op: Arithmetic, x: bigint, y: bigint, span: Span): bigint | null {
   if (op === "^" ? y > 0n && isPowerTooLarge(x, y) : op === "*" && isTooLarge(x * y))
-    throw new Unsupported(`an integer of more than ${mostBits} bits`, span);
+    throw new Unsupported(`an integer of more than ${mostBits} bits is too large`, span);
   switch (op) {
     case "+":
       return x + y;
@@ -148,14 +148,13 @@ function divide(
 /** x ^ q for exponents that are known apart. */
 function power(cx: Context, x: IntegerTerm, q: PlainSym, guard: Term, span: Span): Sym {
   const { m } = cx;
-  if (q.kind === "integer") throw new Unsupported("a power whose exponent has too many possible values", span);
+  if (q.kind === "integer") throw new Unsupported("an exponent has too many possible values", span);
   const results = integerAlternatives(m, q).map((a) => {
     const exponent = big(a.value);
     if (exponent < 0n) fail(cx, m.terms.and(guard, a.guard), "power", span);
     if (exponent === 0n)
       fail(cx, m.terms.all([guard, a.guard, m.integers.equal(x, m.integers.constant(0n))]), "power", span);
-    if (exponent > 16n)
-      throw new Unsupported("a power with an exponent above 16 of an integer that is not known", span);
+    if (exponent > 16n) throw new Unsupported("an exponent above 16 is not supported with a symbolic base", span);
     let result = m.integers.constant(1n);
     for (let i = 0n; i < exponent; i++) result = m.integers.multiply(result, x);
     return { guard: a.guard, value: m.integer(result) };

@@ -79,7 +79,7 @@ function applyToAny(cx: Context, f: LazyFunction, x: Sym, span: Span): Sym {
   if (f.expr.self !== null && !hasInfiniteDomain(f))
     return apply(cx, cx.m.pointwise({ kind: "known", ...listFunction(cx, f) }), x, span);
   if (f.expr.self !== null)
-    throw new Unsupported("a recursive function applied to a value with too many possibilities", span);
+    throw new Unsupported("the argument of a recursive function has too many possible values", span);
   const isKey = member(cx, x, domainOfLazy(cx, f), span);
   fail(cx, not(isKey), "apply", span);
   let inside = under({ ...cx, env: f.env, depth: cx.depth + 1 }, isKey);
@@ -102,7 +102,7 @@ export function listFunction(cx: Context, f: LazyFunction): KnownForm {
   const { span, bindings } = f.expr;
   forEachBinding({ ...cx, env: f.env }, bindings, TRUE, (inside, guard) => {
     const keys = alternativesOf(cx, keyOf(inside, bindings), cx.machine.limits.enumeration);
-    if (keys === null) throw new Unsupported("a recursive function whose domain has too many possible elements", span);
+    if (keys === null) throw new Unsupported("the domain of a recursive function has too many possible elements", span);
     for (const { value: key, guard: isKey } of keys) {
       const when = cx.m.terms.and(guard, isKey);
       if (when === FALSE) continue;
@@ -154,7 +154,7 @@ function valueAt(cx: Context, f: LazyFunction, key: Ground, span: Span): Sym {
 function activeValue(inside: Context, f: LazyFunction, value: { f: Sym | null }, span: Span): Sym {
   const { body } = f.expr;
   if (body.kind !== "function" || body.self !== null)
-    throw new Unsupported("a function whose value at a point needs that same value", span);
+    throw new Unsupported("a recursive function has a circular definition", span);
   value.f ??= pointwise(inside, lazyFunction(inside, body));
   return value.f;
 }

@@ -12,7 +12,7 @@ import { doubtNames } from "./first-choice.ts";
 export function outsideValue(cx: Context, name: Sym, args: Sym, span: Span): Sym {
   invariant(name.kind === "ground" && typeof name.value === "string", "Outside is applied to a name");
   const alternatives = alternativesOf(cx, args, cx.machine.limits.expansion);
-  if (alternatives === null) throw new Unsupported(`${name.value} of a value with too many possibilities`, span);
+  if (alternatives === null) throw new Unsupported(`${name.value} has an argument with too many possible values`, span);
   doubtNames(cx, alternatives);
   const results = new Map<Ground, Term>();
   for (const { guard, value } of alternatives) {

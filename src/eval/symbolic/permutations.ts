@@ -13,12 +13,13 @@ import { requireSet } from "./sets.ts";
 export function permutations(cx: Context, s: Sym, span: Span): Sym {
   requireSet(cx, s, span);
   const sets = alternativesOf(cx, s, cx.machine.limits.expansion);
-  if (sets === null) throw new Unsupported("Permutations of a set with too many possible values", span);
+  if (sets === null) throw new Unsupported("Permutations has an argument with too many possible values", span);
   return mergeAll(
     cx.m,
     sets.map(({ guard, value }) => {
       const elements = typeof value.value === "object" && value.value.kind === "set" ? value.value.elements : [];
-      if (elements.length > 7) throw new Unsupported(`Permutations of ${elements.length} elements`, span);
+      if (elements.length > 7)
+        throw new Unsupported(`${elements.length} elements have too many Permutations to enumerate`, span);
       const cells = orders(elements).map((order) => ({
         guard: TRUE,
         value: cx.m.ground(makeFunction(elements.map((e, i) => [e, order[i]] as const))),

@@ -73,7 +73,7 @@ function pickLazy(cx: Context, inputs: Inputs, set: LazySet, span: Span): Guarde
     case "functions": {
       const domain = listed(cx, elementsOf(cx, set.domain, span), machine.limits.expansion, span);
       if (domain.some((d) => d.value.kind !== "ground"))
-        throw new Unsupported("a choice of a function whose domain is not fixed", span);
+        throw new Unsupported("a nondeterministic choice of a function needs a fixed domain", span);
       return pickFields(
         cx,
         inputs,
@@ -126,7 +126,7 @@ function pickLazy(cx: Context, inputs: Inputs, set: LazySet, span: Span): Guarde
       return pickBounded(cx, inputs, set, span);
     case "reals":
     case "strings":
-      throw new Unsupported("a free choice from an infinite set", span);
+      throw new Unsupported("a nondeterministic choice from an infinite set is not supported", span);
   }
 }
 
@@ -151,7 +151,8 @@ function pickFields(
   const guards: Term[] = [];
   for (const f of fields) {
     const value = pick(cx, inputs, f.set, span);
-    if (f.key.kind !== "ground") throw new Unsupported("a choice of a function whose domain is not fixed", span);
+    if (f.key.kind !== "ground")
+      throw new Unsupported("a nondeterministic choice of a function needs a fixed domain", span);
     cells.push({ key: f.key, guard: f.present, value: value.value });
     guards.push(m.terms.implies(f.present, value.guard));
   }
@@ -173,7 +174,7 @@ function pickBounded(
   );
   if (most > mostElements)
     throw new Unsupported(
-      `a free choice of up to ${most} elements from an infinite set; up to ${mostElements} are possible`,
+      `a nondeterministic choice of up to ${most} elements from an infinite set; the limit is ${mostElements}`,
       span,
     );
   return set.set.kind === "powerset"
@@ -190,8 +191,8 @@ function cut(
   span: Span,
 ): Guarded<Sym> {
   const { cuts, limits } = cx.machine;
-  if (limits.size === 0) throw new Unsupported("a free choice from an infinite set", span);
-  const text = `of the ${what}s to choose from only those of up to ${limits.size} elements were tried`;
+  if (limits.size === 0) throw new Unsupported("a nondeterministic choice from an infinite set is not supported", span);
+  const text = `only ${what}s of up to ${limits.size} elements were tried`;
   inputs.cut = true;
   if (!cuts.some((c) => c.text === text && c.span.file === span.file && c.span.start === span.start))
     cuts.push({ text, span });

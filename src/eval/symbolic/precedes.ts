@@ -68,7 +68,7 @@ function sampleOf(p: PlainSym): Value {
 /** A set is ordered like the identity function on it. */
 function entriesOf({ m }: Context, p: PlainSym, span: Span): ReadonlyMap<Ground, FunctionCell> {
   const unordered = (): never => {
-    throw new Unsupported("an order among elements with too many possible values would be needed", span);
+    throw new Unsupported("the elements have too many possible values to be ordered", span);
   };
   if (p.kind === "lazy" || p.kind === "pointwise") return unordered();
   const cells = isFunction(p) ? cellsOfFunction(m, p) : cellsOfSet(m, p).map((c) => ({ ...c, key: c.value }));

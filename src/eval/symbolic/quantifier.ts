@@ -35,7 +35,7 @@ export function evaluateQuantifier(cx: Context, e: Quantifier): Term {
 
 /** Quantifier elimination. Throws `Unsupported` if the body may fail, or scales or divides the variable. */
 function evaluateHuge(cx: Context, e: Quantifier, test?: (inside: Context) => Term): Term {
-  const reason = "a quantifier ranges over an interval that is too large to list";
+  const reason = "a quantifier ranges over an interval that is too large to enumerate";
   if (e.kind === "exists" && cx.prefersWitness?.has(e.bindings[0].variable.id)) throw new NeedsWitness(reason, e.span);
   const decided = someChoice(cx, e, test);
   if (decided === null) throw new Unsupported(reason, e.span);
@@ -158,7 +158,7 @@ function answersOfSubsets(
       answers.push({ guard: TRUE, decides, failures: inside.failures });
     if (decides === TRUE && stops) break;
     if (answers.length > cx.machine.limits.enumeration)
-      throw new Unsupported(`more than ${cx.machine.limits.enumeration} subsets would have to be looked at`, set.span);
+      throw new Unsupported(`more than ${cx.machine.limits.enumeration} subsets would have to be enumerated`, set.span);
   }
   return answers;
 }

@@ -45,7 +45,7 @@ export function onTexts(
   ];
   for (const arg of args) {
     const alternatives = alternativesOf(cx, arg, cx.machine.limits.expansion);
-    if (alternatives === null) throw new Unsupported("an operator on strings with too many possible arguments", span);
+    if (alternatives === null) throw new Unsupported("a string operator has too many possible arguments", span);
     rows = rows
       .flatMap((row) =>
         alternatives.map((a) => ({ guard: cx.m.terms.and(row.guard, a.guard), values: [...row.values, a.value] })),
@@ -71,7 +71,7 @@ export function joinText(cx: Context, text: Sym, other: Sym, span: Span): Sym {
   return onTexts(cx, [text, other], "kind", span, (s, t) => {
     if (typeof s !== "string" || typeof t !== "string") return null;
     if (s.length + t.length > mostCharacters)
-      throw new Unsupported(`a string of more than ${mostCharacters} characters`, span);
+      throw new Unsupported(`a string of more than ${mostCharacters} characters is too large`, span);
     return s + t;
   });
 }

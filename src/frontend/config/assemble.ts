@@ -354,7 +354,7 @@ class Assembler {
   }
 }
 
-const beyondState = (level: number): string => (level === 2 ? "about a step" : "a temporal formula");
+const beyondState = (level: number): string => (level === 2 ? "an action" : "a temporal formula");
 
 /** States first, then steps, then initial states; otherwise in the order given. */
 function byWhatTheyAreAbout(checks: readonly Check[]): readonly Check[] {

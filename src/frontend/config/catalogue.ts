@@ -29,13 +29,13 @@ export const catalogue = {
   E308: { text: (p: { found: string }) => `expected ',' or ')' in this list of arguments, but found ${p.found}` },
   E309: { text: (p: { found: string }) => `CHECK_DEADLOCK takes TRUE or FALSE, but found ${p.found}` },
   E311: {
-    text: (p: { what: string }) => `a configuration cannot hold a ${p.what}`,
+    text: (p: { what: string }) => `a configuration cannot contain a ${p.what}`,
     hint: "define the value in a module and write 'C <- Definition'",
   },
   E312: { text: (p: { character: string }) => `unexpected character '${p.character}'` },
-  E313: { text: (p: { what: string }) => `this ${p.what} does not end` },
+  E313: { text: (p: { what: string }) => `unterminated ${p.what}` },
   E314: {
-    text: (p: { section: string }) => `the names of ${p.section} are separated by blanks, not by commas`,
+    text: (p: { section: string }) => `the names of ${p.section} are separated by spaces, not commas`,
     hint: "remove the comma",
     repair: () => " ",
   },
@@ -45,13 +45,13 @@ export const catalogue = {
   },
   W306: {
     severity: "warning",
-    text: (p: { name: string }) => `the constant '${p.name}' is given twice; the last value counts`,
+    text: (p: { name: string }) => `the constant '${p.name}' is given twice; the last value is used`,
     hint: "keep one of the two",
   },
   E317: { text: (p: { after: string; found: string }) => `expected a name after '${p.after}', but found ${p.found}` },
   E318: {
     text: (p: { name: string }) => `the file has no section '---- CONFIG ${p.name} ----'`,
-    hint: "give a .cfg file, or a .tla file that carries such a section",
+    hint: "give a .cfg file, or a .tla file that contains such a section",
   },
 
   E340: {
@@ -60,7 +60,7 @@ export const catalogue = {
   },
   E341: {
     text: (p: { what: string; close: string; found: string }) =>
-      `expected another part of this ${p.what} or '${p.close}', but found ${p.found}`,
+      `expected another element of this ${p.what} or '${p.close}', but found ${p.found}`,
   },
   E342: {
     text: (p: { section: string }) => `${p.section} takes the name of a definition, not an expression`,
@@ -68,7 +68,7 @@ export const catalogue = {
   },
   E319: {
     text: (p: { role: string; name: string }) => `the ${p.role} '${p.name}' is a variable`,
-    hint: "define an operator that is this variable, and name that",
+    hint: "define an operator equal to this variable, and name the operator here",
   },
   E320: {
     text: (p: { role: string; name: string; near: readonly string[] }) =>
@@ -78,23 +78,22 @@ export const catalogue = {
   E321: {
     text: (p: { role: string; name: string; count: number }) =>
       `the ${p.role} '${p.name}' takes ${p.count} argument${p.count === 1 ? "" : "s"}, but must take none`,
-    hint: "define an operator without parameters that applies it",
+    hint: "wrap it in an operator without parameters",
   },
   E322: {
     text: (p: { role: string; name: string; kind: string }) => `the ${p.role} '${p.name}' is ${p.kind}, not a formula`,
   },
   E323: {
     text: (p: { role: string; name: string; level: string }) =>
-      `the ${p.role} '${p.name}' must be about one state, but it is ${p.level}`,
-    hint: "a primed variable, UNCHANGED, ENABLED of a step or a temporal operator takes it beyond one state; what is about steps, as [][A]_vars, or about whole behaviours belongs under PROPERTY, or behind --temporal",
+      `the ${p.role} '${p.name}' must be a state-level expression, but it is ${p.level}`,
+    hint: "primes, UNCHANGED and temporal operators are not allowed here; check an action property [][A]_vars or a temporal property with PROPERTY or --temporal",
   },
   E324: {
     text: (p: { role: string; name: string }) =>
-      `the ${p.role} '${p.name}' must be about one step, but it contains a temporal operator`,
+      `the ${p.role} '${p.name}' must be an action, but it contains a temporal operator`,
   },
   E325: {
-    text: (p: { name: string; form: string }) =>
-      `the property '${p.name}' is ${p.form}, which says nothing about a behaviour`,
+    text: (p: { name: string; form: string }) => `the property '${p.name}' is ${p.form}, not a temporal formula`,
     hint: "write [][A]_vars to say that every step is an A step",
   },
   E326: {
@@ -106,27 +105,27 @@ export const catalogue = {
     hint: "use the formula inside the quantifier",
   },
   E328: {
-    text: () => "this conjunct of the specification is about a step, but is not under [][...]_vars",
-    hint: "an initial condition has no primed variable; a step belongs in [][Next]_vars",
+    text: () => "this conjunct of the specification is an action outside [][...]_vars",
+    hint: "an initial predicate cannot contain primes; an action belongs in [][Next]_vars",
   },
   E329: {
-    text: () => "a specification cannot require '[]P' of a state predicate P: it would cut behaviours off",
+    text: () => "a specification cannot have a conjunct '[]P' where P is a state predicate",
     hint: "put P under INVARIANT to check it, or under CONSTRAINT to restrict the search",
   },
   E330: {
     text: (p: { name: string }) => `the specification '${p.name}' has no initial predicate`,
-    hint: "a specification is Init /\\ [][Next]_vars, with fairness or without",
+    hint: "a specification is Init /\\ [][Next]_vars, optionally with fairness conditions",
   },
   E331: {
     text: (p: { name: string }) => `the specification '${p.name}' has no next-state relation`,
-    hint: "a specification is Init /\\ [][Next]_vars, with fairness or without",
+    hint: "a specification is Init /\\ [][Next]_vars, optionally with fairness conditions",
   },
   E332: {
-    text: () => "nothing says how the behaviours of the spec start",
+    text: () => "the model has no initial predicate",
     hint: "give INIT and NEXT, or SPECIFICATION, in the configuration, or --init and --next on the command line",
   },
   E333: {
-    text: () => "there is something to check, but no next-state relation",
+    text: () => "the model has properties to check, but no next-state relation",
     hint: "give NEXT, or SPECIFICATION, in the configuration, or --next on the command line",
   },
   E334: { text: (p: { role: string; name: string }) => `the ${p.role} '${p.name}' has the value FALSE` },
@@ -139,8 +138,8 @@ export const catalogue = {
   W301: {
     severity: "warning",
     text: (p: { names: readonly string[] }) =>
-      `the subscript of the next-state relation leaves out the variable${p.names.length === 1 ? "" : "s"} ${p.names.join(", ")}`,
-    hint: "list every variable, or stuttering steps may change those left out",
+      `the subscript of the next-state relation omits the variable${p.names.length === 1 ? "" : "s"} ${p.names.join(", ")}`,
+    hint: "list every variable, or stuttering steps may change the omitted ones",
   },
   W302: {
     severity: "warning",
@@ -156,11 +155,11 @@ export const catalogue = {
   W304: {
     severity: "warning",
     text: (p: { section: string; name: string }) => `${p.section} '${p.name}' is not checked`,
-    hint: "it is about the set of all reachable states, or about one run of TLC and its clock",
+    hint: "it depends on the whole state space, or on the timing of a TLC run",
   },
   W305: {
     severity: "warning",
-    text: (p: { section: string }) => `${p.section} is ignored: it only steers TLC's simulation`,
+    text: (p: { section: string }) => `${p.section} is ignored: it only affects TLC's simulation mode`,
   },
   W337: {
     severity: "warning",
@@ -190,7 +189,7 @@ export const catalogue = {
   },
   W307: {
     severity: "warning",
-    text: (p: { what: string }) => `TLC reads no ${p.what} here`,
+    text: (p: { what: string }) => `TLC does not accept a ${p.what} here`,
     hint: "to use this configuration with TLC as well, define the value in a module (D == -1) and write 'C <- D'",
   },
   W308: {
@@ -202,7 +201,7 @@ export const catalogue = {
   W309: {
     severity: "warning",
     text: (p: { name: string }) => `'${p.name}' is changed here and UNCHANGED in the same conjunction`,
-    hint: "no step does both unless the new value is the old one: the action is hardly ever enabled",
+    hint: "the action is enabled only when the new value equals the old one",
   },
   W310: {
     severity: "warning",
@@ -212,7 +211,8 @@ export const catalogue = {
   },
   W311: {
     severity: "warning",
-    text: (p: { name: string }) => `nothing was checked: ${p.name} has no variable, no behaviour and no assumption`,
+    text: (p: { name: string }) =>
+      `nothing was checked: ${p.name} has no variables, no behaviour spec and no assumptions`,
     hint: "define Init and Next, or write ASSUME before a formula to check",
   },
   E350: { text: (p: { reason: string }) => `cannot read this Toolbox model: ${p.reason}` },
@@ -227,12 +227,11 @@ export const catalogue = {
   },
   N302: {
     severity: "note",
-    text: (p: { init: string; next: string }) =>
-      `no INIT and NEXT are given: taking '${p.init}' and '${p.next}' of the spec`,
+    text: (p: { init: string; next: string }) => `no INIT and NEXT are given: using '${p.init}' and '${p.next}'`,
   },
   N303: {
     severity: "note",
-    text: (p: { name: string }) => `no SPECIFICATION is given: taking '${p.name}' of the spec`,
+    text: (p: { name: string }) => `no SPECIFICATION is given: using '${p.name}'`,
   },
 } as const satisfies Catalogue;
 

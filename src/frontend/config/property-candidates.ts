@@ -58,5 +58,5 @@ function doubtAbout({ name, level, body, span }: Definition, program: Program, i
   if (hasFairness(program, body)) return "may be a fairness condition";
   const { classified, diagnostics } = classifyProperty(program, name, body);
   if (diagnostics.some(({ severity }) => severity === "error")) return "cannot be checked in this form";
-  return classified.liveness.length > 0 && !isFair ? "may need fairness, which the behaviour lacks" : null;
+  return classified.liveness.length > 0 && !isFair ? "may need fairness, which the specification lacks" : null;
 }

@@ -4,8 +4,8 @@ import { type Catalogue, diagnosticsOf } from "../../core/diagnostic/diagnostic.
 export const generateCatalogue = {
   N341: {
     severity: "note",
-    text: (p: { set: string }) => `Gen is taken for an element of ${p.set}, by its uses`,
-    hint: "larger values, and values of other shapes, are not looked at",
+    text: (p: { set: string }) => `Gen ranges over ${p.set}, as inferred from its uses`,
+    hint: "larger values and values of other types are not checked",
   },
 } as const satisfies Catalogue;
 

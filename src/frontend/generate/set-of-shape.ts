@@ -28,9 +28,8 @@ const mostDepth = 10;
  *  shape is not known well enough. Keys of functions, and strings, are those that are written in the spec. */
 export function setOfShape(unknown: Unknown, w: Writing, depth = 0): Described | string {
   const { shape } = unknown;
-  if (depth > mostDepth) return "its values would contain themselves";
-  if (shape === null)
-    return depth === 0 ? "no use says what its values are" : "no use says what its values are made of";
+  if (depth > mostDepth) return "its type would be recursive";
+  if (shape === null) return depth === 0 ? "its type cannot be inferred" : "its element type cannot be inferred";
   const inner = (u: Unknown): Described | string => setOfShape(u, w, depth + 1);
   const all = (list: readonly Unknown[], make: (parts: readonly Described[]) => Described): Described | string => {
     const parts = list.map(inner);
@@ -39,13 +38,13 @@ export function setOfShape(unknown: Unknown, w: Writing, depth = 0): Described |
   };
   switch (shape.kind) {
     case "several":
-      return "its uses do not agree on what its values are";
+      return "its uses have conflicting types";
     case "boolean":
       return { expr: builtin(w, "BOOLEAN"), text: "BOOLEAN" };
     case "integer":
       return w.near && shape.seen.size > 0 ? literal(w, [...shape.seen]) : { expr: builtin(w, "Int"), text: "Int" };
     case "atom":
-      return shape.seen.size === 0 ? "no strings are written that it could be" : literal(w, [...shape.seen.values()]);
+      return shape.seen.size === 0 ? "the spec has no string literals for it" : literal(w, [...shape.seen.values()]);
     case "set":
       return all([shape.element], ([e]) => small(w, "SUBSET", "Cardinality", e));
     case "sequence":
@@ -67,7 +66,7 @@ export function setOfShape(unknown: Unknown, w: Writing, depth = 0): Described |
     }
     case "function": {
       const keys = keysOf(shape.key, depth);
-      if (keys === null) return "no use says what the domains of its functions are";
+      if (keys === null) return "the domains of its functions cannot be inferred";
       return all([shape.value], ([range]) => functions(w, small(w, "SUBSET", "Cardinality", literal(w, keys)), range));
     }
   }

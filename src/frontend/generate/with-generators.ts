@@ -120,7 +120,7 @@ function otherDefinitions(program: Program): readonly Expr[] {
 }
 
 function refusal(generator: Generator, reason: string): Expr {
-  const value = `Gen, where ${reason} (write x \\in S with the set of them in place of x = Gen(n)),`;
+  const value = `Gen, where ${reason} (write x \\in S instead of x = Gen(n)),`;
   return {
     kind: "builtin",
     operator: "NotSupported",

@@ -316,7 +316,7 @@ class ScopeBuilder {
           "E224",
           { name: name.text },
           name.span,
-          span === null ? undefined : [{ message: "first here", span }],
+          span === null ? undefined : [{ message: "first defined here", span }],
         ),
       );
       return false;

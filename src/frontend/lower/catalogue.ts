@@ -20,10 +20,10 @@ export const lowerCatalogue = {
   },
   W225: {
     severity: "warning",
-    text: (p: { name: string }) => `'${p.name}' comes from two modules; the first of them is used`,
+    text: (p: { name: string }) => `'${p.name}' is imported from two modules; the first is used`,
   },
   E226: {
-    text: (p: { name: string }) => `'${p.name}' comes from two modules, and stands for different kinds of things there`,
+    text: (p: { name: string }) => `'${p.name}' is imported from two modules with conflicting declarations`,
   },
   E227: {
     text: (p: { parameter: string; arity: number }) =>
@@ -35,11 +35,11 @@ export const lowerCatalogue = {
   },
   E229: {
     text: (p: { parameter: string; arity: number; given: string }) =>
-      `'${p.parameter}' must be an operator that takes ${count(p.arity)}; ${p.given} does not fit`,
+      `'${p.parameter}' must be an operator that takes ${count(p.arity)}; ${p.given} has a different signature`,
   },
   E230: {
     text: (p: { module: string; name: string }) =>
-      `INSTANCE ${p.module} gives no expression for '${p.name}', and nothing of that name is defined here`,
+      `INSTANCE ${p.module} has no substitution for '${p.name}', and that name is not defined here`,
     hint: "add WITH name <- expression",
   },
   E231: {
@@ -47,30 +47,30 @@ export const lowerCatalogue = {
   },
   E232: { text: (p: { name: string }) => `'${p.name}' is substituted twice` },
   E233: { text: (p: { name: string }) => `'${p.name}' is declared RECURSIVE but not defined` },
-  E234: { text: (p: { name: string }) => `the definition of '${p.name}' does not fit its RECURSIVE declaration` },
-  E235: { text: () => "'@' stands outside of an EXCEPT" },
+  E234: { text: (p: { name: string }) => `the definition of '${p.name}' does not match its RECURSIVE declaration` },
+  E235: { text: () => "'@' is used outside an EXCEPT" },
   E236: {
     text: (p: { name: string }) => `'${p.name}' is an instance of a module, not an operator`,
     hint: "name one of its operators: I!Op",
   },
-  E237: { text: (p: { name: string }) => `'${p.name}' is not an instance of a module, so it has no '!'` },
+  E237: { text: (p: { name: string }) => `'${p.name}' is not a module instance, so '!' cannot follow it` },
   E238: {
-    text: (p: { module: string; name: string }) => `module '${p.module}' exports no '${p.name}'`,
+    text: (p: { module: string; name: string }) => `module '${p.module}' does not export '${p.name}'`,
     hint: "LOCAL definitions and declarations are not exported",
   },
   E239: { text: (p: { name: string }) => `module '${p.name}' is not in scope here` },
   E240: { text: (p: { name: string }) => `'${p.name}' is given twice in one record` },
-  E241: { text: (p: { name: string }) => `'${p.name}' is an operator of the language and cannot be redefined` },
-  E242: { text: (p: { selector: string; name: string }) => `'${p.name}' has no part '!${p.selector}'` },
+  E241: { text: (p: { name: string }) => `'${p.name}' is a built-in operator and cannot be redefined` },
+  E242: { text: (p: { selector: string; name: string }) => `'${p.name}' has no subexpression '!${p.selector}'` },
   E243: { text: (p: { number: string }) => `'${p.number}' is not a number` },
-  E244: { text: (p: { name: string }) => `'${p.name}' stands for an ASSUME/PROVE, which is not an expression` },
+  E244: { text: (p: { name: string }) => `'${p.name}' names an ASSUME/PROVE, which is not an expression` },
   E245: {
     text: (p: { name: string; takes: number; given: number }) =>
       `the function '${p.name}' is defined with ${p.takes} bound variable${p.takes === 1 ? "" : "s"}, but is applied to ${p.given} arguments`,
   },
   E246: {
     text: (p: { name: string }) =>
-      `'${p.name}' cannot be defined by INSTANCE inside LET: it depends on an operator that takes operators`,
+      `'${p.name}' cannot be defined by INSTANCE inside LET: it depends on a higher-order operator`,
   },
   E247: { text: () => "this is nested too deeply", hint: "split it into several definitions" },
   E248: {
@@ -79,25 +79,25 @@ export const lowerCatalogue = {
     hint: "add WITH name <- another operator",
   },
   E249: {
-    text: () => "a unit of this kind cannot stand between RECURSIVE and the definitions that it announces",
+    text: () => "this statement cannot appear between a RECURSIVE declaration and its definitions",
     hint: "move RECURSIVE down to its definitions",
   },
-  E250: { text: (p: { name: string }) => `there are two modules of the name '${p.name}' here` },
+  E250: { text: (p: { name: string }) => `module '${p.name}' is defined twice` },
   E251: {
     text: (p: { name: string; label: string }) =>
-      `the label '${p.label}' has to name the bound variable '${p.name}' as a parameter`,
-    hint: "the parameters of a label are the variables that are bound between it and the label or the definition around it",
+      `the label '${p.label}' must list the bound variable '${p.name}' as a parameter`,
+    hint: "the parameters of a label are the variables bound between it and the enclosing label or definition",
   },
   E252: {
     text: (p: { name: string; label: string }) =>
-      `the label '${p.label}' has a parameter '${p.name}' that is not bound between it and the label or the definition around it`,
+      `the label '${p.label}' has a parameter '${p.name}' that is not bound between it and the enclosing label or definition`,
   },
-  E253: { text: (p: { label: string }) => `the label '${p.label}' stands twice at the same place` },
+  E253: { text: (p: { label: string }) => `the label '${p.label}' is used twice in the same scope` },
   E254: {
     text: (p: { label: string }) =>
-      `the label '${p.label}' names nothing: it stands outside of definitions, or after a symbol of an ASSUME inside another one`,
+      `the label '${p.label}' is not allowed outside a definition, or after a declaration in a nested ASSUME/PROVE`,
   },
-  E255: { text: (p: { label: string }) => `the label '${p.label}' stands in an EXCEPT, where labels name nothing` },
+  E255: { text: (p: { label: string }) => `the label '${p.label}' is not allowed inside an EXCEPT` },
   E256: {
     text: () => "HIDE takes the names of assumptions, theorems and steps, not expressions",
     hint: "definitions are hidden with HIDE DEF",
@@ -110,10 +110,10 @@ export const lowerCatalogue = {
       p.arity === 0 ? `the constant '${p.name}' has no value` : `the constant operator '${p.name}' has no definition`,
     hint: "give it one with --const name=value, or in the .cfg file: CONSTANT name = value, or CONSTANT name <- definition",
   },
-  E391: { text: (p: { name: string }) => `the config replaces '${p.name}', which the specification does not have` },
+  E391: { text: (p: { name: string }) => `the config replaces '${p.name}', which the specification does not declare` },
   W391: {
     severity: "warning",
-    text: (p: { name: string }) => `the config gives a value to '${p.name}', which the specification does not have`,
+    text: (p: { name: string }) => `the config gives a value to '${p.name}', which the specification does not declare`,
   },
   E392: {
     text: (p: { name: string; module: string }) =>
@@ -126,20 +126,19 @@ export const lowerCatalogue = {
   },
   E394: {
     text: (p: { name: string; target: string }) =>
-      `the config replaces '${p.name}' by '${p.target}', which takes other arguments`,
+      `the config replaces '${p.name}' by '${p.target}', which has a different signature`,
   },
   E395: {
-    text: (p: { name: string }) =>
-      `the config gives '${p.name}' a value for a number of arguments that it does not take`,
+    text: (p: { name: string }) => `the config gives '${p.name}' a value with the wrong number of arguments`,
     hint: "write Op(a, b) = value with one argument for each parameter, or Op <- Definition",
   },
   E396: { text: (p: { name: string }) => `the config gives a value to '${p.name}', which is a VARIABLE` },
   E397: {
-    text: (p: { name: string }) => `the config replaces '${p.name}' by something that it also replaces, in a circle`,
+    text: (p: { name: string }) => `the config has a circular replacement of '${p.name}'`,
   },
   E398: {
     text: (p: { name: string; level: string }) => `the config replaces the constant '${p.name}' by ${p.level}`,
-    hint: "a constant needs a replacement that mentions no variable",
+    hint: "a constant can only be replaced by a constant-level expression",
   },
 } as const satisfies Catalogue;
 

@@ -5,7 +5,7 @@ import { checkLabels } from "./check-labels.ts";
 import { checkTheorem, type LevelCheck } from "./check-proof.ts";
 import type { InstanceContext } from "./context.ts";
 import type { LevelAnalysis } from "./level-analysis.ts";
-import { levelDiagnostic } from "./level-catalogue.ts";
+import { levelDiagnostic, levelName } from "./level-catalogue.ts";
 import { plainContext } from "./context.ts";
 import { lowerDefinition } from "./lower-definition.ts";
 import { lowerExpr } from "./lower-expr.ts";
@@ -96,7 +96,14 @@ export function checkEverything(lowering: Lowering, loaded: LoadedModules): Leve
     }
     for (const { site, name, max, target } of replaced) {
       const level = levelOfTarget(analysis, target);
-      if (level > max) report(levelDiagnostic("E409", { module: site.target.name, name, level, max }, site.node.span));
+      if (level > max)
+        report(
+          levelDiagnostic(
+            "E409",
+            { module: site.target.name, name, level: levelName(level), max: levelName(max) },
+            site.node.span,
+          ),
+        );
     }
   };
 }

@@ -10,7 +10,7 @@ import type { LoweringFrame } from "./context.ts";
 import { declare } from "./declare-local.ts";
 import { atName, bind } from "./environment.ts";
 import type { LevelAnalysis } from "./level-analysis.ts";
-import { levelDiagnostic } from "./level-catalogue.ts";
+import { levelDiagnostic, levelName } from "./level-catalogue.ts";
 import { lowerBounds, lowerPattern } from "./lower-bounds.ts";
 import { lowerExpr } from "./lower-expr.ts";
 import { lowerUnits } from "./lower-let.ts";
@@ -85,7 +85,14 @@ class ProofChecker {
         const lowered = this.#expression(inner, set);
         this.#late.push((analysis, report) => {
           const found = analysis.levelOf(lowered, null).level;
-          if (found > 2) report(levelDiagnostic("E402", { operator: "NEW x \\in S", level: found, max: 2 }, set.span));
+          if (found > 2)
+            report(
+              levelDiagnostic(
+                "E402",
+                { operator: "NEW x \\in S", level: levelName(found), max: levelName(2) },
+                set.span,
+              ),
+            );
         });
       }
       const id = this.#declared();
@@ -274,7 +281,7 @@ class ProofChecker {
     this.#late.push((analysis, report) => {
       const { level } = analysis.levelOf(part, null);
       if (level > 0 && analysis.levelOf(goal, null).level === 3)
-        report(levelDiagnostic("E413", { step, level }, part.span));
+        report(levelDiagnostic("E413", { step, level: levelName(level) }, part.span));
     });
   }
 }

@@ -22,7 +22,7 @@ export function declare(lowering: Lowering, frame: LoweringFrame, name: Name, bi
         "E224",
         { name: name.text },
         name.span,
-        span === null ? undefined : [{ message: "first here", span }],
+        span === null ? undefined : [{ message: "first defined here", span }],
       ),
     );
   }

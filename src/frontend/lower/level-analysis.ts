@@ -12,7 +12,7 @@ import type {
   LocalDefinition,
   LocalId,
 } from "../../core/ir/ir.ts";
-import { levelDiagnostic } from "./level-catalogue.ts";
+import { levelDiagnostic, levelName } from "./level-catalogue.ts";
 import {
   type ArgumentLevel,
   type ExprLevel,
@@ -194,7 +194,7 @@ export class LevelAnalysis {
         return this.#level(e.body);
       case "prime": {
         const body = this.#level(e.body);
-        if (body.level > 1) this.#report?.(levelDiagnostic("E401", { level: body.level }, span));
+        if (body.level > 1) this.#report?.(levelDiagnostic("E401", { level: levelName(body.level) }, span));
         for (const id of body.parameters) this.#limit(id, 1);
         return plainLevel(2);
       }
@@ -364,7 +364,13 @@ export class LevelAnalysis {
       const { level, parameters } = bodyOf(arg);
       const parameter = operator.parameters.find((candidate) => candidate.id === id)?.name ?? "";
       if (level > max)
-        this.#report?.(levelDiagnostic("E403", { operator: operator.name, parameter, level, max }, arg.span));
+        this.#report?.(
+          levelDiagnostic(
+            "E403",
+            { operator: operator.name, parameter, level: levelName(level), max: levelName(max) },
+            arg.span,
+          ),
+        );
       for (const outer of parameters) this.#limit(outer, max);
     }
     for (const use of operator.uses) {
@@ -390,7 +396,8 @@ export class LevelAnalysis {
 
   #atMost(e: Expr, max: Level, operator: string): ExprLevel {
     const level = this.#level(e);
-    if (level.level > max) this.#report?.(levelDiagnostic("E402", { operator, level: level.level, max }, e.span));
+    if (level.level > max)
+      this.#report?.(levelDiagnostic("E402", { operator, level: levelName(level.level), max: levelName(max) }, e.span));
     for (const id of level.parameters) this.#limit(id, max);
     return level.level > max ? { level: max, parameters: level.parameters } : level;
   }

@@ -11,39 +11,38 @@ export function levelName(level: Level): string {
 /** Findings about levels (*Specifying Systems*, 17.2). */
 export const levelCatalogue = {
   E401: {
-    text: (p: { level: Level }) =>
-      `the operand of ' is ${levelName(p.level)}; only what contains no prime can be primed`,
+    text: (p: { level: string }) => `the operand of ' is ${p.level}; only a constant or a state function can be primed`,
     hint: "is a prime written twice, perhaps once in a definition that is used here?",
   },
   E402: {
-    text: (p: { operator: string; level: Level; max: Level }) =>
-      `an operand of ${p.operator} is ${levelName(p.level)}, but can be ${levelName(p.max)} at most`,
+    text: (p: { operator: string; level: string; max: string }) =>
+      `an operand of ${p.operator} is ${p.level}, but can be at most ${p.max}`,
   },
   E403: {
-    text: (p: { operator: string; parameter: string; level: Level; max: Level }) =>
-      `'${p.parameter}' of ${p.operator} is given ${levelName(p.level)}, but can be ${levelName(p.max)} at most`,
+    text: (p: { operator: string; parameter: string; level: string; max: string }) =>
+      `'${p.parameter}' of ${p.operator} is given ${p.level}, but can be at most ${p.max}`,
   },
   E404: {
-    text: (p: { level: Level }) => `an ASSUME must be a constant formula, and this is ${levelName(p.level)}`,
+    text: (p: { level: string }) => `an ASSUME must be a constant formula, but this is ${p.level}`,
     hint: "an assumption cannot mention variables",
   },
   E405: {
     text: () => "[] is followed by an action that is not of the form [A]_v",
-    hint: "write [][A]_v, which allows steps that leave v unchanged",
+    hint: "write [][A]_v, which allows stuttering steps",
   },
   E406: { text: () => "<> is followed by an action that is not of the form <<A>>_v", hint: "write <><<A>>_v" },
   E407: {
     text: (p: { operator: string }) =>
       `an operand of ${p.operator} is an action, where a temporal formula or a state predicate is needed`,
   },
-  E408: { text: () => "the body is a temporal formula, so the set of the quantifier must not contain a prime" },
+  E408: { text: () => "the bounding set of a quantified temporal formula must not contain a prime" },
   E409: {
-    text: (p: { module: string; name: string; level: Level; max: Level }) =>
-      `INSTANCE ${p.module} replaces '${p.name}' by ${levelName(p.level)}, but it can be ${levelName(p.max)} at most`,
+    text: (p: { module: string; name: string; level: string; max: string }) =>
+      `INSTANCE ${p.module} replaces '${p.name}' by ${p.level}, but it can be at most ${p.max}`,
   },
   E410: {
     text: (p: { operator: string }) => `${p.operator} has both an action and a temporal formula as operands`,
-    hint: "an action inside of a temporal formula is written [][A]_v or <><<A>>_v",
+    hint: "an action inside a temporal formula is written [][A]_v or <><<A>>_v",
   },
   E411: {
     text: (p: { operator: string; parameter: string }) =>
@@ -52,11 +51,11 @@ export const levelCatalogue = {
   },
   E412: {
     text: (p: { module: string; name: string; operator: string }) =>
-      `INSTANCE ${p.module} replaces the operator '${p.name}' by ${p.operator}, which looks at other states than the present one`,
+      `INSTANCE ${p.module} replaces the operator '${p.name}' by ${p.operator}, which is non-Leibniz: it refers to states other than the current one`,
   },
   E413: {
-    text: (p: { step: string; level: Level }) =>
-      `${p.step} has ${levelName(p.level)}, but what is to be proved is a temporal formula; it can only have a constant there`,
+    text: (p: { step: string; level: string }) =>
+      `${p.step} has ${p.level}, but must be constant-level because the goal is a temporal formula`,
   },
 } as const satisfies Catalogue;
 

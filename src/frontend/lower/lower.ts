@@ -64,7 +64,7 @@ export function lower(
   }
   for (const { expr, span } of assumptions) {
     const { level } = analysis.levelOf(expr, report);
-    if (level > 0) report(levelDiagnostic("E404", { level }, span));
+    if (level > 0) report(levelDiagnostic("E404", { level: levelName(level) }, span));
   }
   late(analysis, report);
   // Levels are a property of the spec as written: what the config puts in place of a constant may be of a higher one.

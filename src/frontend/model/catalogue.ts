@@ -4,7 +4,7 @@ import { type Catalogue, diagnosticsOf } from "../../core/diagnostic/diagnostic.
 export const modelCatalogue = {
   N701: {
     severity: "note",
-    text: (p: { looked: readonly string[] }) => `there is no configuration: looked for ${p.looked.join(" and ")}`,
+    text: (p: { looked: readonly string[] }) => `no configuration found: looked for ${p.looked.join(" and ")}`,
   },
   E701: { text: (p: { path: string; reason: string }) => `cannot read the configuration '${p.path}': ${p.reason}` },
   E702: {
@@ -12,7 +12,7 @@ export const modelCatalogue = {
   },
   E703: {
     text: (p: { name: string; option: string }) => `--${p.option} names '${p.name}', which takes parameters`,
-    hint: "define an operator without parameters that applies it",
+    hint: "wrap it in an operator without parameters",
   },
   E795: {
     text: (p: { mutant: string }) => `the model has no mutant ${p.mutant}`,
@@ -20,13 +20,12 @@ export const modelCatalogue = {
   },
   W711: {
     severity: "warning",
-    text: (p: { names: readonly string[] }) =>
-      `${p.names.join(", ")}: ${p.names.length === 1 ? "it is" : "they are"} TRUE, and no file is written`,
+    text: (p: { names: readonly string[] }) => `${p.names.join(", ")}: evaluated as TRUE; no file is written`,
     hint: "explore and simulate write text files with --allow-write DIR",
   },
   W760: {
     severity: "warning",
-    text: (p: { name: string; reason: string }) => `ITF traces have '${p.name}' without a type: ${p.reason}`,
+    text: (p: { name: string; reason: string }) => `ITF traces omit the type of '${p.name}': ${p.reason}`,
   },
   W761: {
     severity: "warning",
@@ -36,8 +35,8 @@ export const modelCatalogue = {
   W713: {
     severity: "warning",
     text: (p: { names: readonly string[] }) =>
-      `${p.names.join(", ")}: no program is started and no file is written; the exit value is taken as 0`,
-    hint: "the answer is that for programs that succeed; one that depends on their output is 'unknown'",
+      `${p.names.join(", ")}: no program is started and no file is written; the exit value is assumed to be 0`,
+    hint: "the result assumes that the programs succeed; a result that depends on their output is 'unknown'",
   },
 } as const satisfies Catalogue;
 

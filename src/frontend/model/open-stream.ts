@@ -50,7 +50,7 @@ async function* decode(file: FileHandle, size: number): AsyncGenerator<string, v
   for await (const bytes of source) {
     decoder ??= new TextDecoder(encodingOf(bytes));
     const text = decoder.decode(bytes, { stream: true });
-    if (text.includes("\0")) throw new Error("it is not a text in UTF-8");
+    if (text.includes("\0")) throw new Error("it is not valid UTF-8");
     yield text;
   }
   yield decoder?.decode() ?? "";

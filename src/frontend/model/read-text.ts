@@ -25,12 +25,12 @@ export function readText(path: string, most = largestMegabytes * 2 ** 20): ReadT
     if (bytes === null)
       return {
         text: null,
-        reason: `it is larger than ${Math.round(most / 2 ** 20)} MB, the most that Talus reads of one file`,
+        reason: `it is larger than ${Math.round(most / 2 ** 20)} MB, the maximum file size`,
       };
     // a Java class is searched for the names of overridden operators: one character for each byte
     if (path.endsWith(".class")) return { text: Buffer.from(bytes).toString("latin1"), reason: null };
     const text = new TextDecoder(encodingOf(bytes)).decode(bytes);
-    return text.includes("\0") ? { text: null, reason: "it is not a text in UTF-8" } : { text, reason: null };
+    return text.includes("\0") ? { text: null, reason: "it is not valid UTF-8" } : { text, reason: null };
   } catch (error) {
     return { text: null, reason: reasonOf(error) };
   } finally {
@@ -73,10 +73,10 @@ const reasons: Readonly<Record<string, string>> = {
   EACCES: "permission denied",
   EPERM: "permission denied",
   ENAMETOOLONG: "its name is too long",
-  ELOOP: "its symbolic links go in a circle",
+  ELOOP: "too many levels of symbolic links",
   ENXIO: "it is a socket or a device, not a regular file; write the text to a file first",
   ERR_STRING_TOO_LONG: "it is too large",
-  ERR_INVALID_ARG_VALUE: "its name is not one that a file can have",
+  ERR_INVALID_ARG_VALUE: "invalid file name",
 };
 
 /** In our words where people meet the error often, else in those of the operating system. */

@@ -9,8 +9,8 @@ export const moduleCatalogue = {
     repair: (p: { near: string | null }) => p.near,
   },
   E203: {
-    text: (p: { cycle: readonly string[] }) => `modules depend on themselves: ${p.cycle.join(" -> ")}`,
-    hint: "move what both need into a third module",
+    text: (p: { cycle: readonly string[] }) => `circular module dependency: ${p.cycle.join(" -> ")}`,
+    hint: "move the shared definitions into a third module",
   },
   E204: {
     text: (p: { module: string; file: string }) => `the file '${p.file}' does not contain module '${p.module}'`,
@@ -27,19 +27,19 @@ export const moduleCatalogue = {
   },
   W209: {
     severity: "warning",
-    text: () => "this PlusCal algorithm is not checked, because it stands outside of the module",
+    text: () => "this PlusCal algorithm is not checked, because it is outside the module",
     hint: "move the comment between ---- MODULE Name ---- and ====",
   },
   W207: {
     severity: "warning",
     text: (p: { name: string }) =>
-      `the PlusCal algorithm '${p.name}' was changed after its translation was made; the algorithm is checked as it is now`,
+      `the PlusCal algorithm '${p.name}' has changed since it was translated; the current algorithm is checked`,
     hint: "talus translate writes the new translation into the file",
   },
   W208: {
     severity: "warning",
     text: (p: { name: string }) =>
-      `the translation of the PlusCal algorithm '${p.name}' was changed by hand; it is checked as it stands`,
+      `the translation of the PlusCal algorithm '${p.name}' was edited manually; the edited translation is checked`,
     hint: "change the algorithm instead; talus translate --force then replaces the translation",
   },
   W210: {

@@ -33,7 +33,7 @@ interface Labelled {
 }
 
 const none: ReadonlySet<string> = new Set();
-const afterLabels = "statements with labels come before it";
+const afterLabels = "it follows a statement that contains a label";
 
 class Labeller {
   readonly missing: Diagnostic[] = [];
@@ -52,7 +52,7 @@ class Labeller {
   /** The body of a procedure, a process or the algorithm. */
   label(body: readonly Statement[], procedure: string | null): readonly Statement[] {
     this.#procedure = procedure;
-    return this.#list(body, "a body begins with it", false, none).statements;
+    return this.#list(body, "it is the first statement of a body", false, none).statements;
   }
 
   #list(list: readonly Statement[], first: string | null, inWith: boolean, before: ReadonlySet<string>): Labelled {
@@ -93,7 +93,7 @@ class Labeller {
       }
       case "while": {
         if (inWith) throw refusal("'while'", statement);
-        const own = this.#needs(statement, "each round of a loop begins a step");
+        const own = this.#needs(statement, "it is a 'while' statement");
         return {
           statement: mapParts(own, (part) => this.#list(part, null, false, none).statements),
           next: null,
@@ -138,7 +138,7 @@ class Labeller {
 }
 
 function assignedTwice(name: string): string {
-  return `'${name}' was assigned in this step before`;
+  return `'${name}' was already assigned in this step`;
 }
 
 function refusal(what: string, statement: Statement): Refusal {

@@ -7,14 +7,14 @@ export const plusCalCatalogue = {
   },
   E141: {
     text: (p: { found: string }) => `expected ';' before ${p.found}`,
-    hint: "a ';' stands between two statements",
+    hint: "statements are separated by ';'",
   },
   E142: { text: (p: { after: string; found: string }) => `expected an expression after ${p.after}, found ${p.found}` },
   E143: {
     text: (p: { name: string }) => `the label '${p.name}' is in a macro`,
     hint: "a macro is part of a step; use a procedure for several steps",
   },
-  E144: { text: (p: { name: string }) => `'${p.name}' cannot be a label`, hint: "PlusCal uses this name itself" },
+  E144: { text: (p: { name: string }) => `'${p.name}' cannot be a label`, hint: "this name is reserved in PlusCal" },
   E145: {
     text: () => "this 'either' has only one branch",
     hint: "write either ... or ...",
@@ -31,11 +31,11 @@ export const plusCalCatalogue = {
   },
   E148: {
     text: (p: { reason: string }) => `this statement needs a label: ${p.reason}`,
-    hint: "write Name: before it; or (* PlusCal options (-label) *) in the file to have labels added",
+    hint: "write Name: before it, or add (* PlusCal options (-label) *) to insert labels automatically",
   },
   E149: {
-    text: (p: { what: string }) => `${p.what} inside of 'with'`,
-    hint: "all of a 'with' is one step; put what follows after it",
+    text: (p: { what: string }) => `${p.what} is not allowed inside 'with'`,
+    hint: "a 'with' statement is atomic; move the next step out of its body",
   },
   E150: {
     text: (p: { kind: string; name: string }) => `the ${p.kind} '${p.name}' is declared twice`,
@@ -48,7 +48,7 @@ export const plusCalCatalogue = {
     text: (p: { name: string; near: string | null }) =>
       `there is no label '${p.name}' here${p.near === null ? "" : `; did you mean '${p.near}'?`}`,
     repair: (p: { near: string | null }) => p.near,
-    hint: "goto reaches labels of the same process or procedure, and Done",
+    hint: "the target of a goto must be a label of the same process or procedure, or Done",
   },
   E153: {
     text: (p: { name: string; near: string | null }) =>
@@ -61,13 +61,12 @@ export const plusCalCatalogue = {
     hint: "write a label before the second assignment, or join both with ||",
   },
   E155: {
-    text: (p: { name: string; value: string }) =>
-      `the macro assigns to '${p.name}', for which this call has ${p.value}`,
+    text: (p: { name: string; value: string }) => `the macro assigns to '${p.name}', but this call passes ${p.value}`,
     hint: "pass a variable",
   },
   W140: {
     severity: "warning",
-    text: (p: { option: string }) => `'${p.option}' is not an option of PlusCal`,
+    text: (p: { option: string }) => `'${p.option}' is not a PlusCal option`,
     hint: "the options are -wf, -sf, -wfNext, -nof, -termination, -noDoneDisjunct, -label, -labelRoot and -lineWidth",
   },
   W141: {

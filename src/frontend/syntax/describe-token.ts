@@ -15,7 +15,7 @@ export function describeToken(token: IToken): string {
     case t.StringLiteral:
       return "a string";
     default:
-      return token.image === "" ? "the end of the text" : `'${token.image}'`;
+      return token.image === "" ? "the end of the input" : `'${token.image}'`;
   }
 }
 
@@ -23,7 +23,7 @@ export function describeToken(token: IToken): string {
 export function describeAt(tokens: readonly IToken[], at: number): string {
   for (let i = at; ; i++) {
     const token = tokens[i];
-    if (token === undefined) return "the end of the text";
+    if (token === undefined) return "the end of the input";
     if (token.tokenType !== t.ListEnd && token.tokenType !== t.ListStart) return describeToken(token);
   }
 }

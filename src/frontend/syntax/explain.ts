@@ -137,7 +137,7 @@ function expectation(exception: IRecognitionException, { tokens, from, at, text,
     if (continues && tokens[at]?.tokenType === t.Defines) return syntaxDiagnostic("E127", undefined, span);
     return continues ? syntaxDiagnostic("E118", { found }, span) : syntaxDiagnostic("E123", { found }, span);
   }
-  const after = previous === undefined ? "the start of the text" : describeToken(previous);
+  const after = previous === undefined ? "the start of the input" : describeToken(previous);
   if (
     rule === "operand" ||
     rule === "expression" ||

@@ -6,15 +6,15 @@ import { SolverUnavailable } from "../../solver/solver-unavailable.ts";
 export const runCatalogue = {
   E601: {
     text: (p: { name: string; whole: boolean }) =>
-      `${p.whole ? `the property '${p.name}'` : `a part of the property '${p.name}'`} is about liveness, which this command does not check`,
+      `${p.whole ? `the property '${p.name}'` : `a part of the property '${p.name}'`} is a liveness property, which this command does not check`,
     hint: "everything else is checked; `talus check`, `talus explore` and `talus prove` check liveness",
   },
   E705: {
     text: (p: { solver: string; reason: string }) => `the solver '${p.solver}' cannot be used: ${p.reason}`,
-    hint: "leave --solver out: the embedded solvers need nothing installed",
+    hint: "omit --solver to use the built-in solvers",
   },
   E706: {
-    text: () => "there is no initial predicate and no next-state relation to start from",
+    text: () => "the model has no initial predicate and no next-state relation",
     hint: "give --init and --next, or a config with SPECIFICATION",
   },
   E707: {
@@ -26,20 +26,20 @@ export const runCatalogue = {
       `'${p.path}' is not a trace in the Informal Trace Format: the trace ${p.problem}`,
   },
   E759: {
-    text: (p: { path: string; reason: string }) => `the TLC trace '${p.path}' does not fit the spec: ${p.reason}`,
-    hint: "TLC's JSON does not tell sets from sequences, so Talus needs a behaviour that matches; ITF is exact",
+    text: (p: { path: string; reason: string }) => `the TLC trace '${p.path}' does not match the spec: ${p.reason}`,
+    hint: "TLC's JSON does not distinguish sets from sequences, so Talus needs a matching behaviour; ITF is exact",
   },
   E709: {
     text: (p: { path: string; names: string }) => `the trace '${p.path}' has no values for ${p.names}`,
     hint: "every variable of the spec needs a value in every state",
   },
   E712: {
-    text: () => "the expression depends on the state: talus eval knows constants only",
+    text: () => "the expression depends on the state: talus eval only evaluates constant expressions",
     hint: "talus check --inv EXPR evaluates it in every state",
   },
   E713: {
-    text: (p: { path: string }) => `the spec has a configuration already: '${p.path}'`,
-    hint: "--force writes a new one over it",
+    text: (p: { path: string }) => `the spec already has a configuration: '${p.path}'`,
+    hint: "--force overwrites it",
   },
   E715: {
     text: (p: { path: string; reason: string }) => `cannot read the log '${p.path}': ${p.reason}`,
@@ -66,13 +66,13 @@ export const runCatalogue = {
   W771: {
     severity: "warning",
     text: (p: { field: string; role: string; outcome: string }) =>
-      `'${p.field}' is both a variable of the spec and a reserved field of logs. ${p.outcome}. Choose with --field ${p.field}=variable or --field ${p.field}=${p.role}`,
+      `'${p.field}' is both a variable of the spec and a reserved log field. ${p.outcome}. Choose with --field ${p.field}=variable or --field ${p.field}=${p.role}`,
   },
   W772: {
     severity: "warning",
     text: (p: { action: string; parameters: readonly string[] }) =>
       `the process of ${p.action} may be its argument ${p.parameters.join(" or ")}; any is accepted if it is the same on every line`,
-    hint: "--actor ACTION=ARG says which argument acts",
+    hint: "--actor ACTION=ARG names the argument that identifies the process",
   },
   W773: {
     severity: "warning",
@@ -94,16 +94,16 @@ export const runCatalogue = {
   },
   W776: {
     severity: "warning",
-    text: (p: { field: string }) => `FromLog computes with '${p.field}', so its fraction was cut off`,
+    text: (p: { field: string }) => `FromLog computes with '${p.field}', so it was truncated to an integer`,
     hint: "TLA+ has only integers: log the value in a smaller unit",
   },
   E718: {
     text: (p: { path: string }) => `there is no PlusCal algorithm in '${p.path}'`,
-    hint: "an algorithm stands in a comment and begins with --algorithm Name",
+    hint: "an algorithm is written in a comment and begins with --algorithm Name",
   },
   E719: {
-    text: (p: { path: string }) => `the translation in '${p.path}' was changed by hand`,
-    hint: "--force writes a new one over it",
+    text: (p: { path: string }) => `the translation in '${p.path}' was edited manually`,
+    hint: "--force overwrites it",
   },
   E730: {
     text: (p: { name: string; option: string }) =>
@@ -122,7 +122,7 @@ export const runCatalogue = {
   },
   W714: {
     severity: "warning",
-    text: (p: { names: readonly string[] }) => `no sample is known for ${p.names.join(", ")}`,
+    text: (p: { names: readonly string[] }) => `cannot infer a sample value for ${p.names.join(", ")}`,
     hint: "complete the configuration before you use it",
   },
   W720: {
@@ -139,7 +139,7 @@ export const runCatalogue = {
     severity: "warning",
     text: (p: { engine: string; message: string }) =>
       `the engine '${p.engine}' stopped with an internal error: ${p.message}`,
-    hint: "the verdict rests on the other engines; please report this with the spec",
+    hint: "the verdict comes from the other engines; please report this with the spec",
   },
   E780: {
     severity: "error",

@@ -38,7 +38,7 @@ export function readDimacs(text: string): Cnf {
       stated = Number(header[2]);
       continue;
     }
-    if (variables < 0) throw new DimacsError(line, "a clause stands before the header");
+    if (variables < 0) throw new DimacsError(line, "a clause precedes the header");
     for (const token of trimmed.split(/\s+/)) {
       const literal = Number(token);
       if (!/^-?\d+$/.test(token)) throw new DimacsError(line, `'${token}' is not a literal`);
@@ -50,7 +50,7 @@ export function readDimacs(text: string): Cnf {
   }
   if (variables < 0) throw new DimacsError(line, "there is no header");
   if (literals.length > 0 && literals[literals.length - 1] !== 0)
-    throw new DimacsError(line, "the last clause is not ended by 0");
+    throw new DimacsError(line, "the last clause is not terminated by 0");
   if (clauses !== stated) throw new DimacsError(line, `the header states ${stated} clauses, there are ${clauses}`);
   return { variables, clauses, literals: Int32Array.from(literals) };
 }

@@ -79,7 +79,7 @@ async function growSet(
 ): Promise<SetShape> {
   if (p.kind === "lazy" || p.kind === "integer" || p.kind === "pointwise") {
     throw new Unsupported(
-      p.kind === "integer" ? "an integer has too many possible values" : "a set is infinite or too large to list",
+      p.kind === "integer" ? "an integer has too many possible values" : "a set is infinite or too large to enumerate",
       noSpan,
     );
   }

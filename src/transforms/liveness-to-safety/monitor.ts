@@ -53,7 +53,7 @@ export function monitorsOf(
   return conjunctsOf(program, property.expr, evaluator).flatMap(({ bindings, expr }) => {
     const translator = new Translator(program, evaluator);
     const alternatives = alternativesOf(translator.translate(expr, false), translator.table);
-    if (alternatives === null) throw new NoMonitor("it has too many alternatives");
+    if (alternatives === null) throw new NoMonitor("it expands to too many disjuncts");
     return alternatives.map((conditions) =>
       new MonitorWriter(problem, scope, translator).write(courseOf(conditions), bindings, fairness),
     );
@@ -227,7 +227,7 @@ class MonitorWriter {
         return { kind: f.kind, items, span: items[0].span };
       }
       default:
-        throw new NoMonitor("it is always true, or always false");
+        throw new NoMonitor("it is trivially true or false");
     }
   }
 
@@ -236,14 +236,14 @@ class MonitorWriter {
       const text = this.#written(this.#translator.atoms[f.atom].expr);
       return f.negated ? `~${text}` : text;
     }
-    if (f.kind !== "and" && f.kind !== "or") throw new NoMonitor("it is always true, or always false");
+    if (f.kind !== "and" && f.kind !== "or") throw new NoMonitor("it is trivially true or false");
     const items = f.items.map((item) => (item.kind === "literal" ? this.#text(item) : `(${this.#text(item)})`));
     return items.join(f.kind === "and" ? " /\\ " : " \\/ ");
   }
 
   #written(expr: Expr): string {
     const text = expressionText(this.#scope, expr);
-    if (text === null) throw new NoMonitor("a part of it cannot be written in a module that extends the spec");
+    if (text === null) throw new NoMonitor("a subformula cannot be expressed in a module that extends the spec");
     return text;
   }
 }

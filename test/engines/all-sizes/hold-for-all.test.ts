@@ -46,26 +46,26 @@ const mayStop = "CHECK_DEADLOCK FALSE";
 test.each([
   ["Set", "\\A m \\in sent : map[m.by] # None", mayStop, "holds"],
   ["Set", "\\A n \\in Node : map[n] = None \\/ [is |-> map[n], by |-> n] \\in sent", mayStop, "holds"],
-  ["Set", "\\A m \\in sent : map[m.by] = m.is", mayStop, "Set => Inv.4 was not shown"],
-  ["Join", "Cardinality(in) <= 3", mayStop, "Join => Inv.4 was not shown"],
+  ["Set", "\\A m \\in sent : map[m.by] = m.is", mayStop, "Set => Inv.4 was not proved"],
+  ["Join", "Cardinality(in) <= 3", mayStop, "Join => Inv.4 was not proved"],
   ["Join", "First \\in Node", mayStop, "holds"],
-  ["Join", "\\A n \\in in : n # First", mayStop, "Join => Inv.4 was not shown"],
+  ["Join", "\\A n \\in in : n # First", mayStop, "Join => Inv.4 was not proved"],
   // quorums that are listed, counted, too small, and not always there
   ["Join", "\\A P, Q \\in Quorum : P \\intersect Q # {}", mayStop, "holds Quorum"],
   ["Join", "\\A P, Q \\in Majority : \\E n \\in P : n \\in Q", mayStop, "holds"],
-  ["Join", "\\A P, Q \\in Half : P \\intersect Q # {}", mayStop, "Init => Inv was not shown"],
-  ["Join", "\\E Q \\in Three : TRUE", mayStop, "not every set that contains a quorum is one"],
+  ["Join", "\\A P, Q \\in Half : P \\intersect Q # {}", mayStop, "Init => Inv was not proved"],
+  ["Join", "\\E Q \\in Three : TRUE", mayStop, "the quorums may not be a non-empty family closed under supersets"],
   // a set as a quorum
   ["Join", "Cardinality(in) * 2 > Cardinality(Node) => \\A Q \\in Majority : Q \\intersect in # {}", mayStop, "holds"],
   ["Join", "Cardinality(Node) >= 2 * Cardinality(in) \\/ in # {}", mayStop, "holds"],
-  ["Join", "Cardinality(in) * 2 <= Cardinality(Node)", mayStop, "Join => Inv.4 was not shown"],
+  ["Join", "Cardinality(in) * 2 <= Cardinality(Node)", mayStop, "Join => Inv.4 was not proved"],
   // no step: a function outside of its domain, a state without a successor
-  ["Join /\\ map[None] = None", "TRUE", mayStop, "Next => Inv.1 was not shown"],
+  ["Join /\\ map[None] = None", "TRUE", mayStop, "Next => Inv.1 was not proved"],
   [
     "\\E n \\in Node : n \\notin in /\\ in' = in \\union {n} /\\ UNCHANGED <<map, sent>>",
     "TRUE",
     "",
-    "that there is a successor was not shown",
+    "that there is a successor was not proved",
   ],
   ["\\E S \\in SUBSET Node : S # in /\\ in' = S /\\ UNCHANGED <<map, sent>>", "TRUE", "", "holds"],
   // no counterpart in the logic

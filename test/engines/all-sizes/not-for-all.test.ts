@@ -35,13 +35,13 @@ test.each([
     "a property of initial states",
     "Next == \\E n \\in Node : in' = in \\ {n} /\\ k' = k\nStart == in = Node /\\ k = 0\nInv == Types\nFirst == Cardinality(in) <= 3",
     `${nodes}CONSTANT Other = 0\nCONSTANT Init <- Start\nPROPERTY First`,
-    "Node: Init => First was not shown",
+    "Node: Init => First was not proved",
   ],
   [
     "a number that an ASSUME ties to the set",
     "ASSUME Other = Cardinality(Node)\nNext == k < Other /\\ k' = k + 1 /\\ in' = in\nInv == Types",
     `${nodes}CONSTANT Other = 3`,
-    "Node: ASSUME assumption 1 was not shown",
+    "Node: ASSUME assumption 1 was not proved",
   ],
   [
     "an ASSUME about the set alone",
@@ -66,7 +66,7 @@ test.each([
     "a string that may be one of more elements",
     'Next == Join\nInv == Types /\\ "m4" \\notin Node',
     'CONSTANT Node = {"m1", "m2", "m3"}\nCONSTANT Other = 0',
-    "Node: an element may be another string of the spec",
+    "Node: an element may equal another string in the spec",
   ],
   [
     "strings and numbers, which TLC does not compare",
@@ -101,12 +101,12 @@ test.each([
   [
     "an update that uses the one before",
     "in' = in /\\ k' = [[i \\in {1} |-> k] EXCEPT ![1] = 4, ![1] = IF <<0, 0, 0, 0>>[@ + 1] = 0 THEN 0 ELSE 0][1]",
-    "Next => Types.1 was not shown",
+    "Next => Types.1 was not proved",
   ],
   [
     "a sum with something else than a number",
     "k' = k /\\ in' = in /\\ (IF k = 0 THEN \"none\" ELSE 1) + Cardinality(IF k = 0 THEN {} ELSE {1}) = 1",
-    "Next => Types.1 was not shown",
+    "Next => Types.1 was not proved",
   ],
   [
     "a set of values that cannot be compared",
@@ -126,7 +126,7 @@ test.each([
   [
     "a pattern that a value does not match",
     "k' = k /\\ in' = in /\\ \\E <<a, b>> \\in {<<k, 1, 2>>} : a = 7",
-    "a value may not match the pattern of a tuple",
+    "a value may not match a tuple pattern",
   ],
 ])("%s", async (_, step, reason) => {
   const definitions = `Next == Join \\/ (AreFour /\\ ${step})\nInv == Types`;

@@ -214,8 +214,8 @@ test.each<[string, string, readonly string[], readonly string[], string?, Asked?
       "Inv == f \\in [1..2 -> Seq({1})] /\\ \\A p \\in 1..1 : Len(f[p]) < 3",
     ],
     [
-      "Inv /\\ Next => Inv' unknown: nothing bounds the length of f[x]: it needs a conjunct like \\A x \\in D : Len(f[x]) <= 3",
-      "Inv => Inv unknown: nothing bounds the length of f[x]: it needs a conjunct like \\A x \\in D : Len(f[x]) <= 3",
+      "Inv /\\ Next => Inv' unknown: the length of f[x] is unbounded: add a conjunct such as \\A x \\in D : Len(f[x]) <= 3",
+      "Inv => Inv unknown: the length of f[x] is unbounded: add a conjunct such as \\A x \\in D : Len(f[x]) <= 3",
     ],
   ],
   [
@@ -227,8 +227,8 @@ test.each<[string, string, readonly string[], readonly string[], string?, Asked?
       "Inv == x \\in 1..2 /\\ q \\in Seq({1}) /\\ (x = 1 => Len(q) < 3) /\\ Len(q) <= x + 1",
     ],
     [
-      "Inv /\\ Next => Inv' unknown: nothing bounds the length of q: it needs a conjunct like Len(q) <= 3",
-      "Inv => Inv unknown: nothing bounds the length of q: it needs a conjunct like Len(q) <= 3",
+      "Inv /\\ Next => Inv' unknown: the length of q is unbounded: add a conjunct such as Len(q) <= 3",
+      "Inv => Inv unknown: the length of q is unbounded: add a conjunct such as Len(q) <= 3",
     ],
   ],
   [
@@ -247,8 +247,8 @@ test.each<[string, string, readonly string[], readonly string[], string?, Asked?
     "x",
     ["Init == x = 0", "Next == x' = x + 1", 'Inv == x \\in {0, "a"}'],
     [
-      "Inv /\\ Next => Inv' unknown: the elements of a set in Inv cannot be listed: they cannot all be evaluated, or not compared",
-      "Inv => Inv unknown: the elements of a set in Inv cannot be listed: they cannot all be evaluated, or not compared",
+      "Inv /\\ Next => Inv' unknown: the elements of a set in Inv cannot be enumerated: some cannot be evaluated or compared",
+      "Inv => Inv unknown: the elements of a set in Inv cannot be enumerated: some cannot be evaluated or compared",
     ],
   ],
   [
@@ -256,8 +256,8 @@ test.each<[string, string, readonly string[], readonly string[], string?, Asked?
     "x, y",
     ["Init == x = 0 /\\ y = 0", "Next == UNCHANGED <<x, y>>", "Inv == x \\in 0..1 /\\ y >= x"],
     [
-      "Inv /\\ Next => Inv' unknown: Inv does not say what y may be: it needs a conjunct like y \\in S",
-      "Inv => Inv unknown: Inv does not say what y may be: it needs a conjunct like y \\in S",
+      "Inv /\\ Next => Inv' unknown: Inv does not constrain y: add a conjunct such as y \\in S",
+      "Inv => Inv unknown: Inv does not constrain y: add a conjunct such as y \\in S",
     ],
   ],
   [

@@ -164,7 +164,7 @@ test.each<[string, string, readonly string[], readonly string[], string?]>([
     "f",
     ["Init == f = <<>>", 'Next == f\' \\in {<<>>} \\union [{3} -> {1}] \\union [{5} -> {"x"}]', "Inv == TRUE"],
     [
-      'unknown: the values of f are of different kinds (1 and "x"), which no TLA+ predicate tells apart without an error; a model value can stand for one of them',
+      'unknown: the values of f are of different kinds (1 and "x"), which no TLA+ predicate can distinguish without an error; use a model value for one of them',
     ],
   ],
   [
@@ -172,7 +172,7 @@ test.each<[string, string, readonly string[], readonly string[], string?]>([
     "f",
     ["Init == f = [a |-> 1]", "Next == f' \\in {f, <<1, 2>>}", "Inv == TRUE"],
     [
-      'unknown: the values of f are of different kinds (a function of 1 and a function of "a"), which no TLA+ predicate tells apart without an error; a model value can stand for one of them',
+      'unknown: the values of f are of different kinds (a function of 1 and a function of "a"), which no TLA+ predicate can distinguish without an error; use a model value for one of them',
     ],
   ],
   [
@@ -314,7 +314,7 @@ test.each<[string, string, readonly string[], readonly string[], string?]>([
     "a set that is too large to be listed",
     "m",
     ["Init == m = {}", "Next == m' \\in {{}, SUBSET (1..40)}", "Inv == m # {1}"],
-    ["unknown: variable m: a set is infinite or too large to list"],
+    ["unknown: variable m: a set is infinite or too large to enumerate"],
   ],
   [
     "a key that no reachable state has",
@@ -388,7 +388,7 @@ test.each<[string, string, readonly string[], readonly string[], string?]>([
     "x",
     ["Init == x = 0", 'Next == x\' = "a"', "Inv == TRUE"],
     [
-      'unknown: the values of x are of different kinds (0 and "a"), which no TLA+ predicate tells apart without an error; a model value can stand for one of them',
+      'unknown: the values of x are of different kinds (0 and "a"), which no TLA+ predicate can distinguish without an error; use a model value for one of them',
     ],
   ],
 ])("%s", async (_, variables, definitions, expected, config) => {

@@ -22,7 +22,7 @@ test.each([
         const { verdict, details } = await prove(model, { besideOthers: true }); // skips the search for other sizes
         if (verdict.kind === "unknown") {
           answers.unknown++;
-          expect(verdict.detail, spec).not.toMatch(/cannot be written/);
+          expect(verdict.detail, spec).not.toMatch(/cannot be (written|expressed)/);
           return;
         }
         const expected = (await explore(model)).verdict;

@@ -137,7 +137,7 @@ test("files in the other order, a file that is missing, and no trace at all", as
   });
   expect(await replay({ vars, states: [] })).toMatchObject({
     code: 21,
-    stdout: expect.stringContaining("the trace has no state"),
+    stdout: expect.stringContaining("the trace has no states"),
   });
 });
 

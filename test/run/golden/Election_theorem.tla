@@ -1,7 +1,7 @@
 ------------------------- MODULE Election_theorem --------------------------
-(* Why OneLeader holds in every reachable state. TLAPS checks it:
+(* Proof that OneLeader holds in every reachable state. Check it with TLAPS:
      tlapm Election_theorem.tla
-   Talus has not run it. If a prover gives up on a step, split that step.
+   Talus has not run TLAPS. If a backend prover fails on a step, split that step.
 *)
 EXTENDS Election, TLAPS
 

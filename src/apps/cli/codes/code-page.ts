@@ -36,30 +36,29 @@ export function codePage(name: string): CodePage | null {
   };
 }
 
-/** Stands for the parameters of a message: a list of one name, which is a text too. Levels are those of an action, and
- *  of a state. */
-const anything: unknown = new Proxy({}, { get: (_, name) => (name === "level" ? 2 : name === "max" ? 1 : ["..."]) });
+/** Placeholder parameters: each is a one-element list, so it prints as `...` both when joined and when interpolated. */
+const anything: unknown = new Proxy({}, { get: () => ["..."] });
 
 /** Where the codes of each range come from, see `diagnosticsOf`. */
 const areas: Readonly<Record<string, string>> = {
-  1: "the text of the spec: syntax and PlusCal",
-  2: "names, arguments and modules",
-  3: "the configuration, or how it fits the spec",
-  4: "levels: constants, states, steps and behaviours",
-  5: "the value of an expression",
-  6: "what a command can check",
+  1: "TLA+ and PlusCal syntax",
+  2: "name resolution, arity and modules",
+  3: "model configuration",
+  4: "level checking",
+  5: "evaluation",
+  6: "coverage, vacuity and unsupported checks",
   7: "files and the command line",
 };
 
 function aboutOf(code: string, severity: Severity, limit: boolean): string {
-  const area = `About ${areas[code[1]]}.`;
-  if (limit) return `${area} This is a limit of Talus, not an error of the spec: the verdict is 'unknown'.`;
+  const area = `Category: ${areas[code[1]]}.`;
+  if (limit) return `${area} This is a limitation of Talus, not an error in the spec: the verdict is 'unknown'.`;
   switch (severity) {
     case "error":
       return area;
     case "warning":
-      return `${area} The check goes on; its answer may be worth less than it seems.`;
+      return `${area} The run continues, but it may check less than you intended.`;
     case "note":
-      return `${area} Nothing is wrong.`;
+      return `${area} This note is informational.`;
   }
 }

@@ -129,7 +129,7 @@ export class LivenessSearch {
     try {
       const alternatives = this.#negation(property);
       if (alternatives === null)
-        return unknown(`${property.name} together with the fairness has too many alternatives`);
+        return unknown(`${property.name} and the fairness conditions expand to too many disjuncts`);
       const lasso = await this.#lasso(alternatives);
       return lasso === null ? null : this.#confirmed(property, lasso);
     } catch (error) {

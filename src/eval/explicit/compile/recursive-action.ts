@@ -42,9 +42,7 @@ export function recursiveAction(
       "failConstruct",
       [
         '"E532"',
-        JSON.stringify(
-          `the recursive action ${operator.name} with an action as argument that differs from call to call`,
-        ),
+        JSON.stringify(`the recursive action ${operator.name} with an action argument that varies between calls`),
       ],
       e,
     );

@@ -9,7 +9,7 @@ export function compileFilter(e: Extract<Expr, { kind: "filter" }>, context: Com
   const [bound] = compileBounds([e.binding], context, "a set constructor", false);
   const setName = bound.set;
   const test = closureOver({ variable: e.binding.variable, body: e.body }, context, (piece, inner) =>
-    asBoolean(piece, inner, "the condition of a set", e.body),
+    asBoolean(piece, inner, "the predicate of a set filter", e.body),
   );
   const result = context.unit.base.fresh("t");
   const list = context.unit.base.fresh("r");

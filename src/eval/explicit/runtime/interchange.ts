@@ -41,7 +41,7 @@ export class Asymmetry extends Error {
   /** The operators on the way, innermost first, where the code keeps track of them. */
   readonly frames: OperatorCall[] = [];
   constructor(construct: string, span: Span) {
-    super(`${construct} tells values apart`);
+    super(`${construct} breaks symmetry`);
     this.construct = construct;
     this.span = span;
   }

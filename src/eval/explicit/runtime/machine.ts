@@ -125,7 +125,7 @@ export class Machine {
   /** In the state between two actions: anything at all, which is not a choice that can be tried. */
   open(variable: VariableId, site: Site): never {
     if (this.#befores.length === 0) this.unassigned(variable, site);
-    const construct = `a second action of \\cdot that depends on ${this.program.variables[variable].name}, which the first one leaves open,`;
+    const construct = `a second action of \\cdot that depends on ${this.program.variables[variable].name}, which the first one leaves unassigned,`;
     throw new Failure(site, (span) => evaluationDiagnostic("E532", { construct }, span));
   }
 

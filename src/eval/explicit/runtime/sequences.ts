@@ -85,7 +85,7 @@ export function sortSequence(s: Outcome, before: (a: Value, b: Value) => Outcome
   const result: Value[] = [];
   for (const element of elements) {
     let at = result.length;
-    while (at > 0 && bool(before(element, result[at - 1]), "the order of SortSeq", site)) at--;
+    while (at > 0 && bool(before(element, result[at - 1]), "the comparison operator of SortSeq", site)) at--;
     result.splice(at, 0, element);
   }
   return makeTuple(result);
