@@ -120,7 +120,7 @@ test.each<[string, string]>([
   ["check X.tla --timeout 0", "--timeout takes a number of seconds above 0, not '0'"],
   [
     "parse X.tla --length 3",
-    "talus parse has no option --length | these commands have it: check, induct, compare, explain, simulate, dfs, split",
+    "talus parse has no option --length | it applies to check, induct, compare, explain, simulate, dfs, split",
   ],
 ])("talus %s is refused", (line, message) => {
   expect(check(line)).toBe(message);

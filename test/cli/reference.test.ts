@@ -1,11 +1,12 @@
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
-import { commands } from "../../src/apps/cli/commands.ts";
 import { exitCodes } from "../../src/answer/exit-code.ts";
 import { optionHead, optionText } from "../../src/apps/cli/help.ts";
 import { type OptionEntry, options } from "../../src/apps/cli/options.ts";
-import { dropIns } from "../../src/apps/cli/drop-ins.ts";
+import type { CommandName } from "../../src/answer/index.ts";
+import { commandWord } from "../../src/apps/cli/command-word.ts";
+import { listCommands } from "../../src/apps/cli/list-commands.ts";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 
@@ -18,25 +19,27 @@ function table(head: readonly string[], rows: readonly (readonly string[])[]): s
   ].join("\n");
 }
 
-/** The commands that take an option, in the shorter way of saying it. */
-function takenBy({ commands: names }: OptionEntry): string {
-  if (names === undefined) return "all";
-  const others = Object.keys(commands).filter((name) => !names.some((taken) => taken === name));
-  return others.length < 4 ? `all but ${others.join(", ")}` : names.join(", ");
+/** One row for an option, and one more for each command in which it differs. */
+function optionRows([name, entry]: readonly [string, OptionEntry]): readonly (readonly string[])[] {
+  const { commands, byCommand = {} } = entry;
+  const differs = (command: CommandName): boolean => command in byCommand;
+  const usual = commands?.filter((command) => !differs(command)).map(commandWord) ?? ["all"];
+  return [
+    [`\`${optionHead(name, entry)}\``, usual.join(", "), optionText(entry)],
+    ...(commands ?? []).filter(differs).map((c) => ["", commandWord(c), optionText({ ...entry, ...byCommand[c] })]),
+  ];
 }
 
 const tables: Readonly<Record<string, string>> = {
   commands: table(
-    ["command", "what it does"],
-    [...Object.entries(commands), ...dropIns.map((c) => [c.name, c] as const)].map(([name, c]) => [
-      `\`talus ${name}\``,
-      c.summary,
+    ["task", "command", "description"],
+    listCommands().map(({ heading, word, operands, summary }, i, all) => [
+      heading === all[i - 1]?.heading ? "" : heading,
+      `\`talus ${`${word} ${operands}`.trimEnd()}\``,
+      summary,
     ]),
   ),
-  options: table(
-    ["option", "of", "meaning"],
-    Object.entries<OptionEntry>(options).map(([name, e]) => [`\`${optionHead(name, e)}\``, takenBy(e), optionText(e)]),
-  ),
+  options: table(["option", "commands", "description"], Object.entries<OptionEntry>(options).flatMap(optionRows)),
   "exit-codes": table(
     ["code", "meaning"],
     Object.values(exitCodes).map((e) => [String(e.code), e.text]),

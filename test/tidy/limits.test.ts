@@ -6,7 +6,6 @@ const functionLimit = 75;
 
 /** Files over the limit, and why each is better whole. */
 const longFiles: Readonly<Record<string, string>> = {
-  "src/apps/cli/options.ts": "one table of options",
   "test/fuzz/rows.test.ts": "one table of rows",
   "test/library/library-rows.ts": "one table of rows",
 };

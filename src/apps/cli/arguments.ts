@@ -1,5 +1,6 @@
 import yargs from "yargs";
 import { nearest } from "../../base/nearest.ts";
+import { commandWord } from "./command-word.ts";
 import { foreignCommands, foreignOptions } from "./foreign-options.ts";
 import type { CommandName } from "../../answer/index.ts";
 import { noOperands, type Operands } from "./operands.ts";
@@ -13,6 +14,7 @@ export type Request =
   | { readonly kind: "help"; readonly command: CommandName | null; readonly usage: boolean }
   /** `talus help E520`: what a finding means. */
   | { readonly kind: "code"; readonly code: string }
+  | { readonly kind: "exit-codes" }
   | { readonly kind: "completion"; readonly shell: string }
   | {
       readonly kind: "run";
@@ -29,14 +31,15 @@ export function readArguments(argv: readonly string[], commandNames: readonly Co
   const given = givenOptions(parsed);
   const words = parsed._.map(String);
   const command = words[0] === "help" ? words[1] : words[0];
-  const known = commandNames.find((name) => name === command) ?? null;
+  const known = commandNames.find((name) => name === command || commandWord(name) === command) ?? null;
   if (given.version !== undefined) return { kind: "version" };
   if ((words[0] === "help" || words[0] === "explain") && /^[EWN]\d{3}$/i.test(words[1]))
     return { kind: "code", code: words[1] };
+  if (words[0] === "help" && words[1] === "exit-codes") return { kind: "exit-codes" };
   if (words[0] === "completion") return { kind: "completion", shell: words[1] ?? "" };
   if (given.help !== undefined || words[0] === "help") return { kind: "help", command: known, usage: false };
   if (command === undefined) return { kind: "help", command: null, usage: true };
-  if (known === null) throw unknownCommand(command, commandNames);
+  if (known === null) throw unknownCommand(command, commandNames.map(commandWord));
   checkOptions(known, given);
   const [, ...files] = words;
   if (known === "eval") return evaluation(files, given);
@@ -45,7 +48,7 @@ export function readArguments(argv: readonly string[], commandNames: readonly Co
     return { kind: "run", command: known, spec: "", operands: { ...noOperands, paths }, given };
   }
   if (known === "mcp" || known === "lsp") {
-    if (files.length > 0) throw new UsageError(`talus ${known} takes no file: its client names them`);
+    if (files.length > 0) throw new UsageError(`talus ${command} takes no file: its client names them`);
     return { kind: "run", command: known, spec: "", operands: noOperands, given };
   }
   if (known in ofJobs) return jobs(known, files, given);
@@ -55,9 +58,9 @@ export function readArguments(argv: readonly string[], commandNames: readonly Co
   const trace =
     known === "replay" ? takeTrace(files) : known === "explain" && files.length === 2 ? takeTrace(files) : null;
   const [spec, ...rest] = files.filter((file) => file !== trace);
-  if (spec === undefined) throw new UsageError(`talus ${known} needs a spec`, `talus ${known} SPEC.tla`);
+  if (spec === undefined) throw new UsageError(`talus ${command} needs a spec`, `talus ${command} SPEC.tla`);
   if (rest.length > 0)
-    throw new UsageError(`talus ${known} takes one spec, but is given '${spec}' and '${rest.join("', '")}'`);
+    throw new UsageError(`talus ${command} takes one spec, but is given '${spec}' and '${rest.join("', '")}'`);
   return { kind: "run", command: known, spec, operands: { ...noOperands, trace }, given };
 }
 
@@ -109,7 +112,7 @@ function configAmongFiles(command: CommandName, config: string, files: readonly 
     others.length === 0 ? config.replace(/\.cfg$|(?:\.toolbox[\\/].*|___.*)?\.launch$/, ".tla") : others.join(" ");
   return new UsageError(
     `'${config}' is a configuration, not a spec`,
-    `did you mean talus ${command} ${spec} --config ${config}?`,
+    `did you mean talus ${commandWord(command)} ${spec} --config ${config}?`,
   );
 }
 
@@ -184,20 +187,22 @@ function isOption(name: string): name is OptionName {
   return Object.hasOwn(options, name);
 }
 
+/** Both options bound the number of steps, and no command takes both. */
+const counterparts: Readonly<Partial<Record<OptionName, OptionName>>> = { depth: "length", length: "depth" };
+
 function checkOptions(command: CommandName, given: GivenOptions): void {
   const taken = new Set(optionsOf(command).map(([name]) => name));
   for (const name of Object.keys(given)) {
-    if (isOption(name) && !taken.has(name))
-      throw new UsageError(
-        `talus ${command} has no option --${name}`,
-        `these commands have it: ${commandsWith(name).join(", ")}`,
-      );
+    if (!isOption(name) || taken.has(name)) continue;
+    const { commands = [] }: OptionEntry = options[name];
+    const meant = counterparts[name];
+    throw new UsageError(
+      `talus ${commandWord(command)} has no option --${name}`,
+      meant !== undefined && taken.has(meant)
+        ? `did you mean --${meant} ${given[name]}?`
+        : `it applies to ${commands.map(commandWord).join(", ")}`,
+    );
   }
-}
-
-function commandsWith(name: OptionName): readonly CommandName[] {
-  const { commands = [] }: OptionEntry = options[name];
-  return commands;
 }
 
 function unknownOption(name: string, dashes = name.length === 1 ? "-" : "--"): UsageError {
@@ -207,7 +212,7 @@ function unknownOption(name: string, dashes = name.length === 1 ? "-" : "--"): U
   return new UsageError(`unknown option ${dashes}${name}`, hint);
 }
 
-function unknownCommand(word: string, names: readonly CommandName[]): UsageError {
+function unknownCommand(word: string, names: readonly string[]): UsageError {
   if (word.endsWith(".tla"))
     return new UsageError(`'${word}' stands where a command is expected`, `did you mean talus check ${word}?`);
   const [meant] = nearest(word, names);

@@ -2,7 +2,8 @@ import type { CommandName } from "../../answer/index.ts";
 import { commands } from "./commands.ts";
 import { type OptionEntry, options, optionsOf } from "./options.ts";
 import { UsageError } from "./usage-error.ts";
-import { dropIns } from "./drop-ins.ts";
+import { commandWord } from "./command-word.ts";
+import { listCommands } from "./list-commands.ts";
 
 /** The script that completes commands, options and their values in this shell. Throws `UsageError` for a shell that is not
  *  known. */
@@ -20,20 +21,22 @@ export function completionScript(shell: string): string {
 }
 
 const names = Object.keys(commands) as readonly CommandName[]; // the keys of a literal table
+const words = listCommands().map(({ word }) => word);
+const spellings = (name: CommandName): readonly string[] => [...new Set([commandWord(name), name])];
 const entries = Object.entries<OptionEntry>(options);
 const withChoices = entries.filter(([, entry]) => entry.choices !== undefined);
 
 /** Where nothing fits, `-o default` completes names of files. */
 const bash = `_talus() {
   local word=\${COMP_WORDS[COMP_CWORD]} words=
-  if [ "$COMP_CWORD" = 1 ]; then words="${[...names, ...dropIns.map(({ name }) => name)].join(" ")} help"
+  if [ "$COMP_CWORD" = 1 ]; then words="${words.join(" ")} help"
   else case "\${COMP_WORDS[COMP_CWORD-1]}" in
 ${withChoices.map(([name, { choices }]) => `    --${name}) words="${choices?.join(" ")}" ;;`).join("\n")}
     *) case "$word" in -*) case "\${COMP_WORDS[1]}" in
 ${names
   .map(
     (name) =>
-      `      ${name}) words="${optionsOf(name)
+      `      ${spellings(name).join("|")}) words="${optionsOf(name)
         .map(([option]) => `--${option}`)
         .join(" ")}" ;;`,
   )
@@ -48,12 +51,11 @@ complete -o default -F _talus talus
 const quoted = (text: string): string => `'${text.replace(/[\\']/g, "\\$&")}'`;
 
 const fish = [
-  ...names.map((name) => `complete -c talus -n __fish_use_subcommand -a ${name} -d ${quoted(commands[name].summary)}`),
-  ...dropIns.map(({ name, summary }) => `complete -c talus -n __fish_use_subcommand -a ${name} -d ${quoted(summary)}`),
+  ...listCommands().map(({ word, summary }) => `complete -c talus -n __fish_use_subcommand -a ${word} -d ${quoted(summary)}`),
   ...entries.map(([name, { commands: takers, value, choices, text, alias }]) =>
     [
       "complete -c talus",
-      takers === undefined ? "" : `-n '__fish_seen_subcommand_from ${takers.join(" ")}'`,
+      takers === undefined ? "" : `-n '__fish_seen_subcommand_from ${takers.flatMap(spellings).join(" ")}'`,
       `-l ${name}`,
       alias === undefined ? "" : `-s ${alias}`,
       value === null ? "" : "-r",

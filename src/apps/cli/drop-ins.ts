@@ -18,12 +18,12 @@ interface DropIn {
 export const dropIns: readonly DropIn[] = [
   {
     name: "tlc",
-    summary: "run a TLC command line, with TLC's output and exit codes: ARGS",
+    summary: "run a TLC command line, with its output and exit codes",
     load: () => import("../tlc/main.ts"),
   },
   {
     name: "apalache",
-    summary: "run an Apalache command line, with Apalache's output and exit codes: ARGS",
+    summary: "run an Apalache command line, with its output and exit codes",
     load: () => import("../apalache/main.ts"),
   },
 ];

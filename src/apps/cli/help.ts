@@ -1,10 +1,10 @@
 import { type Paint, paintFor } from "../../core/diagnostic/paint.ts";
 import { wrapWords } from "../../core/diagnostic/wrap-words.ts";
-import { commands } from "./commands.ts";
+import { commandGroups, commandHelp } from "./command-help.ts";
 import { exitCodes } from "../../answer/exit-code.ts";
 import type { CommandName } from "../../answer/index.ts";
-import { type OptionEntry, options, optionsOf } from "./options.ts";
-import { dropIns } from "./drop-ins.ts";
+import { type OptionEntry, optionGroups, optionsOf } from "./options.ts";
+import { listCommands, listedCommand } from "./list-commands.ts";
 
 /** How the help is laid out. */
 interface Layout {
@@ -19,74 +19,52 @@ export function helpText(command: CommandName | null, color: boolean, width: num
   return `${(command === null ? general(layout) : ofCommand(command, layout)).join("\n")}\n`;
 }
 
+/** Returns the text of `talus help exit-codes`. */
+export function exitCodesText(color: boolean, width: number): string {
+  const rows = Object.values(exitCodes).map(({ code, text }) => [String(code), text] as const);
+  return section("Exit codes", rows, { paint: paintFor(color), width }, 3).join("\n");
+}
+
 function general(layout: Layout): readonly string[] {
   const { paint } = layout;
+  const commands = listCommands();
+  const left = Math.max(...commands.map(({ word }) => word.length));
   return [
-    `${paint.strong("Talus")}, a symbolic model checker for TLA+`,
+    `${paint.strong("Talus")}, a symbolic and explicit-state model checker for TLA+`,
     "",
     `${paint.strong("Usage:")} talus <command> SPEC.tla [options]`,
     "",
-    paint.strong("Commands"),
-    ...table(
-      [
-        ...Object.entries(commands).map(([name, c]) => [name, c.summary] as const),
-        ...dropIns.map((c) => [c.name, c.summary] as const),
-      ],
-      layout,
-    ),
-    "",
-    ...optionGroups(Object.entries<OptionEntry>(options), layout),
-    paint.strong("Exit codes"),
-    ...table(
-      Object.values(exitCodes).map((c) => [String(c.code), c.text] as const),
-      layout,
-    ),
-    "",
-    `${paint.strong("Examples")}`,
-    ...Object.values(commands).map((c) => `  ${c.examples[0]}`),
-    "",
-    "talus <command> --help says more about a command, talus help E520 about the code of an error.",
-    "talus completion bash (or zsh, fish) prints a script that completes commands and options.",
+    ...Object.values(commandGroups).flatMap((heading) => {
+      const rows = commands.filter((c) => c.heading === heading).map((c) => [c.word, c.summary] as const);
+      return section(heading, rows, layout, left);
+    }),
+    "Options and examples: talus <command> --help. Version: talus --version.",
+    "Diagnostics: talus help E520. Exit codes: talus help exit-codes.",
+    "Shell completion: talus completion bash (or zsh, fish).",
   ];
 }
-
-/** What a command takes besides options, where that is not a spec alone. */
-const operands: Readonly<Partial<Record<CommandName, string>>> = {
-  replay: "TRACE.itf.json SPEC.tla",
-  explain: "SPEC.tla [TRACE.itf.json]",
-  trace: "SPEC.tla LOG.ndjson...",
-  eval: "EXPRESSION [SPEC.tla]",
-  test: "[PATH...]",
-};
 
 function ofCommand(name: CommandName, layout: Layout): readonly string[] {
   const { paint, width } = layout;
-  const command = commands[name];
+  const { word, operands, summary } = listedCommand(name);
+  const { about, examples } = commandHelp[name];
+  const entries = optionsOf(name);
+  const left = Math.max(...entries.map(([option, entry]) => optionHead(option, entry).length));
   return [
-    `${paint.strong(`talus ${name}`)}: ${command.summary}`,
+    `${paint.strong(`talus ${word}`)}: ${summary}`,
     "",
-    `${paint.strong("Usage:")} talus ${name} ${operands[name] ?? "SPEC.tla"} [options]`,
+    `${paint.strong("Usage:")} talus ${`${word} ${operands}`.trimEnd()} [options]`,
     "",
-    wrapWords(command.about.join(" "), width),
+    wrapWords(about.join(" "), width),
     "",
-    ...optionGroups(optionsOf(name), layout),
+    ...Object.entries(optionGroups).flatMap(([heading, group]) => {
+      const own = entries.filter(([option]) => option in group);
+      const rows = own.map(([option, entry]) => [optionHead(option, entry), optionText(entry)] as const);
+      return section(heading, rows, layout, left);
+    }),
     paint.strong("Examples"),
-    ...command.examples.map((example) => `  ${example}`),
+    ...examples.map((example) => `  ${example}`),
   ];
-}
-
-function optionGroups(entries: readonly (readonly [string, OptionEntry])[], layout: Layout): readonly string[] {
-  const groups = [...new Set(entries.map(([, entry]) => entry.group))];
-  const width = Math.max(...entries.map(([name, entry]) => optionHead(name, entry).length));
-  return groups.flatMap((group) => [
-    layout.paint.strong(group),
-    ...table(
-      entries.filter(([, e]) => e.group === group).map(([name, e]) => [optionHead(name, e), optionText(e)] as const),
-      layout,
-      width,
-    ),
-    "",
-  ]);
 }
 
 /** `-k, --length K`. */
@@ -100,14 +78,12 @@ export function optionText(entry: OptionEntry): string {
   return `${entry.text}${entry.choices === undefined ? "" : `: ${entry.choices.join(", ")}`}${entry.default === null ? "" : ` (default ${entry.default})`}`;
 }
 
-function table(
-  rows: readonly (readonly [string, string])[],
-  { paint, width }: Layout,
-  left = Math.max(...rows.map(([name]) => name.length)),
-): readonly string[] {
+/** A two-column table under a heading; nothing if it has no rows. `left`: the width of the first column. */
+function section(heading: string, rows: readonly (readonly [string, string])[], { paint, width }: Layout, left: number): readonly string[] {
   const column = left + 4;
-  return rows.map(([name, text]) => {
+  const table = rows.map(([name, text]) => {
     const lines = wrapWords(text, Math.max(30, width - column)).split("\n");
     return `  ${paint.note(name.padEnd(left))}  ${lines.join(`\n${" ".repeat(column)}`)}`;
   });
+  return rows.length === 0 ? [] : [paint.strong(heading), ...table, ""];
 }

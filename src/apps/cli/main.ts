@@ -52,6 +52,9 @@ async function run(argv: readonly string[], terminal: Terminal, signals: Signals
       );
       return request.usage ? exitCodes.usage.code : exitCodes.ok.code;
     }
+    case "exit-codes":
+      terminal.print((await import("./help.ts")).exitCodesText(terminal.color, terminal.width));
+      return exitCodes.ok.code;
     case "code": {
       const [{ codePage }, { codeText }] = await Promise.all([
         import("./codes/code-page.ts"),

@@ -1,0 +1,43 @@
+import type { CommandName } from "../../../answer/index.ts";
+
+/** One option of the command line. The tables in this folder feed the parser, `--help`, the reference and the tests. */
+export interface OptionEntry {
+  /** The name of the value in the help; null for a switch. */
+  readonly value: string | null;
+  readonly text: string;
+  /** Shown in the help; the engine's own default where null. */
+  readonly default: string | null;
+  /** May be given several times, and as a list with commas. */
+  readonly repeatable?: boolean;
+  /** The only values that it takes. */
+  readonly choices?: readonly string[];
+  readonly alias?: string;
+  /** Commands that take it; absent: every command. */
+  readonly commands?: readonly CommandName[];
+  /** Overrides for the help of commands in which the option has another meaning or default. */
+  readonly byCommand?: Readonly<Partial<Record<CommandName, Partial<Pick<OptionEntry, "text" | "default">>>>>;
+}
+
+/** Options by name. */
+export type OptionTable = Readonly<Record<string, OptionEntry>>;
+
+/** Commands whose answers have traces to look at. */
+export const withTraces: readonly CommandName[] = [
+  "check",
+  "prove",
+  "induct",
+  "explore",
+  "replay",
+  "trace",
+  "explain",
+  "simulate",
+  "dfs",
+  "mutate",
+];
+
+/** The commands that ask something of the behaviours of a model. */
+export const ofBehaviours: readonly CommandName[] = [...withTraces, "export", "compare", "tests", "split"];
+
+/** Every command that has one model. */
+export const ofModels: readonly CommandName[] = [...ofBehaviours, "parse", "eval", "init", "translate"];
+

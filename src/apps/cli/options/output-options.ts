@@ -1,0 +1,113 @@
+import { type OptionTable, withTraces } from "./option-entry.ts";
+
+/** Options that control what is printed and written. */
+export const outputOptions = {
+  format: {
+    value: "FORMAT",
+    text: "output format, AIGER (ASCII and binary) or SMT-LIB",
+    default: "aiger",
+    choices: ["aiger", "smtlib"],
+    commands: ["export"],
+  },
+  explain: {
+    value: null,
+    text: "explain the first counterexample",
+    default: null,
+    commands: ["check", "mutate", "prove", "induct", "explore", "simulate", "dfs", "merge"],
+  },
+  markdown: {
+    value: null,
+    text: "print the explanation as Markdown",
+    default: null,
+    commands: ["explain"],
+  },
+  coverage: {
+    value: null,
+    text: "print the number of generated and distinct states per action",
+    default: null,
+    commands: ["explore"],
+  },
+  profile: {
+    value: null,
+    text: "list the most expensive expressions by formula size and time; --out also writes .cpuprofile files",
+    default: null,
+    commands: ["check", "prove", "induct", "explore", "simulate"],
+  },
+  full: {
+    value: null,
+    text: "print every variable in each trace state, not only the changed ones",
+    default: null,
+    commands: ["check", "mutate", "prove", "induct", "explore", "replay", "explain", "simulate", "dfs", "merge"],
+  },
+  out: {
+    value: "DIR",
+    text: "write counterexamples (text, ITF, TLA+, JSON, .out, HTML), explanations and certificates to DIR",
+    default: null,
+    commands: [
+      "check",
+      "mutate",
+      "prove",
+      "induct",
+      "explore",
+      "export",
+      "compare",
+      "tests",
+      "explain",
+      "simulate",
+      "dfs",
+      "merge",
+    ],
+  byCommand: {tests: {"text": "write each test to DIR, as ITF and as a log"}, export: {"text": "write the exported model to DIR"}},
+  },
+  "typed-itf": {
+    value: null,
+    text: "encode ITF traces according to the variables' @type annotations, as Apalache does",
+    default: null,
+    commands: [...withTraces, "compare", "tests"],
+  },
+  html: {
+    value: null,
+    text: "write each trace as a self-contained interactive HTML page",
+    default: null,
+    commands: [...withTraces],
+  },
+  graph: {
+    value: null,
+    text: "write the state graph for Graphviz, and as HTML if it has at most 100 states",
+    default: null,
+    commands: ["explore"],
+  },
+  open: {
+    value: null,
+    text: "like --html, and open the first page in the browser",
+    default: null,
+    commands: [...withTraces],
+  },
+  update: {
+    value: null,
+    text: "record the current results in talus.json as the expected ones",
+    default: null,
+    commands: ["test"],
+  },
+  junit: {
+    value: "FILE",
+    text: "also write a JUnit XML report to FILE",
+    default: null,
+    commands: ["test"],
+  },
+  force: {
+    value: null,
+    text: "overwrite an existing configuration",
+    default: null,
+    commands: ["init", "translate"],
+  byCommand: {translate: {"text": "overwrite a translation that has been edited"}},
+  },
+  json: { value: null, text: "print the result as a single JSON object", default: null },
+  quiet: {
+    value: null,
+    text: "print only the verdict and the counterexample",
+    default: null,
+    alias: "q",
+  },
+  debug: { value: null, text: "print a stack trace on an internal error", default: null },
+} as const satisfies OptionTable;

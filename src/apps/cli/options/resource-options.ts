@@ -1,0 +1,75 @@
+import { type OptionTable, ofBehaviours } from "./option-entry.ts";
+
+/** Options that limit time, memory, disk, parallelism and file access. */
+export const resourceOptions = {
+  cluster: {
+    value: "URL",
+    text: "distribute work to `talus worker URL` processes; URL is redis://HOST:PORT, or rediss:// for TLS, with the password in TALUS_REDIS_PASSWORD",
+    default: null,
+    commands: ["check", "mutate", "induct"],
+  },
+  "allow-read": {
+    value: "DIR,...",
+    text: "also let specs read data files under these directories; / allows every file",
+    default: null,
+    repeatable: true,
+    commands: ["mcp"],
+  },
+  "allow-env": {
+    value: null,
+    text: "let specs read environment variables",
+    default: null,
+    commands: ["mcp"],
+  },
+  workers: {
+    value: "N",
+    text: "number of threads (default: one per processor)",
+    default: null,
+    commands: ["check", "mutate", "explain", "prove", "induct", "explore", "simulate", "test", "worker"],
+  byCommand: {test: {"text": "number of models to check in parallel (default: one per processor)"}, worker: {"text": "number of jobs to run in parallel (default: one per processor)"}},
+  },
+  timeout: {
+    value: "SECONDS",
+    text: "time limit; undecided checks are reported as 'unknown'",
+    default: null,
+    commands: [...ofBehaviours, "eval", "test", "mcp", "lsp"],
+  byCommand: {test: {"text": "time limit per model", "default": "60"}, mcp: {"text": "time limit per call", "default": "30"}, lsp: {"text": "time limit per run", "default": "60"}, split: {"text": "time limit per job", "default": "600"}},
+  },
+  memory: {
+    value: "MEGABYTES",
+    text: "memory budget, excluding Z3 and up to 300 MB of Node overhead (default: 60 % of the machine or container)",
+    default: null,
+    commands: [...ofBehaviours, "eval", "test", "mcp", "lsp", "worker"],
+  },
+  disk: {
+    value: "MEGABYTES",
+    text: "disk limit for spilled states and checkpoints; 0 disables spilling (default: half of the free space)",
+    default: null,
+    commands: ["explore"],
+  },
+  spill: {
+    value: "DIR",
+    text: "spill states that exceed the memory budget to DIR (default: the system's temporary directory)",
+    default: null,
+    commands: ["explore"],
+  },
+  checkpoint: {
+    value: "DIR",
+    text: "write checkpoints to DIR periodically and on interruption, spill there, and resume from there",
+    default: null,
+    commands: ["explore"],
+  },
+  "checkpoint-interval": {
+    value: "SECONDS",
+    text: "time between checkpoints",
+    default: "600",
+    commands: ["explore"],
+  },
+  "allow-write": {
+    value: "DIR,...",
+    text: "let the spec write files under these directories (JsonSerialize, CSVWrite, Serialize)",
+    default: null,
+    repeatable: true,
+    commands: ["explore", "simulate"],
+  },
+} as const satisfies OptionTable;
