@@ -3,6 +3,7 @@ import type { Verdict } from "../eval/verdict/verdict.ts";
 import { type Result, bareResult } from "./result.ts";
 import { type Attempt, ranked, isShortest, refusalIn, violationsIn } from "./attempt.ts";
 import { findingsOf } from "./findings-of.ts";
+import { hasSeenAll } from "./end-of-run.ts";
 
 /** Why a run ended while strategies were at work: the clock, Ctrl-C, or its counted budget. */
 type Cut = "timeout" | "interrupted" | "budget";
@@ -57,7 +58,10 @@ function depthOf(states: readonly Attempt[]): number {
  *  them has finished. */
 function undecided(states: readonly Attempt[], cut: Cut): Result {
   const depth = depthOf(states);
-  const given = states.find((s) => s.engine !== "walks" && s.answer !== null)?.answer;
+  const first = states.find((s) => s.engine !== "walks" && s.answer !== null)?.answer;
+  // all engines reject the same temporal formulas, so prefer one that has also covered every reachable state
+  const complete = states.find((s) => hasSeenAll(s) && rejectsFormula(s.answer))?.answer;
+  const given = rejectsFormula(first) ? (complete ?? first) : first;
   const verdict = given?.verdict.kind === "unknown" ? given.verdict : reasonOf(states, cut);
   return {
     ...(given ?? bareResult(verdict)),
@@ -65,6 +69,9 @@ function undecided(states: readonly Attempt[], cut: Cut): Result {
     depth: Math.max(0, depth),
   };
 }
+
+const rejectsFormula = (answer: Result | null | undefined): boolean =>
+  answer?.verdict.kind === "unknown" && answer.verdict.cause === "formula";
 
 function reasonOf(states: readonly Attempt[], cut: Cut): Unknown {
   const unknown = { kind: "unknown", depth: -1, detail: "" } as const;

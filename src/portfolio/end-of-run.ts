@@ -51,7 +51,7 @@ function needsExplicitSearch(states: readonly Attempt[]): boolean {
 }
 
 /** Whether the engine has found no error in any reachable state, and cannot decide something besides. */
-const hasSeenAll = ({ answer }: Attempt): boolean =>
+export const hasSeenAll = ({ answer }: Attempt): boolean =>
   answer?.verdict.kind === "unknown" && answer.verdict.otherwise === "no error";
 
 /** Whether the engine knows all reachable states. A VIEW hides some from the explicit search; the bounded search looks at

@@ -3,7 +3,7 @@ import { ReplayRefused } from "../../eval/verdict/confirm.ts";
 import type { Finding } from "./enumerate.ts";
 import { faultText } from "./fault.ts";
 import { nearest, type Party } from "./party.ts";
-import { partyPoints } from "./party-points.ts";
+import { faultPoint, partyPoints } from "./party-points.ts";
 import { type Point, refusedPoint } from "./point.ts";
 
 /** What the checkers say of a problem. */
@@ -61,6 +61,6 @@ function together(points: readonly Point[]): Omit<Point, "what"> {
   const differing = points.filter((p) => p.agree === false);
   const open = points.filter((p) => p.agree === null);
   const [first] = [...differing.filter((p) => p.note !== null), ...differing, ...open];
-  const { said } = points.find(({ what }) => what === "what is wrong") ?? points[0];
+  const { said } = points.find(({ what }) => what === faultPoint) ?? points[0];
   return { said, agree: first === undefined ? true : first.agree, note: first?.note ?? null };
 }

@@ -3,6 +3,9 @@ import { faultText } from "./fault.ts";
 import { lostStateText } from "./lost-state.ts";
 import type { PartyName, Point } from "./point.ts";
 
+/** The name of the point that compares which checks fail. */
+export const faultPoint = "what is wrong";
+
 /** The points that every checker has a say in: the verdict, what is wrong, the length of the counterexample, the number
  *  of distinct states. */
 export function partyPoints(parties: readonly Party[]): readonly Point[] {
@@ -23,7 +26,7 @@ export function partyPoints(parties: readonly Party[]): readonly Point[] {
   if (parties.some((p) => p.wrong !== null)) {
     const others = judged.filter((p) => !isRight(p)).map((p) => `${p.name} finds ${whatIsWrong(p)}`);
     points.push({
-      what: "what is wrong",
+      what: faultPoint,
       said: said(parties, (p) => (p.wrong === null && p.open !== null ? null : whatIsWrong(p))),
       agree: decided(others.length === 0),
       note: others.length === 0 ? null : [...others, `the enumeration finds ${whatIsWrong(known)}`].join(", "),

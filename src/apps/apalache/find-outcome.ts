@@ -82,7 +82,7 @@ async function walk(model: Model, request: ApalacheRequest, options: Options): P
     ? (await sampleWalks(model, { ...common, mode: "simulate", onWalk: (trace) => examples.push(trace) })).answer
     : await simulate(model, { ...common, uniform: true });
   const { verdict, warnings, details } = answer;
-  if (verdict.kind === "unknown" && verdict.detail.startsWith("no error in ")) {
+  if (verdict.kind === "unknown" && verdict.cause === "walks") {
     const caveat = ` in ${walks} random runs (this is not a proof)`;
     return {
       failures: [],

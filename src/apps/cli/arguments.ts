@@ -4,7 +4,7 @@ import { commandWord } from "./command-word.ts";
 import { foreignCommands, foreignOptions } from "./foreign-options.ts";
 import type { CommandName } from "../../answer/index.ts";
 import { noOperands, type Operands } from "./operands.ts";
-import { type GivenOptions, type OptionEntry, type OptionName, options, optionsOf } from "./options.ts";
+import { type GivenOptions, type OptionEntry, type OptionName, options, takesOption } from "./options.ts";
 import { UsageError } from "./usage-error.ts";
 
 /** What the command line asks for. */
@@ -191,14 +191,13 @@ function isOption(name: string): name is OptionName {
 const counterparts: Readonly<Partial<Record<OptionName, OptionName>>> = { depth: "length", length: "depth" };
 
 function checkOptions(command: CommandName, given: GivenOptions): void {
-  const taken = new Set(optionsOf(command).map(([name]) => name));
   for (const name of Object.keys(given)) {
-    if (!isOption(name) || taken.has(name)) continue;
+    if (!isOption(name) || takesOption(command, name)) continue;
     const { commands = [] }: OptionEntry = options[name];
     const meant = counterparts[name];
     throw new UsageError(
       `talus ${commandWord(command)} has no option --${name}`,
-      meant !== undefined && taken.has(meant)
+      meant !== undefined && takesOption(command, meant)
         ? `did you mean --${meant} ${given[name]}?`
         : `it applies to ${commands.map(commandWord).join(", ")}`,
     );

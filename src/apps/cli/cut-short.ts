@@ -13,6 +13,7 @@ import { cliDiagnostic } from "./catalogue.ts";
 import { epochMilliseconds } from "../../runtime/clock.ts";
 import { noSpan } from "../../base/span.ts";
 import { exitCodes } from "../../answer/exit-code.ts";
+import { memoryAdvice } from "./unknown-advice.ts";
 
 export type LimitReason = Extract<Verdict, { kind: "unknown" }>["reason"];
 
@@ -85,7 +86,6 @@ function withoutEarlySuccess(reason: LimitReason, draft: Outcome): Outcome {
     exitCode: exitCodes.unknown.code,
     text: `Unknown: ${causes[reason]}. Known until then:\n${text}`,
     json: { ...json, verdict: "unknown" },
-    next: "",
   };
 }
 
@@ -94,6 +94,7 @@ function outcomeOfDraft(reason: LimitReason, draft: Outcome, { color, width, sta
   const warning = cliDiagnostic("W705", { cause: causes[reason] }, noSpan);
   const wallSeconds = (epochMilliseconds() - startedAt) / 1000;
   const { json } = draft;
+  const advice = { timeout: draft.next, memory: memoryAdvice, interrupted: "", incomplete: "" };
   return {
     ...draft,
     messages: `${draft.messages}${renderDiagnostics([warning], new Map(), { color, width })}\n\n`,
@@ -104,6 +105,7 @@ function outcomeOfDraft(reason: LimitReason, draft: Outcome, { color, width, sta
       stats: { ...json.stats, wallSeconds },
     },
     summary: `${wallSeconds} s`,
+    next: json.verdict === "unknown" ? advice[reason] : draft.next,
   };
 }
 

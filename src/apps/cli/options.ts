@@ -32,5 +32,10 @@ export function optionsOf(command: CommandName): readonly (readonly [OptionName,
   return entries.filter(([, entry]) => entry.commands === undefined || entry.commands.includes(command)).map(([name, entry]) => [name, { ...entry, ...entry.byCommand?.[command] }]);
 }
 
+/** Whether a command accepts the option with this name. */
+export function takesOption(command: CommandName, option: string): boolean {
+  return optionsOf(command).some(([name]) => name === option);
+}
+
 /** What was written on the command line, by option; absent where it was not given. Every value is still text. */
 export type GivenOptions = Readonly<Partial<Record<OptionName, string | true | readonly string[]>>>;

@@ -52,7 +52,7 @@ export function outcomeOf(answer: Answer, order: RunOrder, now: number): Outcome
       directory === null ? [] : isPageOnly ? pageFiles(answer) : filesOf(answer, new Date(startedAt), new Date(now)),
     directory,
     summary: summaryOf(timed),
-    next: nextCommand(answer, options.out),
+    next: nextCommand(timed, options),
   };
 }
 

@@ -80,7 +80,7 @@ function impossible({ problem, facts, possible, complete }: Finished): readonly 
         : {
             kind: "unknown",
             depth,
-            reason: "incomplete",
+            reason: "incomplete", cause: "bound",
             detail: `no ${what} so far makes ${name} true, as _POSSIBLE requires`,
             span,
           },

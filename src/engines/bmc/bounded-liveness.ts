@@ -104,7 +104,7 @@ export class BoundedLiveness {
       ]);
       return [{ property, formula }];
     } catch (error) {
-      if (error instanceof NotCheckable) this.#giveUp(property, `${error.message} cannot be checked`, error.span);
+      if (error instanceof NotCheckable) this.#giveUp(property, `${error.message} cannot be checked`, error.span, "formula");
       else if (error instanceof EvaluationError)
         this.#giveUp(property, error.diagnostic.message, error.diagnostic.span);
       else throw error;
@@ -140,13 +140,14 @@ export class BoundedLiveness {
     }
   }
 
-  #giveUp(property: NamedExpr, reason: string, span: NamedExpr["span"]): void {
+  #giveUp(property: NamedExpr, reason: string, span: NamedExpr["span"], cause?: "formula"): void {
     this.#open = this.#open.filter((o) => o.property !== property);
     if (!this.#undecided.has(property.name))
       this.#undecided.set(property.name, {
         kind: "unknown",
         depth: 0,
         reason: "incomplete",
+...(cause === undefined ? {} : { cause }),
         detail: `${property.name} was not checked: ${reason}`,
         span,
       });

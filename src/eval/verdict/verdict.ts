@@ -59,6 +59,10 @@ export type Verdict =
       readonly kind: "unknown";
       readonly depth: number;
       readonly reason: "timeout" | "memory" | "interrupted" | "incomplete";
+      /** Refines "incomplete" for callers that act on it. "walks": random walks found no error. "skipped": this engine
+       *  does not run the check. "formula": no engine supports a temporal formula. "bound": a witness may lie beyond
+       *  the depth bound. "disk": states could not be stored. */
+      readonly cause?: "walks" | "skipped" | "formula" | "bound" | "disk";
       readonly detail: string;
       readonly span?: Span;
       readonly otherwise?: "no error" | "no error up to depth";

@@ -78,7 +78,8 @@ export async function sampleWalks(model: Model, options: SampleOptions): Promise
   const { violations, ...totals } = counts;
   const failures = found === null ? violations : [...violations, found];
   const isClean = failures.length === 0;
-  const verdicts = isClean ? [unknown(`no error in ${counts.walks} random walks (this is not a proof)`)] : failures;
+  const miss = unknown(`no error in ${counts.walks} random walks (this is not a proof)`);
+  const verdicts: readonly Verdict[] = isClean ? [{ ...miss, cause: "walks" }] : failures;
   const stats = { solverSeconds: 0, terms: 0, generated, walks: counts.walks };
   const report = { verdicts, warnings, depth: counts.longest, engine: "random-walks", solver: "none", stats };
   const answer = checked("simulate", model, problem, report, diagnostics, run, {
@@ -93,7 +94,7 @@ interface WalkCounts {
   readonly violations: Verdict[];
 }
 
-const unknown = (detail: string): Verdict => ({ kind: "unknown", depth: -1, reason: "incomplete", detail });
+const unknown = (detail: string): Extract<Verdict, { kind: "unknown" }> => ({ kind: "unknown", depth: -1, reason: "incomplete", detail });
 
 /** A walk says nothing about other behaviours of its length. */
 const withoutDepth = (verdict: Verdict): Verdict => (verdict.kind === "unknown" ? { ...verdict, depth: -1 } : verdict);

@@ -116,5 +116,5 @@ function whyOpen({ kind }: Obligation, { verdict, details }: Evidence): string {
   if (verdict.kind !== "unknown") return "no engine decided it";
   if (details.walks !== undefined) return "random walks are not a proof";
   if (verdict.reason !== "incomplete") return limits[verdict.reason];
-  return verdict.detail.endsWith(" not checked") ? "this engine does not support it" : verdict.detail;
+  return verdict.cause === "skipped" ? "this engine does not support it" : verdict.detail;
 }

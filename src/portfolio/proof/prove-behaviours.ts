@@ -68,12 +68,13 @@ function verdictsOf(undecided: ReadonlyMap<string, Undecided>): readonly Verdict
     byReason.set(key, [...(byReason.get(key) ?? []), one]);
   }
   return [...byReason.values()].map((list) => {
-    const [[, { reason, detail, span }]] = list;
+    const [[, { reason, cause, detail, span }]] = list;
     const names = `${list.map(([name]) => name).join(", ")} ${list.length === 1 ? "was" : "were"} not decided`;
     return {
       kind: "unknown",
       depth: 0,
       reason,
+...(cause === undefined ? {} : { cause }),
       detail: reason === "incomplete" ? `${names}: ${detail}` : names,
       otherwise: "no error",
       ...(list.length === 1 ? { span } : {}),

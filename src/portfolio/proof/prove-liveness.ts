@@ -33,7 +33,7 @@ type LivenessCertificate = NonNullable<Details["liveness"]>[number];
 export type LivenessResult =
   | { readonly kind: "proved"; readonly certificates: readonly LivenessCertificate[] }
   | { readonly kind: "violated"; readonly verdict: Counterexample }
-  | ({ readonly kind: "unknown" } & Pick<Extract<Verdict, { kind: "unknown" }>, "reason" | "detail">);
+  | ({ readonly kind: "unknown" } & Pick<Extract<Verdict, { kind: "unknown" }>, "reason" | "cause" | "detail">);
 
 const unknown = (detail: string): LivenessResult => ({ kind: "unknown", reason: "incomplete", detail });
 
@@ -71,7 +71,7 @@ export async function proveLiveness(property: NamedExpr, task: LivenessTask): Pr
     return { kind: "proved", certificates };
   } catch (error) {
     if (error instanceof NoMonitor) return unknown(error.message);
-    if (error instanceof NotCheckable) return unknown(`${error.message} cannot be checked`);
+    if (error instanceof NotCheckable) return { kind: "unknown", reason: "incomplete", cause: "formula", detail: `${error.message} cannot be checked` };
     if (error instanceof EvaluationError) return unknown(error.diagnostic.message);
     throw error;
   }

@@ -54,7 +54,7 @@ export function judge(report: CheckReport, refusals: Refusals): CheckReport {
   const open: Verdict = {
     kind: "unknown",
     depth: report.depth,
-    reason: "incomplete",
+    reason: "incomplete", cause: "skipped",
     detail,
     ...(whole ? { otherwise: "no error" } : {}),
     ...(within === undefined ? {} : { within }),

@@ -43,6 +43,6 @@ export class DiskFailure extends LimitReached {
   }
 
   override verdict(depth: number): Extract<Verdict, { kind: "unknown" }> {
-    return { kind: "unknown", depth, reason: "incomplete", detail: this.message };
+    return { kind: "unknown", depth, reason: "incomplete", cause: "disk", detail: this.message };
   }
 }

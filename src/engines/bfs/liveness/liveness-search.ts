@@ -119,7 +119,7 @@ export class LivenessSearch {
   }
 
   async #property(property: NamedExpr): Promise<Verdict | null> {
-    const unknown = (detail: string, span = property.span): Verdict => ({
+    const unknown = (detail: string, span = property.span): Extract<Verdict, { kind: "unknown" }> => ({
       kind: "unknown",
       depth: 0,
       reason: "incomplete",
@@ -134,7 +134,7 @@ export class LivenessSearch {
       return lasso === null ? null : this.#confirmed(property, lasso);
     } catch (error) {
       if (error instanceof NotCheckable)
-        return unknown(`${property.name} was not checked: ${error.message} cannot be checked`, error.span);
+        return { ...unknown(`${property.name} was not checked: ${error.message} cannot be checked`, error.span), cause: "formula" };
       if (error instanceof AtomFails) return this.#failing(property, error);
       if (!(error instanceof EvaluationError)) throw error;
       return limitOrError(error.diagnostic, 0, `${property.name} was not checked: `);

@@ -1,0 +1,67 @@
+import type { Checked, CommandName, EngineSummary } from "../../answer/index.ts";
+import { engineNames } from "../../answer/engine-names.ts";
+import { unmet } from "../../answer/obligation.ts";
+import { commandLine, optionsOfRequest } from "../../api/report/index.ts";
+import type { Verdict } from "../../eval/verdict/verdict.ts";
+import { takesOption } from "./options.ts";
+import type { Settings } from "./settings.ts";
+
+type Unknown = Extract<Verdict, { kind: "unknown" }>;
+
+export const memoryAdvice = "To fit in memory: raise --memory, or use smaller constants";
+
+/** The commands that run one of the engines of `check`. */
+const singleEngine: readonly CommandName[] = ["prove", "explore", "simulate", "dfs"];
+
+/** Returns the remedy for the cause of an `unknown` verdict, or "" if no option or command is known to help. */
+export function unknownAdvice(answer: Checked, verdict: Unknown, settings: Pick<Settings, "engines">): string {
+  const { command, model, problem, details } = answer;
+  if (verdict.reason === "interrupted" || !takesOption(command, "timeout")) return "";
+  const unsupported = unsupportedAdvice(answer);
+  if (unsupported !== null) return unsupported;
+  const moreTime = `To run longer: use --timeout ${longerTimeout(answer)}`;
+  if (verdict.reason === "timeout") return moreTime;
+  if (verdict.reason === "memory") return memoryAdvice;
+  if (verdict.cause === "disk") return "To continue: free disk space, raise --disk, or use another directory";
+  if (verdict.cause === "bound")
+    return `To search deeper: raise --${takesOption(command, "depth") ? "depth" : "length"}`;
+  if (problem === null) return ""; // the run was killed by a stack overflow
+  const deciding = decidingEngines(answer);
+  if (deciding.some(wasCutOff)) return moreTime;
+  if (deciding.some(ranOutOfMemory)) return memoryAdvice;
+  if (engineNames.some((name) => settings.engines?.includes(name) === false))
+    return "To try the other engines: omit --engine";
+  if (details.engines !== undefined || !singleEngine.includes(command)) return "";
+  const purpose = verdict.cause === "walks" ? "To check all short behaviours" : "To try the other engines";
+  return `${purpose}: ${commandLine("check", [model.request.spec], optionsOfRequest(model.request))}`;
+}
+
+/** Returns a time limit at least four times as long as this run, in multiples of ten minutes. */
+export function longerTimeout({ stats }: Checked): string {
+  return String(600 * Math.ceil(Math.max(1, stats["wallSeconds"] ?? 0) / 150));
+}
+
+/** Advice for a check that no engine supports, so that no amount of time or memory decides it. */
+function unsupportedAdvice({ verdict, others, obligations, details }: Checked): string | null {
+  const verdicts = [verdict, ...others, ...(details.engines ?? []).map((engine) => engine.verdict)];
+  if (verdicts.some((one) => one?.kind === "unknown" && one.cause === "formula"))
+    return "No engine supports this temporal formula: rewrite it, or remove it from the model";
+  return unmet(obligations).some(({ kind }) => kind === "periodic")
+    ? "No engine supports _PERIODIC: remove it from the configuration"
+    : null;
+}
+
+/** The engines of a portfolio that could decide the open checks. Only explicit search evaluates a postcondition. */
+function decidingEngines({ details, obligations }: Checked): readonly EngineSummary[] {
+  const needsSearch = unmet(obligations).some(({ kind }) => kind === "postcondition");
+  return (details.engines ?? []).filter(({ engine }) => (needsSearch ? engine === "explore" : engine !== "walks"));
+}
+
+function wasCutOff({ verdict, failure }: EngineSummary): boolean {
+  if (verdict === null) return failure === null;
+  return verdict.kind === "unknown" && (verdict.reason === "timeout" || verdict.reason === "interrupted");
+}
+
+function ranOutOfMemory({ verdict, failure }: EngineSummary): boolean {
+  return failure === "memory" || (verdict?.kind === "unknown" && verdict.reason === "memory");
+}
