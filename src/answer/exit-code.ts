@@ -8,33 +8,33 @@ import { outcomeOfMutation } from "./mutation.ts";
 export const exitCodes = {
   ok: {
     code: 0,
-    text: "every required check holds within the bound, or is proved; as in TLC also where there was nothing to check, which a warning says (W310, W311, W601 to W603)",
+    text: "every required check holds within the bound or is proved; as in TLC, this includes vacuous runs, which get a warning (W310, W311, W601 to W603)",
   },
   assumption: { code: 10, text: "an ASSUME is false, or fails to evaluate" },
   deadlock: { code: 11, text: "deadlock" },
   invariant: {
     code: 12,
-    text: 'an invariant is violated (a property `[]P` with a state predicate P is one), or a property that asks for TLCGet("queue")',
+    text: 'an invariant is violated (including a property `[]P` with a state predicate P), or a property that reads TLCGet("queue")',
   },
   property: {
     code: 13,
-    text: "an action property `[][A]_v`, a property of whole behaviours (liveness), or a state predicate under PROPERTY, is violated",
+    text: "an action property `[][A]_v`, a temporal property or a state predicate under PROPERTY is violated",
   },
   assert: { code: 14, text: "an Assert in the spec failed" },
   unknown: {
     code: 20,
-    text: "unknown: a limit was reached, the run was interrupted, the method does not apply, or a required check was left open",
+    text: "unknown: a limit was reached, the run was interrupted, the method does not apply, or a required check is undecided",
   },
   disagree: {
     code: 21,
-    text: "`compare`: the checkers disagree; `replay`, `trace`: the spec does not allow the trace, or the log; `test`: a model is not as expected; `mutate`: the score is below `--threshold`",
+    text: "`compare`: the checkers disagree; `replay`, `trace`: the trace or log is rejected; `test`: a result differs from the expected one; `mutate`: the score is below `--threshold`",
   },
   evaluationNext: { code: 75, text: "Init or Next fails to evaluate" },
   evaluationInvariant: { code: 76, text: "an invariant fails to evaluate" },
   evaluationProperty: { code: 77, text: "a property fails to evaluate" },
   spec: { code: 150, text: "the spec does not parse or resolve" },
-  config: { code: 151, text: "the config does not parse or does not fit the spec" },
-  usage: { code: 64, text: "wrong usage of the command line; also when `--out` cannot be written" },
+  config: { code: 151, text: "the config does not parse or does not match the spec" },
+  usage: { code: 64, text: "invalid command line, or `--out` cannot be written" },
   bug: { code: 255, text: "a bug in Talus" },
 } as const satisfies Readonly<Record<string, { readonly code: number; readonly text: string }>>;
 

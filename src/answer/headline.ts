@@ -31,8 +31,8 @@ export function headline(verdict: Verdict, { brief = false }: { readonly brief?:
       return unknown(verdict);
     case "error":
       return brief
-        ? "The input is wrong; nothing was checked."
-        : (verdict.diagnostics.find((d) => d.severity === "error")?.message ?? "The input is wrong.");
+        ? "The input is invalid; nothing was checked."
+        : (verdict.diagnostics.find((d) => d.severity === "error")?.message ?? "The input is invalid.");
     default:
       return absurd(verdict);
   }
@@ -49,8 +49,8 @@ function temporal(verdict: Extract<Verdict, { kind: "holds" }>): string {
   const { temporal: names = [], complete, depth } = verdict;
   if (names.length === 0) return "";
   return complete
-    ? ` ${names.join(", ")} ${names.length === 1 ? "holds" : "hold"} of every fair behaviour${within(verdict)}, checked on the complete state graph.`
-    : ` No behaviour${within(verdict)} that repeats itself within ${steps(depth)} violates ${names.join(" or ")}.`;
+    ? ` ${names.join(", ")} ${names.length === 1 ? "holds" : "hold"} for every fair behaviour${within(verdict)}, checked on the complete state graph.`
+    : ` No lasso of up to ${steps(depth)}${within(verdict)} violates ${names.join(" or ")}.`;
 }
 
 function proof(verdict: Extract<Verdict, { kind: "proved" | "holds" }>): string {
@@ -61,7 +61,7 @@ function provedTemporal(verdict: Extract<Verdict, { kind: "proved" | "holds" }>)
   const { temporal: names = [] } = verdict;
   return names.length === 0
     ? ""
-    : ` ${names.join(", ")} ${names.length === 1 ? "holds" : "hold"} of every fair behaviour${within(verdict)}.`;
+    : ` ${names.join(", ")} ${names.length === 1 ? "holds" : "hold"} for every fair behaviour${within(verdict)}.`;
 }
 
 /** What a search that found nothing has left out. */
@@ -76,7 +76,7 @@ function exception({
 }): string {
   const view = restrictions.find((r) => r.kind === "VIEW");
   const sample = sampled === undefined ? "" : ` The search is not exhaustive: the spec depends on ${sampled}.`;
-  return `${sample}${except === undefined ? "" : ` Not looked at: ${except}.`}${view === undefined ? "" : ` Of the states that VIEW ${view.name} does not tell apart, only one was looked at.`}`;
+  return `${sample}${except === undefined ? "" : ` Not checked: ${except}.`}${view === undefined ? "" : ` States were deduplicated by VIEW ${view.name}.`}`;
 }
 
 /** `7 steps`, `1 step`. */
@@ -120,10 +120,10 @@ function violation(verdict: Extract<Verdict, { kind: "violated" }>): string {
 
 function livenessViolation({ property, trace, queue }: Extract<Verdict, { kind: "violated" }>): string {
   if (queue !== undefined)
-    return `Property ${property} is violated ${reached(trace)}: ${queue === 0 ? "the search ends there" : `${queue} ${queue === 1 ? "state waits" : "states wait"} there`}.`;
+    return `Property ${property} is violated ${reached(trace)}: ${queue === 0 ? "the search ends there" : `${queue} ${queue === 1 ? "state is" : "states are"} still queued`}.`;
   const last = trace.states.length;
   const loop = (trace.loop ?? last - 1) + 1;
-  return `Property ${property} is violated by a behaviour that ${loop === last ? `stays in state ${last} forever` : `goes from state ${last} back to state ${loop}, again and again`}.`;
+  return `Property ${property} is violated by a behaviour that ${loop === last ? `stutters forever in state ${last}` : `loops from state ${last} back to state ${loop}`}.`;
 }
 
 function evaluationError(verdict: Extract<Verdict, { kind: "evaluation-error" }>): string {
@@ -139,7 +139,7 @@ function evaluationError(verdict: Extract<Verdict, { kind: "evaluation-error" }>
 function unknown(verdict: Extract<Verdict, { kind: "unknown" }>): string {
   const so =
     verdict.otherwise === undefined && verdict.depth < 0
-      ? "Nothing is known yet."
+      ? "No depth was fully checked."
       : `${unknownBeyond(verdict)}${exception(verdict)}`;
   // where all else is known, it matters which part is not
   const open = verdict.otherwise === "no error" ? `; ${verdict.detail}` : "";
@@ -161,5 +161,5 @@ function unknownBeyond(verdict: Extract<Verdict, { kind: "unknown" }>): string {
   if (otherwise === "no error") return `Otherwise there is no error in any reachable state${within(verdict)}.`;
   if (otherwise === "no error up to depth")
     return `Otherwise there is no error up to ${steps(Math.max(0, depth))}${within(verdict)}.`;
-  return `Up to ${steps(depth)}${within(verdict)} there is no error; beyond that nothing is known.`;
+  return `There is no error up to ${steps(depth)}${within(verdict)}; longer behaviours were not checked.`;
 }

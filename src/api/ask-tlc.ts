@@ -36,7 +36,7 @@ export function opinionsOfTlc(
   return opinionsOf("TLC", names, async (some): Promise<Opinion> => {
     const answer = await run(livenessModel({ ...context, properties: some.map(nameOf) }));
     if (answer.kind === "missing") return { kind: "open", reason: answer.reason };
-    if (answer.kind === "stopped") return { kind: "open", reason: "it did not end in time", spent: true };
+    if (answer.kind === "stopped") return { kind: "open", reason: "it timed out", spent: true };
     const { verdict, text, lasso } = answer.run;
     if (verdict.kind === "holds") return { kind: "holds", steps: null };
     if (verdict.kind !== "violated") return { kind: "open", reason: text.split("\n").slice(0, 3).join(" ") };

@@ -43,7 +43,7 @@ export async function compareWithTlc(
   comparison: Comparison,
   start: TlcStart,
 ): Promise<TlcPart> {
-  if (model.request.constantInit !== undefined) return withoutTlc("TLC was not run: it has no counterpart of --cinit.");
+  if (model.request.constantInit !== undefined) return withoutTlc("TLC was not run: it has no equivalent of --cinit.");
   const run = (asked: TlcModel): Promise<TlcAnswer> => runTlc(asked, { ...start, milliseconds: start.milliseconds() });
   const context = contextOf(model, problem);
   const liveness = new Set(problem.liveness.map((p) => p.name));
@@ -58,7 +58,7 @@ export async function compareWithTlc(
   });
   const answer = await run(bounded);
   if (answer.kind === "missing") return withoutTlc(`TLC was not run: it ${answer.reason}.`);
-  if (answer.kind === "stopped") return withoutTlc("TLC did not end in time.");
+  if (answer.kind === "stopped") return withoutTlc("TLC timed out.");
   const identified = problem.view !== null || problem.symmetry !== null;
   const party = tlcParty(withTexts(answer.run, model), comparison.enumeration, identified, liveness);
   const lost = await lostByTlc(party, problem, comparison.enumeration, bounded, run);
@@ -73,7 +73,7 @@ export async function compareWithTlc(
     notes: [
       ...(liveness.size === 0 || asked
         ? []
-        : [`TLC was not asked about ${[...liveness].join(", ")}: a search without a bound may have no end.`]),
+        : [`TLC did not check ${[...liveness].join(", ")}: an unbounded search may not terminate.`]),
       ...crashOf(answer.run),
     ],
   };
@@ -195,7 +195,7 @@ async function replayPoint(
   });
   const answer = await run(model);
   if (answer.kind !== "ran")
-    return asked("no answer", null, answer.kind === "missing" ? `TLC ${answer.reason}` : "TLC did not end in time");
+    return asked("no answer", null, answer.kind === "missing" ? `TLC ${answer.reason}` : "TLC timed out");
   const { verdict, states, text } = answer.run;
   if (verdict.kind === "error" || verdict.kind === "unknown")
     return asked("no answer", null, `TLC ended without a verdict: ${text}`);

@@ -39,7 +39,7 @@ export function draftConfig({ spec, constants, names, candidates }: Draft): stri
     ...section("INVARIANTS", listed("invariant")),
     ...section("PROPERTIES", listed("property")),
     "",
-    "\\* If the algorithm may end, a state without a successor is not an error:",
+    "\\* If the algorithm may terminate, turn off deadlock checking:",
     "\\* CHECK_DEADLOCK FALSE",
     "",
   ].join("\n");

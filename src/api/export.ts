@@ -46,7 +46,7 @@ export async function exportModel(model: Model, options: ExportOptions = {}): Pr
   const built = await buildSystem(machine, problem, (round) => {
     const { size: terms } = machine.m.terms;
     const seconds = elapsed();
-    run.reporter.step({ depth: 0, unit: "frame", seconds, terms, phase: `shapes of the variables, round ${round}` });
+    run.reporter.step({ depth: 0, unit: "frame", seconds, terms, phase: `inferring finite domains, round ${round}` });
     return run.signal.aborted || run.expired();
   });
   const { size } = machine.m.terms;

@@ -22,7 +22,7 @@ export function follow(model: Model, options: LiveOptions = {}): Following {
   const run = startLiveRun(model, options);
   if ("error" in run)
     return {
-      accepts: () => rejected(`the model is wrong: ${run.error}`),
+      accepts: () => rejected(`the model is invalid: ${run.error}`),
       behaviour: () => ({ variables: [], states: [] }),
     };
   let count = 0;

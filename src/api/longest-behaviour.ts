@@ -34,7 +34,7 @@ export async function longestBehaviour(model: Model, length: number, options: Se
     else if (verdict.kind !== "holds" && verdict.kind !== "unknown") return verdict;
     else {
       const cause = verdict.kind === "holds" ? `not searched: ${verdict.except}` : verdict.detail;
-      const detail = `it is open whether any behaviour has ${states - 1} steps (${cause})`;
+      const detail = `could not decide whether any behaviour has ${states - 1} steps (${cause})`;
       return { kind: "unknown", depth: -1, reason: verdict.kind === "holds" ? "incomplete" : verdict.reason, detail };
     }
   }

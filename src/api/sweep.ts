@@ -64,7 +64,7 @@ export async function sweep<O extends SweepOptions>(
 
 /** Builds the `unknown` of a combination without an answer, from the answer of another one. */
 function unfinished(other: Checked): Checked {
-  const detail = "the run ended before this combination had an answer";
+  const detail = "the run ended before this combination was decided";
   return {
     ...other,
     verdict: { kind: "unknown", depth: -1, reason: "incomplete", detail },

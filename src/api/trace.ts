@@ -80,5 +80,5 @@ function outcomeOf(answer: TraceAnswer): string {
   const { result } = answer;
   if (result.kind === "refused")
     return `line ${result.refusal.line.line} is rejected: ${refusalSentence(result.refusal)}`;
-  return result.kind === "accepted" ? "the log fits" : "the result is unknown";
+  return result.kind === "accepted" ? "the log is accepted" : "the result is unknown";
 }

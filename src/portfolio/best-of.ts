@@ -79,7 +79,7 @@ function reasonOf(states: readonly Attempt[], cut: Cut): Unknown {
   const failure = states.flatMap((s) => (s.failure === null ? [] : [s.failure])).at(0);
   return failure?.failure === "memory"
     ? { ...unknown, reason: "memory", detail: "the checker's memory" }
-    : { ...unknown, reason: "incomplete", detail: failure?.message ?? "no engine has decided this model" };
+    : { ...unknown, reason: "incomplete", detail: failure?.message ?? "no engine decided this model" };
 }
 
 function summaryOf({ engine, answer, failure, progress, depth, seconds }: Attempt): EngineSummary {

@@ -66,7 +66,7 @@ export async function emitEvents(
   } catch (thrown) {
     const error = thrown instanceof Error ? thrown : new Error(String(thrown));
     if (error instanceof RangeError && /call stack/.test(error.message))
-      emit({ kind: "failure", failure: "nesting", message: "something in the spec is nested too deeply", error });
+      emit({ kind: "failure", failure: "nesting", message: "an expression or value is nested too deeply", error });
     else emit({ kind: "failure", failure: isOutOfMemory(error) ? "memory" : "bug", message: error.message, error });
   }
 }

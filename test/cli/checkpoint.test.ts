@@ -25,7 +25,7 @@ test.each([
   [{ "max-error": "2" }, "--max-error needs --continue"],
   [{ "checkpoint-interval": "2" }, "--checkpoint-interval needs --checkpoint"],
   [{ checkpoint: "a", spill: "b" }, "--spill cannot be used with --checkpoint"],
-  [{ disk: "1G" }, "--disk takes a whole number"],
+  [{ disk: "1G" }, "--disk takes an integer"],
 ])("%j is refused", (given, message) => {
   expect(() => readOptions("M.tla", given, noOperands, "explore")).toThrow(message);
 });

@@ -143,5 +143,5 @@ Right
 `);
   expect((await talus.run(["explain", "e520"])).stdout).toBe(help.stdout);
   const unknown = await talus.run(["help", "E999"]);
-  expect([unknown.code, unknown.stderr]).toEqual([64, expect.stringContaining("there is no code E999")]);
+  expect([unknown.code, unknown.stderr]).toEqual([64, expect.stringContaining("unknown diagnostic code E999")]);
 });

@@ -225,7 +225,7 @@ const unknown = async (args: readonly string[], settings: Settings = {}): Promis
 
 test("time that runs out is unknown, with what was counted", async () => {
   const run = await unknown(["--timeout", "3"]);
-  expect(run.stdout).toMatch(/^Unknown: the time limit was reached\. Up to \d+ steps there is no error/m);
+  expect(run.stdout).toMatch(/^Unknown: the time limit was reached\. There is no error up to \d+ steps/m);
 });
 
 test("a search that had no time to begin is not complete", async () => {
@@ -238,14 +238,14 @@ test("a search that had no time to begin is not complete", async () => {
 
 test("memory that runs out is unknown, with what was counted", async () => {
   const run = await unknown(["--memory", "64", "--disk", "0"]);
-  expect(run.stdout).toMatch(/^Unknown: memory ran out\. Up to \d+ steps/m);
+  expect(run.stdout).toMatch(/^Unknown: memory ran out\. There is no error up to \d+ steps/m);
 }, 60_000);
 
 test("Ctrl-C is unknown, and a long search tells how it goes", async () => {
   const run = await unknown([], { interruptAt: "step 20" });
-  expect(run.stdout).toMatch(/^Unknown: interrupted\. Up to \d+ steps/m);
+  expect(run.stdout).toMatch(/^Unknown: interrupted\. There is no error up to \d+ steps/m);
   expect(run.stderr).toMatch(
-    /^step 20 · [\d,]+ states generated · [\d,]+ distinct \([\d,]+\/s\) · [\d,]+ left · [\d.]+ s$/m,
+    /^step 20 · [\d,]+ states generated · [\d,]+ distinct \([\d,]+\/s\) · [\d,]+ queued · [\d.]+ s$/m,
   );
 });
 

@@ -165,7 +165,7 @@ test("a lasso is written in all forms, and replay judges it", async () => {
   expect(accepted).toMatchObject({
     code: 0,
     stdout:
-      "Spec allows this trace: 2 states, 1 step, then again and again from state 1.\n\nProperty Served is violated by the behaviour as a whole.\n",
+      "Spec allows this trace: 2 states, 1 step, then looping back to state 1.\n\nProperty Served is violated by the behaviour as a whole.\n",
   });
   const unfair = await talus.run(
     ["replay", "out/Spec_Trace1.itf.json", "Spec.tla", "-q", "--config", "Strong.cfg"],

@@ -45,7 +45,7 @@ test("a wrong command line is said on stderr, or in the JSON object", async () =
   expect(JSON.parse(none.stdout)).toMatchObject({
     command: "",
     verdict: "error",
-    reason: "no command is given (talus <command> SPEC.tla [options])",
+    reason: "missing command (talus <command> SPEC.tla [options])",
   });
 });
 
@@ -109,7 +109,7 @@ test("--out gets every form of every counterexample, whole", async () => {
   const [, module = ""] =
     /^Parsing file (.*)$/m.exec(readFileSync(join(run.directory, "deep/traces/Spec_Trace1.out"), "utf8")) ?? [];
   expect([isAbsolute(module), basename(module)]).toEqual([true, "Spec.tla"]); // editors open it from anywhere
-  expect(run.stdout).toContain("Written to deep/traces: Spec_Trace1.txt");
+  expect(run.stdout).toMatch(/^Wrote Spec_Trace1\.txt, .* to deep\/traces$/m);
 });
 
 test("the module of a trace is well-formed with its configuration", async () => {
@@ -158,9 +158,9 @@ test("Ctrl-C ends with what is known so far", async () => {
     },
   );
   expect(run.code).toBe(20);
-  const depth = Number(/Unknown: interrupted\. Up to (\d+) steps there is no error/.exec(run.stdout)?.[1]);
+  const depth = Number(/Unknown: interrupted\. There is no error up to (\d+) steps/.exec(run.stdout)?.[1]);
   expect(depth).toBeGreaterThanOrEqual(5);
-  expect(run.stderr).toContain("Stopping; press Ctrl-C again to stop at once.");
+  expect(run.stderr).toContain("Stopping; press Ctrl-C again to stop immediately.");
 });
 
 test("a second Ctrl-C takes what is known without waiting", async () => {
@@ -170,7 +170,7 @@ test("a second Ctrl-C takes what is known without waiting", async () => {
     { "Spec.tla": endless },
     { interruptAfter: 4, interruptAt: "Stopping;" },
   );
-  expect(run.stdout).toContain("Unknown: interrupted. Nothing is known yet.");
+  expect(run.stdout).toContain("Unknown: interrupted. No depth was fully checked.");
   expect(run.code).toBe(20);
 });
 

@@ -57,7 +57,7 @@ test("a step that takes long after the last one that was finished", () => {
   now = 30_000;
   vi.advanceTimersByTime(30_000);
   progress.end();
-  expect(written).toBe("still busy after step 3 of 10 · 30.0 s · 5 terms\n");
+  expect(written).toBe("still running after step 3 of 10 · 30.0 s · 5 terms\n");
 });
 
 test("a live line is written over, keeps counting, and is gone at the end", () => {

@@ -57,10 +57,10 @@ test.each([
   ["EMFILE: too many open files, open '/a/b.js'", "cannot open '/a/b.js': too many open files (EMFILE)"],
   ["EIO: i/o error, read", "cannot read: i/o error (EIO)"],
   ["spawn kissat EAGAIN", "cannot start 'kissat': EAGAIN"],
-  ["EAGAIN", "cannot start a thread: the operating system allows no more of them, or has no memory left (EAGAIN)"],
+  ["EAGAIN", "cannot start a thread: the system's thread or memory limit was reached (EAGAIN)"],
   [
     "Worker initialization failure: EAGAIN",
-    "cannot start a thread: the operating system allows no more of them, or has no memory left (EAGAIN)",
+    "cannot start a thread: the system's thread or memory limit was reached (EAGAIN)",
   ],
   ["every variable has a value", null],
   ["Expected: 1, found", null],

@@ -43,11 +43,11 @@ test.each<[number, readonly NodeJS.Signals[]]>([
     });
     const found = readdirSync(join(run.directory, "out")).sort();
     if (run.code === 20) {
-      expect(run.stdout).toMatch(/^Unknown: interrupted\. Up to \d steps? there is no error/);
+      expect(run.stdout).toMatch(/^Unknown: interrupted\. There is no error up to \d steps?/);
       expect(found).toEqual([]);
     } else {
       expect([run.code, run.stdout.split("\n")[0]]).toEqual([12, "Invariant Inv is violated after 7 steps."]);
-      expect(run.stdout).toContain("Written to out: ");
+      expect(run.stdout).toMatch(/^Wrote .* to out$/m);
       expect(found).toEqual(written);
     }
   },

@@ -33,7 +33,7 @@ test("trace - reads a whole log from a pipe, also if it needs a second pass", as
   const words = ["trace", "Count.tla", "-", "--field", "msg=action", "--actor", "Add=none", "--json"];
   const { code, stdout } = await talus.run(words, spec, { piped });
   expect(JSON.parse(stdout)).toMatchObject({ lines: 2, log: { compared: ["clock", "msg"], ignored: ["level"] } });
-  expect(stdout).toContain("As the variable, the log fits");
+  expect(stdout).toContain("As the variable, the log is accepted");
   expect(code).toBe(0);
 });
 

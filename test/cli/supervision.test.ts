@@ -62,15 +62,13 @@ test.each([
 ])("%s --explain", async (line) => {
   const run = await talus.run([...line.split(" "), "M.tla", "--explain", "--out", "o"], counter("x \\in 0..11"));
   expect(run.code, run.stderr).toBe(12);
-  expect(run.stdout).toMatch(/What fails in state .*\n +fails +x \\in 0..11/);
+  expect(run.stdout).toMatch(/Failure in state .*\n +fails +x \\in 0..11/);
 });
 
 test("merge --explain", async () => {
   const { directory } = await talus.run("split M.tla jobs --engine explore --parts 1".split(" "), counter("x < 3"));
   await talus.run(["run-job", "jobs/job-1.json"], {}, { directory });
-  expect((await talus.run(["merge", "jobs", "--explain"], {}, { directory })).stdout).toContain(
-    "What fails in state 4",
-  );
+  expect((await talus.run(["merge", "jobs", "--explain"], {}, { directory })).stdout).toContain("Failure in state 4");
 });
 
 describe.skipIf(!existsSync(`/proc/self/task/${process.pid}/children`))("the child (needs Linux with /proc)", () => {

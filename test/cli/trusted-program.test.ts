@@ -78,9 +78,7 @@ test.skipIf(process.platform === "win32").each([
   const run = await talus.run([command, "Spec.tla", "--solver", "cadical", "-q", ...more], hard, { environment });
   expect(run).toMatchObject({
     code: 0,
-    stdout: expect.stringMatching(
-      /^.*\n {2}This rests on the word of cadical alone: there was not enough time to confirm it\.\n/,
-    ),
+    stdout: expect.stringMatching(/^.*\n {2}This result trusts cadical: there was not enough time to confirm it\.\n/),
   });
   const json = await talus.run([command, "Spec.tla", "--solver", "cadical", "-q", "--json", ...more], hard, {
     environment,

@@ -62,13 +62,13 @@ const rows: readonly (readonly [Verdict, number, string, string])[] = [
     { kind: "holds", depth: 4, complete: true, temporal: ["Done"], within: [bound, few] },
     0,
     "holds",
-    "No error in any reachable state within CONSTRAINT Bound, ACTION_CONSTRAINT Few: each is reached within 4 steps. Done holds of every fair behaviour within CONSTRAINT Bound, ACTION_CONSTRAINT Few, checked on the complete state graph.",
+    "No error in any reachable state within CONSTRAINT Bound, ACTION_CONSTRAINT Few: each is reached within 4 steps. Done holds for every fair behaviour within CONSTRAINT Bound, ACTION_CONSTRAINT Few, checked on the complete state graph.",
   ],
   [
     { kind: "holds", depth: 4, complete: true, within: [view] },
     0,
     "holds",
-    "No error in any reachable state: each is reached within 4 steps. Of the states that VIEW Small does not tell apart, only one was looked at.",
+    "No error in any reachable state: each is reached within 4 steps. States were deduplicated by VIEW Small.",
   ],
   [
     { kind: "proved", invariant: "TRUE", properties: [], within: [bound] },
@@ -122,31 +122,31 @@ const rows: readonly (readonly [Verdict, number, string, string])[] = [
     { kind: "unknown", depth: 3, reason: "timeout", detail: "" },
     20,
     "unknown",
-    "Unknown: the time limit was reached. Up to 3 steps there is no error; beyond that nothing is known.",
+    "Unknown: the time limit was reached. There is no error up to 3 steps; longer behaviours were not checked.",
   ],
   [
     { kind: "unknown", depth: -1, reason: "interrupted", detail: "" },
     20,
     "unknown",
-    "Unknown: interrupted. Nothing is known yet.",
+    "Unknown: interrupted. No depth was fully checked.",
   ],
   [
     { kind: "unknown", depth: 0, reason: "memory", detail: "" },
     20,
     "unknown",
-    "Unknown: memory ran out. Up to 0 steps there is no error; beyond that nothing is known.",
+    "Unknown: memory ran out. There is no error up to 0 steps; longer behaviours were not checked.",
   ],
   [
     { kind: "unknown", depth: 2, reason: "incomplete", detail: "the solver gave up" },
     20,
     "unknown",
-    "Unknown: the solver gave up. Up to 2 steps there is no error; beyond that nothing is known.",
+    "Unknown: the solver gave up. There is no error up to 2 steps; longer behaviours were not checked.",
   ],
   [
     { kind: "unknown", depth: 2, reason: "timeout", detail: "", within: [bound, view] },
     20,
     "unknown",
-    "Unknown: the time limit was reached. Up to 2 steps within CONSTRAINT Bound there is no error; beyond that nothing is known. Of the states that VIEW Small does not tell apart, only one was looked at.",
+    "Unknown: the time limit was reached. There is no error up to 2 steps within CONSTRAINT Bound; longer behaviours were not checked. States were deduplicated by VIEW Small.",
   ],
   [
     {
@@ -237,7 +237,7 @@ test("what was refused is never counted as holding, and a violation comes first"
   expect(holding.verdicts.map((v) => v.kind)).toEqual(["unknown", "holds"]);
   expect(exitCodeOfVerdict(holding.verdicts[0])).toBe(20);
   expect(headline(holding.verdicts[0])).toBe(
-    "Unknown: Live was not checked. Up to 4 steps there is no error; beyond that nothing is known.",
+    "Unknown: Live was not checked. There is no error up to 4 steps; longer behaviours were not checked.",
   );
   const whole = judge({ ...report, verdicts: [{ kind: "holds", depth: 4, complete: true }] }, refusal);
   expect(headline(whole.verdicts[0])).toBe(

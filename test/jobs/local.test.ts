@@ -42,11 +42,11 @@ Next == UNCHANGED x
   };
   expect(await verdictOf('JsonDeserialize(IF TLCGet("distinct") # 77 THEN "package.json" ELSE "")')).toMatchObject({
     kind: "unknown",
-    detail: 'the spec reads the file "package.json", which jobs do not have',
+    detail: 'the spec reads the file "package.json", which jobs cannot access',
   });
   expect(await verdictOf("IOEnv.PATH")).toMatchObject({
     kind: "unknown",
-    detail: "the spec reads variables of the environment, which jobs do not have",
+    detail: "the spec reads environment variables, which jobs cannot access",
   });
   expect(await verdictOf("1")).toMatchObject({ kind: "holds", complete: true });
 });

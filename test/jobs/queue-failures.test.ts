@@ -87,11 +87,11 @@ describe.skipIf(!hasRedis)("a real server", () => {
   }
 
   test.each([
-    [`${rights} -info`, [], /lacks a right.*'info'/],
-    ["~* resetchannels +@all", [], /lacks a right.*channel/],
-    [`${rights} -@scripting`, [], /lacks a right.*'eval/],
-    [`${rights} -bzpopmin`, [], /lacks a right.*'bzpopmin'/],
-    [rights, ["--maxmemory", "100000"], /memory is full/],
+    [`${rights} -info`, [], /lacks a permission.*'info'/],
+    ["~* resetchannels +@all", [], /lacks a permission.*channel/],
+    [`${rights} -@scripting`, [], /lacks a permission.*'eval/],
+    [`${rights} -bzpopmin`, [], /lacks a permission.*'bzpopmin'/],
+    [rights, ["--maxmemory", "100000"], /out of memory/],
   ])("a refused worker ends with the reason: %s %j", async (acl, settings, reason) => {
     const { login } = await start(acl, settings);
     await expect(work(login, { places: 1, answer, signal: never })).rejects.toThrow(reason);
@@ -121,7 +121,7 @@ describe.skipIf(!hasRedis)("a real server", () => {
     const run = await talus.run(
       ["worker", url],
       {},
-      { environment, interruptAt: "waits for jobs", signals: ["SIGTERM"] },
+      { environment, interruptAt: "waiting for jobs", signals: ["SIGTERM"] },
     );
     expect(run).toMatchObject({ code: 0, stderr: expect.stringMatching(/^Talus [\d.]+\+[0-9a-f]{12} waits/) });
     expect(run.stderr).not.toContain("sesame");
@@ -163,6 +163,6 @@ describe.skipIf(!hasRedis)("a real server", () => {
     const small = readModel({ spec: "M.tla" }, memoryHost({ "M.tla": spec.replace(unsupported, "0") }));
     const { verdict, warnings } = await inductOnCluster(small, { candidate: ["x = 0"], workers: 1 }, server.login);
     expect(verdict.kind).toBe("proved");
-    expect(warnings.at(-1)?.message).toBe(`no other machine took part: ${server.url}: the server does not answer`);
+    expect(warnings.at(-1)?.message).toBe(`no other machine took part: ${server.url}: the server is not responding`);
   });
 });

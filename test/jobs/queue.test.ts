@@ -61,19 +61,19 @@ describe.skipIf(!hasRedis)("a queue", () => {
     const address = locked.url.replace("redis://", "");
     const wrong = await talus.run([...check, "--cluster", `redis://:wrong@${address}`], { "Count.tla": spec });
     expect(wrong.stdout).toMatch(found);
-    expect(wrong.stderr).toContain(`no other machine took part: redis://${address}: the server refuses the password`);
-    expect(await refusal(locked.url)).toMatch(/^the server wants a password/);
+    expect(wrong.stderr).toContain(`no other machine took part: redis://${address}: the server rejected the password`);
+    expect(await refusal(locked.url)).toMatch(/^the server requires a password/);
     expect(await refusal(`redis://:secret@${address}`)).toMatch(/^no worker is connected/);
     await locked.stop();
-    expect(await refusal(locked.url)).toBe("no server answers there");
-    expect(await refusal(`http://${address}`)).toMatch(/^the address has to begin with redis:/);
+    expect(await refusal(locked.url)).toBe("connection refused");
+    expect(await refusal(`http://${address}`)).toMatch(/^the address must start with redis:/);
   });
 
   test("workers of another version are named", async () => {
     const { redis } = await connect(server.url);
     const [now] = await redis.time();
     await redis.zadd(keys.workers, Number(now), "host 0.0.1 4 id");
-    expect(await refusal(server.url)).toMatch(/^its workers have another version: host has 0\.0\.1, and this is /);
+    expect(await refusal(server.url)).toMatch(/^the workers run a different version: host has 0\.0\.1, and this is /);
     await redis.del(keys.workers);
     redis.disconnect();
   });
@@ -82,7 +82,7 @@ describe.skipIf(!hasRedis)("a queue", () => {
     const end = await worker(async () => unanswered("timeout", ""));
     const { redis } = await connect(server.url);
     await redis.config("SET", "maxmemory", "1mb");
-    expect(await refusal(server.url)).toBe("the server's memory is full");
+    expect(await refusal(server.url)).toBe("the server is out of memory");
     await redis.config("SET", "maxmemory", "0");
     redis.disconnect();
     end.abort();

@@ -45,7 +45,7 @@ describe("clocks", () => {
     ['{"a":1}', '{"a":1,"b":1}', '{"a":2,"b":1}', '{"b":2,"a":2}'],
   ])("%s orders lines, also through FromLog", async (t1, t2, t3, t4) => {
     for (const spec of [door, translated("e.clock")]) {
-      await check(spec, visits(t1, t3, t2, t4), "21", "Enter of b is not possible");
+      await check(spec, visits(t1, t3, t2, t4), "21", "Enter of b is not enabled");
       await check(spec, visits(t3, t4, t1, t2), "0");
     }
   });
@@ -151,7 +151,7 @@ describe("a variable with a reserved name", () => {
     ["_x", "ignore"],
   ] as const)("%s", async (name, role) => {
     const [spec, wrong, actors] = [counter(name), ticks(name, 1, 7), { Tick: [] }];
-    await check(spec, ticks(name, 1, 2), "0 W771", "As the variable, the log fits");
+    await check(spec, ticks(name, 1, 2), "0 W771", "As the variable, the log is accepted");
     await check(spec, wrong, "0 W771", `line 2 is rejected: after Tick ${name} is 2; the log says 7`, { actors });
     await check(spec, wrong, "21", "the log says 7", { fields: { [name]: "variable" } });
     await check(spec, wrong, "0", "", { fields: { [name]: role }, actors });

@@ -72,7 +72,7 @@ test("an agent reads little before it begins", async () => {
     "evaluate",
   ]);
   expect(JSON.stringify(tools).length).toBeLessThan(7_200);
-  expect(client.getInstructions()).toContain('"unknown" means that nothing was decided');
+  expect(client.getInstructions()).toContain('"unknown" is never a success');
 });
 
 test.each<[string, Readonly<Record<string, unknown>>, string]>([
@@ -98,7 +98,7 @@ test.each<[string, Readonly<Record<string, unknown>>, string, string]>([
   ["check", { ...endless, length: 10 ** 7, timeout: 1 }, "unknown", "Unknown: the time"],
   ["check", { spec: "Count.tla", inv: ["Smal"] }, "error", "error E320: the invariant 'Smal' is not defined"],
   ["check", { spec: "Gone.tla" }, "error", "error E"],
-  ["check", { spec: "Count.tla", length: -1 }, "error", "--length takes a whole number from 0 on, not '-1'"],
+  ["check", { spec: "Count.tla", length: -1 }, "error", "--length takes an integer of at least 0, not '-1'"],
   ["init", { spec: "Count.tla" }, "error", "error E713: the spec already has a configuration"],
   ["evaluate", { expression: "1 +" }, "error", "error E"],
 ])("%s %j is not a success", async (name, input, verdict, start) => {
@@ -115,7 +115,7 @@ test("what a tool does not take is refused", async () => {
 
 test("a trace is a file, which other tools take", async () => {
   const { text } = await call("check", { spec: "Count.tla", inv: ["Small"] });
-  const [, folder, name] = /^Written to (\S+): .*?(\S+\.itf\.json)/m.exec(text) ?? [];
+  const [, name, folder] = /^Wrote .*?(\S+\.itf\.json).* to (\S+)$/m.exec(text) ?? [];
   const replay = await call("replay", { spec: "Count.tla", trace: join(folder, name), inv: ["Small"] });
   expect(replay.text).toMatch(/^Verdict: accepted\nCount allows this trace: 4 states, 3 steps\.\n\nInvariant Small is/);
   expect(readFileSync(join(directory, ".talus/.gitignore"), "utf8")).toBe("*\n");
@@ -124,8 +124,8 @@ test("a trace is a file, which other tools take", async () => {
 test("a long answer loses its middle, which a file has", async () => {
   const { text } = await call("evaluate", { expression: "1..9000" });
   expect(text.length).toBeLessThan(4_300);
-  expect(text).toMatch(/^Verdict: evaluated\n\{1, 2, [^]*characters are left out here[^]* 9000\}\n\nWritten to/);
-  const [, folder] = /^Written to (\S+): answer.txt$/m.exec(text) ?? [];
+  expect(text).toMatch(/^Verdict: evaluated\n\{1, 2, [^]*characters omitted[^]* 9000\}\n\nWrote/);
+  const [, folder] = /^Wrote answer.txt to (\S+)$/m.exec(text) ?? [];
   expect(readFileSync(join(directory, folder, "answer.txt"), "utf8")).toMatch(/^\{1, 2,[^]* 9000\}\n$/);
 });
 

@@ -17,7 +17,7 @@ async function pageOf(files: Files, ...more: readonly string[]): Promise<string>
     ["check", name, "--html", "--engine", "bounded", ...more],
     files,
   );
-  const written = /^Written to \.: (\S+\.html)$/m.exec(stdout);
+  const written = /^Wrote (\S+\.html)$/m.exec(stdout);
   expect(written, stdout + stderr).not.toBeNull();
   return join(directory, written?.[1] ?? "");
 }

@@ -26,7 +26,7 @@ test("each line is answered, and a refused one changes nothing", () => {
     ["", "-"],
     ['{"note":"slow"}', "true"],
     ['{"action":"Add","n":2}', "true"],
-    ['{"action":"Add"}', "Add is not possible here"],
+    ['{"action":"Add"}', "Add is not enabled"],
     ['{"action":"Init","n":0}', "true"],
     ['{"action":"Add","n":1}', "true"],
   ];

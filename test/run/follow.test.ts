@@ -17,7 +17,7 @@ const modelOf = (text: string) => readModel({ spec: "Spec.tla" }, memoryHost({ "
 
 test("a step that is refused leaves the run where it was", () => {
   const run = follow(modelOf(spec));
-  expect(run.accepts({ action: "Copy" })).toMatchObject({ accepted: false, reason: "Copy is not possible here" });
+  expect(run.accepts({ action: "Copy" })).toMatchObject({ accepted: false, reason: "Copy is not enabled" });
   expect(run.accepts({ action: "Up" })).toEqual({ accepted: true });
   expect(run.accepts({ x: 3 })).toEqual({ accepted: true }); // so the step before was Up(1) or Up(2)
   expect(run.accepts({ y: 4 })).toMatchObject({ accepted: false });
@@ -30,7 +30,7 @@ test("a wrong model accepts nothing, and says why", () => {
   const run = follow(modelOf(spec.replace("x > 2", "z > 2")));
   expect(run.accepts({ x: 1 })).toEqual({
     accepted: false,
-    reason: "the model is wrong: unknown name 'z'",
+    reason: "the model is invalid: unknown name 'z'",
     refusal: null,
   });
   expect(run.behaviour().states).toEqual([]);

@@ -29,7 +29,7 @@ async function told(sender: readonly string[], receiver: readonly string[]): Pro
 test.each([
   ["without clocks, any order will do", [send(), send(), send()], [receive(), receive(), receive()], "6: accepted"],
   ["clocks say which", [send(1), send(3), send(5)], [receive(2), receive(4), receive(6)], "6: accepted"],
-  ["an order that clocks exclude", [send(1), send(2), send(3)], [receive(4)], "2: Send is not possible here"],
-  ["no order fits", [send()], [receive(), receive()], "2: Receive is not possible here"],
+  ["an order that clocks exclude", [send(1), send(2), send(3)], [receive(4)], "2: Send is not enabled"],
+  ["no order fits", [send()], [receive(), receive()], "2: Receive is not enabled"],
   ["a value that differs", [send(), send()], [receive(undefined, 2)], "2: after Receive got is 1; the log says 2"],
 ])("%s", async (_, sender, receiver, expected) => expect(await told(sender, receiver)).toBe(expected));

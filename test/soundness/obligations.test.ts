@@ -73,7 +73,7 @@ test.each<[string, (model: Model) => Promise<Checked>, string]>([
 
 test("prove --inv lists the liveness that it skips", async () => {
   const answer = await prove(model("PROPERTY Live", { invariants: ["Low"] }));
-  expect(told(answer)).toBe("0 Low, no deadlock: proved; Live: not checked (only --inv was asked for)");
+  expect(told(answer)).toBe("0 Low, no deadlock: proved; Live: not checked (only --inv was requested)");
 });
 
 test.each([{ candidate: ["Type"], safety: ["Up"] }, { candidate: ["Type", "Up"] }, { candidate: ["Up"] }])(
@@ -103,7 +103,7 @@ test.each<[string, (text: string) => string]>([
   const answer = await splitAndMerge(model(both), { engines: ["bounded"], length: 2 }, (files) =>
     files.set(name, damage(files.get(name) ?? "")),
   );
-  expect(told(answer)).toBe("20 Type, no deadlock: holds to depth 2; Low: not checked (a job has no answer)");
+  expect(told(answer)).toBe("20 Type, no deadlock: holds to depth 2; Low: not checked (a job has no result)");
 });
 
 test("a list of jobs that lacks a check is no success", async () => {

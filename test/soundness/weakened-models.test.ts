@@ -46,9 +46,9 @@ const messages = (entry: Expectation, found: Found): string =>
 describe.each<EngineName>(["explore", "bounded", "proof", "walks"])("%s", (engine) => {
   test.each<[string, string, RegExp]>([
     ["Size == 9", "Size == 12", /^$/],
-    ["Size == 9", "Size == 2", /fewer states .*: 2, before 9/],
-    ["% Size", "% 5", /fewer states .*: 5, before 9/],
-    ["Below(50000)", "Below(6)", /fewer states .*: 6, before 9/],
+    ["Size == 9", "Size == 2", /fewer states .*: 2, previously 9/],
+    ["% Size", "% 5", /fewer states .*: 5, previously 9/],
+    ["Below(50000)", "Below(6)", /fewer states .*: 6, previously 9/],
     ["0..1", "1..0", /vacuously: no initial state$/m],
     ["Below(50000)", "Below(0)", /vacuously: no initial state within the constraints/],
   ])("%s becomes %s", async (from, to, expected) => {
@@ -59,7 +59,7 @@ describe.each<EngineName>(["explore", "bounded", "proof", "walks"])("%s", (engin
 
   test("without states, no expected action is taken", async () => {
     const found = await run(engine, small.replace("0..1", "1..0"));
-    expect(messages({ actions: ["Step"] }, found)).toBe("the action Step is never taken any more");
+    expect(messages({ actions: ["Step"] }, found)).toBe("the action Step is no longer taken");
   });
 });
 
@@ -85,10 +85,10 @@ test.each([
 });
 
 test.each([
-  ["Size == 80000", "Size == 40000", "changed: Size == 40000, before Size == 80000"],
-  ["Below(50000)", "Below(20000)", "changed: Few == Below(20000), before Few == Below(50000)"],
-  ["x < n", "2 * x < n", "changed: Below == 2 * x < n, before Below == x < n"],
-  ["0..1", "{0}", "fewer states are reachable within 9,998 steps: 9,999, before 10,000"],
+  ["Size == 80000", "Size == 40000", "changed: Size == 40000, previously Size == 80000"],
+  ["Below(50000)", "Below(20000)", "changed: Few == Below(20000), previously Few == Below(50000)"],
+  ["x < n", "2 * x < n", "changed: Below == 2 * x < n, previously Below == x < n"],
+  ["0..1", "{0}", "fewer states are reachable within 9,998 steps: 9,999, previously 10,000"],
   ["x < n", "x (* strictly *) <  \\* below\n  n", ""],
   ["Size == 80000", "Size == 8 * 10000", ""],
 ])("too many states to count: %s becomes %s", async (from, to, expected) => {

@@ -13,9 +13,9 @@ const reconciler = { spec: "specs/onos-config/Configurations.tla" };
 // the logs that come with our specs; "": the spec allows all lines
 test.each<[ModelRequest, string, string]>([
   [paxos, "multi-paxos/logs/agreement.ndjson", ""],
-  [paxos, "multi-paxos/logs/forgotten-promise.ndjson", "4: Accept(p = 1, r = 1, v = v1) is not possible here"],
+  [paxos, "multi-paxos/logs/forgotten-promise.ndjson", "4: Accept(p = 1, r = 1, v = v1) is not enabled"],
   [raft, "etcd-raft/logs/election.ndjson", ""],
-  [raft, "etcd-raft/logs/early-leader.ndjson", "7: BecomeLeader of s1 is not possible here"],
+  [raft, "etcd-raft/logs/early-leader.ndjson", "7: BecomeLeader of s1 is not enabled"],
   [reconciler, "onos-config/logs/reconcile.ndjson", ""],
   [
     reconciler,

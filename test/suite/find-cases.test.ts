@@ -130,7 +130,7 @@ test.each<[string, Parameters<typeof check>, readonly string[]]>([
     [
       'specifications/lock/Lock.cfg of specifications/lock/Lock.tla {"verdict":"holds","states":7}',
       'specifications/lock/Lock2.cfg of specifications/lock/Lock.tla {"engine":"walks","walks":5,"timeout":5,"partial":true,"verdict":"violated"}',
-      'specifications/lock/Lock3.cfg of specifications/lock/Lock.tla {"skip":"its manifest does not say what to expect"}',
+      'specifications/lock/Lock3.cfg of specifications/lock/Lock.tla {"skip":"its manifest has no expected result"}',
     ],
   ],
 ])("a model: %s", (_, [files, paths], expected) => {
@@ -157,8 +157,8 @@ test.each<[string, Parameters<typeof check>, readonly string[]]>([
     "a value of another kind",
     [{ ...lock, "talus.json": expecting(["Lock.cfg", { states: -3, steps: "some", engine: "tlc" }]) }],
     [
-      "talus.json:3: E742 'states' must be a whole number",
-      "talus.json:3: E742 'steps' must be a whole number or \"all\"",
+      "talus.json:3: E742 'states' must be a non-negative integer",
+      "talus.json:3: E742 'steps' must be a non-negative integer or \"all\"",
       "talus.json:3: E742 'engine' must be one of bounded, explore, walks, proof",
     ],
   ],
@@ -166,14 +166,14 @@ test.each<[string, Parameters<typeof check>, readonly string[]]>([
     "a violated property where all is fine",
     [{ ...lock, "talus.json": expecting(["Lock.cfg", { verdict: "holds", property: "Safe" }]) }],
     [
-      'talus.json:3: E744 no run can meet this expectation: the verdict is "holds", but the property Safe is to be violated',
+      'talus.json:3: E744 no run can meet this expectation: the verdict is "holds", but the property Safe is expected to be violated',
     ],
   ],
   [
     "states without an error, and an error",
     [{ ...lock, "talus.json": expecting(["Lock.cfg", { verdict: "deadlock", states: 3 }]) }],
     [
-      'talus.json:3: E744 no run can meet this expectation: the verdict is "deadlock", but 3 states are to be free of errors',
+      'talus.json:3: E744 no run can meet this expectation: the verdict is "deadlock", but 3 states are expected to be error-free',
     ],
   ],
   [

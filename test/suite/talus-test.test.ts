@@ -38,13 +38,13 @@ test("a repository: the first run, what is expected, a weaker model, and what CI
   const update = await run(["--update", "-q"], directory);
   expect(update).toEqual({
     code: 0,
-    stdout: "2 models: 2 passed; 2 known from an earlier run\nWritten to talus.json: 2 models\n",
+    stdout: "2 models: 2 passed; 2 cached\nUpdated talus.json: 2 models\n",
     stderr: "",
   });
   const written = readFileSync(join(directory, "talus.json"), "utf8");
   await expect(written).toMatchFileSnapshot("golden/talus.json");
 
-  expect((await run(["--update", "-q"], directory)).stdout).toContain("Nothing to write");
+  expect((await run(["--update", "-q"], directory)).stdout).toContain("Nothing to update");
   expect(readFileSync(join(directory, "talus.json"), "utf8")).toBe(written);
 
   writeFileSync(join(directory, "specs/Count.cfg"), files["specs/Count.cfg"].replace("5", "2"));
@@ -87,7 +87,7 @@ test("a proof is kept, and its certificate checked again", async () => {
   const expectations = { models: { "specs/Count.cfg": { engine: "proof" } } };
   const first = await talus.run(["test", "specs/Count.cfg"], { ...files, "talus.json": JSON.stringify(expectations) });
   expect(first.stdout).toContain("1 model: 1 passed\n");
-  expect((await run(["specs/Count.cfg"], first.directory)).stdout).toContain("1 passed; 1 known from an earlier run");
+  expect((await run(["specs/Count.cfg"], first.directory)).stdout).toContain("1 passed; 1 cached");
 });
 
 test("Ctrl-C leaves whole results of the models that were checked", async () => {
@@ -114,7 +114,7 @@ test("a configuration that is gone, and one that fits no module, are failures of
     "talus.json": JSON.stringify({ models: { "specs/Gone.cfg": {}, "specs/Count_Bug.cfg": { verdict: "violated" } } }),
   });
   expect(code).toBe(21);
-  expect(stdout).toContain("specs/Gone.cfg:1: There is no such file. If that is meant, remove its entry");
-  expect(stdout).toContain("specs/Other.cfg:1: No module fits the name of this configuration");
+  expect(stdout).toContain("specs/Gone.cfg:1: There is no such file. If that is intended, remove its entry");
+  expect(stdout).toContain("specs/Other.cfg:1: No module matches the name of this configuration");
   expect(stdout).toContain("4 models: 2 passed, 2 failed");
 });

@@ -68,16 +68,16 @@ test.each<[string, Parameters<typeof check>[0], readonly string[]]>([
     "a smaller constant",
     inConfig('{"a", "b"}', '{"a"}'),
     [
-      "Lock.tla:13: fewer states were checked: 7, before 10",
-      'Lock.cfg:2: changed: CONSTANT Clients = {"a"}, before CONSTANT Clients = {"a", "b"}',
+      "Lock.tla:13: fewer states were checked: 7, previously 10",
+      'Lock.cfg:2: changed: CONSTANT Clients = {"a"}, previously CONSTANT Clients = {"a", "b"}',
     ],
   ],
   [
     "a smaller constant, in the module",
     inSpec("Three == 3", "Three == 2"),
     [
-      "Lock.tla:13: fewer states were checked: 7, before 10",
-      "Lock.cfg:3: changed: CONSTANT Most <- Three, which is 2, before CONSTANT Most <- Three, which is 3",
+      "Lock.tla:13: fewer states were checked: 7, previously 10",
+      "Lock.cfg:3: changed: CONSTANT Most <- Three, which is 2, previously CONSTANT Most <- Three, which is 3",
     ],
   ],
   ["a dropped invariant", inConfig(" Bounded", ""), ["no longer checked: INVARIANT Bounded"]],
@@ -85,23 +85,23 @@ test.each<[string, Parameters<typeof check>[0], readonly string[]]>([
   [
     "an invariant that says nothing",
     inSpec("Bounded == taken <= Most", "Bounded == TRUE"),
-    ["Lock.cfg:4: changed: INVARIANT Bounded (always TRUE), before INVARIANT Bounded"],
+    ["Lock.cfg:4: changed: INVARIANT Bounded (always TRUE), previously INVARIANT Bounded"],
   ],
   [
     "a guard that is never true",
     inSpec("Audit == taken > 1", "Audit == taken > Most"),
-    ["Lock.tla:11: the action Audit is never taken any more"],
+    ["Lock.tla:11: the action Audit is no longer taken"],
   ],
   [
     "an initial predicate that is never true",
     inSpec("taken = 0", "taken = 0 /\\ Most = 4"),
     [
       "Lock.tla:13: the model holds vacuously: no initial state",
-      "Lock.tla:13: fewer states were checked: 0, before 10",
-      "Lock.tla:11: the action Audit is never taken any more",
-      "Lock.tla:9: the action Free is never taken any more",
-      "the action Reset is never taken any more", // whose LET hides it until it is taken
-      "Lock.tla:8: the action Take is never taken any more",
+      "Lock.tla:13: fewer states were checked: 0, previously 10",
+      "Lock.tla:11: the action Audit is no longer taken",
+      "Lock.tla:9: the action Free is no longer taken",
+      "the action Reset is no longer taken", // whose LET hides it until it is taken
+      "Lock.tla:8: the action Take is no longer taken",
     ],
   ],
   [
@@ -114,9 +114,9 @@ test.each<[string, Parameters<typeof check>[0], readonly string[]]>([
     inConfig("PROPERTY", "CONSTRAINT Few\nPROPERTY"),
     [
       "Lock.tla:13: the model holds vacuously: no fair behaviour",
-      "Lock.tla:13: fewer states were checked: 4, before 10",
-      "Lock.tla:11: the action Audit is never taken any more",
-      "Lock.tla:10: the action Reset is never taken any more",
+      "Lock.tla:13: fewer states were checked: 4, previously 10",
+      "Lock.tla:11: the action Audit is no longer taken",
+      "Lock.tla:10: the action Reset is no longer taken",
       "Lock.cfg:5: new: CONSTRAINT Few",
     ],
   ],
@@ -125,9 +125,9 @@ test.each<[string, Parameters<typeof check>[0], readonly string[]]>([
     inConfig("PROPERTY", "ACTION_CONSTRAINT Quiet\nPROPERTY"),
     [
       "Lock.tla:13: the model holds vacuously: no fair behaviour",
-      "Lock.tla:13: fewer states were checked: 4, before 10",
-      "Lock.tla:11: the action Audit is never taken any more",
-      "Lock.tla:10: the action Reset is never taken any more",
+      "Lock.tla:13: fewer states were checked: 4, previously 10",
+      "Lock.tla:11: the action Audit is no longer taken",
+      "Lock.tla:10: the action Reset is no longer taken",
       "Lock.cfg:5: new: ACTION_CONSTRAINT Quiet",
     ],
   ],
@@ -135,9 +135,9 @@ test.each<[string, Parameters<typeof check>[0], readonly string[]]>([
     "a new view",
     inConfig("PROPERTY", "VIEW Seen\nPROPERTY"),
     [
-      "Lock.tla:13: fewer states were checked: 3, before 10",
-      "Lock.tla:11: the action Audit is never taken any more",
-      "Lock.tla:10: the action Reset is never taken any more",
+      "Lock.tla:13: fewer states were checked: 3, previously 10",
+      "Lock.tla:11: the action Audit is no longer taken",
+      "Lock.tla:10: the action Reset is no longer taken",
       "Lock.cfg:5: new: VIEW Seen",
     ],
   ],
@@ -145,12 +145,12 @@ test.each<[string, Parameters<typeof check>[0], readonly string[]]>([
     "another specification",
     inConfig("SPECIFICATION Spec", "SPECIFICATION Still"),
     [
-      "Lock.tla:14: fewer states were checked: 1, before 10",
-      "the action Audit is never taken any more",
-      "the action Free is never taken any more",
-      "the action Reset is never taken any more",
-      "the action Take is never taken any more",
-      "Lock.cfg:1: changed: SPECIFICATION Still, before SPECIFICATION Spec",
+      "Lock.tla:14: fewer states were checked: 1, previously 10",
+      "the action Audit is no longer taken",
+      "the action Free is no longer taken",
+      "the action Reset is no longer taken",
+      "the action Take is no longer taken",
+      "Lock.cfg:1: changed: SPECIFICATION Still, previously SPECIFICATION Spec",
     ],
   ],
 ])("%s", async (_, change, messages) => {
@@ -161,7 +161,7 @@ test("a shorter search", async () => {
   const deep = expectationOf(await run(spec, config, 3));
   expect(differences(deep, await run(spec, config, 4))).toEqual([]);
   const messages = differences(deep, await run(spec, config, 2)).map(({ message }) => message);
-  expect(messages).toEqual(["only 2 steps were checked, before 3 steps"]);
+  expect(messages).toEqual(["only 2 steps were checked, previously 3 steps"]);
 });
 
 test("a model whose run may end at its limit", async () => {

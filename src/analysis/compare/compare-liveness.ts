@@ -120,7 +120,7 @@ async function counterexamplePoint(
   const words = { accepted: "accepted", refused: "refused", unknown: "cannot tell" };
   const notes = [
     ...(judged.kind === "accepted" ? [] : [judged.reason]),
-    ...(answer?.kind === "refused" ? [`check does not come to state ${answer.state + 1}`] : []),
+    ...(answer?.kind === "refused" ? [`check does not reach state ${answer.state + 1}`] : []),
     ...(answer?.kind === "unknown" ? [`check: ${answer.reason}`] : []),
   ];
   return {

@@ -251,7 +251,7 @@ async function explicitTracePoint(
   const text = { accepted: "accepted", refused: "refused", unknown: "cannot tell" }[answer.kind];
   const note =
     answer.kind === "refused"
-      ? `check does not come to state ${answer.state + 1}`
+      ? `check does not reach state ${answer.state + 1}`
       : answer.kind === "unknown"
         ? answer.reason
         : null;
@@ -267,7 +267,7 @@ async function explicitTracePoint(
 
 function artefactsOf(checked: CheckReport | ReplayRefused): readonly Artefact[] {
   if (!(checked instanceof ReplayRefused)) return artefactOf("check", checked);
-  return [{ name: "check", finding: "refused by the explicit evaluator", wrong: null, trace: checked.trace }];
+  return [{ name: "check", finding: "rejected by the explicit evaluator", wrong: null, trace: checked.trace }];
 }
 
 function explicitArtefacts(enumeration: Enumeration, explored: ExploreReport): readonly Artefact[] {

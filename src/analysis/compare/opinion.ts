@@ -44,7 +44,7 @@ export function opinionIn(verdicts: readonly Verdict[], names: readonly string[]
     return { kind: "open", reason: detail === "" ? reason : detail, spent: reason !== "incomplete" };
   }
   const wrong = faultOf(verdict);
-  return { kind: "open", reason: wrong === null ? "it has no answer" : faultText(wrong) };
+  return { kind: "open", reason: wrong === null ? "it has no result" : faultText(wrong) };
 }
 
 /** The behaviours that violate properties, as files name them: `check_Liveness1` for the first property. */
@@ -90,7 +90,7 @@ function judged(name: string, said: readonly Said[]): Pick<Point, "agree" | "not
   if (open.length > 0) return { agree: null, note: open.join("; ") };
   const violated = said.filter(({ opinion }) => opinion.kind === "violated");
   if (said.length > 1 && violated.length !== 1) return { agree: true, note: null };
-  if (violated.length === 0) return { agree: null, note: `only ${said[0].party} has an answer` };
+  if (violated.length === 0) return { agree: null, note: `only ${said[0].party} has a result` };
   const [{ party, opinion }] = violated;
   const steps = stepsOf(opinion);
   const long = steps > 0 ? `, which takes ${steps} ${steps === 1 ? "step" : "steps"}` : "";

@@ -55,7 +55,7 @@ export function partyPoints(parties: readonly Party[]): readonly Point[] {
 
 /** Where there are no states to look at, all have to say the same; one alone agrees with nobody. */
 function withoutStates(parties: readonly Party[]): Point {
-  const alone = parties.length < 2 ? [`only ${parties[0].name} has an answer`] : [];
+  const alone = parties.length < 2 ? [`only ${parties[0].name} has a result`] : [];
   const open = [...parties.flatMap((p) => (p.open === null ? [] : [`${p.name}: ${p.open}`])), ...alone];
   const same = new Set(parties.map((p) => p.verdict)).size === 1;
   return {

@@ -56,7 +56,7 @@ export const noState = "no state";
 
 export function enumerationParty(enumeration: Enumeration): Party {
   const [first] = nearest(enumeration.findings);
-  const open = enumeration.limited ? `it ended at a limit, after ${Math.max(0, enumeration.depth)} steps` : null;
+  const open = enumeration.limited ? `it reached a limit after ${Math.max(0, enumeration.depth)} steps` : null;
   const wrong = first?.wrong ?? null;
   return {
     name: "enumeration",
@@ -98,9 +98,7 @@ function unlessHidden(party: Party, identified: boolean): Party {
     wrong === null
       ? expected.length === 0
       : expected.some((f) => isFinding(wrong, f) && (states === null || f.depth + 1 === states));
-  return party.open !== null || !identified || found
-    ? party
-    : { ...party, open: "VIEW or SYMMETRY keep it from some states" };
+  return party.open !== null || !identified || found ? party : { ...party, open: "VIEW or SYMMETRY hides some states" };
 }
 
 /** A violation of a property that TLC was not given (`withheld`) is nothing that it can report. */
@@ -141,7 +139,7 @@ export function tlcParty(
           ? { found: run.distinct, expected: enumeration.expanded }
           : null;
       return unlessHidden(
-        { ...party, verdict: "holds", open: cut ? "TLC was not given what is violated" : null, distinct: counted },
+        { ...party, verdict: "holds", open: cut ? "TLC was not given the violated property" : null, distinct: counted },
         identified,
       );
     }
@@ -190,7 +188,7 @@ function openReason(report: CheckReport): string | null {
   const [verdict] = report.verdicts;
   if (verdict.kind === "unknown")
     return `${upTo(report.depth)}: ${verdict.detail === "" ? verdict.reason : verdict.detail}`;
-  return verdict.kind === "error" ? (verdict.diagnostics[0]?.message ?? "the input is wrong") : null;
+  return verdict.kind === "error" ? (verdict.diagnostics[0]?.message ?? "the input is invalid") : null;
 }
 
 function upTo(depth: number): string {

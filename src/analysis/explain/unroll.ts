@@ -91,7 +91,7 @@ export function badTerm(problem: Problem, machine: Machine, unrolling: Unrolling
     ...(steps.length < 2 ? [] : stepTargets(machine, problem, before, end)),
   );
   const matching = targets.filter(({ claim }) => matches(claim, verdict));
-  if (matching.length === 0) throw new NoAnswer("the solver is not asked about errors of this kind"); // in a constraint
+  if (matching.length === 0) throw new NoAnswer("errors of this kind are not encoded for the solver"); // in a constraint
   return machine.m.terms.any(matching.map((t) => t.term));
 }
 

@@ -37,7 +37,7 @@ export type TlcAnswer =
  *  The directory is removed afterwards. Community modules are found when their jar lies beside that of TLC. */
 export async function runTlc(model: TlcModel, settings: TlcSettings): Promise<TlcAnswer> {
   const path = classPath(settings.jar);
-  if (typeof path !== "string") return { kind: "missing", reason: `is not at ${path.missing}` };
+  if (typeof path !== "string") return { kind: "missing", reason: `was not found at ${path.missing}` };
   const directory = mkdtempSync(join(tmpdir(), "talus-tlc-"));
   const leftover: Leftover = { kind: "directory", path: directory };
   noteLeftover(leftover, true);

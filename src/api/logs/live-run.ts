@@ -76,7 +76,7 @@ export class LiveRun {
       case "refused":
         return { accepted: false, reason: refusalSentence(found.refusal), refusal: found.refusal };
       case "too many":
-        return rejected(`more than ${found.states} states fit the steps so far`);
+        return rejected(`more than ${found.states} states match the steps so far`);
       case "unknown process":
         return rejected(unknownProcess(found.name));
       case "error":

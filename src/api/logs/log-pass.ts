@@ -95,7 +95,7 @@ export class LogPass {
 /** E716 for a log of `count` lines of which none states an action or a variable. */
 export function nothingChecked(path: string, count: number, reader: StepReader): Diagnostic {
   const ignored = reader.ignored().join(", ");
-  const problem = `no line states an action or a variable (${countLines(count)} skipped${ignored && `; ignored fields: ${ignored}`})`;
+  const problem = `no line names an action or a variable (${countLines(count)} skipped${ignored && `; ignored fields: ${ignored}`})`;
   return runDiagnostic("E716", { path, line: 0, problem }, noSpan);
 }
 

@@ -133,7 +133,7 @@ function resultOf(found: LineAnswer): Followed["result"] {
     case "refused":
       return { kind: "refused", refusal: found.refusal };
     case "too many":
-      return { kind: "unknown", reason: `more than ${found.states.toLocaleString("en")} states fit the log so far` };
+      return { kind: "unknown", reason: `more than ${found.states.toLocaleString("en")} states match the log so far` };
     case "unknown process":
       return { kind: "unknown", reason: unknownProcess(found.name) };
     case "error":

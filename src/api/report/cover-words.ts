@@ -15,12 +15,12 @@ export function cutText({ cut, depth, states }: CoverReport): string {
   const count = states.toLocaleString("en");
   switch (cut) {
     case null:
-      return "every reachable state was looked at";
+      return "all reachable states were explored";
     case "length":
-      return `behaviours of up to ${steps(depth)} were looked at`;
+      return `behaviours of up to ${steps(depth)} were explored`;
     case "states":
     case "memory":
-      return `the first ${count} states were looked at`;
+      return `the first ${count} states were explored`;
     case "timeout":
       return `the time limit was reached after ${count} states`;
     case "interrupted":

@@ -14,13 +14,13 @@ export function fairnessSentences(fair: WhyFair): readonly string[] {
       return [...fair.actions.slice(0, most).map(idleSentence), ...more];
     }
     case "taken":
-      return ["The fairness conditions allow this behaviour: it takes each of their actions again and again."];
+      return ["The fairness conditions allow this behaviour: it takes each of their actions infinitely often."];
     case "no step":
       return [`No step changes state ${fair.state + 1}, so fairness conditions cannot exclude this behaviour.`];
     case "no fairness":
       return [
         fair.stops
-          ? `The model has no fairness condition, so it may stop at any time: add ${fair.remedy} to its SPECIFICATION.`
+          ? `The model has no fairness condition, so it may stutter forever: add ${fair.remedy} to its SPECIFICATION.`
           : `The model has no fairness condition, so it may repeat these steps forever: add ${fair.remedy} to its SPECIFICATION for each action A that must happen.`,
       ];
     case "unknown":
@@ -32,7 +32,7 @@ export function fairnessSentences(fair: WhyFair): readonly string[] {
 
 /** `WF_vars(Receive) allows this behaviour: Receive is disabled in state 3.` */
 export function idleSentence({ condition, action, because, state, stronger }: IdleAction): string {
-  const reason = because === "disabled" ? "is disabled" : "changes nothing";
+  const reason = because === "disabled" ? "is disabled" : "only stutters";
   const remedy = stronger === null ? "" : ` ${stronger} would exclude it.`;
   return `${condition} allows this behaviour: ${action} ${reason} in state ${state + 1}.${remedy}`;
 }

@@ -15,7 +15,7 @@ export function refusalSentence({ line, reason }: Refusal): string {
     }
     case "values": {
       const [first] = reason.misfits;
-      if (first === undefined) return `${said} leads to other values`;
+      if (first === undefined) return `${said} produces different values`;
       const place = placeText(first.name, first.path);
       const is = first.value === null ? `there is no ${place}` : `${place} is ${shorten(first.value, width)}`;
       const others = reason.misfits.length === 1 ? "" : `, and ${reason.misfits.length - 1} more differ`;
@@ -23,13 +23,13 @@ export function refusalSentence({ line, reason }: Refusal): string {
       return `${when} ${is}; the log says ${first.said}${others}`;
     }
     case "arguments":
-      return `${said} is not possible here, only ${reason.possible.slice(0, 3).join(", ")}${reason.possible.length > 3 ? ` and ${reason.possible.length - 3} more` : ""}`;
+      return `${said} is not enabled; enabled actions: ${reason.possible.slice(0, 3).join(", ")}${reason.possible.length > 3 ? ` and ${reason.possible.length - 3} more` : ""}`;
     case "invariant":
-      return `every behaviour that fits the log up to ${said} violates the invariant ${reason.names.join(" or ")}`;
+      return `every behaviour that matches the log up to ${said} violates the invariant ${reason.names.join(" or ")}`;
     case "disabled":
-      return `${said} is not possible here`;
+      return `${said} is not enabled`;
     case "no step":
-      return line.action === null ? "no step leads to these values" : `${said} is not possible here`;
+      return line.action === null ? "no step produces these values" : `${said} is not enabled`;
   }
 }
 

@@ -11,7 +11,5 @@ export function trustedProgram(verdict: Verdict, solver: string | null): string 
 
 /** What is said of such a program below the verdict. */
 export function trustLines(program: string | null): readonly string[] {
-  return program === null
-    ? []
-    : [`  This rests on the word of ${program} alone: there was not enough time to confirm it.`];
+  return program === null ? [] : [`  This result trusts ${program}: there was not enough time to confirm it.`];
 }

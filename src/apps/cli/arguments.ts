@@ -48,7 +48,7 @@ export function readArguments(argv: readonly string[], commandNames: readonly Co
     return { kind: "run", command: known, spec: "", operands: { ...noOperands, paths }, given };
   }
   if (known === "mcp" || known === "lsp") {
-    if (files.length > 0) throw new UsageError(`talus ${command} takes no file: its client names them`);
+    if (files.length > 0) throw new UsageError(`talus ${command} takes no file arguments`);
     return { kind: "run", command: known, spec: "", operands: noOperands, given };
   }
   if (known in ofJobs) return jobs(known, files, given);
@@ -60,7 +60,7 @@ export function readArguments(argv: readonly string[], commandNames: readonly Co
   const [spec, ...rest] = files.filter((file) => file !== trace);
   if (spec === undefined) throw new UsageError(`talus ${command} needs a spec`, `talus ${command} SPEC.tla`);
   if (rest.length > 0)
-    throw new UsageError(`talus ${command} takes one spec, but is given '${spec}' and '${rest.join("', '")}'`);
+    throw new UsageError(`talus ${command} takes one spec, but got '${spec}' and '${rest.join("', '")}'`);
   return { kind: "run", command: known, spec, operands: { ...noOperands, trace }, given };
 }
 
@@ -136,7 +136,7 @@ function plainWords(argv: readonly string[]): readonly string[] {
     if (dashes !== "--" || value === undefined || !isOption(name) || options[name].value !== null) return [word];
     if (value === "1" || value === "true") return [`--${name}`];
     if (value === "0" || value === "false") return [];
-    throw new UsageError(`--${name} takes no value, but is given '${value}'`);
+    throw new UsageError(`--${name} takes no value, but got '${value}'`);
   });
 }
 
@@ -207,13 +207,14 @@ function checkOptions(command: CommandName, given: GivenOptions): void {
 function unknownOption(name: string, dashes = name.length === 1 ? "-" : "--"): UsageError {
   const meant = isOption(name) ? name : isOption(`no-${name}`) ? `no-${name}` : nearest(name, Object.keys(options))[0];
   const hint =
-    foreignOptions[name] ?? (meant === undefined ? "talus --help lists the options" : `did you mean --${meant}?`);
+    foreignOptions[name] ??
+    (meant === undefined ? "talus <command> --help lists the options" : `did you mean --${meant}?`);
   return new UsageError(`unknown option ${dashes}${name}`, hint);
 }
 
 function unknownCommand(word: string, names: readonly string[]): UsageError {
   if (word.endsWith(".tla"))
-    return new UsageError(`'${word}' stands where a command is expected`, `did you mean talus check ${word}?`);
+    return new UsageError(`'${word}' is a file, not a command`, `did you mean talus check ${word}?`);
   const [meant] = nearest(word, names);
   return new UsageError(
     `unknown command '${word}'`,

@@ -15,7 +15,7 @@ export function combinationsOf(values: readonly string[]): readonly (readonly st
   if (byName.size === 0) return [];
   const lists = [...byName.values()];
   const count = lists.reduce((product, list) => product * list.length, 1);
-  if (count > most) throw new UsageError(`--sweep has ${count} combinations, and may have ${most}`);
+  if (count > most) throw new UsageError(`--sweep has ${count} combinations; the limit is ${most}`);
   return lists.reduce<readonly (readonly string[])[]>(
     (combinations, list) => combinations.flatMap((some) => list.map((one) => [...some, one])),
     [[]],

@@ -16,7 +16,7 @@ export function completionScript(shell: string): string {
     case "fish":
       return fish;
     default:
-      throw new UsageError("talus completion knows bash, zsh and fish", "talus completion bash >> ~/.bashrc");
+      throw new UsageError("talus completion supports bash, zsh and fish", "talus completion bash >> ~/.bashrc");
   }
 }
 
@@ -51,7 +51,9 @@ complete -o default -F _talus talus
 const quoted = (text: string): string => `'${text.replace(/[\\']/g, "\\$&")}'`;
 
 const fish = [
-  ...listCommands().map(({ word, summary }) => `complete -c talus -n __fish_use_subcommand -a ${word} -d ${quoted(summary)}`),
+  ...listCommands().map(
+    ({ word, summary }) => `complete -c talus -n __fish_use_subcommand -a ${word} -d ${quoted(summary)}`,
+  ),
   ...entries.map(([name, { commands: takers, value, choices, text, alias }]) =>
     [
       "complete -c talus",

@@ -73,7 +73,7 @@ const causes: Readonly<Record<LimitReason, string>> = {
   timeout: "the time limit was reached",
   interrupted: "the run was interrupted",
   memory: "memory ran out",
-  incomplete: "something in the spec is nested too deeply",
+  incomplete: "an expression or value is nested too deeply",
 };
 
 /** A bounded success stands if the user ended the run. After an overflow it is `unknown`: the engines that were killed
@@ -84,7 +84,7 @@ function withoutEarlySuccess(reason: LimitReason, draft: Outcome): Outcome {
   return {
     ...draft,
     exitCode: exitCodes.unknown.code,
-    text: `Unknown: ${causes[reason]}. Known until then:\n${text}`,
+    text: `Unknown: ${causes[reason]}. Partial result:\n${text}`,
     json: { ...json, verdict: "unknown" },
   };
 }

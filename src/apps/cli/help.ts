@@ -79,7 +79,12 @@ export function optionText(entry: OptionEntry): string {
 }
 
 /** A two-column table under a heading; nothing if it has no rows. `left`: the width of the first column. */
-function section(heading: string, rows: readonly (readonly [string, string])[], { paint, width }: Layout, left: number): readonly string[] {
+function section(
+  heading: string,
+  rows: readonly (readonly [string, string])[],
+  { paint, width }: Layout,
+  left: number,
+): readonly string[] {
   const column = left + 4;
   const table = rows.map(([name, text]) => {
     const lines = wrapWords(text, Math.max(30, width - column)).split("\n");

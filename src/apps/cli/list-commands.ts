@@ -17,9 +17,16 @@ export function listCommands(): readonly ListedCommand[] {
   const all = [
     ...names.flatMap((name) => {
       const command = listedCommand(name);
-      return command.word === name ? [command] : [command, { ...command, word: name, summary: `alias of ${command.word}` }];
+      return command.word === name
+        ? [command]
+        : [command, { ...command, word: name, summary: `alias of ${command.word}` }];
     }),
-    ...dropIns.map(({ name, summary }) => ({ word: name, heading: commandGroups.integrate, operands: "ARGS", summary })),
+    ...dropIns.map(({ name, summary }) => ({
+      word: name,
+      heading: commandGroups.integrate,
+      operands: "ARGS",
+      summary,
+    })),
   ];
   return Object.values(commandGroups).flatMap((heading) => all.filter((command) => command.heading === heading));
 }

@@ -46,7 +46,7 @@ async function run(argv: readonly string[], terminal: Terminal, signals: Signals
     case "help": {
       const { helpText } = await import("./help.ts");
       if (request.usage && argv.includes("--json"))
-        throw new UsageError("no command is given", "talus <command> SPEC.tla [options]");
+        throw new UsageError("missing command", "talus <command> SPEC.tla [options]");
       (request.usage ? terminal.tell : terminal.print)(
         helpText(request.command, request.usage ? terminal.errorColor : terminal.color, terminal.width),
       );
@@ -61,7 +61,8 @@ async function run(argv: readonly string[], terminal: Terminal, signals: Signals
         import("./codes/code-text.ts"),
       ]);
       const page = codePage(request.code);
-      if (page === null) throw new UsageError(`there is no code ${request.code}`, "docs/guide/codes.md lists them");
+      if (page === null)
+        throw new UsageError(`unknown diagnostic code ${request.code}`, "docs/guide/codes.md lists them");
       terminal.print(codeText(page, terminal.color, terminal.width));
       return exitCodes.ok.code;
     }

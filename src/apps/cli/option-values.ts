@@ -15,7 +15,7 @@ export function choice<T extends string>(name: OptionName, choices: readonly T[]
 export function count(name: OptionName, text: string, least: number): number {
   const value = /^[0-9]+$/.test(text) ? Number(text) : NaN;
   if (!Number.isSafeInteger(value) || value < least)
-    throw new UsageError(`--${name} takes a whole number from ${least} on, not '${text}'`);
+    throw new UsageError(`--${name} takes an integer of at least ${least}, not '${text}'`);
   return value;
 }
 
@@ -23,7 +23,7 @@ export function count(name: OptionName, text: string, least: number): number {
 export function seconds(name: OptionName, text: string | null): number | null {
   if (text === null) return null;
   const value = /^[0-9]*\.?[0-9]+$/.test(text) ? Number(text) : NaN;
-  if (!(value > 0) || value > 1e9) throw new UsageError(`--${name} takes a number of seconds above 0, not '${text}'`);
+  if (!(value > 0) || value > 1e9) throw new UsageError(`--${name} takes a positive number of seconds, not '${text}'`);
   return value;
 }
 

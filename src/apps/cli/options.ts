@@ -29,7 +29,9 @@ export type OptionName = keyof typeof options;
 /** The options of one command, in table order, with the text and default that apply to it. */
 export function optionsOf(command: CommandName): readonly (readonly [OptionName, OptionEntry])[] {
   const entries = Object.entries(options) as [OptionName, OptionEntry][]; // keys of a literal are its names
-  return entries.filter(([, entry]) => entry.commands === undefined || entry.commands.includes(command)).map(([name, entry]) => [name, { ...entry, ...entry.byCommand?.[command] }]);
+  return entries
+    .filter(([, entry]) => entry.commands === undefined || entry.commands.includes(command))
+    .map(([name, entry]) => [name, { ...entry, ...entry.byCommand?.[command] }]);
 }
 
 /** Whether a command accepts the option with this name. */

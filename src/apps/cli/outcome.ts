@@ -79,8 +79,8 @@ function summaryOf(answer: Answer): string {
   const { search, walks, engines } = answer.details;
   if (engines !== undefined || answer.details.mutation !== undefined) return `${time}, ${memory}`;
   if ((search !== undefined || walks !== undefined) && answer.problem?.init === null) return "";
-  if (search !== undefined) return `${time}, ${rate(distinct)} distinct states a second, ${memory}`;
-  if (walks !== undefined) return `${time}, ${rate(walks.generated)} states generated a second`;
+  if (search !== undefined) return `${time}, ${rate(distinct)} distinct states per second, ${memory}`;
+  if (walks !== undefined) return `${time}, ${rate(walks.generated)} states generated per second`;
   if (terms === 0 && distinct > 0) return `${time}, ${formatCount(distinct)} distinct states, ${memory}`;
   return `${time} (${solverSeconds} s in ${answer.solver}), ${formatCount(terms)} ${terms === 1 ? "term" : "terms"}, ${memory}`;
 }

@@ -66,7 +66,7 @@ export function lineProgress(options: ProgressOptions): Progress {
       all.map((one) => ({ ...one, done: false })),
       options,
     );
-    options.write(`still ${all.every(({ done }) => done) ? "busy after" : "at"} ${line}\n`);
+    options.write(`still ${all.every(({ done }) => done) ? "running after" : "at"} ${line}\n`);
   });
   let ended = false;
   let lines = 0;
@@ -140,7 +140,7 @@ function describeStates(
     `step ${depth}`,
     `${formatCount(generated)} states generated`,
     `${formatCount(distinct)} distinct${rate}`,
-    `${formatCount(queue)} left`,
+    `${formatCount(queue)} queued`,
     `${seconds.toFixed(1)} s`,
   ].join(" · ");
 }

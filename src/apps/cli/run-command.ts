@@ -15,7 +15,7 @@ import { runSupervised } from "./run-supervised.ts";
 import type { RunOrder } from "./run-messages.ts";
 import type { Signals } from "./signals.ts";
 import type { Terminal } from "./terminal.ts";
-import { prepareDirectory, writeInto } from "./write-files.ts";
+import { prepareDirectory, writeInto, wroteText } from "./write-files.ts";
 import { epochMilliseconds, processStart } from "../../runtime/clock.ts";
 
 /** Runs a command: its work in a child process, and here progress, Ctrl-C, files and output. Comes back with the exit code. */
@@ -39,7 +39,7 @@ export async function runCommand(
   }
   const progress = progressFor(options, terminal, order.startedAt);
   const stopping = (): void => {
-    progress.note("Stopping; press Ctrl-C again to stop at once.");
+    progress.note("Stopping; press Ctrl-C again to stop immediately.");
     progress.end();
   };
   signals.soon.addEventListener("abort", stopping, { once: true });
@@ -64,7 +64,7 @@ export async function runCommand(
 /** Opens a file in the browser. A machine without one gets a message: the page is there all the same. */
 async function openPage(path: string, terminal: Terminal): Promise<void> {
   const { default: open } = await import("open");
-  const cannot = (): void => terminal.tell(`No browser could be opened: open ${path} yourself.\n`);
+  const cannot = (): void => terminal.tell(`Could not start a browser; open ${path} manually.\n`);
   const started = await open(resolve(path)).catch(() => null);
   if (started === null) return cannot();
   started.once("error", cannot);
@@ -109,8 +109,7 @@ function present(outcome: Outcome, options: Settings, terminal: Terminal): numbe
   terminal.print(isDocument(outcome) ? outcome.text : wrapWords(outcome.text, terminal.columns()));
   const unwritten = write();
   if (unwritten !== null) terminal.tell(`${renderDiagnostic(unwritten, new Map(), { color: terminal.errorColor })}\n`);
-  else if (directory !== null && outcome.files.length > 0)
-    terminal.print(`Written to ${directory}: ${outcome.files.map((file) => file.name).join(", ")}\n`);
+  else if (directory !== null && outcome.files.length > 0) terminal.print(`${wroteText(directory, outcome.files)}\n`);
   if (!options.quiet) {
     if (outcome.summary !== "") terminal.tell(`${paintFor(terminal.errorColor).faint(outcome.summary)}\n`);
     if (outcome.next !== "") terminal.tell(`${outcome.next}\n`);

@@ -39,7 +39,7 @@ export async function runTests(settings: Settings, terminal: Terminal, signals: 
     const code = await runOnce(settings, terminal, signals);
     process.exitCode = code;
     if (!settings.watch || signals.soon.aborted) return code;
-    terminal.tell(`${paintFor(terminal.errorColor).faint("Waiting for a change; Ctrl-C ends.")}\n`);
+    terminal.tell(`${paintFor(terminal.errorColor).faint("Watching for changes; press Ctrl-C to stop.")}\n`);
     if (!(await changeBelow(settings.paths, before, signals.soon))) return code;
   }
 }
@@ -112,14 +112,14 @@ function record(suite: Suite): {
 } {
   const files = recordedFiles(suite);
   const lines = files.map(
-    ({ path, changed }) => `Written to ${path}: ${changed.length} ${changed.length === 1 ? "model" : "models"}\n`,
+    ({ path, changed }) => `Updated ${path}: ${changed.length} ${changed.length === 1 ? "model" : "models"}\n`,
   );
   const models = suite.models.map((model) =>
     isRecordable(model) ? { ...model, status: "passed" as const, differences: [], warnings: [] } : model,
   );
   return {
     suite: { ...suite, models },
-    text: lines.length === 0 ? "Nothing to write: all is as expected.\n" : lines.join(""),
+    text: lines.length === 0 ? "Nothing to update: all results are as expected.\n" : lines.join(""),
     errors: files.flatMap(
       ({ path, text }) => writeInto(dirname(path), [{ name: basename(path), text, isUserFile: true }]) ?? [],
     ),

@@ -14,5 +14,5 @@ export function systemRefusal(error: unknown): string | null {
   const thread = /^(?:Worker initialization failure: )?(E[A-Z0-9]+)$/.exec(message);
   return thread === null
     ? null
-    : `cannot start a thread: the operating system allows no more of them, or has no memory left (${thread[1]})`;
+    : `cannot start a thread: the system's thread or memory limit was reached (${thread[1]})`;
 }

@@ -20,6 +20,11 @@ export function writeInto(directory: string, files: readonly OutFile[]): Diagnos
   );
 }
 
+/** Returns the message for files that were written: `Wrote Lock.cfg`, `Wrote a.txt, b.txt to traces`. */
+export function wroteText(directory: string, files: readonly OutFile[]): string {
+  return `Wrote ${files.map(({ name }) => name).join(", ")}${directory === "." ? "" : ` to ${directory}`}`;
+}
+
 /** Makes the directory of `--out` where it is missing; a diagnostic (E704) when it cannot be written to. Called before
  *  a long run begins. */
 export function prepareDirectory(directory: string): Diagnostic | null {

@@ -41,7 +41,7 @@ export function admitAnswer(
 
 /** Returns the answer without any claim that something holds. */
 function errorsOf(answer: Result): Result {
-  const reason = "a job was answered by another build of Talus";
+  const reason = "a job was run by another build of Talus";
   if (strengthOf(answer.verdict) !== "violated") return unanswered("incomplete", reason);
   const { induction } = answer.details;
   if (induction === undefined) return { ...answer, details: { isShortest: false } };

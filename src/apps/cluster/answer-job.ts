@@ -17,7 +17,7 @@ export async function answerJob(
   const answer = await askEngine(job, readModel(job.request, host), listeners);
   const lacking = missing();
   if (lacking === null) return answer;
-  const detail = `the spec reads ${lacking}, which jobs do not have`;
+  const detail = `the spec reads ${lacking}, which jobs cannot access`;
   return {
     ...answer,
     verdict: { kind: "unknown", depth: -1, reason: "incomplete", detail },

@@ -68,6 +68,6 @@ export function bundleHost({ text }: Bundle): { readonly host: FileHost; readonl
         return typeof found === "string" ? found : null;
       },
     },
-    missing: () => (environment.wasRead ? "variables of the environment" : unknown),
+    missing: () => (environment.wasRead ? "environment variables" : unknown),
   };
 }

@@ -67,7 +67,7 @@ export function readRun(read: ReadFile): SplitRun | Diagnostic {
   const jobs = listed.flatMap((one, i) => listedJob(one, i, combinations?.length ?? 0) ?? []);
   if (!isObject(run) || request === null || combinations === null || typeof run["bundle"] !== "string")
     return wrong(runFile, "is not a list of jobs");
-  if (jobs.length < listed.length) return wrong(runFile, "is not a list of jobs of this version of Talus");
+  if (jobs.length < listed.length) return wrong(runFile, "is not a list of jobs for this version of Talus");
   return { request, bundle: run["bundle"], combinations, jobs };
 }
 
@@ -107,7 +107,7 @@ export function readJob(name: string, read: ReadFile): { readonly job: Job; read
 /** The texts with this hash, or E750. */
 export function readBundle(hash: string, read: ReadFile): Bundle | Diagnostic {
   const texts = read(textsFile(hash));
-  if (texts === null) return wrong(textsFile(hash), "cannot be read: the jobs need it beside them");
+  if (texts === null) return wrong(textsFile(hash), "cannot be read: it must be in the same folder as the jobs");
   return bundleWith(texts, hash) ?? wrong(textsFile(hash), "has been changed");
 }
 

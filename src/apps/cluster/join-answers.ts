@@ -83,7 +83,7 @@ export function ofPart({ request }: Job, answer: Result): Result {
   const steps = traceLength(verdict);
   if (!isOfValue || steps < 1 || steps > (request.first?.length ?? 0))
     return { ...answer, details: { ...details, isShortest: false } };
-  const detail = "an action has no value on one of the first steps";
+  const detail = "an action cannot be evaluated in one of the first steps";
   const obligations = answer.obligations && allUnchecked(answer.obligations, detail);
   return { ...answer, obligations, verdict: { kind: "unknown", depth: -1, reason: "incomplete", detail } };
 }

@@ -45,7 +45,7 @@ export async function mergeRun(model: Model, read: ReadFile, options: MergeOptio
   const run = begin(options);
   const listed = readRun(read);
   if ("code" in listed) return mergeJobs(model, [], run);
-  const none = unanswered("incomplete", "a job has no answer");
+  const none = unanswered("incomplete", "a job has no result");
   const models = listed.combinations.map((constants) =>
     constants.length === 0 ? model : readModel(withConstants(model.request, constants), model.host),
   );

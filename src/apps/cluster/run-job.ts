@@ -12,7 +12,7 @@ const details: Readonly<Record<CutReason, string>> = {
   timeout: "",
   interrupted: "",
   memory: "the checker's memory",
-  incomplete: "something in the spec is nested too deeply",
+  incomplete: "an expression or value is nested too deeply",
 };
 
 /** Answers a job in a supervised process. A spent limit, memory included, is an `unknown`, and so is a bug of Talus. */

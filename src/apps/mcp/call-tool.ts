@@ -8,7 +8,7 @@ import { readOptions } from "../cli/read-options.ts";
 import type { Settings } from "../cli/settings.ts";
 import type { Outcome } from "../cli/outcome.ts";
 import { runSupervised } from "../cli/run-supervised.ts";
-import { resultsFolder, writeInto } from "../cli/write-files.ts";
+import { resultsFolder, writeInto, wroteText } from "../cli/write-files.ts";
 import { type Operand, tools } from "./tools.ts";
 import { defaultMegabytes } from "../../runtime/memory.node.ts";
 import { epochMilliseconds } from "../../runtime/clock.ts";
@@ -73,12 +73,12 @@ function answerOf({ json, text, messages, files, directory }: Outcome, folder: s
   if (isLong) byFolder.set(folder, [...(byFolder.get(folder) ?? []), { name: "answer.txt", text: `${whole}\n` }]);
   const written = [...byFolder]
     .filter(([, own]) => own.length > 0)
-    .map(([to, own]) => writeInto(to, own)?.message ?? `Written to ${to}: ${own.map(({ name }) => name).join(", ")}`);
+    .map(([to, own]) => writeInto(to, own)?.message ?? wroteText(to, own));
   return { verdict: json.verdict, answer: [isLong ? withoutMiddle(whole) : whole, ...written].join("\n\n") };
 }
 
 /** The beginning and the end: the result, and how the run ends. */
 function withoutMiddle(text: string): string {
   const count = (text.length - longest).toLocaleString("en");
-  return `${text.slice(0, longest / 2)}\n\n(${count} characters are left out here: answer.txt has them)\n\n${text.slice(-longest / 2)}`;
+  return `${text.slice(0, longest / 2)}\n\n(${count} characters omitted; see answer.txt)\n\n${text.slice(-longest / 2)}`;
 }

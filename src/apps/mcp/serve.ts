@@ -14,10 +14,10 @@ import { callTool, type ToolAnswer, type ToolInput } from "./call-tool.ts";
 import { annotationsOf, inputSchema, tools } from "./tools.ts";
 import { clientRoots } from "./client-roots.ts";
 
-const instructions = `Talus checks TLA+ specs. Every answer begins with a verdict.
-"unknown" means that nothing was decided: it is never a success. Give a longer timeout, smaller constants, or another tool.
-"holds" says up to how many steps there is no error: read the sentence. Only "proved", or "any reachable state", speaks for all of them.
-A trace shows what each step changes.`;
+const instructions = `Talus checks TLA+ specs. Every result starts with a verdict.
+"unknown" is never a success. The result names the cause: a longer timeout or smaller constants help only if a limit was reached.
+"holds" may be bounded: the result states the depth. Only "proved" or "any reachable state" covers behaviours of any length.
+A trace shows only the variables that each step changes.`;
 
 /** `talus mcp`: answers a client on standard input and output until it goes away, or until Ctrl-C. */
 export async function serve(settings: Settings, terminal: Terminal, signals: Signals): Promise<number> {
@@ -43,7 +43,8 @@ export async function serve(settings: Settings, terminal: Terminal, signals: Sig
       );
     return server;
   };
-  if (process.stdin.isTTY) terminal.tell("talus mcp waits for a client on standard input; Ctrl-C ends.\n");
+  if (process.stdin.isTTY)
+    terminal.tell("talus mcp is waiting for a client on standard input; press Ctrl-C to stop.\n");
   const transport = new StdioServerTransport();
   await new Promise<void>((resolve) => {
     serveStdio(newServer, { transport });

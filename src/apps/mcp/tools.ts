@@ -16,15 +16,15 @@ export type Operand = "spec" | keyof Pick<Operands, "trace" | "expression">;
 
 /** Options that tools have. An agent reads all of this before it begins, so they are few, and their texts are short. */
 const optionTexts = {
-  config: "configuration, Spec.cfg; default: the one beside the module",
-  const: 'values of CONSTANTS in place of those of the configuration, such as "N = 3"',
-  inv: "invariants in place of those of the configuration: names, or expressions such as x <= 10",
-  temporal: "temporal properties in place of those of the configuration",
-  "no-deadlock": "accept states without a successor",
-  length: "check behaviours of up to this many steps; a longer error is only a warning",
-  "beyond-length": "make an error beyond length the verdict",
+  config: "path of the configuration; default: Spec.cfg next to the module",
+  const: 'overrides for the CONSTANTS of the configuration, such as "N = 3"',
+  inv: "invariants to check instead of the configured ones: names, or expressions such as x <= 10",
+  temporal: "temporal properties to check instead of the configured ones",
+  "no-deadlock": "do not check for deadlock",
+  length: "check behaviours of up to this many steps; an error beyond that bound is only a warning",
+  "beyond-length": "report an error beyond length as the verdict",
   mutant: "check only the mutant with this number, and show its trace",
-  timeout: "seconds; undecided checks are then reported as unknown",
+  timeout: "time limit in seconds; undecided checks are reported as unknown",
 } as const;
 
 type ToolOption = keyof typeof optionTexts;
@@ -43,7 +43,7 @@ export const tools: Readonly<Record<string, Tool>> = {
   },
   init: {
     command: "init",
-    about: "Write a first configuration, Spec.cfg, for a module that has none.",
+    about: "Generate a configuration, Spec.cfg, for a module that has none.",
     operands: { spec },
     needs: ["spec"],
     options: [],
@@ -51,23 +51,23 @@ export const tools: Readonly<Record<string, Tool>> = {
   check: {
     command: "check",
     about:
-      "Look for an error in a model: a violated invariant or property, a deadlock, an expression that has no value. " +
-      "Answers with a trace, or says up to how many steps there is no error.",
+      "Model-check a spec for invariant and temporal property violations, deadlocks and evaluation errors. " +
+      "Returns a counterexample, a proof, or the depth up to which there is no error.",
     operands: { spec },
     needs: ["spec"],
     options: [...model, "temporal", "no-deadlock", "length", "beyond-length", "timeout"],
   },
   prove: {
     command: "prove",
-    about: "Prove the invariants of a model for any number of steps, or find a counterexample.",
+    about: "Prove the properties of a model by inferring an inductive invariant, or find a counterexample.",
     operands: { spec },
     needs: ["spec"],
     options: [...model, "no-deadlock", "timeout"],
   },
   explain: {
     command: "explain",
-    about: "Say why a model fails: which part of the property, with which values, and what they follow from.",
-    operands: { spec, trace: "explain this trace, Spec_Trace1.itf.json, and do not search for one" },
+    about: "Explain a counterexample: the failing subformula, its values, and the steps that caused them.",
+    operands: { spec, trace: "explain this trace, Spec_Trace1.itf.json, instead of searching for one" },
     needs: ["spec"],
     options: [...model, "temporal", "no-deadlock", "length", "timeout"],
   },
@@ -80,14 +80,14 @@ export const tools: Readonly<Record<string, Tool>> = {
   },
   replay: {
     command: "replay",
-    about: "Say whether a spec allows a trace, and if not, which step is wrong and why.",
+    about: "Check a trace against a spec, and explain the first rejected step.",
     operands: { spec, trace: "path of the trace, in the Informal Trace Format" },
     needs: ["spec", "trace"],
     options: [...model, "timeout"],
   },
   evaluate: {
     command: "eval",
-    about: "Compute the value of a constant TLA+ expression.",
+    about: "Evaluate a constant TLA+ expression.",
     operands: { expression: "the expression", spec: `${spec}, whose definitions it uses` },
     needs: ["expression"],
     options: ["config", "const", "timeout"],

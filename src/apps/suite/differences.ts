@@ -76,7 +76,7 @@ function sizeDifferences(expected: Expectation, found: Found): readonly string[]
     const now = statesWithin(found, steps);
     const within = steps === "all" ? "" : ` within ${count(steps)} steps`;
     return now !== null && now < before
-      ? [`fewer states ${what}${within}: ${count(now)}, before ${count(before)}`]
+      ? [`fewer states ${what}${within}: ${count(now)}, previously ${count(before)}`]
       : [];
   };
   const isRecorded = checked !== undefined || vacuous !== undefined;
@@ -87,7 +87,7 @@ function sizeDifferences(expected: Expectation, found: Found): readonly string[]
     ...(reachable === undefined ? [] : fewer("are reachable", reachable.steps, reachable.states)),
     ...bounds.flatMap((line) => {
       const now = gained.find((other) => sectionOf(other) === sectionOf(line));
-      return now === undefined || found.bounds?.includes(line) === true ? [] : [`changed: ${now}, before ${line}`];
+      return now === undefined || found.bounds?.includes(line) === true ? [] : [`changed: ${now}, previously ${line}`];
     }),
   ];
 }
@@ -100,10 +100,10 @@ function verdictWords(verdict: string, property: string | undefined): string {
 
 function stepDifferences({ steps, verdict = "holds" }: Expectation, found: Found): readonly string[] {
   if (steps === undefined || found.steps === steps || found.steps === null) return [];
-  if (verdict !== "holds") return [`the error comes after ${found.steps} steps, before after ${steps}`];
+  if (verdict !== "holds") return [`the error occurs after ${found.steps} steps, previously after ${steps}`];
   if (found.steps === "all" || (steps !== "all" && found.steps > steps)) return [];
   const before = steps === "all" ? "all reachable states" : `${steps} steps`;
-  return [`only ${found.steps} steps were checked, before ${before}`];
+  return [`only ${found.steps} steps were checked, previously ${before}`];
 }
 
 function untakenDifferences({ actions = [] }: Expectation, found: Found): readonly Difference[] {
@@ -111,7 +111,7 @@ function untakenDifferences({ actions = [] }: Expectation, found: Found): readon
   if (taken === null) return [];
   return actions
     .filter((name) => !taken.includes(name))
-    .map((name) => ({ message: `the action ${name} is never taken any more`, place: places[name] ?? null }));
+    .map((name) => ({ message: `the action ${name} is no longer taken`, place: places[name] ?? null }));
 }
 
 function checkedDifferences({ checked }: Expectation, found: Found): readonly Difference[] {
@@ -125,7 +125,7 @@ function checkedDifferences({ checked }: Expectation, found: Found): readonly Di
       const now = replaced(line);
       return now === undefined
         ? { message: `no longer checked: ${line}`, place: null }
-        : { message: `changed: ${now}, before ${line}`, place: found.places[now] ?? null };
+        : { message: `changed: ${now}, previously ${line}`, place: found.places[now] ?? null };
     });
   const additions = gained
     .filter((line) => sections[sectionOf(line)]?.gained !== false && !lost.some((other) => replaced(other) === line))

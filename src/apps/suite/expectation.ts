@@ -44,10 +44,10 @@ export interface FieldKind {
   readonly accepts: (value: unknown) => boolean;
 }
 
-const text: FieldKind = { words: "a text", accepts: (v) => typeof v === "string" && v !== "" };
-const texts: FieldKind = { words: "a list of texts", accepts: (v) => Array.isArray(v) && v.every(text.accepts) };
-const count: FieldKind = { words: "a whole number", accepts: (v) => Number.isSafeInteger(v) && Number(v) >= 0 };
-const steps: FieldKind = { words: 'a whole number or "all"', accepts: (v) => v === "all" || count.accepts(v) };
+const text: FieldKind = { words: "a string", accepts: (v) => typeof v === "string" && v !== "" };
+const texts: FieldKind = { words: "a list of strings", accepts: (v) => Array.isArray(v) && v.every(text.accepts) };
+const count: FieldKind = { words: "a non-negative integer", accepts: (v) => Number.isSafeInteger(v) && Number(v) >= 0 };
+const steps: FieldKind = { words: 'a non-negative integer or "all"', accepts: (v) => v === "all" || count.accepts(v) };
 const oneOf = (choices: readonly string[]): FieldKind => ({
   words: `one of ${choices.join(", ")}`,
   accepts: (v) => choices.some((choice) => choice === v),
@@ -81,11 +81,12 @@ export const fields: Readonly<Record<keyof Expectation, FieldKind>> = {
 /** Why no run could meet the expectation; null where one can. */
 export function contradictionIn({ verdict = "holds", property, steps, states, actions }: Expectation): string | null {
   const holds = verdict === "holds";
-  if (holds && property !== undefined) return `the verdict is "holds", but the property ${property} is to be violated`;
+  if (holds && property !== undefined)
+    return `the verdict is "holds", but the property ${property} is expected to be violated`;
   if (!holds && states !== undefined)
-    return `the verdict is "${verdict}", but ${states} states are to be free of errors`;
+    return `the verdict is "${verdict}", but ${states} states are expected to be error-free`;
   if (!holds && actions !== undefined)
-    return `the verdict is "${verdict}", but actions are to be taken without an error`;
-  if (!holds && steps === "all") return `the verdict is "${verdict}", but all steps are to be free of errors`;
+    return `the verdict is "${verdict}", but action coverage is only recorded for passing models`;
+  if (!holds && steps === "all") return `the verdict is "${verdict}", but all steps are expected to be error-free`;
   return null;
 }

@@ -81,7 +81,7 @@ export function findCases(paths: readonly string[], host: FileHost): FoundCases 
     .filter((config) => !hasModules(config, files) && /^\s*(?:SPECIFICATION|INIT)\s+\w/m.test(host.read(config) ?? ""));
   const warnings = [
     ...given.flatMap((path) => (kindOf(path) === "folder" ? leftOutFolders(path, new Set(configs)) : [])),
-    ...orphans.map((config) => leftOut(config, 'there is no module beside it; name one as "spec" in talus.json')),
+    ...orphans.map((config) => leftOut(config, 'its folder has no module; name one as "spec" in talus.json')),
     ...copies.values(),
   ];
   return {
@@ -107,7 +107,7 @@ function joined(
       const earlier = cases.get(config)?.span;
       if (earlier != null)
         diagnostics.push(
-          suiteDiagnostic("E745", { model: config }, span, [{ message: "the other one", span: earlier }]),
+          suiteDiagnostic("E745", { model: config }, span, [{ message: "the other entry", span: earlier }]),
         );
       const spec =
         expected.spec === undefined

@@ -50,7 +50,7 @@ export function readManifest(path: string, text: string, files: ReadonlySet<stri
 
 function expectedOf(model: Readonly<Record<string, unknown>>, seconds: number | null): Expectation {
   const { mode, result, distinctStates } = model;
-  if (result === "unknown") return { skip: "its manifest does not say what to expect" };
+  if (result === "unknown") return { skip: "its manifest has no expected result" };
   const verdict = verdicts[String(result)] ?? "holds";
   const isLong = seconds === null || seconds > longestSeconds;
   const limited: Expectation = isLong ? { timeout: smokeSeconds, partial: true } : {};

@@ -24,7 +24,7 @@ const causes: Readonly<Record<CutReason, string>> = {
   timeout: "The time limit was reached.",
   interrupted: "Interrupted.",
   memory: "Memory ran out.",
-  incomplete: "Something in the spec is nested too deeply.",
+  incomplete: "An expression or value is nested too deeply.",
 };
 
 /** Checks one model in a supervised process. A spent limit, memory included, is an `unknown`, and so is a bug of Talus: the

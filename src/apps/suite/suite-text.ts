@@ -52,7 +52,7 @@ export function resultWords({ verdict, property, steps, states, headline, text }
     case "evaluation-error":
       return `evaluation error ${after}`;
     case "error":
-      return "the model is wrong";
+      return "the model is invalid";
     case "unknown":
       return headline.length > 60 ? `${headline.slice(0, 57)}...` : headline;
   }
@@ -84,7 +84,7 @@ function hintsFor({ config, spec, engine, expected, found, status }: Tested): re
   return [
     `  To run it alone: ${again}`,
     ...(status === "failed" && found.verdict !== "error"
-      ? [`  If it is as it should be: ${commandLine("test", [config], [["update", null]])}`]
+      ? [`  To accept this result: ${commandLine("test", [config], [["update", null]])}`]
       : []),
   ];
 }
@@ -97,5 +97,5 @@ export function countsText(models: readonly Tested[]): string {
   );
   const known = models.filter(({ isKnown }) => isKnown).length;
   const total = `${models.length} ${models.length === 1 ? "model" : "models"}`;
-  return `${total}: ${parts.join(", ")}${known === 0 ? "" : `; ${known} known from an earlier run`}`;
+  return `${total}: ${parts.join(", ")}${known === 0 ? "" : `; ${known} cached`}`;
 }

@@ -101,8 +101,8 @@ function unrun(one: Case): Tested {
   const why =
     skip ??
     (kindOf(one.config) === null
-      ? "There is no such file. If that is meant, remove its entry from talus.json."
-      : 'No module fits the name of this configuration: name one as "spec" in talus.json.');
+      ? "There is no such file. If that is intended, remove its entry from talus.json."
+      : 'No module matches the name of this configuration: name one as "spec" in talus.json.');
   const found = nothingFound(why, false);
   const common = { ...one, found, engine: "explore", seconds: 0, isKnown: false } as const;
   return skip === undefined

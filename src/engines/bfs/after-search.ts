@@ -80,7 +80,8 @@ function impossible({ problem, facts, possible, complete }: Finished): readonly 
         : {
             kind: "unknown",
             depth,
-            reason: "incomplete", cause: "bound",
+            reason: "incomplete",
+            cause: "bound",
             detail: `no ${what} so far makes ${name} true, as _POSSIBLE requires`,
             span,
           },

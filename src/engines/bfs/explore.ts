@@ -240,7 +240,7 @@ function openBeyondDepth(verdict: Verdict): Verdict {
   if (verdict.kind !== "holds" || verdict.complete) return verdict;
   const { depth, temporal = [] } = verdict;
   const detail = `${temporal.join(", ")}: no counterexample among the behaviours within the depth bound; others were not checked`;
-  return { kind: "unknown", depth, reason: "incomplete", detail };
+  return { kind: "unknown", depth, reason: "incomplete", cause: "bound", detail };
 }
 
 /** The state-space statistics of a search that found no state. */

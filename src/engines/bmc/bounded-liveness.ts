@@ -104,7 +104,8 @@ export class BoundedLiveness {
       ]);
       return [{ property, formula }];
     } catch (error) {
-      if (error instanceof NotCheckable) this.#giveUp(property, `${error.message} cannot be checked`, error.span, "formula");
+      if (error instanceof NotCheckable)
+        this.#giveUp(property, `${error.message} cannot be checked`, error.span, "formula");
       else if (error instanceof EvaluationError)
         this.#giveUp(property, error.diagnostic.message, error.diagnostic.span);
       else throw error;
@@ -147,7 +148,7 @@ export class BoundedLiveness {
         kind: "unknown",
         depth: 0,
         reason: "incomplete",
-...(cause === undefined ? {} : { cause }),
+        ...(cause === undefined ? {} : { cause }),
         detail: `${property.name} was not checked: ${reason}`,
         span,
       });

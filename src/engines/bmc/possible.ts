@@ -73,7 +73,8 @@ export class PossibleSearch {
       return {
         kind: "unknown",
         depth,
-        reason: "incomplete", cause: "bound",
+        reason: "incomplete",
+        cause: "bound",
         detail: `no ${what} within ${depth} ${depth === 1 ? "step" : "steps"} makes ${name} true, as _POSSIBLE requires`,
         span,
       };

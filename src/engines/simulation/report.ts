@@ -41,6 +41,8 @@ export function missReport(
   const within = constraints.length === 0 ? "" : ` within ${restrictionText(constraints)}`;
   const detail = `no error in ${walks} random ${walks === 1 ? "walk" : "walks"}${within} (this is not a proof)`;
   const verdict: Verdict =
-    limit === null ? { kind: "unknown", depth: -1, reason: "incomplete", cause: "walks", detail } : new LimitReached(limit).verdict(-1);
+    limit === null
+      ? { kind: "unknown", depth: -1, reason: "incomplete", cause: "walks", detail }
+      : new LimitReached(limit).verdict(-1);
   return { ...reportOf(verdict, coverage, [...warnings, ...coverageWarnings(coverage)]), untaken, isMiss: true };
 }

@@ -76,7 +76,7 @@ export async function withExplanation(
   });
   // A trace invariant is about a variable that the trace does not show.
   if (verdict.trace.variables.length < problem.program.variables.length)
-    return explainedBy({ refused: "the model has invariants over all states so far" });
+    return explainedBy({ refused: "the model has trace invariants" });
   return explainVerdict(problem, verdict, answer.model, options, run, explainedBy);
 }
 
@@ -159,8 +159,8 @@ function lemmaSource(model: Model, problem: Problem, options: BoundedOptions, ru
 /** What holds is said of the values of Gen that were chosen from. */
 function withException(report: CheckReport, hasAllIntegers: boolean): CheckReport {
   const except = hasAllIntegers
-    ? "values of Gen that are larger, or of another shape"
-    : "values of Gen that are larger, of another shape, or have integers that the spec does not write there";
+    ? "values of Gen that are larger or have a different structure"
+    : "values of Gen that are larger, have a different structure, or contain integers that the spec does not use there";
   return { ...report, verdicts: report.verdicts.map((v) => (v.kind === "holds" ? { ...v, except } : v)) };
 }
 

@@ -24,7 +24,7 @@ export async function explainVerdict(
   const explained = explainCounterexample(problem, verdict, model.sources);
   const from = options.trace === undefined ? { length: options.length ?? 10 } : { trace: options.trace };
   const unknown = (reason: string): Checked => answer({ explained, choices: { kind: "unknown", reason }, from });
-  if (explained.why.kind === "fair") return unknown("they are not looked for where a whole behaviour is wrong");
+  if (explained.why.kind === "fair") return unknown("they are not computed for liveness violations");
   options.onDraft?.(unknown("there was not enough time"), (run.left() ?? Infinity) * 1000);
   const worked = workwatch();
   const budget = run.left() === null ? tuning.budgets.choices : Infinity;

@@ -75,7 +75,7 @@ export async function prove(model: Model, options: ProveOptions = {}): Promise<C
   const theorem = await theoremOfCertificate(certificate, problem, model, report);
   const details = { ...detailsOf(certificate), ...(theorem === null ? {} : { theorem }) };
   if (problem.liveness.length === 0) return answer({ report, certificates: [] }, details);
-  run.reporter.note("No error in any reachable state (proved without a bound).");
+  run.reporter.note("Safety is proved. Checking the temporal properties.");
   const whole = await withBehaviours(report, { model, problem, options, run, workers }, (known) =>
     options.onDraft?.(answer(known, details), (run.left() ?? Infinity) * 1000),
   );

@@ -94,7 +94,12 @@ interface WalkCounts {
   readonly violations: Verdict[];
 }
 
-const unknown = (detail: string): Extract<Verdict, { kind: "unknown" }> => ({ kind: "unknown", depth: -1, reason: "incomplete", detail });
+const unknown = (detail: string): Extract<Verdict, { kind: "unknown" }> => ({
+  kind: "unknown",
+  depth: -1,
+  reason: "incomplete",
+  detail,
+});
 
 /** A walk says nothing about other behaviours of its length. */
 const withoutDepth = (verdict: Verdict): Verdict => (verdict.kind === "unknown" ? { ...verdict, depth: -1 } : verdict);

@@ -26,7 +26,7 @@ export function listObligations(command: CommandName, model: Model, problem: Pro
   const temporal = liveness.map(({ name }) => open("temporal", name));
   const all = [
     ...checks.map(({ name, about }) => open(about === "state" ? "invariant" : "property", name)),
-    ...(skipsLiveness ? temporal.map((one) => notAsked(one, "only --inv was asked for")) : temporal),
+    ...(skipsLiveness ? temporal.map((one) => notAsked(one, "only --inv was requested")) : temporal),
     ...lost.map((name) => open("temporal", name)),
     ...(checkDeadlock && next !== null ? [open("deadlock", "no deadlock")] : []),
     ...(postcondition === null ? [] : [open("postcondition", postcondition.name)]),

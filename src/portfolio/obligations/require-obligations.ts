@@ -11,7 +11,8 @@ export function requireObligations(answer: Checked): Checked {
   const unknown: Verdict = {
     kind: "unknown",
     depth: answer.depth,
-    reason: "incomplete", cause: "skipped",
+    reason: "incomplete",
+    cause: "skipped",
     detail: `${names.join(", ")} ${names.length === 1 ? "was" : "were"} not checked`,
     otherwise: verdict.kind === "proved" || verdict.complete ? "no error" : "no error up to depth",
     ...(verdict.within === undefined ? {} : { within: verdict.within }),

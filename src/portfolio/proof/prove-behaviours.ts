@@ -26,7 +26,7 @@ export async function withBehaviours(
   const undecided = new Map<string, Undecided>();
   const known = (from: number): WithBehaviours => {
     const rest = problem.liveness.slice(from).map(({ name, span }) => [name, { ...cutShort, span }] as const);
-    const open = new Map([...rest, ...undecided]);
+    const open = new Map<string, Undecided>([...rest, ...undecided]);
     return { report: together(report, problem, open), certificates: certificates.filter((c) => !open.has(c.proves)) };
   };
   for (const [i, property] of problem.liveness.entries()) {
@@ -74,7 +74,7 @@ function verdictsOf(undecided: ReadonlyMap<string, Undecided>): readonly Verdict
       kind: "unknown",
       depth: 0,
       reason,
-...(cause === undefined ? {} : { cause }),
+      ...(cause === undefined ? {} : { cause }),
       detail: reason === "incomplete" ? `${names}: ${detail}` : names,
       otherwise: "no error",
       ...(list.length === 1 ? { span } : {}),

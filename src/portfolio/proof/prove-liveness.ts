@@ -65,13 +65,14 @@ export async function proveLiveness(property: NamedExpr, task: LivenessTask): Pr
       if (verdict.kind === "violated") return violation(watched, problem, property, verdict, options.seed ?? 1);
       if (verdict.kind === "unknown") return { kind: "unknown", reason: verdict.reason, detail: verdict.detail };
       if (verdict.kind !== "proved" || certificate === null)
-        return unknown("a part of it, or of the fairness, has no value in some state");
+        return unknown("the property or a fairness condition cannot be evaluated in some state");
       certificates.push({ ...certificate, config: watched.configOf(certificate), proves: property.name });
     }
     return { kind: "proved", certificates };
   } catch (error) {
     if (error instanceof NoMonitor) return unknown(error.message);
-    if (error instanceof NotCheckable) return { kind: "unknown", reason: "incomplete", cause: "formula", detail: `${error.message} cannot be checked` };
+    if (error instanceof NotCheckable)
+      return { kind: "unknown", reason: "incomplete", cause: "formula", detail: `${error.message} cannot be checked` };
     if (error instanceof EvaluationError) return unknown(error.diagnostic.message);
     throw error;
   }
@@ -152,9 +153,9 @@ function headOf(spec: string, property: string, monitor: WatchedModel["monitor"]
   const { marked, mark, goal } = monitor.names;
   return [
     `(* Found by Talus: a proof of ${property}.`,
-    `   A behaviour of ${spec} that violates it would come back to one of its states,`,
-    "   again and again, and be fair on the way. This module watches for one: it keeps",
-    `   a state in ${mark}, once ${marked} is true, and what has happened since then.`,
+    `   A behaviour of ${spec} that violates it would contain a fair cycle.`,
+    "   This module is the liveness-to-safety reduction that detects one: it saves",
+    `   a state in ${mark}, once ${marked} is true, and tracks the steps since then.`,
     `   The invariant holds in all initial states, every step preserves it, and it`,
     `   implies ${goal}. There are finitely many states, so the property holds.`,
     "*)",
@@ -172,7 +173,9 @@ function violation(
   try {
     const lasso = lassoOf(trace, monitor.names, problem, createEvaluator(problem.program, { seed }));
     const verdict = confirmLasso(problem, property, lasso, seed);
-    return isCounterexample(verdict) ? { kind: "violated", verdict } : unknown("its counterexample cannot be judged");
+    return isCounterexample(verdict)
+      ? { kind: "violated", verdict }
+      : unknown("its counterexample could not be confirmed");
   } catch (error) {
     if (!(error instanceof ReplayRefused) || monitor.isExact) throw error;
     return unknown("its form is not supported");

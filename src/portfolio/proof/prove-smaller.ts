@@ -43,7 +43,7 @@ export async function proveSmaller(
     const smaller = readModel({ ...model.request, constants }, model.host);
     const { problem: posed } = pose(smaller);
     if (posed === null || namesDropped(posed.program, sized, size)) return null;
-    run.reporter.note(`First with ${size} elements in ${names.join(" and ")}.`);
+    run.reporter.note(`Trying a smaller instance with ${size} elements in ${names.join(" and ")}.`);
     last = await proveModel(smaller, posed, options, run, { workers, isForAll: true });
     const proof = last.verdicts.find((v) => v.kind === "proved");
     if (proof === undefined) return null;
@@ -51,7 +51,7 @@ export async function proveSmaller(
       return transferred(last, { anySize: proof.anySize, restsOn: "first-order-encoding" });
   }
   if (last?.certificate == null) return null;
-  run.reporter.note("Checking the same invariant with all elements.");
+  run.reporter.note("Checking the invariant at the configured size.");
   const limits = { signal: run.signal, timeoutSeconds: run.left(), crossCheck: run.crossCheck, workers };
   const { proved } = await recheckInModel(last.certificate, problem, model, limits, run.reporter);
   if (!proved) return null;

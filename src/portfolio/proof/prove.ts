@@ -61,7 +61,7 @@ export async function prove(problem: Problem, options: ProveOptions, reporter: R
   const report = await proof.run();
   const [verdict] = report.verdicts;
   if (!proof.isTooDeep || verdict.kind !== "unknown" || verdict.reason !== "incomplete") return atLeast(report);
-  reporter.note("Recursion may not end in some states: looking for a proof that these are not reachable.");
+  reporter.note("Recursion may not terminate in some states: trying to prove them unreachable.");
   return atLeast(await new Proof(problem, { ...options, onSeen }, reporter, clocks, fewUnfoldings).run());
 }
 
@@ -129,7 +129,7 @@ class Proof {
   }
 
   async run(): Promise<ProveReport> {
-    this.#step(0, "shapes of the variables");
+    this.#step(0, "inferring finite domains");
     let growth: Growth | null = null;
     let widening: Widening | null = null;
     let goesOn = true;
@@ -175,7 +175,7 @@ class Proof {
   }
 
   #grows(round: number): Promise<boolean> {
-    this.#step(0, `shapes of the variables, round ${round}`);
+    this.#step(0, `inferring finite domains, round ${round}`);
     return this.#isOver();
   }
 
@@ -206,7 +206,7 @@ class Proof {
    *  near. Null: there are none after so many queries. */
   async #bound(widening: Widening, queries: number): Promise<ProveReport | null> {
     if (widening.count === 0)
-      this.#reporter.note("Next alone does not bound the variables: looking for bounds of what is reachable.");
+      this.#reporter.note("Next alone does not bound the variables: inferring bounds from reachable states.");
     try {
       while (widening.goesOn && this.#queries < queries) {
         if (await this.#isOver()) return this.#stopped();
@@ -217,7 +217,7 @@ class Proof {
         const found = await this.#decide(system);
         if (found.kind === "decided") return found.report;
         if (isComplete) {
-          widening.reason = "a variable has values that cannot be listed";
+          widening.reason = "a variable has values that cannot be enumerated";
           widening.goesOn = false;
           break;
         }
@@ -261,7 +261,8 @@ class Proof {
       const symmetric = result.isSymmetric ? attempt : { ...attempt, images: noSymmetry.images };
       const report = await this.#write(system, result.cubes, symmetric);
       if (report !== null) return decided(report);
-      if (attempt !== noSymmetry) this.#reporter.note("Constants are not interchangeable: searching without symmetry.");
+      if (attempt !== noSymmetry)
+        this.#reporter.note("The constants are not symmetric: searching without symmetry reduction.");
     }
     return decided(this.#contradicted(`the text of an inductive invariant is inductive: ${this.#refused}`));
   }
@@ -355,7 +356,7 @@ class Proof {
   async #certify(system: TransitionSystem, cert: Certificate): Promise<ProveReport | null> {
     const properties = provedNames(this.#problem);
     this.#reporter.note(
-      `Inductive invariant found: ${system.bits.length} state bits, ${cert.clauses} clauses. Checking its text.`,
+      `Inductive invariant found: ${system.bits.length} state bits, ${cert.clauses} clauses. Validating the certificate.`,
     );
     const { signal } = this.#options;
     const { obligations, proved, stats } = await this.#options.recheck(cert, {
@@ -378,14 +379,14 @@ class Proof {
           kind: "unknown",
           depth: 0,
           reason: "incomplete",
-          detail: `an inductive invariant was found, but the check of its text did not finish: ${why?.reason ?? ""}`,
+          detail: `an inductive invariant was found, but certificate validation did not finish: ${why?.reason ?? ""}`,
         },
         cert,
         counts,
       );
     }
     const what = `${failed.kind} of ${failed.conjunct.name}${failed.action === null ? "" : ` under ${failed.action}`}`;
-    this.#reporter.note(`The text was rejected: ${what} fails.`);
+    this.#reporter.note(`The certificate was rejected: ${what} fails.`);
     this.#refused = `${what} fails\n${cert.text}`;
     return null;
   }
@@ -393,7 +394,7 @@ class Proof {
   /** Actions that the proof speaks of and no behaviour takes. */
   #untaken(system: TransitionSystem): Promise<readonly Untaken[]> {
     const most = Math.max(tuning.vacuity.min, this.#clocks.worked() * tuning.vacuity.share);
-    this.#step(0, "actions that are never taken");
+    this.#step(0, "checking action coverage");
     return untakenActions(this.#problem, system, most, () => this.#isOver());
   }
 
@@ -418,7 +419,7 @@ class Proof {
 
   /** IC3 says that something bad is near: bounded search finds a shortest behaviour and has it replayed. */
   async #counterexample(depth: number): Promise<ProveReport> {
-    this.#reporter.note(`Something bad is reachable in up to ${depth + 1} steps: looking for a shortest behaviour.`);
+    this.#reporter.note(`An error is reachable within ${depth + 1} steps: looking for a shortest trace.`);
     const report = await checkBounded(
       this.#given,
       {

@@ -25,7 +25,7 @@ export function refusalsOf(problem: Problem): Refusals {
     problem.liveness.filter((property) => property.name === name).map((property) => property.span);
   return {
     names: [
-      ...liveness.map(({ name }) => (checkedInPart.has(name) ? `the liveness in ${name}` : name)),
+      ...liveness.map(({ name }) => (checkedInPart.has(name) ? `the liveness part of ${name}` : name)),
       ...(problem.postcondition === null ? [] : [problem.postcondition.name]),
       ...checksOf(problem, "possible").map(({ name }) => name),
       ...(problem.periodic === null ? [] : [problem.periodic]),
@@ -54,7 +54,8 @@ export function judge(report: CheckReport, refusals: Refusals): CheckReport {
   const open: Verdict = {
     kind: "unknown",
     depth: report.depth,
-    reason: "incomplete", cause: "skipped",
+    reason: "incomplete",
+    cause: "skipped",
     detail,
     ...(whole ? { otherwise: "no error" } : {}),
     ...(within === undefined ? {} : { within }),

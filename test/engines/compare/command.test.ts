@@ -169,7 +169,7 @@ test.each<[string, readonly [string, number], readonly [string, number], RegExp]
   expect(found.code, found.stdout).toBe(21);
   expect(found.stdout).toMatch(/^The checkers disagree on Spec in \d points?: one of them is wrong\./);
   expect(found.stdout).toMatch(line);
-  expect(found.stdout).toContain("Written to Spec_compare: Spec_check.txt");
+  expect(found.stdout).toMatch(/^Wrote Spec_check\.txt, .* to Spec_compare$/m);
   expect(existsSync(join(found.directory, "Spec_compare/Spec_check.itf.json"))).toBe(true);
   expect(existsSync(join(found.directory, "Spec_compare/Spec_enumeration.itf.json"))).toBe(true);
 });
@@ -178,7 +178,7 @@ test("a TLC that cannot take part is a line, or an open question, and no disagre
   const noJar = await compare(["--tlc", "elsewhere.jar", "-q"], null);
   expect(noJar).toMatchObject({
     code: 0,
-    stdout: expect.stringMatching(/^TLC was not run: it is not at .*elsewhere\.jar\.$/m),
+    stdout: expect.stringMatching(/^TLC was not run: it was not found at .*elsewhere\.jar\.$/m),
   });
   const noJava = await compare(["--tlc", "tools.jar", "-q"], null);
   expect(noJava).toMatchObject({
@@ -196,7 +196,7 @@ test.each([
   [
     "one answer is not an agreement",
     { "Spec.tla": module("Spec", "EXTENDS Naturals", "ASSUME 1 < 2"), "Spec.cfg": "" },
-    /^Unknown: no two answers about Spec could be compared\.$/m,
+    /^Unknown: no two results for Spec could be compared\.$/m,
   ],
   [
     "a spec without a state has nothing to compare",

@@ -157,7 +157,7 @@ test("a way leads to the state that is missing", async () => {
 
     TLC was not run: pass --tlc tla2tools.jar, or set TLA2TOOLS_JAR.
 
-    A way to that state:
+    A path to that state:
 
     State 1: <Initial predicate>
       x = 1
@@ -184,12 +184,12 @@ test.each<readonly [string, Partial<Engines>, string]>([
       layers: () => Promise.reject(new NoAnswer("timeout")),
       liveness: async () => [unknown],
     },
-    "Unknown: no two answers about Spec could be compared.",
+    "Unknown: no two results for Spec could be compared.",
   ],
   [
     "only one has an answer about a property",
     { liveness: async () => [unknown] },
-    "Unknown: the checkers agree on Spec wherever both have an answer; some points are undecided.",
+    "Unknown: the checkers agree on Spec wherever both have a result; some points are undecided.",
   ],
 ])("%s: that is not an agreement", async (_, silent, sentence) => {
   const answer = await compare(modelOf(`${holding}\nPROPERTY Returns`), { length: 5 }, { ...realEngines, ...silent });

@@ -30,7 +30,7 @@ async function told(actions: string): Promise<string> {
 test("no action is there for a line", async () => {
   expect(await told('(Is("set") /\\ \\E n \\in 1..3 : Set(n))')).toMatchInlineSnapshot(`
     "
-      No step follows Log[2]:
+      No step matches Log[2]:
         [event |-> "add", n |-> 5]
 
       Next
@@ -44,10 +44,10 @@ test("no action is there for a line", async () => {
 test("of the choices of an action, the nearest is told of", async () => {
   expect(await told('((Is("set") /\\ Set(1)) \\/ (Is("add") /\\ \\E n \\in 1..3 : Set(n)))')).toMatchInlineSnapshot(`
     "
-      No step follows Log[2]:
+      No step matches Log[2]:
         [event |-> "add", n |-> 5]
 
-      Set(1) (the nearest of 3 choices)
+      Set(1) (closest of 3 choices)
         fails  1 = Log[l].n  Follow.tla:6
                Log[l].n = 5
                l = 2
@@ -58,7 +58,7 @@ test("of the choices of an action, the nearest is told of", async () => {
 test("the step differs from what the line says of the state after it", async () => {
   expect(await told('((Is("set") /\\ Set(1)) \\/ (Is("add") /\\ Add(2) /\\ Shown))')).toMatchInlineSnapshot(`
     "
-      No step follows Log[2]:
+      No step matches Log[2]:
         [event |-> "add", n |-> 5]
 
       Next

@@ -29,7 +29,7 @@ test.each<readonly [specification: string, open: readonly number[], loop: number
     "None",
     [0],
     0,
-    ["The model has no fairness condition, so it may stop at any time: add WF_vars(Next) to its SPECIFICATION."],
+    ["The model has no fairness condition, so it may stutter forever: add WF_vars(Next) to its SPECIFICATION."],
   ],
   [
     "None",
@@ -40,7 +40,7 @@ test.each<readonly [specification: string, open: readonly number[], loop: number
     ],
   ],
   ["Stuck", [0], 0, ["No step changes state 1, so fairness conditions cannot exclude this behaviour."]],
-  ["Idle", [0, 1], 1, ["WF_vars(Look) allows this behaviour: Look changes nothing in state 2."]],
+  ["Idle", [0, 1], 1, ["WF_vars(Look) allows this behaviour: Look only stutters in state 2."]],
   [
     "Weak",
     [0, 1],
@@ -61,7 +61,7 @@ test.each<readonly [specification: string, open: readonly number[], loop: number
     "Taken",
     [0, 1],
     0,
-    ["The fairness conditions allow this behaviour: it takes each of their actions again and again."],
+    ["The fairness conditions allow this behaviour: it takes each of their actions infinitely often."],
   ],
   ["Other", [0], 0, []],
 ])("why %s allows the loop of %j back to %i", (specification, open, loop, sentences) => {

@@ -61,7 +61,7 @@ test.each<readonly [what: string, text: string, config: string, length: number, 
     spec("Init == x = 0", "Next == x' = x + 1", "Third == x % 3"),
     "VIEW Third",
     100,
-    "No error in any reachable state: each is reached within 2 steps. Of the states that VIEW Third does not tell apart, only one was looked at.",
+    "No error in any reachable state: each is reached within 2 steps. States were deduplicated by VIEW Third.",
   ],
   // the longer way to 3 comes first, and its bound hides nothing that the shorter one leads to
   [

@@ -30,7 +30,7 @@ test("a full disk is unknown, and leaves no files", async () => {
   const spillFolder = scratchFolder();
   intercept("writeSync", noSpace);
   const { verdict } = await explore(shift(30_000), { ...small, spillFolder });
-  expect(headline(verdict)).toMatch(/^Unknown: the disk of .* is full\. Up to \d+ steps there is no error/);
+  expect(headline(verdict)).toMatch(/^Unknown: the disk of .* is full\. There is no error up to \d+ steps/);
   expect(fs.readdirSync(spillFolder)).toEqual([]);
 });
 

@@ -122,7 +122,7 @@ test("if the readable text is rejected, the clauses are written as they were fou
   expect(certificate?.text).toBe(texts[1]);
   expect(texts[0]).toContain("\\A ");
   expect(texts[1]).not.toContain("\\A ");
-  expect(notes).toContainEqual(expect.stringMatching(/^The text was rejected: .+ fails\.$/));
+  expect(notes).toContainEqual(expect.stringMatching(/^The certificate was rejected: .+ fails\.$/));
   const refused = "the text of an inductive invariant is inductive";
   await expect(prove(undefined, 0, refuse(Infinity))).rejects.toThrow(refused);
 });

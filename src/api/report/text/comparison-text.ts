@@ -19,7 +19,7 @@ export function comparisonText(answer: Compared, style: Style): string {
     ...notes.flatMap((note, i) => (i === 0 ? ["", note] : [note])),
     ...(lost === null || lost.way.states.length === 1
       ? []
-      : ["", "A way to that state:", "", traceText(lost.way, style, model).trimEnd()]),
+      : ["", "A path to that state:", "", traceText(lost.way, style, model).trimEnd()]),
     "",
   ].join("\n");
 }
@@ -55,8 +55,8 @@ function sentence(answer: Compared, paint: Paint): string {
     case "unknown":
       return paint.warning(
         points.some((p) => p.agree === true)
-          ? `Unknown: the checkers agree on ${name} wherever both have an answer; some points are undecided.`
-          : `Unknown: no two answers about ${name} could be compared.`,
+          ? `Unknown: the checkers agree on ${name} wherever both have a result; some points are undecided.`
+          : `Unknown: no two results for ${name} could be compared.`,
       );
   }
 }

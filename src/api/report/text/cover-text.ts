@@ -39,7 +39,7 @@ export function coverText({ goal, report, model, sampled }: Covered, style: Styl
     ]);
   const more = missing.length > shownMissing ? [`  and ${missing.length - shownMissing} more`] : [];
   const why = cut === null && sampled !== undefined ? `the spec depends on ${sampled}` : cutText(report);
-  const word = cut === null && sampled === undefined ? "Not possible" : "Not found";
+  const word = cut === null && sampled === undefined ? "Unreachable" : "Not found";
   return [
     missing.length === 0 ? paint.good(head) : paint.warning(head),
     ...found,

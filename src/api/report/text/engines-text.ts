@@ -27,7 +27,7 @@ export function enginesText(
   if (isShortest === true) return "";
   if (isShortest === false) {
     const depth = Math.max(-1, ...engines.filter(isExhaustive).map((e) => e.depth));
-    const known = depth < 0 ? "" : `; none has up to ${steps(depth)}`;
+    const known = depth < 0 ? "" : `; there is none within ${steps(depth)}`;
     return `${faint(`A shorter counterexample may exist${known}.`)}\n`;
   }
   if (brief) return "";
@@ -46,7 +46,7 @@ function isExhaustive({ verdict }: EngineSummary): boolean {
 }
 
 function finding({ engine, verdict, depth, states, walks, failure }: EngineSummary, hasLonger: boolean): string {
-  const upTo = depth < 0 ? "no step finished" : `no error up to ${steps(depth)}`;
+  const upTo = depth < 0 ? "no depth completed" : `no error up to ${steps(depth)}`;
   const unfinished = { memory: "out of memory", nesting: "the spec is nested too deeply", bug: "internal error" };
   const end = failure === null ? "" : `; ${unfinished[failure]}`;
   const isComplete = verdict?.kind === "holds" && verdict.complete;

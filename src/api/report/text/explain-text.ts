@@ -57,7 +57,7 @@ export function pathLines({ verdict: { trace }, flow }: Explained, layout: Layou
     });
     return [
       stateHead(i, state.action, layout),
-      ...(shown.length === 0 ? [layout.paint.faint(`${inset}(changes nothing)`)] : shown),
+      ...(shown.length === 0 ? [layout.paint.faint(`${inset}(stuttering step)`)] : shown),
     ];
   });
 }
@@ -124,7 +124,7 @@ export function whyLines(why: Why, layout: Layout): readonly string[] {
 
 /** Why an action has no step. `told`: lines about values that are not to be said again. */
 export function disabledLines(a: DisabledAction, layout: Layout, told: Set<string>): readonly string[] {
-  const which = a.choices > 1 ? layout.paint.faint(` (the nearest of ${a.choices} choices)`) : "";
+  const which = a.choices > 1 ? layout.paint.faint(` (closest of ${a.choices} choices)`) : "";
   return [`  ${layout.paint.strong(cut(a.action, layout))}${which}`, ...reasonLines(a.reason, 2, layout, told)];
 }
 
@@ -195,13 +195,13 @@ export function flowLines({ flow, verdict: { trace } }: Explained, layout: Layou
       when.length === 0
         ? []
         : wrap(
-            "could be taken: ",
+            "enabled by: ",
             when.map((p) => shortenText(p.text)),
             layout,
           );
     return [stateHead(k, trace.states[k].action, layout), ...places, ...why];
   });
-  return lines.length === 0 ? ["  no value of any state"] : lines;
+  return lines.length === 0 ? ["  no state variable"] : lines;
 }
 
 /** The place with its value; where that is long, what changed in it. */
@@ -232,12 +232,12 @@ function wrap(head: string, items: readonly string[], { paint, width }: Layout):
 
 /** The choices that force the error, one line a state; those that do not matter are left out. */
 export function choiceLines(choices: ChoicesResult, trace: Trace, layout: Layout): readonly string[] {
-  if (choices.kind === "unknown") return [`  not known: ${choices.reason}`];
+  if (choices.kind === "unknown") return [`  unknown: ${choices.reason}`];
   const lines = choices.choices.flatMap((s, k) => {
     const parts = [...(s.action ? [choiceText(s, k, trace)] : []), ...s.facts.map((f) => f.text)];
     return parts.length === 0 ? [] : [cut(`${String(k + 1).padStart(4)} ${parts.join(", ")}`, layout)];
   });
-  return lines.length === 0 ? ["  none: there is no other way"] : lines;
+  return lines.length === 0 ? ["  none: the failure is unavoidable"] : lines;
 }
 
 /** The step, with `_` for arguments that do not matter. */
@@ -266,14 +266,14 @@ export function sections(explained: Explained, choices: ChoicesResult, layout: L
   if (explained.why.kind === "fair")
     return [{ title: "Why the behaviour is fair", note: "", lines: whyLines(explained.why, layout) }];
   return [
-    { title: `What fails ${whereOf(explained)}`, note: "", lines: whyLines(explained.why, layout) },
-    { title: "What it follows from", note: "", lines: flowLines(explained, layout) },
+    { title: `Failure ${whereOf(explained)}`, note: "", lines: whyLines(explained.why, layout) },
+    { title: "Data flow to the failure", note: "", lines: flowLines(explained, layout) },
     {
-      title: "Choices that force it",
+      title: "Choices that force the failure",
       lines: choiceLines(choices, trace, layout),
       note: many
-        ? `every behaviour of ${steps(trace.states.length - 1)} with these ends so; _ is any value`
-        : "every initial state with these is so",
+        ? `any behaviour of ${steps(trace.states.length - 1)} with these choices fails; _ is any value`
+        : "any initial state with these values fails",
     },
   ];
 }
@@ -289,7 +289,7 @@ export function whereOf({ verdict }: Explained): string {
 /** What each step changes. */
 export function pathText(explained: Explained, { color, width }: Style, sources: Sources): string {
   const layout = layoutOf(color, width, sources);
-  return [layout.paint.strong("What each step changes"), ...pathLines(explained, layout)].join("\n");
+  return [layout.paint.strong("Changes in each step"), ...pathLines(explained, layout)].join("\n");
 }
 
 /** What fails, what it follows from, the choices; ends without a line break. */

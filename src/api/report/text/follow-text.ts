@@ -33,11 +33,11 @@ function verdictLines({ model, lines, result, trace }: Followed, style: Style): 
   switch (result.kind) {
     case "accepted": {
       const silent = trace.states.length - 1 - lines;
-      const more = silent > 0 ? `, with ${silent} ${silent === 1 ? "step" : "steps"} that the log leaves out` : "";
+      const more = silent > 0 ? `, with ${silent} unlogged ${silent === 1 ? "step" : "steps"}` : "";
       return [paint.good(`${model.name} allows this log: ${count}${more}.`)];
     }
     case "unknown":
-      return [paint.warning(`Unknown: ${result.reason}. The first ${count} fit.`)];
+      return [paint.warning(`Unknown: ${result.reason}. Accepted so far: ${count}.`)];
     case "refused": {
       const { refusal } = result;
       const { file, line } = refusal.line;
@@ -66,16 +66,16 @@ function reasonLines(
       : [];
   const when = since.slice(0, 6).map(({ text, candidate: { line, action } }) => {
     const step = action === null ? "" : `: ${actionText(action)}`;
-    return `  ${text} since ${line === null ? "a step that is not logged" : `line ${line.line}`}${step}`;
+    return `  ${text} since ${line === null ? "an unlogged step" : `line ${line.line}`}${step}`;
   });
   return [
     ...disabled,
     ...more,
     ...(when.length === 0 ? [] : ["", ...new Set(when)]),
-    ...(instead.length === 0 ? [] : ["", `  ${instead.join(" or ")} would lead to the values of this line.`]),
+    ...(instead.length === 0 ? [] : ["", `  ${instead.join(" or ")} would produce the values of this line.`]),
   ];
 }
 
 function misfitLine({ name, path, value, said }: StateMisfit, width: number): string {
-  return `  ${placeText(name, path)} is ${value === null ? "not there" : shorten(value, Math.max(20, width - 40))}; the log says ${said}`;
+  return `  ${placeText(name, path)} is ${value === null ? "absent" : shorten(value, Math.max(20, width - 40))}; the log says ${said}`;
 }

@@ -82,8 +82,7 @@ function counterexampleLines(o: Obligation, name: string, answer: Checked, style
       verdict.kind === "violated"
         ? `  In the last state ${o.conjunct.name} is false${textOf(o.conjunct, answer.model.sources)}`
         : `  ${o.kind === "initiation" ? headline(verdict) : headline(verdict).replace("the initial state", "the first state")}`;
-    const start =
-      o.kind === "initiation" ? "" : `\n  The first state is one that ${name} allows; it need not be reachable.`;
+    const start = o.kind === "initiation" ? "" : `\n  The first state satisfies ${name}; it need not be reachable.`;
     return [
       "",
       paint.strong(title),

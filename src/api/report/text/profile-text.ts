@@ -34,7 +34,7 @@ export function profileText(profile: Profile, model: Texts, { color, width }: St
   ]);
   const times = [
     "Expressions by time:",
-    ...table(["own s", "", "all s", "calls", "operator", "place", "expression"], 4, byTime, width, paint),
+    ...table(["self s", "", "total s", "calls", "operator", "location", "expression"], 4, byTime, width, paint),
     "",
   ];
   if (!makesFormulas(profile)) return [...concreteHead(profile, sources, width, paint), "", ...times].join("\n");
@@ -54,14 +54,14 @@ export function profileText(profile: Profile, model: Texts, { color, width }: St
     ...whereAndWhat(row, model),
   ]);
   return [
-    `Profile: ${count(terms)} terms and ${time(seconds)} s of evaluation. The solver's time is not in it.`,
+    `Profile: ${count(terms)} terms and ${time(seconds)} s of evaluation, excluding solver time.`,
     "",
     ...solverTable(profile, model, width, paint),
-    "Operators, with all that they evaluate:",
-    ...table(["terms", "", "seconds", "calls", "operator", "place"], 4, operators, width, paint),
+    "Operators by inclusive cost:",
+    ...table(["terms", "", "seconds", "calls", "operator", "location"], 4, operators, width, paint),
     "",
     "Expressions by formula size:",
-    ...table(["own terms", "", "all", "calls", "operator", "place", "expression"], 4, byTerms, width, paint),
+    ...table(["self terms", "", "total", "calls", "operator", "location", "expression"], 4, byTerms, width, paint),
     "",
     ...times,
   ].join("\n");
@@ -82,8 +82,8 @@ function solverTable(
     return [time(seconds), share(seconds, all), count(questions), place, about];
   });
   return [
-    `Solver, ${time(all)} s, by what it was asked about:`,
-    ...table(["seconds", "", "questions", "place", "about"], 3, rows, width, paint),
+    `Solver, ${time(all)} s, by query:`,
+    ...table(["seconds", "", "queries", "location", "subject"], 3, rows, width, paint),
     "",
   ];
 }
@@ -98,10 +98,10 @@ function concreteHead(profile: Profile, sources: Sources, width: number, paint: 
     placeOf(describePlace(row.span, sources)),
   ]);
   return [
-    `Profile: ${time(seconds)} s of evaluation, slower for being measured. What the search does with the states is not in it.`,
+    `Profile: ${time(seconds)} s of evaluation, including profiling overhead and excluding state storage.`,
     "",
-    "Operators, with all that they evaluate:",
-    ...table(["seconds", "", "calls", "operator", "place"], 3, operators, width, paint),
+    "Operators by inclusive cost:",
+    ...table(["seconds", "", "calls", "operator", "location"], 3, operators, width, paint),
   ];
 }
 

@@ -18,15 +18,15 @@ export function replayText({ replay, trace, model }: Replayed, style: Style): st
     trace.loop === undefined
       ? ""
       : trace.loop === trace.states.length - 1
-        ? ", then nothing changes"
-        : `, then again and again from state ${trace.loop + 1}`;
+        ? ", then stuttering"
+        : `, then looping back to state ${trace.loop + 1}`;
   const count = `${trace.states.length} ${trace.states.length === 1 ? "state" : "states"}, ${steps(trace.states.length - 1)}${again}`;
   switch (replay.kind) {
     case "accepted":
       return [paint.good(`${spec} allows this trace: ${count}.`), ...violations].join("\n");
     case "undecided":
       return [
-        paint.warning(`Unknown: it was not decided whether ${spec} allows this trace: ${replay.reason}.`),
+        paint.warning(`Unknown: could not decide whether ${spec} allows this trace: ${replay.reason}.`),
         ...violations,
       ].join("\n");
     case "rejected": {
@@ -55,7 +55,7 @@ function explanationLines(explanation: Explanation | null, context: SourcedStyle
   const { failing, passed, cut } = explanation;
   const [first, ...rest] = failing;
   const within = first.within.length === 0 ? "" : ` in ${first.within.join(", ")}`;
-  const nearest = `Nearest${within}: ${passed} ${passed === 1 ? "conjunct holds" : "conjuncts hold"}, then ${rest.length === 0 ? "this one fails" : `this one fails, and ${rest.length} more`}${cut ? " (not everything was tried)" : ""}:`;
+  const nearest = `Nearest${within}: ${passed} ${passed === 1 ? "conjunct holds" : "conjuncts hold"}, then ${rest.length === 0 ? "this one fails" : `this one fails, and ${rest.length} more`}${cut ? " (the search was truncated)" : ""}:`;
   return [
     nearest,
     ...conjunctLines(first, context),

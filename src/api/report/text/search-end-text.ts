@@ -12,11 +12,11 @@ export function searchEndLines({ queue, next, actions }: SearchEnd, style: Style
   if (queue > 0)
     return [
       ...said,
-      `  More than one state fits the log. To ask whether any behaviour follows it to its end, write TLCGet("queue") # 0.`,
+      `  More than one state matches the log. To check whether any behaviour matches the whole log, write TLCGet("queue") # 0.`,
     ];
   const told = new Set<string>();
   return [
-    ...(next === null ? [] : [`  No step follows ${next.text}:`, `    ${shorten(next.value, 3 * style.width)}`]),
+    ...(next === null ? [] : [`  No step matches ${next.text}:`, `    ${shorten(next.value, 3 * style.width)}`]),
     ...(actions.length === 0 ? [] : ["", ...actions.flatMap((a) => disabledLines(a, layout, told))]),
   ];
 }

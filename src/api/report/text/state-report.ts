@@ -23,7 +23,7 @@ export function stateReport(
     );
   }
   if (options.whole && distinct > 0)
-    lines.push(`Probability that two different states had one fingerprint: ${collision(generated, distinct)}.`);
+    lines.push(`Probability of a fingerprint collision: ${collision(generated, distinct)}.`);
   const { violations = 0, checkpoint } = search;
   if (violations > 0) lines.push(`${violations} ${violations === 1 ? "violation" : "violations"} found.`);
   if (checkpoint !== undefined) lines.push(`The search can resume from the checkpoint in ${checkpoint}.`);
@@ -45,7 +45,7 @@ function coverageLines({ actions }: SearchStatistics, sources: Sources): readonl
       (a.span.file < b.span.file ? -1 : a.span.file > b.span.file ? 1 : a.span.start - b.span.start),
   );
   return [
-    "The coverage statistics: new states and all states that each action led to.",
+    "The coverage statistics: distinct and generated states per action.",
     ...inOrder.map((a) => `<${a.name} ${actionPlace(a, sources)}>: ${a.found}:${a.taken}`),
   ];
 }

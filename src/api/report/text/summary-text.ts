@@ -22,7 +22,7 @@ export function summaryText({ model: { name }, summary }: Parsed, style: Style, 
       const parameters = d.parameters.length === 0 ? "" : `(${d.parameters.join(", ")})`;
       return `  ${d.name}${parameters}  ${paint.faint(`${d.file}:${d.line}`)}\n`;
     });
-    return lines.length === 0 ? "" : `\n${paint.strong(`Definitions of ${level} level`)}\n${lines.join("")}`;
+    return lines.length === 0 ? "" : `\n${paint.strong(`Definitions at ${level} level`)}\n${lines.join("")}`;
   });
   return `${head}${declared}${levels.join("")}`;
 }

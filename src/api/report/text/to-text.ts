@@ -148,8 +148,8 @@ function proofText(
   return [
     `Proved: ${[...proof.properties, ...(proof.temporal ?? [])].join(", ")}.`,
     liveness.length === 0
-      ? "The certificate was validated: its text was parsed again and is inductive."
-      : "All certificates were validated: their texts were parsed again and are inductive.",
+      ? "The certificate was validated: it was parsed again and is inductive."
+      : "All certificates were validated: they were parsed again and are inductive.",
     ...shown(proof.invariant, "The inductive invariant"),
     ...liveness.flatMap(({ text, proves }) => shown(text, `The proof of ${proves}`)),
     "",

@@ -69,9 +69,7 @@ function reasonLines(verdict: Verdict, sources: Checked["model"]["sources"], sty
     case "proved":
       return sizesLines(verdict);
     case "violated":
-      return verdict.conjunct === null
-        ? []
-        : [`  The part that fails: ${verdict.conjunct.replaceAll(/\s*\n\s*/g, " ")}`];
+      return verdict.conjunct === null ? [] : [`  Violated conjunct: ${verdict.conjunct.replaceAll(/\s*\n\s*/g, " ")}`];
     case "assumption":
     case "assert":
     case "evaluation-error":

@@ -28,7 +28,7 @@ export async function runJobFile({ paths, json }: Settings, terminal: Terminal, 
   }
   const { job, bundle } = read;
   if (job.build !== buildId)
-    terminal.tell(`${name} was made by Talus ${job.build ?? job.talus}; this answer comes from ${buildId}.\n`);
+    terminal.tell(`${name} was created by Talus ${job.build ?? job.talus}; this result comes from ${buildId}.\n`);
   const stopFile = stopFileOf(job);
   const ended = new AbortController();
   const look = (): void => {
@@ -42,7 +42,7 @@ export async function runJobFile({ paths, json }: Settings, terminal: Terminal, 
   const tell = (text: string): void =>
     terminal.print(json ? `${JSON.stringify({ job: name, answer: text })}\n` : `${name}: ${text}\n`);
   if (ended.signal.aborted) {
-    tell(signals.soon.aborted ? "Interrupted." : "Not needed: another job has found an error.");
+    tell(signals.soon.aborted ? "Interrupted." : "Cancelled: another job found an error.");
     return signals.soon.aborted ? exitCodes.unknown.code : exitCodes.ok.code;
   }
   // whoever looks for an inductive invariant wants to see all obligations that fail

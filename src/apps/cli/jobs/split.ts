@@ -75,8 +75,8 @@ function write(
   const jobs = files.map(({ name }) => name).filter((name) => name.startsWith("job-"));
   const names = jobs.length < 2 ? jobs.join("") : `${jobs[0]} to ${jobs[jobs.length - 1]}`;
   if (json) terminal.print(`${JSON.stringify({ folder, jobs: jobs.length, names: jobs, packed })}\n`);
-  else if (jobs.length === 0) terminal.print("No job has reached its time limit.\n");
-  else terminal.print(`Written to ${folder}: ${jobs.length} ${jobs.length === 1 ? "job" : "jobs"}, ${names}\n`);
+  else if (jobs.length === 0) terminal.print("No job timed out.\n");
+  else terminal.print(`Wrote ${jobs.length} ${jobs.length === 1 ? "job" : "jobs"} to ${folder}: ${names}\n`);
   if (!json && packed !== undefined) terminal.print(`Packed: ${packed.join(", ")}\n`);
   return exitCodes.ok.code;
 }

@@ -28,7 +28,8 @@ export async function worker(settings: Settings, terminal: Terminal, signals: Si
       const megabytes = Math.min(job.options.memoryMegabytes ?? Infinity, memoryMegabytes);
       return runJob({ ...job, options: { ...job.options, memoryMegabytes: megabytes } }, bundle, signal);
     },
-    onReady: () => tell(`Talus ${buildId} waits for jobs of ${shownUrl(url)}, ${places} at a time; Ctrl-C ends.`),
+    onReady: () =>
+      tell(`Talus ${buildId} is waiting for jobs from ${shownUrl(url)}, ${places} at a time; press Ctrl-C to stop.`),
     onNote: (text) => terminal.tell(`${text}\n`),
     onAnswered: ({ engine, request }, answer) => tell(`${request.spec}, ${engine}: ${sentenceOf(answer)}`),
   });
@@ -36,7 +37,7 @@ export async function worker(settings: Settings, terminal: Terminal, signals: Si
   try {
     await Promise.race([working, now]);
   } catch (error) {
-    if (error instanceof NoQueue) throw new UsageError(`no jobs from ${shownUrl(url)}: ${error.message}`);
+    if (error instanceof NoQueue) throw new UsageError(`cannot take jobs from ${shownUrl(url)}: ${error.message}`);
     throw error;
   }
   return exitCodes.ok.code;

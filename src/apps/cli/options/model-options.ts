@@ -42,11 +42,16 @@ export const modelOptions = {
   },
   inv: {
     value: "EXPR,...",
-    text: "invariants, as names or expressions such as \"x <= 10\"; overrides INVARIANTS",
+    text: 'invariants, as names or expressions such as "x <= 10"; overrides INVARIANTS',
     default: null,
     repeatable: true,
     commands: ofBehaviours.filter((command) => command !== "tests"),
-  byCommand: {check: {"text": "invariants, as names or expressions such as \"x <= 10\"; overrides INVARIANTS. A unary operator is a trace invariant"}, induct: {"text": "the candidate inductive invariant, as names or expressions"}},
+    byCommand: {
+      check: {
+        text: 'invariants, as names or expressions such as "x <= 10"; overrides INVARIANTS. A unary operator is a trace invariant',
+      },
+      induct: { text: "the candidate inductive invariant, as names or expressions" },
+    },
   },
   temporal: {
     value: "EXPR,...",

@@ -40,4 +40,3 @@ export const ofBehaviours: readonly CommandName[] = [...withTraces, "export", "c
 
 /** Every command that has one model. */
 export const ofModels: readonly CommandName[] = [...ofBehaviours, "parse", "eval", "init", "translate"];
-

@@ -57,7 +57,10 @@ export const outputOptions = {
       "dfs",
       "merge",
     ],
-  byCommand: {tests: {"text": "write each test to DIR, as ITF and as a log"}, export: {"text": "write the exported model to DIR"}},
+    byCommand: {
+      tests: { text: "write each test to DIR, as ITF and as a log" },
+      export: { text: "write the exported model to DIR" },
+    },
   },
   "typed-itf": {
     value: null,
@@ -100,7 +103,7 @@ export const outputOptions = {
     text: "overwrite an existing configuration",
     default: null,
     commands: ["init", "translate"],
-  byCommand: {translate: {"text": "overwrite a translation that has been edited"}},
+    byCommand: { translate: { text: "overwrite a translation that has been edited" } },
   },
   json: { value: null, text: "print the result as a single JSON object", default: null },
   quiet: {

@@ -26,14 +26,22 @@ export const resourceOptions = {
     text: "number of threads (default: one per processor)",
     default: null,
     commands: ["check", "mutate", "explain", "prove", "induct", "explore", "simulate", "test", "worker"],
-  byCommand: {test: {"text": "number of models to check in parallel (default: one per processor)"}, worker: {"text": "number of jobs to run in parallel (default: one per processor)"}},
+    byCommand: {
+      test: { text: "number of models to check in parallel (default: one per processor)" },
+      worker: { text: "number of jobs to run in parallel (default: one per processor)" },
+    },
   },
   timeout: {
     value: "SECONDS",
     text: "time limit; undecided checks are reported as 'unknown'",
     default: null,
     commands: [...ofBehaviours, "eval", "test", "mcp", "lsp"],
-  byCommand: {test: {"text": "time limit per model", "default": "60"}, mcp: {"text": "time limit per call", "default": "30"}, lsp: {"text": "time limit per run", "default": "60"}, split: {"text": "time limit per job", "default": "600"}},
+    byCommand: {
+      test: { text: "time limit per model", default: "60" },
+      mcp: { text: "time limit per call", default: "30" },
+      lsp: { text: "time limit per run", default: "60" },
+      split: { text: "time limit per job", default: "600" },
+    },
   },
   memory: {
     value: "MEGABYTES",

@@ -1,5 +1,5 @@
 import { coverGoals } from "../../../api/report/cover-goals.ts";
-import { type OptionTable } from "./option-entry.ts";
+import type { OptionTable } from "./option-entry.ts";
 
 /** Options that select and tune the engines. */
 export const searchOptions = {
@@ -9,7 +9,11 @@ export const searchOptions = {
     default: "10",
     alias: "k",
     commands: ["check", "induct", "compare", "explain", "simulate", "dfs", "split"],
-  byCommand: {induct: {"text": "use k-induction: assume the invariant in K consecutive states", "default": "1"}, simulate: {"text": "maximum length of a walk, in steps", "default": "100"}, dfs: {"default": "100"}},
+    byCommand: {
+      induct: { text: "use k-induction: assume the invariant in K consecutive states", default: "1" },
+      simulate: { text: "maximum length of a walk, in steps", default: "100" },
+      dfs: { default: "100" },
+    },
   },
   "beyond-length": {
     value: null,
@@ -48,14 +52,14 @@ export const searchOptions = {
     text: "continue after a violation and report each one",
     default: null,
     commands: ["explore", "split"],
-  byCommand: {split: {"text": "split the timed-out jobs in DIR further, and double their time limit"}},
+    byCommand: { split: { text: "split the timed-out jobs in DIR further, and double their time limit" } },
   },
   "max-error": {
     value: "N",
     text: "find up to N distinct counterexamples",
     default: "1",
     commands: ["check", "induct", "explore"],
-  byCommand: {explore: {"text": "with --continue, print up to N traces", "default": "100"}},
+    byCommand: { explore: { text: "with --continue, print up to N traces", default: "100" } },
   },
   view: {
     value: "EXPR",
@@ -87,14 +91,14 @@ export const searchOptions = {
     text: "number of walks (default: while coverage grows, up to --timeout or about a minute; 1000 with --uniform)",
     default: null,
     commands: ["explore", "simulate"],
-  byCommand: {explore: {"text": "with --simulate, the number of walks"}},
+    byCommand: { explore: { text: "with --simulate, the number of walks" } },
   },
   uniform: {
     value: null,
     text: "use uniform random walks instead of guided search",
     default: null,
     commands: ["explore", "simulate"],
-  byCommand: {explore: {"text": "with --simulate, use uniform random walks"}},
+    byCommand: { explore: { text: "with --simulate, use uniform random walks" } },
   },
   tlc: {
     value: "JAR",

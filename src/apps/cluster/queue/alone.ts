@@ -4,7 +4,7 @@ import { jobDiagnostic } from "../catalogue.ts";
 import { shownUrl } from "./address.ts";
 
 /** A reason not to ask other machines. */
-export const forThisMachine = "one of the options is for this machine alone";
+export const forThisMachine = "one of the options only works locally";
 
 /** An answer of this machine, with a warning that says why no other one took part (W751). */
 export function alone(answer: Checked, url: string, reason: string): Checked {

@@ -41,7 +41,7 @@ export type Connection = Awaited<ReturnType<typeof packages>> & { readonly redis
 /** Connects to a Redis or Valkey server, `redis://user:password@host:port`, or `rediss:` for TLS. Afterwards a lost
  *  connection comes back by itself. Throws `NoQueue` where the server does not answer or refuses. */
 export async function connect(url: string): Promise<Connection> {
-  if (!/^rediss?:\/\/./.test(url)) throw new NoQueue("the address has to begin with redis:// or rediss://");
+  if (!/^rediss?:\/\/./.test(url)) throw new NoQueue("the address must start with redis:// or rediss://");
   const address = parseAddress(url, process.env.TALUS_REDIS_PASSWORD);
   if (address === null)
     throw new NoQueue(
@@ -69,7 +69,7 @@ export async function connect(url: string): Promise<Connection> {
   return { ...loaded, redis };
 }
 
-export const noReply = "the server does not answer";
+export const noReply = "the server is not responding";
 
 /** Returns the result of a request. Throws `NoQueue` if the server is silent for some seconds. */
 export async function replyTo<T>(request: Promise<T>): Promise<T> {
@@ -92,13 +92,13 @@ export function reasonOf(error: unknown): string {
   // Redis quotes the arguments of a command that it does not know, and they may include the password
   const message = (error instanceof Error ? error.message : String(error)).replace(/, with args .*/s, "");
   if (missingRight.test(message))
-    return `the Redis user lacks a right (${message}); it needs ~talus:* &talus:* +@all -@dangerous +info`;
-  if (/\bOOM\b/.test(message)) return "the server's memory is full";
+    return `the Redis user lacks a permission (${message}); it needs ~talus:* &talus:* +@all -@dangerous +info`;
+  if (/\bOOM\b/.test(message)) return "the server is out of memory";
   if (/certificate/.test(message)) return `${message} (NODE_EXTRA_CA_CERTS names a file of certificates to trust)`;
-  if (/WRONGPASS|invalid password/.test(message)) return "the server refuses the password";
-  if (/NOAUTH/.test(message)) return "the server wants a password (set TALUS_REDIS_PASSWORD)";
-  if (/ECONNREFUSED/.test(message)) return "no server answers there";
-  if (/ENOTFOUND|EAI_AGAIN/.test(message)) return "there is no such host";
+  if (/WRONGPASS|invalid password/.test(message)) return "the server rejected the password";
+  if (/NOAUTH/.test(message)) return "the server requires a password (set TALUS_REDIS_PASSWORD)";
+  if (/ECONNREFUSED/.test(message)) return "connection refused";
+  if (/ENOTFOUND|EAI_AGAIN/.test(message)) return "host not found";
   if (/ETIMEDOUT|ECONNRESET/.test(message)) return noReply;
   return message;
 }

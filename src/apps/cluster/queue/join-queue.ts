@@ -91,7 +91,7 @@ export async function joinOrReason(
     return await joinQueue(url, bundle, tell);
   } catch (error) {
     if (!(error instanceof NoQueue)) throw error;
-    tell(`No other machine takes part: ${error.message}.`);
+    tell(`Running locally: ${error.message}.`);
     return error;
   }
 }
@@ -106,7 +106,7 @@ async function placesOf({ redis }: Connection): Promise<number> {
   throw new NoQueue(
     other === undefined
       ? `no worker is connected (talus worker ${"redis://HOST"} starts one)`
-      : `its workers have another version: ${other[0]} has ${other[1]}, and this is ${buildId}`,
+      : `the workers run a different version: ${other[0]} has ${other[1]}, and this is ${buildId}`,
   );
 }
 
@@ -193,15 +193,15 @@ class Waiting {
     } catch (error) {
       if (this.#connection.redis.status !== "ready") return; // it is looked for later
       const reason = reasonOf(error);
-      this.#tell(`The queue does not take jobs: ${reason}. The check goes on here.`);
-      this.#settle(id, unanswered("incomplete", `the queue does not take jobs: ${reason}`));
+      this.#tell(`The queue is not accepting jobs: ${reason}. Continuing locally.`);
+      this.#settle(id, unanswered("incomplete", `the queue is not accepting jobs: ${reason}`));
     }
   }
 
   #receive(id: string, value: unknown): void {
     if (!this.#pending.has(id)) return; // of another run, or answered before
     const answer = typeof value === "string" ? answerIn(value) : null;
-    this.#settle(id, answer ?? unanswered("incomplete", "a worker has sent no answer"));
+    this.#settle(id, answer ?? unanswered("incomplete", "a worker returned no result"));
   }
 
   async #retry(id: string, reason: string): Promise<void> {

@@ -120,7 +120,7 @@ function consumerOf(connection: Connection, active: Active, options: WorkOptions
   const bundles = new Map<string, Bundle>();
   const bundleOf = async (hash: string): Promise<Bundle> => {
     const known = bundles.get(hash) ?? bundleWith((await redis.get(keys.texts(hash))) ?? "", hash);
-    if (known === null) throw new Error("the server has lost the texts of the model");
+    if (known === null) throw new Error("the server no longer has the model's source files");
     if (bundles.size > 8) bundles.clear();
     bundles.set(hash, known);
     return known;
@@ -134,7 +134,7 @@ function consumerOf(connection: Connection, active: Active, options: WorkOptions
     async (queued, token) => {
       if (signal.aborted) return giveBack(queued, token);
       const id = queued.id ?? "";
-      if ((await redis.exists(keys.run(runOf(id)))) === 0) throw new Error("nobody waits for this job");
+      if ((await redis.exists(keys.run(runOf(id)))) === 0) throw new Error("no client is waiting for this job");
       const job = jobOf(jsonIn(queued.data));
       if (job === null || job.build !== buildId) throw new Error(`this is not a job for Talus ${buildId}`);
       const ended = new AbortController();

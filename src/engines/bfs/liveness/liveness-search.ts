@@ -134,7 +134,10 @@ export class LivenessSearch {
       return lasso === null ? null : this.#confirmed(property, lasso);
     } catch (error) {
       if (error instanceof NotCheckable)
-        return { ...unknown(`${property.name} was not checked: ${error.message} cannot be checked`, error.span), cause: "formula" };
+        return {
+          ...unknown(`${property.name} was not checked: ${error.message} cannot be checked`, error.span),
+          cause: "formula",
+        };
       if (error instanceof AtomFails) return this.#failing(property, error);
       if (!(error instanceof EvaluationError)) throw error;
       return limitOrError(error.diagnostic, 0, `${property.name} was not checked: `);
