@@ -31,16 +31,14 @@ function general(layout: Layout): readonly string[] {
   const left = Math.max(...commands.map(({ word }) => word.length));
   return [
     `${paint.strong("Talus")}, a symbolic and explicit-state model checker for TLA+`,
-    "",
     `${paint.strong("Usage:")} talus <command> SPEC.tla [options]`,
     "",
     ...Object.values(commandGroups).flatMap((heading) => {
       const rows = commands.filter((c) => c.heading === heading).map((c) => [c.word, c.summary] as const);
       return section(heading, rows, layout, left);
     }),
-    "Options and examples: talus <command> --help. Version: talus --version.",
-    "Diagnostics: talus help E520. Exit codes: talus help exit-codes.",
-    "Shell completion: talus completion bash (or zsh, fish).",
+    "Options and examples: talus <command> --help. Diagnostics: talus help E520.",
+    "Also: talus help exit-codes, talus completion bash|zsh|fish, talus --version.",
   ];
 }
 
