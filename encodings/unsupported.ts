@@ -6,3 +6,6 @@ export class Unsupported extends Error {
     this.name = "Unsupported";
   }
 }
+
+/** The encoding needs a finite range for an integer that has none. */
+export class UnboundedInteger extends Unsupported {}

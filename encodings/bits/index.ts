@@ -4,7 +4,7 @@ import { invariant } from "../../src/base/invariant.ts";
 import { hull, intersection, negated, product, quotient, remainder, sum } from "../../src/solver/term/interval.ts";
 import { FALSE, TRUE, not, type Term, type TermTable } from "../../src/solver/term/term-table.ts";
 import type { Assignment, IntegerEncoding, Range } from "../integer-encoding.ts";
-import { Unsupported } from "../unsupported.ts";
+import { UnboundedInteger } from "../unsupported.ts";
 import { divideFloor } from "./divide.ts";
 import { multiplyBits, subtractBits } from "./multiply.ts";
 import { addBits, bit, constantVector, fitted, lessBits, widthOf, type BitVector } from "./vector.ts";
@@ -30,7 +30,7 @@ export class BitsEncoding implements IntegerEncoding<BitVector> {
 
   fresh(name: string, range: Range): { readonly value: BitVector; readonly side: Term } {
     const { low, high } = range;
-    if (low === null || high === null) throw new Unsupported(`the bits encoding needs a finite range for ${name}`);
+    if (low === null || high === null) throw new UnboundedInteger(`the bits encoding needs a finite range for ${name}`);
     if (low === high) return { value: constantVector(low), side: TRUE };
     const free = Array.from({ length: widthOf(low, high) }, () => FALSE);
     const value = fitted(

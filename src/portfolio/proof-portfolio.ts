@@ -61,7 +61,7 @@ function weightOf({ name, weight }: Strategy<string>, attempts: readonly Attempt
 
 /** Whether IC3 has met unbounded values, which the random walks of `hasWideIntegers` can miss. */
 const isUnbounded = ({ answer }: Attempt<string>): boolean =>
-  answer?.verdict.kind === "unknown" && / is unbounded|needs a finite range/.test(answer.verdict.detail);
+  answer?.verdict.kind === "unknown" && answer.verdict.isUnbounded === true;
 
 /** A complete search is an answer, but `prove` goes on for an invariant. */
 const isDecided = ({ answer, isRunning }: Attempt<string>): boolean =>

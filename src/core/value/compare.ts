@@ -61,7 +61,7 @@ export function compareValues(a: Value, b: Value, mismatch: Mismatch = byKind): 
   return mismatch(a, b);
 }
 
-function isInteger(value: Value): value is number | bigint {
+export function isInteger(value: Value): value is number | bigint {
   return typeof value === "number" || typeof value === "bigint";
 }
 

@@ -18,7 +18,7 @@ export {
   setOfSorted,
   sortDistinct,
 } from "./construct.ts";
-export { compareValues, equalValues, kindRank, type Mismatch } from "./compare.ts";
+export { compareValues, equalValues, isInteger, kindRank, type Mismatch } from "./compare.ts";
 export { fingerprint, hashAgain, hashValue } from "./hash.ts";
 export { exactText, printString, printValue } from "./print.ts";
 export {

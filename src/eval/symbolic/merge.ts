@@ -1,9 +1,8 @@
 import { spend, ticks } from "../../runtime/index.ts";
 import { FALSE, TRUE, type Term, type TermTable, not } from "../../solver/term/term-table.ts";
-import type { Value } from "../../core/value/value.ts";
 import { cellsOfFunction, cellsOfSet } from "./cells.ts";
 import { integerOf } from "./integer-of.ts";
-import { isSequence } from "./parts.ts";
+import { isInteger, isSequence } from "./parts.ts";
 import type { FunctionCell, Ground, Guarded, PlainSym, Sym } from "./sym.ts";
 import type { SymTable } from "./sym-table.ts";
 import { shareCells } from "./share-cells.ts";
@@ -138,8 +137,6 @@ export function scalarsOf(m: SymTable, p: PlainSym): readonly Guarded<Ground>[] 
       return [];
   }
 }
-
-const isInteger = (v: Value): boolean => typeof v === "number" || typeof v === "bigint";
 
 function countIntegers(parts: readonly Guarded<PlainSym>[]): number {
   const seen = new Set<Ground>();

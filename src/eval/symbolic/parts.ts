@@ -3,12 +3,12 @@ import type { Value } from "../../core/value/value.ts";
 import type { FunctionCell, Guarded, PlainSym, Sym } from "./sym.ts";
 import { modelType } from "../../core/value/construct.ts";
 
+export { isInteger } from "../../core/value/compare.ts";
+
 /** The parts of a guarded value by class, with their guards. */
 export function partsOf(s: Sym): readonly Guarded<PlainSym>[] {
   return s.kind === "union" ? s.alternatives : [{ guard: TRUE, value: s }];
 }
-
-export const isInteger = (v: Value): v is number | bigint => typeof v === "number" || typeof v === "bigint";
 
 export const isScalar = (p: PlainSym): boolean =>
   p.kind === "bool" ||

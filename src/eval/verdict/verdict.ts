@@ -65,6 +65,8 @@ export type Verdict =
       readonly cause?: "walks" | "skipped" | "formula" | "bound" | "disk";
       readonly detail: string;
       readonly span?: Span;
+      /** A proof needed finite domains, and a variable or a choice is unbounded. */
+      readonly isUnbounded?: true;
       readonly otherwise?: "no error" | "no error up to depth";
       readonly sampled?: string;
       readonly within?: readonly Restriction[];

@@ -1,3 +1,4 @@
+import { UnboundedInteger } from "../../../encodings/unsupported.ts";
 import { checkpoint, type Deadline, deadlineIn, every, stopwatch, tuning, workwatch } from "../../runtime/index.ts";
 import { InternalError, invariant } from "../../base/invariant.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
@@ -145,7 +146,7 @@ class Proof {
         if (built.kind === "stopped") return this.#stopped();
         this.#hasOpenDomains = built.kind !== "system";
         if (built.kind === "system") return this.#closed(built.system);
-        if (built.growth === null) return this.#unknown(built.reason);
+        if (built.growth === null) return this.#unknown(built.reason, built.isUnbounded);
         ({ growth, goesOn } = built);
         const { initial, start } = built.growth;
         if (widening === null) {
@@ -155,14 +156,21 @@ class Proof {
           if (found?.verdicts[0].kind === "holds") this.#searchedAll(found);
           else if (found !== null)
             return this.#counters.size === 0 ? { ...found, certificate: null } : this.#counterexample(found.depth + 1);
-          widening = { initial, ...nearby, count: 0, reason: built.reason, goesOn: true };
+          widening = {
+            initial,
+            ...nearby,
+            count: 0,
+            reason: built.reason,
+            isUnbounded: built.isUnbounded,
+            goesOn: true,
+          };
         }
       }
       const report = widening === null ? null : await this.#bound(widening, turn.queries);
       if (report !== null) return report;
     }
     invariant(widening !== null, "shapes that have no end are looked at both ways");
-    return this.#unknown(widening.reason);
+    return this.#unknown(widening.reason, widening.isUnbounded);
   }
 
   /** Reports a complete search. With held counters it is of an abstraction, so its depth is not the spec's diameter. */
@@ -219,6 +227,7 @@ class Proof {
         if (isComplete) {
           widening.reason = "a variable has values that cannot be enumerated";
           widening.goesOn = false;
+          widening.isUnbounded = false;
           break;
         }
         const reachable = found.excluded.map((cube) => not(system.table.all(cube.map((l) => termOf(system, l)))));
@@ -227,10 +236,12 @@ class Proof {
         invariant(growing >= 0, "shapes that a step leads out of grow");
         widening.reason = growsWithoutEnd(this.#problem.program.variables[growing].name);
         widening.shapes = wider;
+        widening.isUnbounded = true;
       }
     } catch (error) {
       if (!isUnsupported(error)) throw error;
       widening.reason = error.message;
+      widening.isUnbounded = error instanceof UnboundedInteger;
       widening.goesOn = false;
     }
     return null;
@@ -459,8 +470,9 @@ class Proof {
     });
   }
 
-  #unknown(detail: string): ProveReport {
-    return this.#report({ kind: "unknown", depth: 0, reason: "incomplete", detail }, null);
+  #unknown(detail: string, isUnbounded = false): ProveReport {
+    const cause = isUnbounded ? { isUnbounded } : {};
+    return this.#report({ kind: "unknown", depth: 0, reason: "incomplete", detail, ...cause }, null);
   }
 
   #stopped(): ProveReport {

@@ -14,6 +14,8 @@ export interface Widening {
   count: number;
   /** Why there is no bound, as far as is known. */
   reason: string;
+  /** That reason is unbounded values, not an unsupported expression. */
+  isUnbounded?: boolean | undefined;
   /** More widenings are possible. */
   goesOn: boolean;
 }

@@ -1,3 +1,4 @@
+import { UnboundedInteger } from "../../../encodings/unsupported.ts";
 import { invariant } from "../../base/invariant.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { type Machine, type Step, initialStep, isUnsupported } from "../../eval/symbolic/index.ts";
@@ -38,6 +39,8 @@ export type BuildResult =
       readonly reason: string;
       readonly growth: Growth | null;
       readonly goesOn: boolean;
+      /** The cause is unbounded values, not an unsupported expression. */
+      readonly isUnbounded?: boolean;
     };
 
 /** The finite transition system of a problem: shapes of the variables are iterated from Init through Next until they
@@ -53,12 +56,13 @@ export async function buildSystem(
   from: Growth | null = null,
 ): Promise<BuildResult> {
   let growth: Growth | null = from;
-  const unbounded = (variable: string | null, reason: string, goesOn: boolean): BuildResult => ({
+  const unbounded = (variable: string | null, reason: string, goesOn: boolean, isUnbounded = true): BuildResult => ({
     kind: "unbounded",
     variable,
     reason,
     growth,
     goesOn,
+    isUnbounded,
   });
   try {
     growth ??= await initialShapes(machine, problem);
@@ -83,7 +87,7 @@ export async function buildSystem(
     }
   } catch (error) {
     if (!isUnsupported(error)) throw error;
-    return unbounded(null, error.message, false);
+    return unbounded(null, error.message, false, error instanceof UnboundedInteger);
   }
 }
 

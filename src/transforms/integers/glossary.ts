@@ -1,13 +1,12 @@
 import type { Expr, Problem } from "../../core/ir/ir.ts";
 import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
 import { levelOf } from "../../frontend/lower/levels.ts";
-import type { SetValue, Value } from "../../core/value/index.ts";
+import { isInteger, type SetValue, type Value } from "../../core/value/index.ts";
 import { createEvaluator } from "../../eval/explicit/index.ts";
 import { unenumerated } from "../../eval/first-order/unenumerated.ts";
 import { constantValues } from "../../eval/problem/constant-values.ts";
 import type { NameSupply } from "../text/name-supply.ts";
 import type { Names } from "../text/value-text.ts";
-import { isInteger } from "./state-type.ts";
 
 /** The parts of a spec from which candidate invariants are written. */
 export interface Glossary {

@@ -1,10 +1,18 @@
 import { invariant } from "../../base/invariant.ts";
-import { applyFunction, domainList, isFunction, makeInteger, rangeList, type Value } from "../../core/value/index.ts";
+import {
+  applyFunction,
+  domainList,
+  isFunction,
+  isInteger,
+  makeInteger,
+  rangeList,
+  type Value,
+} from "../../core/value/index.ts";
 import { spend, ticks } from "../../runtime/index.ts";
 import { selectText, valueText } from "../text/value-text.ts";
 import { valuesOf } from "./cells.ts";
 import type { Glossary } from "./glossary.ts";
-import { isInteger, isOfVariant, isSubset, type StateType } from "./state-type.ts";
+import { isOfVariant, isSubset, type StateType } from "./state-type.ts";
 import { setText, variantTest } from "./type-text.ts";
 
 /** The values of the variables, and then of the binders of a scope. */

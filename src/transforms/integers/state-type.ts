@@ -3,6 +3,7 @@ import {
   equalValues,
   isElement,
   isFunction,
+  isInteger,
   makeSet,
   rangeList,
   type SetValue,
@@ -27,8 +28,6 @@ export type Variant =
 const maxBoundedLength = 5;
 
 type Mapping = Parameters<typeof domainList>[0];
-
-export const isInteger = (v: Value): v is number | bigint => typeof v === "number" || typeof v === "bigint";
 
 export const isSubset = (a: SetValue, b: SetValue): boolean => a.elements.every((v) => isElement(v, b));
 

@@ -4,7 +4,7 @@ import { checksOf } from "../../../core/ir/checks-of.ts";
 import { holdCounters } from "../../../core/ir/hold-counters.ts";
 import type { Problem } from "../../../core/ir/ir.ts";
 import { reaches } from "../../../core/ir/reaches.ts";
-import { isFunction, rangeList, type Value } from "../../../core/value/index.ts";
+import { isFunction, isInteger, rangeList, type Value } from "../../../core/value/index.ts";
 import { tuning } from "../../../runtime/index.ts";
 
 const mentions = (...operators: readonly string[]): ReturnType<typeof reaches> =>
@@ -34,7 +34,7 @@ export const hasWideIntegers: (problem: Problem) => boolean = remember((given: P
   let [level, max, grownAt, restarts, large, weight] = [0, 0, 0, 0, 0, 0];
   const visit = (v: Value): void => {
     if (typeof v === "object") (v.kind === "set" ? v.elements : isFunction(v) ? rangeList(v) : []).forEach(visit);
-    if (typeof v !== "number" && typeof v !== "bigint") return;
+    if (!isInteger(v)) return;
     if (!seen.has(v) && Math.abs(Number(v)) > tuning.integers.maxNarrow) large++;
     seen.add(v);
     weight += Math.abs(Number(v));
