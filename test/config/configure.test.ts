@@ -32,6 +32,16 @@ test.each<{ readonly title: string; readonly lines: readonly string[]; readonly 
     config: ["CONSTANTS", "None = None", "Size = 1"],
   },
   {
+    title: "a number that is assigned to an uninitialized PlusCal variable",
+    lines: [
+      "CONSTANTS N, defaultInitValue",
+      "VARIABLE x",
+      "Init == x = defaultInitValue",
+      "Next == x' = N - 1 \\/ x' = N",
+    ],
+    config: ["CONSTANTS", "N = 3", "INIT Init", "NEXT Next"],
+  },
+  {
     title: "a value that is not in a set",
     lines: ["CONSTANTS Value, Voter", "NoValue == CHOOSE v : v \\notin Value", "A == Value \\union Voter"],
     config: ["CONSTANTS", "Value = {v1, v2, v3}", "Voter = {vo1, vo2, vo3}", "NoValue = NoValue"],

@@ -19,7 +19,9 @@ export function sampleConstants(
 ): ReadonlyMap<DefId, Samples> {
   const plain = constants.filter((c) => c.arity === 0);
   const ids = new Set(plain.map((c) => c.definition));
-  const inference = new Inference(program, () => false, ids);
+  // PlusCal's placeholder stands in for values of every type, so each use is inferred separately, like a use of `Gen`
+  const isPlaceholder = (id: DefId): boolean => program.definitions[id].name === "defaultInitValue";
+  const inference = new Inference(program, isPlaceholder, ids);
   for (const { expr } of program.assumptions) inference.look(expr);
   for (const d of program.definitions)
     if (d.parameters.length === 0 && !ids.has(d.id) && !d.span.file.startsWith("<")) inference.look(d.body);
