@@ -9,7 +9,8 @@ import { type Model, type ModelRequest, pose } from "../frontend/model/index.ts"
 import { memoryHost } from "../frontend/model/memory-host.ts";
 import { givenFor, readModel } from "../frontend/model/read-model.ts";
 import type { FileHost } from "../frontend/module/loaded.ts";
-import { type Trace, type TraceState, undeclaredModelValues } from "../core/trace/index.ts";
+import { actionText, type Trace, type TraceState, undeclaredModelValues } from "../core/trace/index.ts";
+import { StateMap } from "../core/value/state-map.ts";
 import type { Value } from "../core/value/value.ts";
 
 /** Questions about what else could have happened in a trace of a model. */
@@ -33,7 +34,8 @@ export function whatIf(model: Model): WhatIf | null {
   const evaluator = createEvaluator(problem.program);
   return {
     problem,
-    next: (before) => (before === null ? evaluator.initialStates(init) : evaluator.successors(next, before.values)),
+    next: (before) =>
+      distinct(before === null ? evaluator.initialStates(init) : evaluator.successors(next, before.values)),
     complete: async (path, goal, length, seconds) => {
       const shown = verdictOfTrace(problem, goal);
       if (shown.kind !== "error") return unknown("this trace shows no violation");
@@ -47,6 +49,17 @@ export function whatIf(model: Model): WhatIf | null {
     },
     values: (expression, trace) => valuesOf(model, expression, trace),
   };
+}
+
+/** Keeps each pair of action and state once: the evaluator repeats it for every true disjunct of a guard. */
+function distinct(states: readonly TraceState[]): readonly TraceState[] {
+  const seen = new StateMap<true>();
+  return states.filter(({ values, action }) => {
+    const step = [...values, action === null ? "" : actionText(action)];
+    if (seen.get(step)) return false;
+    seen.set(step, true);
+    return true;
+  });
 }
 
 const searchOptions = (length: number, seconds: number): Parameters<typeof checkBounded>[1] => ({

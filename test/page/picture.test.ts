@@ -8,8 +8,8 @@ const stored = readFileSync(new URL("pictures/trace.png", import.meta.url));
 test.each([
   ["the whole page", 0, 1280],
   ["the list of steps", 0, 290],
-  ["the state", 290, 880],
-  ["the source", 880, 1280],
+  ["the middle", 290, 880],
+  ["the right side", 880, 1280],
 ])("a screenshot fails when %s is blank", (_, left, right) => {
   const image = PNG.sync.read(stored);
   for (let y = 0; y < image.height; y++)

@@ -35,9 +35,9 @@ test.runIf(hasBrowser)("the page of a counterexample shows the cause, and finds 
 
   // steps, by mouse and by keyboard
   await page.click("text=NodeLeaveComplete(n1)");
-  expect(await page.innerText("[aria-current=step]")).toContain("NodeLeaveComplete(n1)");
+  expect(await page.textContent("[aria-current=step]")).toContain("NodeLeaveComplete(n1)");
   await page.keyboard.press("ArrowUp");
-  expect(await page.innerText("[aria-current=step]")).toContain("NodeJoin(n2)");
+  expect(await page.textContent("[aria-current=step]")).toContain("NodeJoin(n2)");
   expect(await page.innerText(".code .marked")).toContain("nodeState[n] = Left");
   await page.selectOption("select", "changed");
   const headers = await page.locator("th[scope=row]").allInnerTexts();
@@ -50,19 +50,19 @@ test.runIf(hasBrowser)("the page of a counterexample shows the cause, and finds 
   // an expression with the names of model values
   await page.fill(".expressions input", "nodeState[n1] = nodeState[n2]");
   await page.keyboard.press("Enter");
-  await page.waitForSelector(".expressions dl");
-  expect(await page.locator(".expressions li").allInnerTexts()).toHaveLength(8);
+  expect(await page.innerText("tr:has-text('nodeState[n1] =') .current")).toBe("FALSE"); // one leaves, one joins
+  await page.click("[role=tab] >> nth=0");
 
   await page.fill(".expressions input", "FALSE /\\");
   await page.keyboard.press("Enter");
-  await page.waitForSelector(".expressions dl >> nth=1");
-  expect(await page.innerText(".expressions dl >> nth=1")).toContain("expected an expression");
+  await page.waitForSelector(".watches li >> nth=1");
+  expect(await page.innerText(".watches li >> nth=1")).toContain("expected an expression");
 
   // what if n1 had not come back?
   await page.click("text=NodeJoin(n1) >> nth=1");
   await page.click("text=What if");
   await page.click(".options >> text=ResetHeartbeats");
-  expect(await page.innerText("h1")).toBe("Your changed trace: 5 steps.");
+  expect(await page.innerText("h1")).toBe("Modified trace: 5 steps.");
   await page.click("text=Continue to the same");
   await page.waitForSelector(".why", { timeout: 60_000 });
   expect(await page.innerText("h1")).toBe("Invariant NoSplitBrain is violated after 8 steps.");
@@ -109,8 +109,9 @@ Never == ~done
   const path = await pageOf({ "Ping.tla": text }, "--inv", "Never");
   const { page, complaints } = await open(addressOf(path));
   await page.click("text=Messages");
-  expect(await page.locator(".message:not(.open) text").allTextContents()).toEqual(["ask"]);
-  expect(await page.innerText("[aria-current=step]")).toContain("Take a → b");
+  expect(await page.locator(".sent span").allTextContents()).toEqual(["ask"]);
+  expect(await page.locator(".message:not(.open)").count()).toBe(1);
+  expect(await page.textContent("[aria-current=step]")).toContain("Take a → b");
   const run = await talus.run(["explore", "Ping.tla", "--inv", "Never", "--graph"], { "Ping.tla": text });
   expect(readFileSync(join(run.directory, "Ping_Graph.dot"), "utf8")).toContain('1 -> 2 [label="Ask", color=red];');
   const graph = await open(addressOf(join(run.directory, "Ping_Graph.html")));

@@ -8,7 +8,7 @@ export function serve<Q extends { readonly [K in keyof Q]: (question: never) => 
     const { id, name, question } = data;
     const tell = (answered: Answered): void => postMessage(answered);
     const answer = byName.get(name);
-    if (answer === undefined) return tell({ id, error: `there is no question ${name}` });
+    if (answer === undefined) return tell({ id, error: `unknown query ${name}` });
     answer(question as never).then(
       (found) => tell({ id, answer: found }),
       (error: unknown) => tell({ id, error: error instanceof Error ? error.message : String(error) }),

@@ -35,7 +35,7 @@ export function startEngine<Q extends { readonly [K in keyof Q]: (question: neve
     end() {
       void worker?.then((w) => w.terminate());
       worker = null;
-      for (const [id, tell] of waiting) tell({ id, error: "stopped" });
+      for (const [id, tell] of waiting) tell({ id, error: "Stopped." });
     },
   };
 }

@@ -15,7 +15,7 @@ const patience = 20;
 let opened: { readonly model: Model; readonly what: WhatIf } | null = null;
 
 function current(): NonNullable<typeof opened> {
-  if (opened === null) throw new Error("the model cannot be read in this page");
+  if (opened === null) throw new Error("this page could not load the model");
   return opened;
 }
 

@@ -1,47 +1,48 @@
 import type { Trace } from "../../../core/trace/index.ts";
 import { domainList, isFunction, printValue, type Value } from "../../../core/value/index.ts";
+import { nameOf } from "./step-title.ts";
 
 /** Variables whose values are functions over the same keys in all states: a table with one column for each key. */
 export interface Columns {
-  /** TLA+ text. */
-  readonly keys: readonly string[];
+  readonly keys: readonly Value[];
   readonly variables: readonly number[];
 }
 
-const mostColumns = 9;
-
-/** The tables of a trace, that with most variables first, and the variables that have a line of their own. */
-export function columnsOf({ variables, states }: Trace): {
+/** The variables on the screen: those in tables, and those with a row of their own. */
+export interface VariableLayout {
   readonly tables: readonly Columns[];
   readonly others: readonly number[];
-} {
-  const byKeys = new Map<string, Columns & { readonly variables: number[] }>();
+}
+
+const maxColumns = 16;
+
+/** Groups the functions with a small, constant domain by that domain, the largest group first. */
+export function columnsOf({ variables, states }: Trace): readonly Columns[] {
+  const groups = new Map<string, Columns & { readonly variables: number[] }>();
   for (const variable of variables.keys()) {
-    const keys = keysInAll(states.map(({ values }) => values[variable]));
-    const id = keys?.join("\n") ?? `${variable} alone`;
-    const table = byKeys.get(id) ?? { keys: keys ?? [], variables: [] };
-    byKeys.set(id, table);
-    table.variables.push(variable);
+    const values = states.map((state) => state.values[variable]);
+    const id = domainId(values[0]);
+    if (id === "" || !values.every((value, i) => value === values[i - 1] || domainId(value) === id)) continue;
+    const group = groups.get(id) ?? { keys: keysOf(values[0]), variables: [] };
+    groups.set(id, group);
+    group.variables.push(variable);
   }
-  const groups = [...byKeys.values()];
-  const tables = groups.filter((group) => group.variables.length > 1);
-  return {
-    tables: tables.sort((a, b) => b.variables.length - a.variables.length),
-    others: groups
-      .filter((group) => group.variables.length === 1)
-      .flatMap((group) => group.variables)
-      .sort((a, b) => a - b),
-  };
+  return [...groups.values()].sort((a, b) => b.variables.length - a.variables.length);
 }
 
-/** The keys that all of these values have as functions; null where they differ or are too many. */
-function keysInAll(values: readonly Value[]): readonly string[] | null {
-  const keys = keysOf(values[0]);
-  if (keys === null || keys.length < 2 || keys.length > mostColumns) return null;
-  const id = keys.join("\n");
-  const isSame = (value: Value, i: number): boolean => value === values[i - 1] || keysOf(value)?.join("\n") === id;
-  return values.every(isSame) ? keys : null;
+export const isPerProcess = ({ keys }: Columns, processes: readonly string[]): boolean =>
+  keys.every((key) => processes.includes(nameOf(key)));
+
+/** A group becomes a table if it is indexed by processes, or has several rows and columns. */
+export function layoutVariables(trace: Trace, processes: readonly string[]): VariableLayout {
+  const tables = columnsOf(trace).filter(
+    (group) => isPerProcess(group, processes) || (group.variables.length > 1 && group.keys.length > 1),
+  );
+  const inTables = new Set(tables.flatMap(({ variables }) => variables));
+  return { tables, others: [...trace.variables.keys()].filter((variable) => !inTables.has(variable)) };
 }
 
-const keysOf = (value: Value): readonly string[] | null =>
-  isFunction(value) && domainList(value).length <= mostColumns ? domainList(value).map(printValue) : null;
+const keysOf = (value: Value): readonly Value[] =>
+  isFunction(value) && domainList(value).length <= maxColumns ? domainList(value) : [];
+
+const domainId = (value: Value): string => keysOf(value).map(printValue).join("\n");

@@ -1,66 +1,82 @@
 import { useEffect, useState } from "preact/hooks";
 import type { Ask } from "../questions.ts";
+import { runsOf } from "./runs.ts";
 import type { Shown } from "./shown.ts";
 
-/** An expression, with its value in each state. */
+/** An expression or a field of ALIAS, with its value in each state. */
 export interface Watch {
-  readonly expression: string;
+  readonly name: string;
   readonly values: readonly string[];
+  readonly remove?: () => void;
 }
 
-interface Props {
-  readonly shown: Shown;
-  readonly at: number;
-  readonly ask: Ask;
-  readonly watches: readonly Watch[];
-  readonly onWatch: (watches: readonly Watch[]) => void;
-}
-
-/** Evaluates expressions in all states; the columns of ALIAS are such expressions, too. */
-export function Expressions({ shown: { trace, aliases }, at, ask, watches, onWatch }: Props) {
-  const [text, setText] = useState("");
-  const evaluate = (expressions: readonly string[]): void => {
-    Promise.all(
-      expressions.map((expression) =>
-        ask("values", { expression, trace }).then(
-          (values) => ({ expression, values }),
-          (error: Error) => ({ expression, values: trace.states.map(() => error.message) }),
-        ),
-      ),
-    ).then(onWatch, () => {});
-  };
+/** Returns the watches, evaluated again whenever the trace changes, and a function that adds one. */
+export function useWatches({ trace, aliases }: Shown, ask: Ask): [readonly Watch[], (expression: string) => void] {
+  const [expressions, setExpressions] = useState<readonly string[]>([]);
+  const [result, setResult] = useState<{ trace: Shown["trace"]; watches: readonly Watch[] }>();
   useEffect(() => {
-    if (watches.length > 0) evaluate(watches.map((w) => w.expression));
-  }, [trace]);
-  const rows = [...aliases.map(({ name, values }) => ({ expression: name, values })), ...watches];
+    const evaluate = async (expression: string): Promise<Watch> => ({
+      name: expression,
+      values: await ask("values", { expression, trace }).catch((error: Error) => trace.states.map(() => error.message)),
+      remove: () => setExpressions((all) => all.filter((other) => other !== expression)),
+    });
+    let isCurrent = true;
+    void Promise.all(expressions.map(evaluate)).then((watches) => isCurrent && setResult({ trace, watches }));
+    return () => {
+      isCurrent = false;
+    };
+  }, [trace, expressions, ask]);
+  return [
+    [...aliases, ...(result?.trace === trace ? result.watches : [])],
+    (expression) => setExpressions((all) => [...new Set([...all, expression])]),
+  ];
+}
+
+export function ExpressionForm({ onAdd }: { readonly onAdd: (expression: string) => void }) {
+  const [text, setText] = useState("");
   return (
     <form
       class="expressions"
       onSubmit={(event) => {
         event.preventDefault();
-        if (text.trim() !== "") evaluate([...watches.map((w) => w.expression), text.trim()]);
+        if (text.trim() !== "") onAdd(text.trim());
         setText("");
       }}
     >
-      <label>
-        Evaluate in every state{" "}
-        <input value={text} placeholder="an expression" onInput={({ currentTarget }) => setText(currentTarget.value)} />
-      </label>
+      <input
+        value={text}
+        aria-label="Expression to evaluate in every state"
+        placeholder="Enter an expression"
+        onInput={({ currentTarget }) => setText(currentTarget.value)}
+      />
       <button type="submit">Evaluate</button>
-      {rows.map(({ expression, values }) => (
-        <dl key={expression}>
-          <dt>{expression}</dt>
-          <dd>
-            <ol>
-              {(values.every((value) => value === values[0]) ? values.slice(0, 1) : values).map((value, i, list) => (
-                <li key={i} class={`${i === at ? "here" : ""} ${value === values[i - 1] ? "same" : ""}`}>
-                  <span class="number">{list.length === 1 && trace.states.length > 1 ? "all" : i + 1}</span> {value}
-                </li>
-              ))}
-            </ol>
-          </dd>
-        </dl>
-      ))}
     </form>
+  );
+}
+
+/** The values in the selected state, each with the range of states that share it. */
+export function Watches({ watches, at }: { readonly watches: readonly Watch[]; readonly at: number }) {
+  if (watches.length === 0) return null;
+  return (
+    <ul class="watches">
+      {watches.map(({ name, values, remove }) => {
+        const run = runsOf(values).find(({ to }) => at < to);
+        return (
+          <li key={name}>
+            <code>
+              <strong>{name}</strong>: {values[at]}
+            </code>
+            {run !== undefined && run.to - run.from > 1 && (
+              <span class="note">{` in states ${run.from + 1}–${run.to}`}</span>
+            )}
+            {remove !== undefined && (
+              <button type="button" class="place" onClick={remove}>
+                remove
+              </button>
+            )}
+          </li>
+        );
+      })}
+    </ul>
   );
 }

@@ -2,9 +2,9 @@ import { useMemo, useState } from "preact/hooks";
 import type { GraphPage } from "../../../api/report/index.ts";
 import { unpackTrace } from "../../../core/trace/index.ts";
 import { ArrowHead } from "./arrow-head.tsx";
-import { type Selection, StateTable } from "./state-table.tsx";
-
-const everything: Selection = { only: "all", filter: "", pinned: new Set(), hidden: new Set() };
+import { layoutVariables } from "./columns.ts";
+import { noFilter } from "./filter.ts";
+import { StateTable } from "./state-table.tsx";
 
 /** The states of a small model with the steps between them. */
 export function GraphView({ page }: { readonly page: GraphPage }) {
@@ -26,9 +26,9 @@ export function GraphView({ page }: { readonly page: GraphPage }) {
       <header>
         <h1>{finding}</h1>
         <p class="tools">
-          {trace.states.length} states, {edges.length} steps{isWhole ? "" : "; the model has more"}
+          {trace.states.length} states, {edges.length} transitions{isWhole ? "" : " (partial state graph)"}
           <label>
-            Size{" "}
+            Zoom{" "}
             <input
               type="range"
               min="0.2"
@@ -42,7 +42,7 @@ export function GraphView({ page }: { readonly page: GraphPage }) {
       </header>
       <div class="drawing">
         <svg width={places.width * zoom} height={places.height * zoom} viewBox={`0 0 ${places.width} ${places.height}`}>
-          <title>States and steps</title>
+          <title>State graph</title>
           <defs>
             <ArrowHead />
           </defs>
@@ -77,7 +77,7 @@ export function GraphView({ page }: { readonly page: GraphPage }) {
       </div>
       <main>
         <h2>State {at + 1}</h2>
-        <StateTable shown={one} at={0} selection={everything} />
+        <StateTable shown={one} at={0} layout={layoutVariables(one.trace, [])} filter={noFilter} />
       </main>
     </div>
   );

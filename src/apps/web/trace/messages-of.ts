@@ -23,19 +23,24 @@ const receivers = /^m?_?(to|dest|destination|dst|receiver|recipient|target|rcv)$
 
 /** The first fields with such names in records of the trace; null where there are none. */
 export function endsOf(trace: Trace): Ends | null {
-  for (const { values } of trace.states)
-    for (const value of values)
-      for (const { fields } of recordsIn(value)) {
-        const sender = fields.find((field) => senders.test(field));
-        const receiver = fields.find((field) => receivers.test(field));
-        if (sender !== undefined && receiver !== undefined) return { sender, receiver };
-      }
+  for (const { values } of trace.states) {
+    const [first] = values.flatMap((value) => messagesIn(value, (record) => guessEnds(record) !== null));
+    if (first !== undefined) return guessEnds(first);
+  }
   return null;
+}
+
+function guessEnds({ fields }: RecordValue): Ends | null {
+  const sender = fields.find((field) => senders.test(field));
+  const receiver = fields.find((field) => receivers.test(field));
+  return sender === undefined || receiver === undefined ? null : { sender, receiver };
 }
 
 /** Messages in the order in which they are sent. A message is received by the step that takes it away, or whose action has
  *  it as an argument. */
 export function messagesOf({ states }: Trace, ends: Ends): readonly Message[] {
+  const recordsIn = (value: Value): readonly RecordValue[] =>
+    messagesIn(value, ({ fields }) => fields.includes(ends.sender) && fields.includes(ends.receiver));
   const done: Message[] = [];
   let open: Message[] = [];
   states.forEach(({ values, action }, i) => {
@@ -48,12 +53,15 @@ export function messagesOf({ states }: Trace, ends: Ends): readonly Message[] {
       if (known >= 0) open.push(...waiting.splice(known, 1));
       else open.push({ record, from, to, sent: i === 0 ? null : i, received: null });
     }
-    done.push(...waiting.map((message) => (message.received === null ? { ...message, received: i } : message)));
     const taken = (action?.arguments ?? []).flatMap(({ value }) => recordsIn(value));
+    const isTaken = (message: Message): boolean => taken.some((record) => equalValues(record, message.record));
+    done.push(...waiting.map((m) => (m.received === null || isTaken(m) ? { ...m, received: i } : m)));
+    if (waiting.some(isTaken)) {
+      open = open.map((m) => (isTaken(m) ? { ...m, received: null } : m)); // other copies in a bag stay in flight
+      return;
+    }
     open = open.map((message) =>
-      message.received === null && message.sent !== i && taken.some((record) => equalValues(record, message.record))
-        ? { ...message, received: i }
-        : message,
+      message.received === null && message.sent !== i && isTaken(message) ? { ...message, received: i } : message,
     );
   });
   return [...done, ...open].sort((a, b) => (a.sent ?? 0) - (b.sent ?? 0));
@@ -64,14 +72,15 @@ function fieldOf(record: RecordValue, name: string): string | null {
   return at < 0 ? null : nameOf(record.values[at]);
 }
 
-/** The records in a value, one for each time that a bag has them; those inside of records are left out. */
-function recordsIn(value: Value): readonly RecordValue[] {
+/** Returns the outermost messages in a value, once for each copy in a bag. */
+function messagesIn(value: Value, isMessage: (record: RecordValue) => boolean): readonly RecordValue[] {
+  const recordsIn = (part: Value): readonly RecordValue[] => messagesIn(part, isMessage);
   if (typeof value !== "object") return [];
   switch (value.kind) {
     case "model":
       return [];
     case "record":
-      return [value];
+      return isMessage(value) ? [value] : value.values.flatMap(recordsIn);
     case "set":
     case "tuple":
       return value.elements.flatMap(recordsIn);

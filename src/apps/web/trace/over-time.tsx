@@ -1,36 +1,56 @@
-import { useEffect, useRef } from "preact/hooks";
-import { domainList, equalValues, isFunction, printValue, type Value, valueAt } from "../../../core/value/index.ts";
-import { inReadingOrder, shorten } from "../../../core/trace/index.ts";
-import { columnsOf } from "./columns.ts";
+import { useMemo, useState } from "preact/hooks";
+import { printValue, type Value, valueAt } from "../../../core/value/index.ts";
+import type { VariableLayout } from "./columns.ts";
+import type { Watch } from "./expressions.tsx";
+import { useKeepInView } from "./keep-in-view.ts";
+import { isSame } from "./processes.ts";
+import { type Run, runsOf } from "./runs.ts";
 import { matters, type Shown } from "./shown.ts";
+import { shortText } from "./value-cell.tsx";
 
 interface Row {
   readonly label: string;
-  readonly variable: number;
-  readonly key: Value | null;
+  readonly runs: readonly (Run<string> & { readonly isCause?: boolean })[];
 }
 
 interface Props {
   readonly shown: Shown;
+  readonly layout: VariableLayout;
+  readonly watches: readonly Watch[];
   readonly at: number;
-  readonly isShown: (variable: string) => boolean;
   readonly onlyChanged: boolean;
   readonly onStep: (state: number) => void;
 }
 
-/** All states side by side: a row for each variable, or for each of its parts, and a cell for each value that it has. */
-export function OverTime({ shown, at, isShown, onlyChanged, onStep }: Props) {
+/** The trace as in a waveform viewer: a row for each variable or part of one, with its value in the selected state
+ *  and a bar for each run of equal values. */
+export function OverTime({ shown, layout, watches, at, onlyChanged, onStep }: Props) {
   const { states } = shown.trace;
-  const selected = useRef<HTMLTableCellElement>(null);
-  useEffect(() => selected.current?.scrollIntoView({ block: "nearest", inline: "center" }), [at]);
+  const [zoom, setZoom] = useState(0);
+  const columnWidth = (states.length < 100 ? 16 : 24) + zoom;
+  const container = useKeepInView("thead .here", "column", [at, zoom, shown]);
+  const variables = useMemo(() => rowsOf(shown, layout), [shown, layout]);
+  const rows = [
+    ...watches.map(({ name, values }) => ({ label: name, runs: runsOf(values) })),
+    ...variables.filter(({ runs }) => runs.length > 1 || !onlyChanged),
+  ];
+  const longestLabel = Math.max(0, ...rows.map(({ label }) => label.length));
   return (
-    <div class="over-time">
-      <table>
+    <div class="over-time scroll" ref={container} style={{ "--characters": longestLabel }}>
+      <table style={{ "--timeline": `${columnWidth * states.length}px` }}>
         <thead>
           <tr>
-            <td />
+            <td class="label">
+              <label>
+                Zoom
+                <input type="range" max={200} value={zoom} onInput={(e) => setZoom(e.currentTarget.valueAsNumber)} />
+              </label>
+            </td>
+            <th scope="col" class="current">
+              State {at + 1}
+            </th>
             {states.map((_, i) => (
-              <th key={i} scope="col" class={i === at ? "here" : ""} ref={i === at ? selected : undefined}>
+              <th key={i} scope="col" class={i === at ? "here" : ""}>
                 <button type="button" onClick={() => onStep(i)}>
                   {i + 1}
                 </button>
@@ -39,71 +59,53 @@ export function OverTime({ shown, at, isShown, onlyChanged, onStep }: Props) {
           </tr>
         </thead>
         <tbody>
-          {rowsOf(shown)
-            .filter(({ variable }) => isShown(shown.trace.variables[variable]))
-            .map((row) => ({ label: row.label, runs: runsOf(shown, row) }))
-            .filter(({ runs }) => runs.length > 1 || !onlyChanged)
-            .map(({ label, runs }) => (
-              <tr key={label}>
-                <th scope="row">{label}</th>
-                {runs.map(({ from, to, text, isCause }) => (
-                  <td
-                    key={from}
-                    colSpan={to - from}
-                    class={`${isCause ? "cause" : ""} ${from <= at && at < to ? "here" : ""} ${from > 0 ? "changed" : ""}`}
-                    title={text}
-                  >
-                    {text}
-                  </td>
-                ))}
-              </tr>
-            ))}
+          {rows.map((row, i) => (
+            <Timeline key={i} row={row} at={at} onStep={onStep} />
+          ))}
         </tbody>
       </table>
+      {rows.length === 0 && <p class="nothing">No variable matches the filter.</p>}
     </div>
   );
 }
 
-function rowsOf({ trace }: Shown): readonly Row[] {
-  const { tables, others } = columnsOf(trace);
-  const parts = tables.flatMap(({ variables }) =>
-    variables.flatMap((variable) => {
-      const [{ values }] = trace.states;
-      const value = values[variable];
-      return (isFunction(value) ? domainList(value) : []).map((key) => ({
-        label: `${trace.variables[variable]}[${printValue(key)}]`,
-        variable,
-        key,
-      }));
-    }),
+function Timeline({ row: { label, runs }, at, onStep }: { readonly row: Row } & Pick<Props, "at" | "onStep">) {
+  const current = runs.find(({ to }) => at < to);
+  return (
+    <tr>
+      <th scope="row" class="label" title={label}>
+        {label}
+      </th>
+      <td class={`current ${at > 0 && current?.from === at ? "changed" : ""}`} title={current?.value}>
+        {current?.value}
+      </td>
+      {runs.map(({ from, to, value, isCause }) => (
+        <td key={from} colSpan={to - from} class={`bar ${isCause ? "cause" : ""} ${from > 0 ? "changed" : ""}`}>
+          <button type="button" tabIndex={-1} title={value} onClick={() => onStep(from)}>
+            {value}
+          </button>
+        </td>
+      ))}
+    </tr>
   );
-  return [...parts, ...others.map((variable) => ({ label: trace.variables[variable], variable, key: null }))];
 }
 
-interface Run {
-  readonly from: number;
-  readonly to: number; // excluded
-  readonly text: string;
-  readonly isCause: boolean;
-}
-
-/** The stretches in which a row stays the same. */
-function runsOf({ trace, places }: Shown, { variable, key }: Row): readonly Run[] {
-  const values = trace.states.map((state) =>
-    key === null ? state.values[variable] : valueAt(state.values[variable], [key]),
-  );
-  const starts = values.flatMap((value, i) => (i > 0 && isSame(values[i - 1], value) ? [] : [i]));
-  return starts.map((from, i) => {
-    const to = starts[i + 1] ?? values.length;
-    const value = values[from];
+function rowsOf({ trace, places }: Shown, { tables, others }: VariableLayout): readonly Row[] {
+  const rowOf = (variable: number, path: readonly Value[]): Row => {
+    const key = path.length === 0 ? null : printValue(path[0]);
+    const values = trace.states.map((state) => valueAt(state.values[variable], path));
     return {
-      from,
-      to,
-      text: value === undefined ? "–" : shorten(inReadingOrder(value), 200),
-      isCause: places.slice(from, to).some((p) => matters(p, variable, key === null ? null : printValue(key))),
+      label: trace.variables[variable] + (key === null ? "" : `[${key}]`),
+      runs: runsOf(values, isSame).map(({ from, to, value }) => ({
+        from,
+        to,
+        value: value === undefined ? "–" : shortText(value, 200),
+        isCause: places.slice(from, to).some((p) => matters(p, variable, key)),
+      })),
     };
-  });
+  };
+  return [
+    ...tables.flatMap(({ keys, variables }) => variables.flatMap((v) => keys.map((key) => rowOf(v, [key])))),
+    ...others.map((v) => rowOf(v, [])),
+  ];
 }
-
-const isSame = (a: Value | undefined, b: Value | undefined): boolean =>
-  a === undefined || b === undefined ? a === b : equalValues(a, b);

@@ -55,7 +55,7 @@ function Disabled({ actions, onPlace }: { readonly actions: readonly DisabledJso
         <li key={action}>
           <details>
             <summary>
-              <code>{action}</code> has no step
+              <code>{action}</code> is not enabled
             </summary>
             <Reason reason={reason} onPlace={onPlace} />
           </details>

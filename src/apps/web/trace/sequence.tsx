@@ -1,58 +1,82 @@
-import { useState } from "preact/hooks";
 import { inReadingOrder, shorten, type Trace } from "../../../core/trace/index.ts";
 import { printValue } from "../../../core/value/index.ts";
 import { ArrowHead } from "./arrow-head.tsx";
-import { type Ends, type Message, messagesOf } from "./messages-of.ts";
-import { nameOf, stepTitle } from "./step-title.ts";
-
-const rowHeight = 34;
-const lane = 190;
-const left = 220;
+import { type Filter, showsProcess } from "./filter.ts";
+import { useKeepInView } from "./keep-in-view.ts";
+import type { Ends, Message } from "./messages-of.ts";
+import type { Processes } from "./processes.ts";
+import { nameOf } from "./step-title.ts";
+import { StepLabel } from "./steps.tsx";
 
 interface Props {
   readonly trace: Trace;
   readonly ends: Ends;
+  readonly messages: readonly Message[];
+  readonly processes: Processes;
+  readonly filter: Filter;
+  /** The states that pass the filter. */
+  readonly steps: readonly number[];
   readonly at: number;
+  readonly onStep: (state: number) => void;
 }
 
-/** Messages as arrows between processes; time goes down, one row for each state. */
-export function Sequence({ trace, ends: found, at }: Props) {
-  const [ends, setEnds] = useState(found);
-  const messages = messagesOf(trace, ends);
-  const processes = [...new Set(messages.flatMap(({ from, to }) => [from, to]))].sort();
-  const x = (process: string): number => left + lane * (processes.indexOf(process) + 0.5);
-  const height = rowHeight * (trace.states.length + 1.5);
-  const field = (name: keyof Ends) => (
-    <label>
-      {name}{" "}
-      <input value={ends[name]} onInput={({ currentTarget }) => setEnds({ ...ends, [name]: currentTarget.value })} />
-    </label>
+/** The style sheet defines `--series-0` to `--series-5`. */
+const colorCount = 6;
+
+/** A sequence diagram with one row for each step. Coordinates are percentages, so it fits any width. Labels have
+ *  their own column, in the row of the sending step and the colour of the arrow, so nothing can overprint them. */
+export function Sequence({ trace, ends, messages: all, processes, filter, steps, at, onStep }: Props) {
+  const container = useKeepInView(".here", "row", [at, filter, all]);
+  const messages = all.filter(({ from, to }) => showsProcess(filter, from) || showsProcess(filter, to));
+  const lanes = processes.names.filter(
+    (name) => showsProcess(filter, name) || messages.some(({ from, to }) => from === name || to === name),
   );
+  const endpoints = messages.flatMap(({ sent, received }) => [sent ?? 0, received ?? 0]);
+  const rows = [...new Set([...steps, ...endpoints])].sort((a, b) => a - b);
+  const types = [...new Set(all.map(typeOf))];
+  const scale: Scale = {
+    lanes,
+    rows,
+    color: (message) => `var(--series-${types.indexOf(typeOf(message)) % colorCount})`,
+  };
+  if (all.length === 0)
+    return <p class="nothing scroll">{`No record has the fields '${ends.sender}' and '${ends.receiver}'.`}</p>;
   return (
-    <div class="sequence">
-      <p class="tools">
-        Fields of a message: {field("sender")} {field("receiver")}
-      </p>
-      <div class="drawing">
-        <svg width={left + lane * processes.length} height={height} role="img" aria-label="Messages between processes">
+    <div class="sequence scroll" ref={container}>
+      <div class="heading">
+        <span>Step</span>
+        <span class="lanes">
+          {lanes.map((name) => (
+            <strong key={name} title={name}>
+              {name}
+            </strong>
+          ))}
+        </span>
+        <span>Messages sent</span>
+      </div>
+      <div class="rows" style={{ "--rows": rows.length }}>
+        {rows.map((i) => (
+          <button type="button" key={i} class={i === at ? "here" : ""} onClick={() => onStep(i)}>
+            <StepLabel trace={trace} index={i} ends={ends} />
+            <Labels messages={messages.filter(({ sent }) => (sent ?? 0) === i)} scale={scale} />
+          </button>
+        ))}
+        <svg role="img" aria-label="Messages between processes">
           <defs>
             <ArrowHead />
           </defs>
-          {processes.map((process) => (
-            <g key={process} class="process">
-              <text x={x(process)} y={18}>
-                {process}
-              </text>
-              <line x1={x(process)} x2={x(process)} y1={26} y2={height} />
+          {lanes.map((name, lane) => (
+            <g key={name} class="process">
+              <line x1={center(lanes, lane)} x2={center(lanes, lane)} y1="0" y2="100%" />
+              {rows
+                .filter((i) => i > 0 && processes.byStep[i].has(name))
+                .map((i) => (
+                  <circle key={i} cx={center(lanes, lane)} cy={center(rows, rows.indexOf(i))} r={3} />
+                ))}
             </g>
           ))}
-          {trace.states.map(({ action }, i) => (
-            <text key={i} class={`step ${i === at ? "here" : ""}`} x={4} y={rowOf(i) + 4}>
-              {`${i + 1} ${stepTitle(action, i, ends)}`.slice(0, 32)}
-            </text>
-          ))}
           {messages.map((message, i) => (
-            <Arrow key={i} message={message} from={x(message.from)} to={x(message.to)} last={trace.states.length} />
+            <Arrow key={i} message={message} scale={scale} at={at} />
           ))}
         </svg>
       </div>
@@ -60,37 +84,74 @@ export function Sequence({ trace, ends: found, at }: Props) {
   );
 }
 
-const rowOf = (state: number): number => rowHeight * (state + 1.5);
+interface Scale {
+  readonly lanes: readonly string[];
+  /** The state of each row. */
+  readonly rows: readonly number[];
+  color(message: Message): string;
+}
 
-function Arrow({
-  message: { record, sent, received },
-  from,
-  to,
-  last,
-}: {
-  readonly message: Message;
-  readonly from: number;
-  readonly to: number;
-  readonly last: number;
-}) {
-  const y1 = rowOf(sent ?? 0);
-  // one that is under way at the end goes half the distance
+/** The coordinate of a lane or row; `index` may be fractional. */
+const center = (axis: readonly unknown[], index: number): string => `${(100 * (index + 0.5)) / axis.length}%`;
+
+function Arrow({ message, scale, at }: { readonly message: Message; readonly scale: Scale; readonly at: number }) {
+  const { from, to, record, received } = message;
+  const { lanes, rows, color } = scale;
+  const sent = message.sent ?? 0;
+  const [x1, y1, target] = [lanes.indexOf(from), rows.indexOf(sent), lanes.indexOf(to)];
+  // a message that is still in flight stops short of its receiver
   const [x2, y2] =
-    received === null ? [(from + to) / 2, Math.min(y1 + rowHeight, rowOf(last - 1))] : [to, rowOf(received)];
+    received === null ? [target - 0.1 * Math.sign(target - x1), y1 + 0.2] : [target, rows.indexOf(received)];
+  // Arrows to the sender itself bend sideways. Those that cross a lifeline sag, or a broadcast could look like a relay.
+  const x = center(lanes, (x1 + x2) / 2 + (from === to ? 0.25 : 0));
+  const y = center(rows, (y1 + y2) / 2 + (received !== null && Math.abs(x2 - x1) > 1 ? 0.45 : 0));
   return (
-    <g class={`message ${received === null ? "open" : ""}`}>
-      <title>{printValue(record)}</title>
-      <line x1={from} y1={y1} x2={x2} y2={y2} marker-end="url(#head)" />
-      <text x={(from + x2) / 2} y={(y1 + y2) / 2 - 4}>
-        {kindOf(record)}
-      </text>
+    <g
+      class={`message ${received === null ? "open" : ""} ${sent === at || received === at ? "selected" : ""}`}
+      style={{ stroke: color(message) }}
+    >
+      <title>{printValue(inReadingOrder(record))}</title>
+      <line x1={center(lanes, x1)} y1={center(rows, y1)} x2={x} y2={y} />
+      <line x1={x} y1={y} x2={center(lanes, x2)} y2={center(rows, y2)} marker-end="url(#head)" />
     </g>
   );
 }
 
-/** The type of a message, else its first fields. */
-function kindOf(record: Message["record"]): string {
-  const ordered = inReadingOrder(record);
-  const first = typeof ordered === "object" && ordered.kind === "record" ? ordered : record;
-  return /(type|kind)$/i.test(first.fields[0]) ? nameOf(first.values[0]) : shorten(ordered, 24);
+/** The messages of one step, counted by type. */
+function Labels({ messages, scale }: { readonly messages: readonly Message[]; readonly scale: Scale }) {
+  const types = [...new Set(messages.map(typeOf))];
+  return (
+    <span class="sent" title={messages.map(({ record }) => printValue(inReadingOrder(record))).join("\n")}>
+      {types.map((type) => {
+        const group = messages.filter((message) => typeOf(message) === type);
+        return (
+          <span key={type} style={{ color: scale.color(group[0]) }}>
+            {type ?? shorten(inReadingOrder(group[0].record), 60)}
+            {group.length > 1 && ` ×${group.length}`}
+          </span>
+        );
+      })}
+    </span>
+  );
+}
+
+function typeOf({ record: { fields, values } }: Message): string | null {
+  const [field] = fields.filter((name) => /(type|kind)$/i.test(name)).sort((a, b) => a.length - b.length);
+  return field === undefined ? null : nameOf(values[fields.indexOf(field)]);
+}
+
+/** Inputs for the record fields that name a message's sender and receiver. */
+export function MessageFields({ ends, onEnds }: { readonly ends: Ends; readonly onEnds: (ends: Ends) => void }) {
+  const field = (name: keyof Ends, label: string) => (
+    <label>
+      {label} <input size={8} value={ends[name]} onInput={(e) => onEnds({ ...ends, [name]: e.currentTarget.value })} />
+    </label>
+  );
+  return (
+    <>
+      <span class="note">Dashed: still in flight</span>
+      {field("sender", "Sender field")}
+      {field("receiver", "Receiver field")}
+    </>
+  );
 }

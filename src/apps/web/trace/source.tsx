@@ -1,4 +1,11 @@
-import { useEffect, useRef } from "preact/hooks";
+import { useMemo } from "preact/hooks";
+import { fileName } from "../../../base/path.ts";
+import type { Trace } from "../../../core/trace/index.ts";
+import { Pane } from "../pane.tsx";
+import { type Token, tokenize } from "../tla-tokens.ts";
+import { useKeepInView } from "./keep-in-view.ts";
+
+type Files = Readonly<Record<string, string>>;
 
 /** Lines of a file to look at, from 1. */
 export interface Lines {
@@ -8,7 +15,8 @@ export interface Lines {
 }
 
 interface Props {
-  readonly files: Readonly<Record<string, string>>;
+  readonly files: Files;
+  /** Null: the root module, with no line marked. */
   readonly lines: Lines | null;
   /** Places of parts that fail, `Spec.tla:279:5`. */
   readonly failing: readonly string[];
@@ -16,30 +24,44 @@ interface Props {
 
 /** The text of the spec, scrolled to some lines of it. An editor that shows the page follows `data-place`. */
 export function Source({ files, lines, failing }: Props) {
-  const pane = useRef<HTMLDivElement>(null);
-  const text = lines === null ? undefined : files[lines.file];
-  useEffect(() => {
-    const marked = pane.current?.querySelector<HTMLElement>(".marked");
-    if (pane.current !== null && marked) pane.current.scrollTop = marked.offsetTop - pane.current.clientHeight / 3;
-  }, [lines?.file, lines?.from]);
-  if (lines === null || text === undefined) return null;
+  const { file = "", from, to } = lines ?? { file: Object.keys(files).find((f) => f.endsWith(".tla")), from: 0, to: 0 };
+  const container = useKeepInView(".marked", "top", [file, from]);
+  const highlighted = useMemo(() => tokenize(files[file] ?? "").map((line) => line.map(colored)), [files, file]);
   const wrong = new Set(failing.map((place) => place.replace(/:\d+$/, "")));
   return (
-    <section class="source" aria-label="Spec">
-      <h2>{lines.file.replace(/^.*[/\\]/, "")}</h2>
+    <Pane title="Spec" class="source" caption={fileName(file)}>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable text has to be reachable by keyboard */}
-      <div class="code" ref={pane} tabIndex={0}>
-        {text.split("\n").map((line, i) => (
-          <div
-            key={i}
-            class={`${i + 1 >= lines.from && i + 1 <= lines.to ? "marked" : ""} ${wrong.has(`${lines.file}:${i + 1}`) ? "wrong" : ""}`}
-            data-line={i + 1}
-            data-place={`${lines.file}:${i + 1}`}
-          >
-            {line}
-          </div>
-        ))}
+      <div class="code scroll" ref={container} tabIndex={0}>
+        <div>
+          {highlighted.map((line, i) => (
+            <div
+              key={i}
+              class={`${i + 1 >= from && i + 1 <= to ? "marked" : ""} ${wrong.has(`${file}:${i + 1}`) ? "wrong" : ""}`}
+              data-line={i + 1}
+              data-place={`${file}:${i + 1}`}
+            >
+              {line}
+            </div>
+          ))}
+        </div>
       </div>
-    </section>
+    </Pane>
   );
+}
+
+const colored = ({ text, kind }: Token) => (kind === null ? text : <span class={`tla-${kind}`}>{text}</span>);
+
+/** The text of the action that leads to a state. */
+export function linesOfStep(files: Files, { states }: Trace, at: number): Lines | null {
+  const span = states[at].action?.span;
+  const text = span && files[span.file];
+  if (span === undefined || text === undefined) return null;
+  const lineOf = (offset: number): number => text.slice(0, offset).split(/\r\n?|\n/).length;
+  return { file: span.file, from: lineOf(span.start), to: lineOf(Math.max(span.start, span.end - 1)) };
+}
+
+/** Parses `Spec.tla:279:5`. */
+export function linesAt(files: Files, place: string): Lines | null {
+  const [, file = "", line = ""] = /^(.*):(\d+):\d+$/.exec(place) ?? [];
+  return file in files ? { file, from: Number(line), to: Number(line) } : null;
 }

@@ -1,154 +1,96 @@
-import { equalValues, type Value, valueAt, domainList, isFunction } from "../../../core/value/index.ts";
-import { changesAt } from "../../../core/trace/index.ts";
-import { type Columns, columnsOf } from "./columns.ts";
+import { equalValues, printValue, type Value, valueAt } from "../../../core/value/index.ts";
+import type { VariableLayout } from "./columns.ts";
+import { type Filter, toggled } from "./filter.ts";
+import { isSame } from "./processes.ts";
 import { matters, type Shown } from "./shown.ts";
 import { ValueCell } from "./value-cell.tsx";
 
-/** Which variables are shown. */
-export interface Selection {
-  readonly only: "all" | "changed" | "pinned";
-  /** Part of a name. */
-  readonly filter: string;
-  readonly pinned: ReadonlySet<string>;
-  readonly hidden: ReadonlySet<string>;
-}
-
 interface Props {
   readonly shown: Shown;
+  readonly layout: VariableLayout;
   readonly at: number;
-  readonly selection: Selection;
-  /** Told which variable to pin or to hide; absent: nobody may. */
-  readonly onPin?: (name: string) => void;
-  readonly onHide?: (name: string) => void;
+  readonly filter: Filter;
+  /** Absent: variables cannot be pinned or hidden. */
+  readonly onFilter?: ((filter: Filter) => void) | undefined;
 }
 
+/** Characters for the values of one row, and the minimum for one cell. */
+const [rowWidth, minCellWidth] = [200, 14];
+
 /** One state: functions over the same keys side by side, all else in lines of its own. */
-export function StateTable({ shown, at, selection, onPin, onHide }: Props) {
+export function StateTable({ shown, layout, at, filter, onFilter }: Props) {
   const { variables, states } = shown.trace;
-  const { values } = states[at];
-  const before = at === 0 ? null : states[at - 1].values;
-  const isChanged = (v: number): boolean => before !== null && !equalValues(before[v], values[v]);
-  const isShown = (v: number): boolean => {
-    const name = variables[v];
-    if (selection.hidden.has(name) || !name.toLowerCase().includes(selection.filter.toLowerCase())) return false;
-    return selection.only === "all" || (selection.only === "pinned" ? selection.pinned.has(name) : isChanged(v));
-  };
-  const { tables, others } = columnsOf(shown.trace);
-  const head = (v: number) => (
-    <th scope="row" class={isChanged(v) ? "changed" : ""}>
-      <span class="name">{variables[v]}</span>
-      {onPin !== undefined && onHide !== undefined && (
-        <span class="choices">
-          <button type="button" onClick={() => onPin(variables[v])} aria-pressed={selection.pinned.has(variables[v])}>
-            {selection.pinned.has(variables[v]) ? "unpin" : "pin"}
-          </button>
-          <button type="button" onClick={() => onHide(variables[v])}>
-            hide
-          </button>
-        </span>
-      )}
-    </th>
+  const [before, { values }] = [states[Math.max(0, at - 1)].values, states[at]];
+  const isChanged = (v: number): boolean => !equalValues(before[v], values[v]);
+  const isShown = (v: number): boolean => filter.only !== "changed" || isChanged(v);
+  const row = (v: number, paths: readonly (readonly Value[])[]) => (
+    <tr key={v}>
+      <th scope="row" class={isChanged(v) ? "changed" : ""}>
+        <span class="name">{variables[v]}</span>
+        <PinAndHide name={variables[v]} filter={filter} onFilter={onFilter} />
+      </th>
+      {paths.map((path) => {
+        const [old, now] = [valueAt(before[v], path), valueAt(values[v], path)];
+        const key = path.length === 0 ? null : printValue(path[0]);
+        const isCause = matters(shown.places[at], v, key);
+        return (
+          <td
+            key={key}
+            title={isCause ? "Contributes to the error" : undefined}
+            class={`${isCause ? "cause" : ""} ${isSame(old, now) ? "" : "changed"}`}
+          >
+            <ValueCell value={now} before={old} room={Math.max(minCellWidth, Math.floor(rowWidth / paths.length))} />
+          </td>
+        );
+      })}
+    </tr>
   );
-  const rows = others.filter(isShown);
-  const visible = tables
-    .map((table) => ({ ...table, variables: table.variables.filter(isShown) }))
-    .filter((table) => table.variables.length > 0);
-  if (rows.length + visible.length === 0)
-    return (
-      <p class="nothing">{selection.only === "changed" ? "No variable changes here." : "No variable is selected."}</p>
-    );
+  const others = layout.others.filter(isShown);
+  const tables = layout.tables.filter((table) => table.variables.some(isShown));
+  if (others.length + tables.length === 0) return <p class="nothing">No variable matches the filter.</p>;
   return (
-    <div class="state">
-      {at > 0 && <Changes lines={changesAt(shown.trace, at, 70).flatMap((change) => change.lines)} />}
-      {visible.map((table) => (
-        <KeyTable
-          key={table.keys.join()}
-          table={table}
-          values={values}
-          before={before}
-          places={shown.places[at]}
-          head={head}
-        />
-      ))}
-      {rows.length > 0 && (
-        <table class="lines">
+    <div class="state" style={{ "--characters": Math.max(...variables.map((name) => name.length)) }}>
+      {tables.map(({ keys, variables: rows }) => (
+        <table key={rows[0]} class="keys" style={{ "--columns": keys.length }}>
+          <thead>
+            <tr>
+              <td />
+              {keys.map(printValue).map((key) => (
+                <th key={key} scope="col">
+                  {key}
+                </th>
+              ))}
+            </tr>
+          </thead>
           <tbody>
-            {rows.map((v) => (
-              <tr key={v}>
-                {head(v)}
-                <td class={cellClass(matters(shown.places[at], v, null), isChanged(v))}>
-                  <ValueCell value={values[v]} before={before?.[v]} room={72} />
-                </td>
-              </tr>
-            ))}
+            {rows.filter(isShown).map((v) =>
+              row(
+                v,
+                keys.map((key) => [key]),
+              ),
+            )}
           </tbody>
+        </table>
+      ))}
+      {others.length > 0 && (
+        <table class="lines">
+          <tbody>{others.map((v) => row(v, [[]]))}</tbody>
         </table>
       )}
     </div>
   );
 }
 
-/** Lines that are shown; the table has all of them. */
-const mostLines = 8;
-
-/** The step in short. */
-function Changes({ lines }: { readonly lines: readonly string[] }) {
-  const rest = lines.length - mostLines;
+function PinAndHide({ name, filter, onFilter }: { readonly name: string } & Pick<Props, "filter" | "onFilter">) {
+  if (onFilter === undefined) return null;
   return (
-    <pre class="changes">
-      {lines.length === 0 ? "This step changes nothing." : lines.slice(0, mostLines).join("\n")}
-      {rest > 0 && `\n… and ${rest} more`}
-    </pre>
+    <span class="choices">
+      <button type="button" onClick={() => onFilter(toggled(filter, "pinned", name))}>
+        {filter.pinned.has(name) ? "unpin" : "pin"}
+      </button>
+      <button type="button" onClick={() => onFilter(toggled(filter, "hidden", name))}>
+        hide
+      </button>
+    </span>
   );
-}
-
-function KeyTable({
-  table,
-  values,
-  before,
-  places,
-  head,
-}: {
-  readonly table: Columns;
-  readonly values: readonly Value[];
-  readonly before: readonly Value[] | null;
-  readonly places: Shown["places"][number] | undefined;
-  readonly head: (variable: number) => preact.JSX.Element;
-}) {
-  const first = values[table.variables[0]];
-  const keys = isFunction(first) ? domainList(first) : [];
-  return (
-    <table class="keys">
-      <thead>
-        <tr>
-          <td />
-          {table.keys.map((key) => (
-            <th key={key} scope="col">
-              {key}
-            </th>
-          ))}
-        </tr>
-      </thead>
-      <tbody>
-        {table.variables.map((v) => (
-          <tr key={v}>
-            {head(v)}
-            {keys.map((key, i) => {
-              const [now, old] = [valueAt(values[v], [key]), before === null ? undefined : valueAt(before[v], [key])];
-              const isChanged = old !== undefined && now !== undefined && !equalValues(old, now);
-              return (
-                <td key={table.keys[i]} class={cellClass(matters(places, v, table.keys[i]), isChanged)}>
-                  <ValueCell value={now} before={old} room={Math.max(14, Math.floor(50 / keys.length))} />
-                </td>
-              );
-            })}
-          </tr>
-        ))}
-      </tbody>
-    </table>
-  );
-}
-
-function cellClass(isCause: boolean, isChanged: boolean): string {
-  return [isCause ? "cause" : "", isChanged ? "changed" : ""].join(" ").trim();
 }

@@ -1,46 +1,75 @@
 import type { Trace } from "../../../core/trace/index.ts";
+import { Pane } from "../pane.tsx";
+import { useKeepInView } from "./keep-in-view.ts";
 import type { Ends } from "./messages-of.ts";
+import type { Shown } from "./shown.ts";
 import { stepTitle } from "./step-title.ts";
 
 interface Props {
-  readonly trace: Trace;
+  readonly shown: Shown;
   readonly ends: Ends | null;
+  /** The states that pass the filter. */
+  readonly steps: readonly number[];
   readonly at: number;
-  /** States that the failure follows from. */
-  readonly causes: ReadonlySet<number>;
   readonly onStep: (state: number) => void;
 }
 
-/** The steps of a behaviour, and how it goes on where it does not end. */
-export function Steps({ trace, ends, at, causes, onStep }: Props) {
+/** The steps of a behaviour, with the loop of a lasso. */
+export function Steps({ shown: { trace, places }, ends, steps, at, onStep }: Props) {
   const { states, loop } = trace;
+  const container = useKeepInView("[aria-current]", "row", [at, steps.join()]);
+  const isCause = (state: number): boolean => places[state]?.some(({ fresh }) => fresh) ?? false;
+  const caption =
+    steps.length < states.length
+      ? `${states.length - steps.length} hidden by the filter`
+      : steps.some(isCause) && (
+          <>
+            <span class="mark">●</span> contributes to the error
+          </>
+        );
   return (
-    <nav class="steps" aria-label="Steps">
-      <ol>
-        {states.map(({ action }, i) => (
-          <li key={i} class={loop !== undefined && i >= loop ? "loop" : ""}>
-            <button type="button" aria-current={i === at ? "step" : undefined} onClick={() => onStep(i)}>
-              <span class="number">{i + 1}</span>
-              <span>{stepTitle(action, i, ends)}</span>
-              {causes.has(i) && (
-                <span class="mark" role="img" aria-label="matters" title="The failure follows from this step">
-                  ●
-                </span>
-              )}
-            </button>
-          </li>
-        ))}
-      </ol>
-      {causes.size > 0 && (
-        <p class="legend-of-steps">
-          <span class="mark">●</span> used in the failed check
-        </p>
-      )}
+    <Pane title="Steps" class="steps" caption={caption}>
+      <div class="scroll" ref={container}>
+        <ol>
+          {steps.map((i) => (
+            <li key={i} class={loop !== undefined && i >= loop ? "loop" : ""}>
+              <button type="button" aria-current={i === at ? "step" : undefined} onClick={() => onStep(i)}>
+                <StepLabel trace={trace} index={i} ends={ends} />
+                {isCause(i) && (
+                  <span class="mark" role="img" aria-label="contributes to the error">
+                    ●
+                  </span>
+                )}
+              </button>
+            </li>
+          ))}
+        </ol>
+      </div>
       {loop !== undefined && (
         <button type="button" class="back" onClick={() => onStep(loop)}>
-          {loop === states.length - 1 ? "Nothing changes any more" : `↺ Back to state ${loop + 1}, again and again`}
+          {loop === states.length - 1 ? "Stuttering" : `↺ Back to state ${loop + 1}`}
         </button>
       )}
-    </nav>
+    </Pane>
+  );
+}
+
+/** Arguments of up to this many characters usually name processes, so the action's name is cut in their favour. */
+const maxUncut = 14;
+
+/** A step on one line. */
+export function StepLabel(props: { readonly trace: Trace; readonly index: number; readonly ends: Ends | null }) {
+  const { trace, index, ends } = props;
+  const { action } = trace.states[index];
+  const title = stepTitle(action, index, ends);
+  const name = action?.name ?? title;
+  return (
+    <span class="step-label" title={title}>
+      <span class="number">{index + 1}</span>
+      <span class="action">{name}</span>
+      <span class={`arguments ${title.length - name.length <= maxUncut ? "short" : ""}`}>
+        {title.slice(name.length)}
+      </span>
+    </span>
   );
 }

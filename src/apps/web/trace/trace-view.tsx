@@ -1,50 +1,45 @@
-import { useEffect, useMemo, useRef, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useMemo, useState } from "preact/hooks";
 import type { TracePage } from "../../../api/report/index.ts";
 import type { Trace } from "../../../core/trace/index.ts";
+import { Pane, Splitter } from "../pane.tsx";
 import type { Ask } from "../questions.ts";
-import { endsOf } from "./messages-of.ts";
-import { OverTime } from "./over-time.tsx";
+import { filterSteps, noFilter } from "./filter.ts";
+import { ProcessFilter } from "./filter-controls.tsx";
+import { type Ends, endsOf, messagesOf } from "./messages-of.ts";
+import { processesOf } from "./processes.ts";
 import { failingPlaces, Why } from "./reason.tsx";
-import { Sequence } from "./sequence.tsx";
 import { type Shown, shownOf } from "./shown.ts";
-import { type Lines, Source } from "./source.tsx";
-import { type Selection, StateTable } from "./state-table.tsx";
+import { type Lines, linesAt, linesOfStep, Source } from "./source.tsx";
+import { stepChanges } from "./step-changes.ts";
+import { stepTitle } from "./step-title.ts";
 import { Steps } from "./steps.tsx";
-import { Expressions, type Watch } from "./expressions.tsx";
-import { complete, WhatIf } from "./what-if.tsx";
-
-type Tab = "State" | "All states" | "Messages" | "What if";
+import { Tabs } from "./tabs.tsx";
+import { complete } from "./what-if.tsx";
 
 interface Props {
   readonly page: TracePage;
   readonly ask: Ask;
 }
 
-/** A trace to look at, step by step, and to change. */
+/** The trace viewer. The steps get the full height and the tables the remaining width, so that 40 steps and five
+ *  processes fit a window of 1366 x 850. */
 export function TraceView({ page, ask }: Props) {
   const original = useMemo(() => shownOf(page), [page]);
   const [shown, setShown] = useState<Shown>(original);
   const [at, setAt] = useState(original.trace.states.length - 1);
-  const [tab, setTab] = useState<Tab>(
-    original.trace.states.length === 1 && original.why === null ? "What if" : "State",
-  );
-  const [place, setPlace] = useState<Lines | null>(null);
-  const [watches, setWatches] = useState<readonly Watch[]>([]);
+  const [filter, onFilter] = useState(noFilter);
+  const [chosenEnds, onEnds] = useState<Ends | null>(null);
   const { trace } = shown;
-  const ends = useMemo(() => endsOf(trace), [trace]);
-  const causes = new Set(shown.places.flatMap((places, i) => (places.some((p) => p.fresh) ? [i] : [])));
-  const select = (state: number): void => {
-    setAt(Math.max(0, Math.min(trace.states.length - 1, state)));
-    setPlace(null);
-  };
-  const show = (next: Shown, state: number): void => {
+  const ends = useMemo(() => chosenEnds ?? endsOf(trace), [trace, chosenEnds]);
+  const messages = useMemo(() => (ends === null ? [] : messagesOf(trace, ends)), [trace, ends]);
+  const processes = useMemo(() => processesOf(trace, messages), [trace, messages]);
+  const steps = filterSteps(filter, processes, at);
+  const show = (next: Shown): void => {
     setShown(next);
-    setAt(state);
-    setPlace(null);
+    setAt(next.trace.states.length - 1);
   };
-  useArrowKeys(at, trace.states.length, select);
-  const lines = place ?? linesOfStep(page.files, trace, at);
-  const tabs: readonly Tab[] = ["State", "All states", ...(ends === null ? [] : (["Messages"] as const)), "What if"];
+  useArrowKeys(steps, at, setAt);
+  const selection = { shown, ends, steps, at, onStep: setAt };
   return (
     <div class="trace-view">
       <header>
@@ -54,44 +49,61 @@ export function TraceView({ page, ask }: Props) {
             ask={ask}
             shown={shown}
             goal={page.fails ? original.trace : null}
-            onShow={(next) => show(next, next.trace.states.length - 1)}
-            onBack={() => show(original, original.trace.states.length - 1)}
+            onShow={show}
+            onBack={() => show(original)}
           />
         )}
-        {shown.why !== null && (
-          <details class="why" open={innerWidth > 420}>
-            <summary>Why</summary>
-            <Why why={shown.why} onPlace={(text) => setPlace(linesAt(page.files, text))} />
-          </details>
-        )}
+        <ProcessFilter names={processes.names} filter={filter} onFilter={onFilter} />
       </header>
-      <Steps trace={trace} ends={ends} at={at} causes={causes} onStep={select} />
-      <main>
-        <div class="tabs" role="tablist">
-          {tabs.map((name) => (
-            <button type="button" role="tab" key={name} aria-selected={name === tab} onClick={() => setTab(name)}>
-              {name}
-            </button>
-          ))}
-        </div>
-        {tab === "What if" && (
-          <WhatIf
-            ask={ask}
-            trace={trace}
-            at={at}
-            fails={shown.fails}
-            ends={ends}
-            onPath={(path) => show(nothingWrong(path), path.states.length - 1)}
+      <div class="split-row">
+        <Steps {...selection} />
+        <Splitter label="Resize the steps" dimension="width" resizes="previous" />
+        <div class="split-column">
+          <Tabs
+            {...{ ...selection, ask, messages, processes, filter, onFilter, onEnds }}
+            onPath={(path) => show(nothingWrong(path))}
           />
-        )}
-        {tab === "Messages" && ends !== null ? (
-          <Sequence trace={trace} ends={ends} at={at} />
-        ) : (
-          <States key={tab} shown={shown} at={at} isWhole={tab === "All states"} onStep={select} />
-        )}
-        {tab !== "Messages" && <Expressions shown={shown} at={at} ask={ask} watches={watches} onWatch={setWatches} />}
-      </main>
-      <Source files={page.files} lines={lines} failing={shown.why === null ? [] : failingPlaces(shown.why)} />
+          <Splitter label="Resize the changes" dimension="height" resizes="next" />
+          <Changes trace={trace} at={at} ends={ends} />
+          <Splitter label="Resize the spec" dimension="height" resizes="next" />
+          <Dock files={page.files} shown={shown} at={at} />
+        </div>
+      </div>
+    </div>
+  );
+}
+
+function Changes({ trace, at, ends }: { readonly trace: Trace; readonly at: number; readonly ends: Ends | null }) {
+  const changes = useMemo(() => (at === 0 ? [] : stepChanges(trace, at)), [trace, at]);
+  return (
+    <Pane title="Changes" class="diff" caption={`State ${at + 1}: ${stepTitle(trace.states[at].action, at, ends)}`}>
+      <div class="changes scroll padded">
+        {changes.map((text) => (
+          <pre key={text}>{text}</pre>
+        ))}
+      </div>
+    </Pane>
+  );
+}
+
+/** The explanation beside the spec, which shows the selected action or the location that was clicked last. */
+function Dock({ files, shown, at }: Pick<TracePage, "files"> & { readonly shown: Shown; readonly at: number }) {
+  const { why, trace } = shown;
+  const [clicked, setClicked] = useState<Lines | null>(null);
+  useLayoutEffect(() => setClicked(null), [shown, at]);
+  return (
+    <div class="split-row dock">
+      {why !== null && (
+        <>
+          <Pane title="Explanation" class="why">
+            <div class="scroll padded">
+              <Why why={why} onPlace={(place) => setClicked(linesAt(files, place))} />
+            </div>
+          </Pane>
+          <Splitter label="Resize the explanation" dimension="width" resizes="previous" />
+        </>
+      )}
+      <Source files={files} lines={clicked ?? linesOfStep(files, trace, at)} failing={why ? failingPlaces(why) : []} />
     </div>
   );
 }
@@ -102,7 +114,7 @@ function nothingWrong(trace: Trace): Shown {
   return {
     trace,
     fails: false,
-    finding: `Your changed trace: ${count} ${count === 1 ? "step" : "steps"}.`,
+    finding: `Modified trace: ${count} ${count === 1 ? "step" : "steps"}.`,
     why: null,
     places: [],
     aliases: [],
@@ -126,7 +138,7 @@ function OwnPath({
   const [said, setSaid] = useState("");
   useEffect(() => setSaid(""), [shown]);
   const search = (wanted: Trace): void => {
-    setSaid("Looking for a behaviour to the same violation…");
+    setSaid("Searching for the same violation…");
     complete(ask, shown.trace, wanted).then(
       (found) => (typeof found === "string" ? setSaid(found) : onShow(shownOf(found))),
       (error: Error) => setSaid(error.message),
@@ -147,96 +159,18 @@ function OwnPath({
   );
 }
 
-function States({
-  shown,
-  at,
-  isWhole,
-  onStep,
-}: {
-  readonly shown: Shown;
-  readonly at: number;
-  readonly isWhole: boolean;
-  readonly onStep: (state: number) => void;
-}) {
-  const [selection, setSelection] = useState<Selection>({
-    only: isWhole ? "changed" : "all",
-    filter: "",
-    pinned: new Set(),
-    hidden: new Set(),
-  });
-  const toggle = (field: "pinned" | "hidden") => (name: string) => {
-    const names = new Set(selection[field]);
-    if (!names.delete(name)) names.add(name);
-    setSelection({ ...selection, [field]: names });
-  };
-  const { filter, only, pinned, hidden } = selection;
-  const isShown = (name: string): boolean =>
-    !hidden.has(name) && name.toLowerCase().includes(filter.toLowerCase()) && (only !== "pinned" || pinned.has(name));
-  return (
-    <>
-      <p class="tools">
-        <select
-          aria-label="Variables to show"
-          value={only}
-          onChange={({ currentTarget }) =>
-            setSelection({ ...selection, only: currentTarget.value as Selection["only"] })
-          }
-        >
-          <option value="all">All variables</option>
-          <option value="changed">{isWhole ? "What changes" : "What this step changes"}</option>
-          <option value="pinned">Pinned variables</option>
-        </select>
-        <input
-          type="search"
-          placeholder="Filter by name"
-          value={filter}
-          onInput={({ currentTarget }) => setSelection({ ...selection, filter: currentTarget.value })}
-        />
-        {shown.places.length > 0 && <span class="legend">used in the failed check</span>}
-        {hidden.size > 0 && (
-          <button type="button" onClick={() => setSelection({ ...selection, hidden: new Set() })}>
-            Show {hidden.size} hidden
-          </button>
-        )}
-      </p>
-      {isWhole ? (
-        <OverTime shown={shown} at={at} isShown={isShown} onlyChanged={only === "changed"} onStep={onStep} />
-      ) : (
-        <StateTable shown={shown} at={at} selection={selection} onPin={toggle("pinned")} onHide={toggle("hidden")} />
-      )}
-    </>
-  );
-}
-
-/** The text of the action that leads to a state. */
-function linesOfStep(files: TracePage["files"], { states }: Trace, at: number): Lines | null {
-  const span = states[at].action?.span;
-  const text = span && files[span.file];
-  if (span === undefined || text === undefined) return null;
-  const lineOf = (offset: number): number => text.slice(0, offset).split("\n").length;
-  return { file: span.file, from: lineOf(span.start), to: lineOf(Math.max(span.start, span.end - 1)) };
-}
-
-/** `Spec.tla:279:5`. */
-function linesAt(files: TracePage["files"], place: string): Lines | null {
-  const [, file = "", line = ""] = /^(.*):(\d+):\d+$/.exec(place) ?? [];
-  return file in files ? { file, from: Number(line), to: Number(line) } : null;
-}
-
-/** Arrow keys go from step to step, where they mean nothing else. */
-function useArrowKeys(at: number, count: number, select: (state: number) => void): void {
-  const latest = useRef({ at, count, select });
-  latest.current = { at, count, select };
-  useEffect(() => {
+/** Arrow keys, Home and End move through the visible steps, unless the focused element uses them. */
+function useArrowKeys(steps: readonly number[], at: number, select: (state: number) => void): void {
+  useLayoutEffect(() => {
     const onKey = (event: KeyboardEvent): void => {
       const { target, key } = event;
-      if (target instanceof HTMLElement && target.closest("input, select, textarea, .code, .drawing") !== null) return;
-      const goal = { ArrowLeft: -1, ArrowUp: -1, ArrowRight: 1, ArrowDown: 1, Home: -Infinity, End: Infinity }[key];
-      if (goal === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
+      if (target instanceof Element && target.closest("input, select, [contenteditable], .code, .splitter")) return;
+      const move = { ArrowLeft: -1, ArrowUp: -1, ArrowRight: 1, ArrowDown: 1, Home: -Infinity, End: Infinity }[key];
+      if (move === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
       event.preventDefault();
-      latest.current.select(latest.current.at + goal);
+      select(steps[Math.max(0, Math.min(steps.length - 1, steps.indexOf(at) + move))]);
     };
     addEventListener("keydown", onKey);
     return () => removeEventListener("keydown", onKey);
-  }, []);
+  });
 }

@@ -18,7 +18,7 @@ export function ValueCell({ value, before, room }: Props) {
   if (value === undefined) return <span class="absent">–</span>;
   if (isWhole)
     return (
-      <button type="button" class="value whole" onClick={() => setWhole(false)} title="Show less">
+      <button type="button" class="value whole" onClick={() => setWhole(false)} title="Collapse">
         {layoutValue(inReadingOrder(value), columns).join("\n")}
       </button>
     );
@@ -31,25 +31,35 @@ export function ValueCell({ value, before, room }: Props) {
       short
     ) : (
       <>
-        {old.length + short.length <= 2 * room && <del>{old}</del>} <ins>{short}</ins>
+        {old.length + short.length <= 2 * room && (
+          <>
+            <del>{old}</del>{" "}
+          </>
+        )}
+        <ins>{short}</ins>
       </>
     );
   if (fits) return <span class="value">{text}</span>;
   return (
-    <button type="button" class="value" onClick={() => setWhole(true)} title="Show the whole value">
+    <button type="button" class="value" onClick={() => setWhole(true)} title="Expand">
       {text}
     </button>
   );
 }
 
-/** A small function between names and numbers reads `s1 → 0, s2 → 3`. */
+/** The value on one line of about `width` characters. */
+export function shortText(value: Value, width: number): string {
+  return pairsOf(value) ?? shorten(inReadingOrder(value), width);
+}
+
+/** A small function between names and numbers reads `s1→0, s2→3`. */
 function textOf(value: Value): string {
-  return pairsOf(value) ?? printValue(value);
+  return pairsOf(value) ?? printValue(inReadingOrder(value));
 }
 
 function pairsOf(value: Value): string | null {
   const isShort = (part: Value): boolean => typeof part !== "object" || part.kind === "model";
   if (typeof value !== "object" || value.kind !== "function" || value.keys.length > 5) return null;
   if (![...value.keys, ...value.values].every(isShort)) return null;
-  return value.keys.map((key, i) => `${printValue(key)} → ${printValue(value.values[i])}`).join(", ");
+  return value.keys.map((key, i) => `${printValue(key)}→${printValue(value.values[i])}`).join(", ");
 }

@@ -1,9 +1,10 @@
 import { useEffect, useMemo, useState } from "preact/hooks";
 import type { TracePage } from "../../../api/report/index.ts";
 import { sameState } from "../../../core/value/state-map.ts";
-import { changesAt, shorten, type Trace, type TraceState } from "../../../core/trace/index.ts";
+import { shorten, type Trace, type TraceState } from "../../../core/trace/index.ts";
 import type { Ask } from "../questions.ts";
 import type { Ends } from "./messages-of.ts";
+import { stepChanges } from "./step-changes.ts";
 import { stepTitle } from "./step-title.ts";
 
 interface Props {
@@ -38,7 +39,7 @@ export function WhatIf({ ask, trace, at, fails, ends, onPath }: Props) {
     <div class="what-if">
       <p class="tools">
         <select
-          aria-label="Which step to choose"
+          aria-label="Branching point"
           value={mode}
           onChange={({ currentTarget }) => setWanted(currentTarget.value === "after" ? "after" : "instead")}
         >
@@ -51,20 +52,24 @@ export function WhatIf({ ask, trace, at, fails, ends, onPath }: Props) {
         </select>
         <input
           type="search"
-          placeholder="Filter"
+          placeholder="Filter steps"
           value={filter}
           onInput={({ currentTarget }) => setFilter(currentTarget.value)}
         />
-        {typeof found === "string" ? found : `${found.length} possible`}
-        {length < trace.states.length - 1 && "; the steps behind it are dropped"}
+        {typeof found === "string"
+          ? found
+          : `${found.length} ${length === 0 ? "initial state" : "successor"}${found.length === 1 ? "" : "s"}`}
+        {length < trace.states.length - 1 && "; choosing one discards the later steps"}
       </p>
       <ul class="options">
         {matching.slice(0, mostListed).map(({ state, title, changes }, i) => (
           <li key={i}>
             <button type="button" onClick={() => onPath({ ...path, states: [...path.states, state] })}>
-              <strong>{title}</strong>
-              {isNextIn(trace, length, state) && " (this trace)"}
-              <small>{changes.join("\n")}</small>
+              <span>
+                <strong>{title}</strong>
+                {isNextIn(trace, length, state) && " (this trace)"}
+              </span>
+              <small title={changes.join("\n")}>{changes.join("; ")}</small>
             </button>
           </li>
         ))}
@@ -80,10 +85,10 @@ function useNext(ask: Ask, path: Trace): readonly TraceState[] | string {
   useEffect(() => {
     ask("next", path).then(
       (states) => setFound({ path, states }),
-      (error: Error) => setFound({ path, states: `The steps cannot be listed: ${error.message}` }),
+      (error: Error) => setFound({ path, states: `Cannot enumerate the successors: ${error.message}` }),
     );
   }, [ask, path]);
-  return found?.path === path ? found.states : "Looking for steps…";
+  return found?.path === path ? found.states : "Computing successors…";
 }
 
 function isNextIn({ states }: Trace, index: number, { values }: TraceState): boolean {
@@ -94,13 +99,8 @@ function describe(path: Trace, state: TraceState, ends: Ends | null) {
   const at = path.states.length;
   const trace = { ...path, states: [...path.states, state] };
   const lines =
-    at === 0
-      ? path.variables.map((name, v) => `${name} = ${shorten(state.values[v], 80)}`)
-      : changesAt(trace, at, 90).flatMap((change) => change.lines.slice(0, 2));
-  return {
-    title: stepTitle(state.action, at, ends),
-    changes: lines.length === 0 ? ["changes nothing"] : lines.slice(0, 6),
-  };
+    at === 0 ? path.variables.map((name, v) => `${name} = ${shorten(state.values[v], 80)}`) : stepChanges(trace, at);
+  return { title: stepTitle(state.action, at, ends), changes: lines };
 }
 
 /** Steps that the search for the rest of a behaviour goes beyond the length of the counterexample. */

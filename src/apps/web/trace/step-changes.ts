@@ -1,0 +1,12 @@
+import { changesAt, type Trace } from "../../../core/trace/index.ts";
+
+/** In characters. */
+const [lineWidth, shortWidth] = [136, 70];
+
+/** Returns a text for each change of the step to state `at`. Short ones come first, so that long messages do not
+ *  push them out of view. */
+export function stepChanges(trace: Trace, at: number): readonly string[] {
+  const texts = changesAt(trace, at, lineWidth).map(({ lines }) => lines.join("\n"));
+  if (texts.length === 0) return ["Stuttering step: no variable changes."];
+  return texts.sort((a, b) => Number(a.length > shortWidth) - Number(b.length > shortWidth));
+}

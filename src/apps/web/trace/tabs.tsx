@@ -1,0 +1,78 @@
+import { useMemo, useState } from "preact/hooks";
+import type { Trace } from "../../../core/trace/index.ts";
+import type { Ask } from "../questions.ts";
+import { layoutVariables } from "./columns.ts";
+import { ExpressionForm, useWatches, Watches } from "./expressions.tsx";
+import { type Filter, filterVariables } from "./filter.ts";
+import { VariableFilter } from "./filter-controls.tsx";
+import type { Ends, Message } from "./messages-of.ts";
+import { OverTime } from "./over-time.tsx";
+import type { Processes } from "./processes.ts";
+import { MessageFields, Sequence } from "./sequence.tsx";
+import type { Shown } from "./shown.ts";
+import { StateTable } from "./state-table.tsx";
+import { WhatIf } from "./what-if.tsx";
+
+const tabs = ["State", "All states", "Messages", "What if"] as const;
+
+interface Props {
+  readonly ask: Ask;
+  readonly shown: Shown;
+  readonly ends: Ends | null;
+  readonly messages: readonly Message[];
+  readonly processes: Processes;
+  readonly filter: Filter;
+  readonly steps: readonly number[];
+  readonly at: number;
+  readonly onEnds: (ends: Ends) => void;
+  readonly onFilter: (filter: Filter) => void;
+  readonly onStep: (state: number) => void;
+  readonly onPath: (path: Trace) => void;
+}
+
+/** The central pane: four views of the trace under one toolbar. */
+export function Tabs(props: Props) {
+  const { ask, shown, ends, processes, filter, at, onEnds, onFilter } = props;
+  const { trace } = shown;
+  const [tab, setTab] = useState<(typeof tabs)[number]>(trace.states.length > 1 || shown.fails ? "State" : "What if");
+  const [watches, addWatch] = useWatches(shown, ask);
+  const unfiltered = useMemo(() => layoutVariables(trace, processes.names), [trace, processes]);
+  const layout = useMemo(
+    () => filterVariables(filter, unfiltered, trace.variables, processes.names),
+    [filter, unfiltered],
+  );
+  return (
+    <main>
+      <div class="toolbar">
+        <div class="tabs" role="tablist">
+          {tabs
+            .filter((name) => name !== "Messages" || ends !== null)
+            .map((name) => (
+              <button type="button" role="tab" key={name} aria-selected={name === tab} onClick={() => setTab(name)}>
+                {name}
+              </button>
+            ))}
+        </div>
+        {tab === "Messages" && ends !== null ? (
+          <MessageFields ends={ends} onEnds={onEnds} />
+        ) : (
+          <>
+            <VariableFilter filter={filter} onFilter={onFilter} />
+            <ExpressionForm onAdd={addWatch} />
+          </>
+        )}
+      </div>
+      {tab === "Messages" && ends !== null ? (
+        <Sequence {...props} trace={trace} ends={ends} />
+      ) : tab === "All states" ? (
+        <OverTime {...props} layout={layout} watches={watches} onlyChanged={filter.only === "changed"} />
+      ) : (
+        <div key={tab} class="scroll padded">
+          {tab === "What if" && <WhatIf {...props} trace={trace} fails={shown.fails} />}
+          <Watches watches={watches} at={at} />
+          <StateTable {...props} layout={layout} />
+        </div>
+      )}
+    </main>
+  );
+}
