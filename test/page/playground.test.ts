@@ -24,19 +24,19 @@ test.runIf(hasBrowser)("mistakes are underlined, a check shows its trace, and a 
   await page.keyboard.press("End");
   await page.keyboard.type(", Bogs");
   await page.waitForSelector(".cm-lintRange-error", { timeout: 30_000 });
-  expect(await page.innerText(".files")).toContain("1 error");
+  expect(await page.innerText(".errors")).toContain("Bogs");
   for (let i = 0; i < ", Bogs".length; i++) await page.keyboard.press("Backspace");
   await page.waitForSelector(".cm-lintRange-error", { state: "detached", timeout: 30_000 });
 
   await page.click("button.run >> text=check");
   await page.waitForSelector(".trace-view", { timeout: 60_000 });
   expect(await page.innerText(".trace-view h1")).toBe("Invariant WithinCapacity is violated after 4 steps.");
-  await page.click("text=step by hand");
+  await page.click("text=Step through");
   await page.waitForSelector(".options li", { timeout: 60_000 });
   await page.click(".options >> text=Put(p1)");
-  expect(await page.innerText("[aria-current=step]")).toContain("Put(p1)");
+  expect(await page.textContent("[aria-current=step]")).toContain("Put(p1)");
 
-  await page.click("text=link");
+  await page.click("text=Copy link");
   await page.waitForFunction("location.hash.length > 100");
   const linked = await open(page.url(), own);
   expect(await linked.page.innerText(".files")).toContain("BoundedQueue_Buggy.cfg");
@@ -84,5 +84,58 @@ test.runIf(hasBrowser).each(["check", "explain"])("%s finds a deep error without
   await page.click(`button.run >> text=${command}`);
   await page.waitForSelector(".trace-view", { timeout: 90_000 });
   expect(await page.innerText(".trace-view h1")).toBe("Invariant Inductive is violated after 11 steps.");
+  expect(complaints).toEqual([]);
+});
+
+const count = `---- MODULE Count ----
+EXTENDS Naturals
+VARIABLE n
+Init == n = 0
+Next == n' = (n + 1) % 20
+Small == n < 11
+====`;
+
+test.runIf(hasBrowser)("a pasted spec names its files, and the length bounds its check", async () => {
+  const { page, complaints } = await open(await serve(folder, false), own);
+  for (const [tab, text] of [count, "INIT Init NEXT Next INVARIANT Small"].entries()) {
+    await page.click(`.files [role=tab] >> nth=${tab}`);
+    await page.press(".cm-content", "Control+A");
+    await page.keyboard.insertText(text);
+  }
+  expect(await page.locator(".files [role=tab]").allInnerTexts()).toEqual(["Count.tla", "Count.cfg"]);
+  await page.fill("[type=number]", "3");
+  await page.click("button.run >> text=check");
+  expect(await page.innerText(".result strong", { timeout: 90_000 })).toContain("No error up to 3 steps");
+
+  // undo survives the renaming and the change of tabs
+  await page.click(".files >> text=Count.tla");
+  await page.press(".cm-content", "Control+Z");
+  expect(await page.innerText(".files")).toContain("BoundedQueue.cfg");
+  expect(await page.innerText(".stale")).toContain("has changed");
+  expect(complaints).toEqual([]);
+});
+
+test.runIf(hasBrowser)("dropped files replace the example, and a missing module can be added", async () => {
+  const { page, complaints } = await open(`${await serve(folder, false)}#truncated`, own);
+  expect(await page.innerText(".notice")).toContain("The link is damaged");
+  const files = {
+    "Count.tla": count,
+    "MC.tla": "---- MODULE MC ----\r\nEXTENDS Count, Extra\r\n====",
+    "MC.cfg": "INIT Init NEXT Next INVARIANT Small",
+  };
+  const dataTransfer = await page.evaluateHandle(`Object.entries(${JSON.stringify(files)}).reduce(
+    (data, [name, text]) => (data.items.add(new File([text], name)), data), new DataTransfer())`);
+  await page.dispatchEvent(".cm-content", "drop", { dataTransfer });
+  expect(await page.innerText(".errors li")).toMatch(/^MC\.tla:2 .*Extra/);
+  await page.click("text=New file");
+  await page.keyboard.insertText("Extra.tla");
+  await page.keyboard.press("Enter");
+  expect(await page.locator(".files [role=tab]").allInnerTexts()).toEqual([...Object.keys(files), "Extra.tla"]);
+  await page.click("button.run >> text=explore");
+  expect(await page.innerText(".trace-view h1", { timeout: 90_000 })).toContain("Small is violated after 11 steps");
+
+  // arrow keys in the editor do not move through the trace
+  await page.press(".cm-content", "ArrowUp");
+  expect(await page.innerText("[aria-current] .number")).toBe("12");
   expect(complaints).toEqual([]);
 });

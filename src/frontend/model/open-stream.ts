@@ -7,7 +7,7 @@ import { pipeline } from "node:stream/promises";
 import { createGunzip } from "node:zlib";
 import { noteLeftover } from "../../base/leftover.ts";
 import type { TextStream } from "../module/loaded.ts";
-import { encodingOf } from "./read-text.ts";
+import { encodingOf } from "../../base/encoding-of.ts";
 
 /** Opens a text of any size, which may be compressed with gzip; "-" is standard input. Null for anything but a readable
  *  regular file: `readText` gives the reason. */

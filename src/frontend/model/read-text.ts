@@ -1,6 +1,7 @@
 import { closeSync, constants, fstatSync, openSync, readSync, type Stats } from "node:fs";
 import { devNull } from "node:os";
 import { getSystemErrorMap } from "node:util";
+import { encodingOf } from "../../base/encoding-of.ts";
 
 /** The text of a file, or null with the reason, in words that follow a colon. Both are null where there is no such
  *  file. */
@@ -54,12 +55,6 @@ function readUpTo(file: number, most: number, expected: number): Uint8Array | nu
     if (more === 0) return bytes.subarray(0, length);
     if (length === bytes.length) bytes = Buffer.concat([bytes], bytes.length * 2);
   }
-}
-
-/** The encoding that a byte-order mark names; UTF-8 without one. */
-export function encodingOf(bytes: Uint8Array): "utf-8" | "utf-16le" | "utf-16be" {
-  if (bytes[0] === 0xff && bytes[1] === 0xfe) return "utf-16le";
-  return bytes[0] === 0xfe && bytes[1] === 0xff ? "utf-16be" : "utf-8";
 }
 
 function notRegular(status: Stats): string {

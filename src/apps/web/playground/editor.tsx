@@ -1,37 +1,53 @@
 import { type Diagnostic, setDiagnostics } from "@codemirror/lint";
 import { EditorState } from "@codemirror/state";
 import { basicSetup, EditorView } from "codemirror";
-import { useEffect, useRef } from "preact/hooks";
+import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
 import type { JsonDiagnostic } from "../../../core/diagnostic/index.ts";
 import { tla } from "./tla-language.ts";
 
 interface Props {
   readonly file: string;
-  /** The text to begin with. */
   readonly text: string;
   readonly findings: readonly JsonDiagnostic[];
+  /** The cursor moves to this diagnostic whenever it changes. */
+  readonly revealed: JsonDiagnostic | null;
   readonly onChange: (text: string) => void;
 }
 
-/** A text to edit, with findings underlined. Another text needs another editor, by its `key`. */
-export function Editor({ file, text, findings, onChange }: Props) {
+/** A text editor that underlines diagnostics. Each file keeps its cursor and undo history, also when an edit renames it. */
+export function Editor({ file, text, findings, revealed, onChange }: Props) {
   const place = useRef<HTMLDivElement>(null);
   const view = useRef<EditorView | null>(null);
+  const saved = useRef(new Map<string, EditorState>());
   const latest = useRef(onChange);
   latest.current = onChange;
-  useEffect(() => {
-    if (place.current === null) return;
+  useLayoutEffect(() => {
+    if (place.current !== null) view.current = new EditorView({ parent: place.current, state: create() });
+    return () => view.current?.destroy();
+  }, []);
+  const create = (): EditorState => {
     const onUpdate = EditorView.updateListener.of((update) => {
       if (update.docChanged) latest.current(update.state.doc.toString());
     });
-    const label = EditorView.contentAttributes.of({ "aria-label": file });
-    const made = new EditorView({
-      parent: place.current,
-      state: EditorState.create({ doc: text, extensions: [basicSetup, tla, onUpdate, label] }),
-    });
-    view.current = made;
-    return () => made.destroy();
-  }, []);
+    const label = EditorView.contentAttributes.of({ "aria-label": "File contents" });
+    return EditorState.create({ doc: text, extensions: [basicSetup, tla, onUpdate, label] });
+  };
+  useLayoutEffect(() => {
+    const { current } = view;
+    if (current === null) return;
+    const state = [current.state, saved.current.get(file)].find((s) => s?.doc.eq(s.toText(text))) ?? create();
+    if (state !== current.state) {
+      current.setState(state);
+      current.dispatch({ scrollIntoView: true });
+    }
+    return () => void saved.current.set(file, current.state);
+  }, [file, text]);
+  useEffect(() => {
+    const { current } = view;
+    if (current === null || revealed === null) return;
+    current.dispatch({ selection: { anchor: underlined(current.state, revealed).from }, scrollIntoView: true });
+    current.focus();
+  }, [revealed]);
   useEffect(() => {
     const { current } = view;
     if (current === null) return;

@@ -3,6 +3,7 @@ import { exitCodeOf, headline } from "../../../answer/index.ts";
 import { pageOfCounterexample, pageOfTrace, toText } from "../../../api/report/index.ts";
 import { diagnosticToJson } from "../../../core/diagnostic/index.ts";
 import { isCounterexample } from "../../../eval/verdict/verdict.ts";
+import { pose } from "../../../frontend/model/index.ts";
 import { memoryHost } from "../../../frontend/model/memory-host.ts";
 import { readModel } from "../../../frontend/model/read-model.ts";
 import { serveStrategy } from "../../../portfolio/serve-strategy.ts";
@@ -30,8 +31,9 @@ serve<PlaygroundQuestions>({
     } = await parse(read(model));
     return warnings.map((d) => diagnosticToJson(d, sources));
   },
-  run: async ({ command, model }) => {
-    const answer = await runs[command](read(model));
+  run: async ({ command, model, length }) => {
+    const isBounded = length !== undefined && (command === "check" || command === "explain");
+    const answer = await (isBounded ? runs[command](read(model), { length }) : runs[command](read(model)));
     const text = toText(answer, { color: false, width: 100 });
     const isGood = exitCodeOf(answer) === 0;
     if (answer.kind !== "checked") return { headline: text.split("\n")[0], isGood, text, page: null };
@@ -44,8 +46,13 @@ serve<PlaygroundQuestions>({
     const model = read(given);
     const what = whatIf(model);
     const [state] = what?.next(null) ?? [];
-    if (what === null || state === undefined) return "There is no initial state to begin in.";
+    if (what === null || state === undefined) {
+      const errors = pose(model, { generators: true }).diagnostics.filter((d) => d.severity === "error");
+      const reason = errors[0]?.message ?? "the model has no initial state";
+      return { headline: `Cannot start: ${reason}`, isGood: false, text: "", page: null };
+    }
     const variables = what.problem.program.variables.map((v) => v.name);
-    return pageOfTrace(model, { variables, states: [state] }, "Step by step");
+    const page = pageOfTrace(model, { variables, states: [state] }, "Interactive simulation");
+    return { headline: page.finding, isGood: true, text: "", page };
   },
 });

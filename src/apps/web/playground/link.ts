@@ -1,32 +1,28 @@
 import { formatVersions, unsupportedFormat } from "../../../base/stored-formats.ts";
-
-/** Everything that the playground shows, as a link holds it. */
-export interface Draft {
-  readonly files: Readonly<Record<string, string>>;
-  /** Names of the root module's file and of its configuration. */
-  readonly spec: string;
-  readonly config: string;
-}
+import type { Draft } from "./workspace.ts";
 
 /** The draft as a text for the end of an address: raw deflate in Base64, with characters that addresses may have. */
-export async function toLink(draft: Draft): Promise<string> {
-  const stored = { formatVersion: formatVersions.link, ...draft };
+export async function toLink({ files, spec, config, length }: Draft): Promise<string> {
+  const stored = { formatVersion: formatVersions.link, files, spec, config, length };
   const bytes = await through(new CompressionStream("deflate-raw"), new TextEncoder().encode(JSON.stringify(stored)));
   const text = Array.from(bytes, (byte) => String.fromCharCode(byte)).join("");
   return btoa(text).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
 }
 
-/** Null for a link that is not one of `toLink`. */
-export async function fromLink(link: string): Promise<Draft | null> {
+const damaged = "is damaged or incomplete";
+
+/** Returns the draft, or why it cannot be read, as a phrase that follows "the link". */
+export async function fromLink(link: string): Promise<Draft | string> {
   try {
     const text = atob(link.replaceAll("-", "+").replaceAll("_", "/"));
     const packed = Uint8Array.from(text, (character) => character.charCodeAt(0));
     const bytes = await through(new DecompressionStream("deflate-raw"), packed);
     const read: unknown = JSON.parse(new TextDecoder().decode(bytes));
-    if (unsupportedFormat("link", read) !== null || !isDraft(read)) return null;
-    return { files: read.files, spec: read.spec, config: read.config };
+    const unsupported = unsupportedFormat("link", read);
+    if (unsupported !== null || !isDraft(read)) return unsupported ?? damaged;
+    return { files: read.files, spec: read.spec, config: read.config, length: read.length };
   } catch {
-    return null;
+    return damaged;
   }
 }
 
@@ -36,13 +32,14 @@ async function through(stream: CompressionStream | DecompressionStream, bytes: B
 
 function isDraft(read: unknown): read is Draft {
   if (typeof read !== "object" || read === null) return false;
-  const { files, spec, config } = read as Partial<Draft>;
+  const { files, spec, config, length } = read as Partial<Draft>;
   return (
     typeof files === "object" &&
     files !== null &&
     Object.values(files).every((text) => typeof text === "string") &&
     typeof spec === "string" &&
     spec in files &&
-    typeof config === "string"
+    typeof config === "string" &&
+    (length === undefined || typeof length === "number")
   );
 }

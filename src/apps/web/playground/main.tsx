@@ -12,12 +12,14 @@ const z3Folder = `globalThis.z3Folder = ${JSON.stringify(new URL("z3/", location
 
 async function start(): Promise<void> {
   const examples: readonly Example[] = await (await fetch("examples.json")).json();
-  const linked = await fromLink(location.hash.slice(1));
+  const linked = location.hash === "" ? examples[0].draft : await fromLink(location.hash.slice(1));
+  const [first, notice] =
+    typeof linked === "string" ? [examples[0].draft, `The link ${linked}. Showing an example instead.`] : [linked, ""];
   const root = document.getElementById("root");
   if (root === null) return;
   const engine = () => startEngine<PlaygroundQuestions>(library);
   render(
-    <Playground first={linked ?? examples[0].draft} examples={examples} typing={engine()} running={engine()} />,
+    <Playground first={first} firstNotice={notice} examples={examples} typing={engine()} running={engine()} />,
     root,
   );
 }

@@ -1,12 +1,15 @@
-import { useEffect, useMemo, useState } from "preact/hooks";
-import type { TracePage } from "../../../api/report/index.ts";
+import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 import type { JsonDiagnostic } from "../../../core/diagnostic/index.ts";
-import type { PageModel } from "../questions.ts";
+import { Pane, Splitter } from "../pane.tsx";
 import type { Engine } from "../start-engine.ts";
-import { TraceView } from "../trace/trace-view.tsx";
 import { Editor } from "./editor.tsx";
-import { type Draft, toLink } from "./link.ts";
-import { type Command, commands, type Found, type PlaygroundQuestions } from "./questions.ts";
+import { FileTabs } from "./file-tabs.tsx";
+import { toLink } from "./link.ts";
+import type { PlaygroundQuestions } from "./questions.ts";
+import { readFiles } from "./read-files.ts";
+import { modelOf, Result, useRuns } from "./result.tsx";
+import { RunControls } from "./run-controls.tsx";
+import { addFiles, type Draft, editFile, modulesIn, type Workspace } from "./workspace.ts";
 
 export interface Example {
   readonly title: string;
@@ -15,6 +18,8 @@ export interface Example {
 
 interface Props {
   readonly first: Draft;
+  /** Shown at the start; "" for no notice. */
+  readonly firstNotice: string;
   readonly examples: readonly Example[];
   /** One for questions while somebody types, one for runs, which may be stopped. */
   readonly typing: Engine<PlaygroundQuestions>;
@@ -24,139 +29,145 @@ interface Props {
 /** Milliseconds after the last key until the text is looked at. */
 const pause = 150;
 
-const modelOf = ({ files, spec, config }: Draft): PageModel => ({
-  files,
-  request: config === "" ? { spec } : { spec, config },
-});
-
 /** A spec to edit, to check and to step through. */
-export function Playground({ first, examples, typing, running }: Props) {
-  const [draft, setDraft] = useState(first);
-  const [file, setFile] = useState(first.spec);
-  const [opened, setOpened] = useState(0); // how many examples
-  const [findings, setFindings] = useState<readonly JsonDiagnostic[]>([]);
-  const { found, run, begin, stop } = useRuns(draft, running);
-  useEffect(() => {
-    const look = (): void => void typing.ask("findings", modelOf(draft)).then(setFindings, () => {});
-    const timer = setTimeout(look, pause);
-    return () => clearTimeout(timer);
-  }, [draft, typing]);
-  const open = (example: Example | undefined): void => {
-    if (example === undefined) return;
-    setDraft(example.draft);
-    setOpened(opened + 1);
-    setFile(example.draft.spec);
+export function Playground({ first, firstNotice, examples, typing, running }: Props) {
+  const [workspace, setWorkspace] = useState<Workspace>({ ...first, active: first.spec });
+  const [notice, setNotice] = useState(firstNotice);
+  const runs = useRuns(workspace, running);
+  const isExample = ({ files }: Draft): boolean => examples.some(({ draft }) => draft.files === files);
+  const openExample = ({ draft, title }: Example): void => {
+    if (!isExample(workspace) && !confirm(`Replace your files with the example ${title}?`)) return;
+    setWorkspace({ ...draft, active: draft.spec });
+    setNotice("");
   };
-  const errors = findings.filter((f) => f.severity === "error").length;
+  const openFiles = async (chosen: readonly File[]): Promise<void> => {
+    const { files, notices } = await readFiles(chosen);
+    setNotice(notices.join(" "));
+    if (Object.keys(files).length === 0) return;
+    // a spec replaces an unedited example, but joins the user's own files
+    setWorkspace((now) => addFiles(isExample(now) && modulesIn(files).length > 0 ? { ...now, files: {} } : now, files));
+  };
+  const isDragging = useFileDrop(openFiles);
   return (
-    <div class="playground">
+    <div class={`playground ${isDragging ? "dragging" : ""}`}>
       <header>
         <h1>Talus</h1>
-        <select aria-label="Example" onChange={({ currentTarget }) => open(examples[Number(currentTarget.value)])}>
-          <option value="">Examples</option>
-          {examples.map(({ title }, i) => (
-            <option key={title} value={i}>
-              {title}
-            </option>
-          ))}
-        </select>
-        {commands.map((command) => (
-          <button type="button" class="run" key={command} disabled={found === "running"} onClick={() => run(command)}>
-            {command}
-          </button>
-        ))}
-        <button type="button" disabled={found === "running"} onClick={begin}>
-          step by hand
+        <Examples examples={examples} onOpen={openExample} />
+        <RunControls workspace={workspace} runs={runs} onChange={setWorkspace} />
+        <button type="button" onClick={() => void share(workspace).then(setNotice)}>
+          Copy link
         </button>
-        {found === "running" && (
-          <button type="button" onClick={stop}>
-            stop
-          </button>
-        )}
-        <Share draft={draft} />
       </header>
-      <div class="files" role="tablist">
-        {Object.keys(draft.files).map((name) => (
-          <button type="button" role="tab" key={name} aria-selected={name === file} onClick={() => setFile(name)}>
-            {name}
+      {notice !== "" && (
+        <p class="notice" role="status">
+          {notice}
+          <button type="button" class="place" onClick={() => setNotice("")}>
+            Dismiss
           </button>
-        ))}
-        {errors > 0 && <span class="fails">{errors === 1 ? "1 error" : `${errors} errors`}</span>}
+        </p>
+      )}
+      <div class="split-row">
+        <Pane title="Editor" class="editor-pane">
+          <FileTabs workspace={workspace} onChange={setWorkspace} onOpen={openFiles} />
+          <ActiveFile workspace={workspace} typing={typing} onUpdate={setWorkspace} />
+        </Pane>
+        <Splitter label="Resize the editor" dimension="width" resizes="previous" />
+        <div class="split-column">
+          {runs.isStale && <p class="notice stale">The model has changed since this run.</p>}
+          <Result found={runs.found} engine={running} />
+        </div>
       </div>
-      <Editor
-        key={`${opened} ${file}`}
-        file={file}
-        text={draft.files[file] ?? ""}
-        findings={findings}
-        onChange={(text) => setDraft((now) => ({ ...now, files: { ...now.files, [file]: text } }))}
-      />
-      <Result found={found} engine={running} />
     </div>
   );
 }
 
-type Shown = Found | "running" | null;
-
-/** What was asked last, and what came of it. */
-function useRuns(draft: Draft, running: Engine<PlaygroundQuestions>) {
-  const [found, setFound] = useState<Shown>(null);
-  const failed = (error: Error): void => setFound({ headline: error.message, isGood: false, text: "", page: null });
-  const run = (command: Command): void => {
-    setFound("running");
-    running.ask("run", { command, model: modelOf(draft) }).then(setFound, failed);
-  };
-  const begin = (): void => {
-    setFound("running");
-    const show = (page: TracePage | string): void =>
-      setFound(
-        typeof page === "string"
-          ? { headline: page, isGood: false, text: "", page: null }
-          : { headline: page.finding, isGood: true, text: "", page },
-      );
-    running.ask("begin", modelOf(draft)).then(show, failed);
-  };
-  return { found, run, begin, stop: () => running.end() };
-}
-
-function Result({ found, engine }: { readonly found: Shown; readonly engine: Engine<PlaygroundQuestions> }) {
-  const page = found === null || found === "running" ? null : found.page;
-  const ask = useMemo(() => {
-    const opened = page === null ? Promise.resolve([]) : engine.ask("open", page);
-    opened.catch(() => {});
-    const asked: Engine<PlaygroundQuestions>["ask"] = async (name, question) => {
-      await opened;
-      return engine.ask(name, question);
-    };
-    return asked;
-  }, [page, engine]);
-  if (found === null) return null;
-  if (found === "running") return <output class="result">Running…</output>;
-  if (page !== null) return <TraceView key={page.finding} page={page} ask={ask} />;
+function Examples({ examples, onOpen }: Pick<Props, "examples"> & { readonly onOpen: (example: Example) => void }) {
   return (
-    <output class="result">
-      <strong class={found.isGood ? "holds" : "fails"}>{found.headline}</strong>
-      <pre>{found.text.split("\n").slice(1).join("\n").trim()}</pre>
-    </output>
+    <select
+      aria-label="Example"
+      onChange={({ currentTarget }) => {
+        if (currentTarget.selectedIndex > 0) onOpen(examples[currentTarget.selectedIndex - 1]);
+        currentTarget.selectedIndex = 0;
+      }}
+    >
+      <option>Examples</option>
+      {examples.map(({ title }) => (
+        <option key={title}>{title}</option>
+      ))}
+    </select>
   );
 }
 
-/** Puts a link to what is on the screen into the address and onto the clipboard. */
-function Share({ draft }: { readonly draft: Draft }) {
-  const [said, setSaid] = useState("");
-  useEffect(() => setSaid(""), [draft]);
-  const share = async (): Promise<void> => {
-    history.replaceState(null, "", `#${await toLink(draft)}`);
-    await navigator.clipboard.writeText(location.href).then(
-      () => setSaid("The link is copied."),
-      () => setSaid("The link is in the address."),
-    );
+interface ActiveFileProps extends Pick<Props, "typing"> {
+  readonly workspace: Workspace;
+  readonly onUpdate: (update: (workspace: Workspace) => Workspace) => void;
+}
+
+/** The editor, above the errors of all files. */
+function ActiveFile({ workspace, typing, onUpdate }: ActiveFileProps) {
+  const { files, spec, config, active } = workspace;
+  const [findings, setFindings] = useState<readonly JsonDiagnostic[]>([]);
+  const [revealed, setRevealed] = useState<JsonDiagnostic | null>(null);
+  useEffect(() => {
+    const parse = (): void => void typing.ask("findings", modelOf(workspace)).then(setFindings, () => {});
+    const timer = setTimeout(parse, pause);
+    return () => clearTimeout(timer);
+  }, [files, spec, config, typing]);
+  const reveal = (error: JsonDiagnostic): void => {
+    if (!Object.hasOwn(files, error.file)) return;
+    onUpdate((now) => ({ ...now, active: error.file }));
+    setRevealed({ ...error });
   };
   return (
     <>
-      <button type="button" onClick={() => void share()}>
-        link
-      </button>
-      <span role="status">{said}</span>
+      <Editor
+        file={active}
+        text={files[active]}
+        findings={findings}
+        revealed={revealed}
+        onChange={(text) => onUpdate((now) => editFile(now, text))}
+      />
+      <ul class="errors" aria-label="Errors">
+        {findings
+          .filter(({ severity }) => severity === "error")
+          .map((error, i) => (
+            <li key={i}>
+              <button type="button" onClick={() => reveal(error)}>
+                <span class="fails">{error.file ? `${error.file}:${error.line}` : "error"}</span> {error.message}
+              </button>
+            </li>
+          ))}
+      </ul>
     </>
   );
+}
+
+/** Accepts files that are dropped anywhere in the window. Returns whether files are being dragged over it. */
+function useFileDrop(onDrop: (files: readonly File[]) => void): boolean {
+  const [isDragging, setDragging] = useState(false);
+  useLayoutEffect(() => {
+    const listener = (event: DragEvent): void => {
+      if (!event.dataTransfer?.types.includes("Files")) return;
+      event.preventDefault();
+      event.stopPropagation(); // the editor would insert their text
+      setDragging(event.type === "dragover");
+      if (event.type === "drop") onDrop([...event.dataTransfer.files]);
+    };
+    const listening = new AbortController();
+    for (const type of ["dragover", "dragleave", "drop"] as const)
+      addEventListener(type, listener, { capture: true, signal: listening.signal });
+    return () => listening.abort();
+  });
+  return isDragging;
+}
+
+/** Puts a link to the draft into the address bar and on the clipboard. Returns a notice. */
+async function share(draft: Draft): Promise<string> {
+  history.replaceState(null, "", `#${await toLink(draft)}`);
+  try {
+    await navigator.clipboard.writeText(location.href);
+    return "Link copied.";
+  } catch {
+    return "Copy the link from the address bar.";
+  }
 }

@@ -19,7 +19,7 @@ export interface Found {
 export interface PlaygroundQuestions extends TraceQuestions {
   /** What is wrong with a model, or worth a warning. */
   findings(model: PageModel): readonly JsonDiagnostic[];
-  run(question: { readonly command: Command; readonly model: PageModel }): Found;
-  /** The page of a behaviour that has only begun; a sentence where there is none. */
-  begin(model: PageModel): TracePage | string;
+  run(question: { readonly command: Command; readonly model: PageModel; readonly length: number | undefined }): Found;
+  /** A trace of one initial state, or why the model has none. */
+  begin(model: PageModel): Found;
 }

@@ -1,37 +1,24 @@
 import { HighlightStyle, StreamLanguage, syntaxHighlighting } from "@codemirror/language";
 import { tags } from "@lezer/highlight";
+import { nextToken, type ScanState } from "../tla-tokens.ts";
 
-/** Colours for TLA+ text: comments, strings, numbers, keywords and the names of definitions. */
-const language = StreamLanguage.define<{ depth: number }>({
+const { comment, string, number, keyword, operator } = tags;
+const tokenTable = { comment, string, number, keyword, operator, definition: tags.definition(tags.variableName) };
+
+const language = StreamLanguage.define<ScanState>({
   name: "tla",
-  startState: () => ({ depth: 0 }),
+  startState: () => ({ depth: 0, algorithmDepth: 0 }),
   token(stream, state) {
-    if (state.depth > 0) {
-      if (stream.match("(*")) state.depth++;
-      else if (stream.match("*)")) state.depth--;
-      else stream.next();
-      return "comment";
-    }
-    if (stream.match("(*")) {
-      state.depth = 1;
-      return "comment";
-    }
-    if (stream.match(/^\\\*.*/) || stream.match(/^(-{4,}|={4,})/)) return "comment";
-    if (stream.match(/^"(?:\\.|[^"\\])*"?/)) return "string";
-    if (stream.match(/^\d+/)) return "number";
-    if (stream.match(/^(?:[A-Z]{2,}_?)+\b(?!\w)/) || stream.match(/^\\[a-zA-Z]+/)) return "keyword";
-    if (stream.sol() && stream.match(/^\w+(?=[^=]*==)/)) return "definition";
-    if (!stream.match(/^\w+/)) stream.next();
-    return null;
+    const { text, kind } = nextToken(stream.string, stream.pos, state);
+    stream.pos += text.length;
+    return kind;
   },
-  tokenTable: { definition: tags.definition(tags.variableName) },
+  tokenTable,
+  // a prime is not an opening quote
+  languageData: { closeBrackets: { brackets: ["(", "[", "{", '"'] } },
 });
 
-const colors = HighlightStyle.define([
-  { tag: tags.comment, color: "var(--faint)" },
-  { tag: tags.string, color: "var(--holds)" },
-  { tag: tags.keyword, color: "var(--accent)" },
-  { tag: tags.definition(tags.variableName), fontWeight: "600" },
-]);
+const colors = HighlightStyle.define(Object.entries(tokenTable).map(([kind, tag]) => ({ tag, class: `tla-${kind}` })));
 
+/** Syntax highlighting for the editor, in the colours of the trace viewer. */
 export const tla = [language, syntaxHighlighting(colors)];

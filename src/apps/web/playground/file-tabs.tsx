@@ -1,0 +1,102 @@
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import { createFile, deleteFile, modulesIn, nameError, renameFile, type Workspace } from "./workspace.ts";
+
+interface Props {
+  readonly workspace: Workspace;
+  readonly onChange: (workspace: Workspace) => void;
+  readonly onOpen: (files: readonly File[]) => void;
+}
+
+/** A tab for each file, under the buttons that open, create, rename and delete files. */
+export function FileTabs({ workspace, onChange, onOpen }: Props) {
+  const { files, active, spec } = workspace;
+  const [naming, setNaming] = useState<"new" | "rename" | null>(null);
+  const picker = useRef<HTMLInputElement>(null);
+  const onName = (name: string | null): void => {
+    if (name !== null) onChange((naming === "new" ? createFile : renameFile)(workspace, name));
+    setNaming(null);
+  };
+  return (
+    <div class="files">
+      {naming === null ? (
+        <div class="tools">
+          <button type="button" onClick={() => picker.current?.click()}>
+            Open files…
+          </button>
+          <button type="button" onClick={() => setNaming("new")}>
+            New file
+          </button>
+          <button type="button" onClick={() => setNaming("rename")}>
+            Rename
+          </button>
+          <button
+            type="button"
+            disabled={active === spec && modulesIn(files).every((file) => file === spec)}
+            onClick={() => confirm(`Delete ${active}?`) && onChange(deleteFile(workspace))}
+          >
+            Delete
+          </button>
+        </div>
+      ) : (
+        <NameForm key={active} files={files} renamed={naming === "new" ? null : active} onName={onName} />
+      )}
+      <input
+        ref={picker}
+        type="file"
+        multiple
+        hidden
+        onChange={({ currentTarget }) => {
+          onOpen([...(currentTarget.files ?? [])]);
+          currentTarget.value = ""; // so that the same file can be opened again
+        }}
+      />
+      <div role="tablist">
+        {Object.keys(files).map((name) => (
+          <button
+            type="button"
+            role="tab"
+            key={name}
+            aria-selected={name === active}
+            onClick={() => onChange({ ...workspace, active: name })}
+          >
+            {name}
+          </button>
+        ))}
+      </div>
+    </div>
+  );
+}
+
+interface NameProps extends Pick<Workspace, "files"> {
+  readonly renamed: string | null;
+  /** Called with a valid name, or with null to cancel. */
+  readonly onName: (name: string | null) => void;
+}
+
+function NameForm({ files, renamed, onName }: NameProps) {
+  const input = useRef<HTMLInputElement>(null);
+  const [error, setError] = useState("");
+  useLayoutEffect(() => {
+    input.current?.focus();
+    input.current?.select();
+  }, []);
+  const submit = (event: Event): void => {
+    event.preventDefault();
+    const name = input.current?.value.trim() ?? "";
+    const found = nameError(files, name, renamed);
+    if (found === "") onName(name);
+    else setError(found);
+  };
+  return (
+    <form class="tools" onSubmit={submit} onKeyDown={({ key }) => key === "Escape" && onName(null)}>
+      <input ref={input} aria-label="File name" placeholder="Name.tla or Name.cfg" defaultValue={renamed ?? ""} />
+      <button type="submit">{renamed === null ? "Create" : "Rename"}</button>
+      <button type="button" onClick={() => onName(null)}>
+        Cancel
+      </button>
+      <span class="fails" role="alert">
+        {error}
+      </span>
+    </form>
+  );
+}

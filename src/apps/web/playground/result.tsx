@@ -1,0 +1,95 @@
+import { useMemo, useState } from "preact/hooks";
+import { Pane } from "../pane.tsx";
+import type { PageModel } from "../questions.ts";
+import type { Engine } from "../start-engine.ts";
+import { TraceView } from "../trace/trace-view.tsx";
+import type { Command, Found, PlaygroundQuestions } from "./questions.ts";
+import type { Draft } from "./workspace.ts";
+
+export const modelOf = ({ files, spec, config }: Draft): PageModel => ({
+  files,
+  request: config === "" ? { spec } : { spec, config },
+});
+
+type Shown = Found | "running" | null;
+
+export interface Runs {
+  readonly found: Shown;
+  /** The model has changed since the last run started. */
+  readonly isStale: boolean;
+  run(command: Command): void;
+  /** Starts an interactive simulation in an initial state. */
+  begin(): void;
+  stop(): void;
+}
+
+/** Runs commands on the draft, and keeps the last result. */
+export function useRuns(draft: Draft, running: Engine<PlaygroundQuestions>): Runs {
+  const [checked, setChecked] = useState<Draft | null>(null);
+  const isStale = checked !== null && (["files", "spec", "config"] as const).some((key) => checked[key] !== draft[key]);
+  const [found, setFound] = useState<Shown>(null);
+  const failed = (error: Error): void => setFound({ headline: error.message, isGood: false, text: "", page: null });
+  const run = (command: Command): void => {
+    setFound("running");
+    setChecked(draft);
+    running.ask("run", { command, model: modelOf(draft), length: draft.length }).then(setFound, failed);
+  };
+  const begin = (): void => {
+    setFound("running");
+    setChecked(draft);
+    running.ask("begin", modelOf(draft)).then(setFound, failed);
+  };
+  return { found, isStale, run, begin, stop: () => running.end() };
+}
+
+/** The trace of the last run, or its text. */
+export function Result({ found, engine }: { readonly found: Shown; readonly engine: Engine<PlaygroundQuestions> }) {
+  const page = found === null || found === "running" ? null : found.page;
+  const ask = useMemo(() => {
+    const opened = page === null ? Promise.resolve([]) : engine.ask("open", page);
+    opened.catch(() => {});
+    const asked: Engine<PlaygroundQuestions>["ask"] = async (name, question) => {
+      await opened;
+      return engine.ask(name, question);
+    };
+    return asked;
+  }, [page, engine]);
+  if (found === null) return <Introduction />;
+  if (found === "running") return <output class="result scroll">Running…</output>;
+  if (page !== null)
+    return (
+      <>
+        <TraceView page={page} ask={ask} />
+        {found.text !== "" && (
+          <Pane title="Text output" class="text-output" startsFolded>
+            <pre class="scroll padded">{found.text}</pre>
+          </Pane>
+        )}
+      </>
+    );
+  return (
+    <output class="result scroll">
+      <strong class={found.isGood ? "holds" : "fails"}>{found.headline}</strong>
+      <pre>{found.text.split("\n").slice(1).join("\n").replace(/^\n+/, "")}</pre>
+    </output>
+  );
+}
+
+function Introduction() {
+  return (
+    <div class="introduction">
+      <p>Paste a TLA+ or PlusCal spec into the editor, or drop its .tla and .cfg files anywhere on this page.</p>
+      <dl>
+        <dt>check</dt>
+        <dd>runs all engines and reports the strongest result</dd>
+        <dt>explore</dt>
+        <dd>enumerates the reachable states, as TLC does</dd>
+        <dt>prove</dt>
+        <dd>infers an inductive invariant</dd>
+        <dt>explain</dt>
+        <dd>finds a counterexample and its cause</dd>
+      </dl>
+      <p>Everything runs in your browser; no file is uploaded.</p>
+    </div>
+  );
+}

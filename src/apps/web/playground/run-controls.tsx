@@ -1,0 +1,72 @@
+import { useRef } from "preact/hooks";
+import { commands } from "./questions.ts";
+import type { Runs } from "./result.tsx";
+import { configsIn, modulesIn, selectSpec, type Workspace } from "./workspace.ts";
+
+interface Props {
+  readonly workspace: Workspace;
+  readonly runs: Runs;
+  readonly onChange: (workspace: Workspace) => void;
+}
+
+/** Selects the root module, the configuration and the bound, and starts a command. */
+export function RunControls({ workspace, runs, onChange }: Props) {
+  const { files, spec, config, length } = workspace;
+  const bound = useRef<HTMLInputElement>(null);
+  const isRunning = runs.found === "running";
+  const option = (file: string) => (
+    <option key={file} value={file}>
+      {file}
+    </option>
+  );
+  return (
+    <>
+      <label>
+        Spec{" "}
+        <select name="spec" value={spec} onChange={(e) => onChange(selectSpec(workspace, e.currentTarget.value))}>
+          {modulesIn(files).map(option)}
+        </select>
+      </label>
+      <label>
+        Config{" "}
+        <select
+          name="config"
+          value={config}
+          onChange={(e) => onChange({ ...workspace, config: e.currentTarget.value })}
+        >
+          <option value="">(default)</option>
+          {configsIn(files).map(option)}
+        </select>
+      </label>
+      <label title="The maximum number of steps for check and explain, as with --length">
+        Length{" "}
+        <input
+          ref={bound}
+          type="number"
+          min={0}
+          placeholder="auto"
+          value={length ?? ""}
+          onInput={({ currentTarget: { value } }) =>
+            onChange({ ...workspace, length: value === "" ? undefined : Number(value) })
+          }
+        />
+      </label>
+      <span class="commands">
+        {commands.map((command) => (
+          <button
+            type="button"
+            class="run"
+            key={command}
+            disabled={isRunning}
+            onClick={() => bound.current?.reportValidity() && runs.run(command)}
+          >
+            {command}
+          </button>
+        ))}
+        <button type="button" onClick={isRunning ? runs.stop : runs.begin}>
+          {isRunning ? "Stop" : "Step through"}
+        </button>
+      </span>
+    </>
+  );
+}

@@ -1,0 +1,148 @@
+import { configSections } from "../../../frontend/syntax/config-sections.ts";
+import { tokenize } from "../tla-tokens.ts";
+
+export type Files = Readonly<Record<string, string>>;
+
+/** The model in the playground, as a link stores it. */
+export interface Draft {
+  readonly files: Files;
+  /** The root module's file; always among `files`. */
+  readonly spec: string;
+  /** The configuration's file; "" to look for one as the command line does. */
+  readonly config: string;
+  /** The bound of `check` and `explain`, in steps. */
+  readonly length?: number | undefined;
+}
+
+/** A draft with the file that is open in the editor. */
+export interface Workspace extends Draft {
+  readonly active: string;
+}
+
+const stem = (file: string): string => file.replace(/\.\w+$/, "");
+const header = /^([ \t]*-{4,}[ \t]*MODULE\s+)(\w+)/gm;
+const moduleNames = (text: string): readonly string[] => [...text.matchAll(header)].map((match) => match[2]);
+
+export const modulesIn = (files: Files): readonly string[] => Object.keys(files).filter((f) => f.endsWith(".tla"));
+
+/** Configuration files, and modules with a CONFIG section. */
+export const configsIn = (files: Files): readonly string[] =>
+  Object.keys(files).filter((file) => file.endsWith(".cfg") || configSections(files[file], file).length > 0);
+
+/** Returns the name that TLA+ requires of a file with this text: that of its module. */
+export function requiredName(file: string, text: string): string {
+  const names = /\.(tla|txt)$/i.test(file) ? moduleNames(text) : [];
+  if (names.length === 0) return file.replace(/\.(tla|cfg)$/i, (suffix) => suffix.toLowerCase());
+  return `${names.includes(stem(file)) ? stem(file) : names[0]}.tla`;
+}
+
+/** Sets the text of the active file. The file and its configurations follow the module's name, unless that is taken. */
+export function editFile(workspace: Workspace, text: string): Workspace {
+  const { active, spec, config } = workspace;
+  const files = { ...workspace.files, [active]: text };
+  const [hadSection, hasSection] = [workspace.files, files].map((all) => configsIn(all).includes(spec));
+  const chosen = hadSection === hasSection ? config : hasSection ? spec : configFor(files, spec);
+  const edited = { ...workspace, files, config: chosen };
+  const name = requiredName(active, text);
+  if (Object.hasOwn(files, name)) return edited;
+  return Object.keys(files)
+    .filter((file) => file.endsWith(".cfg") && moduleFor(files, file) === active)
+    .reduce((all, file) => move(all, file, stem(name) + file.slice(stem(active).length)), move(edited, active, name));
+}
+
+/** Never overwrites a file, and keeps the order of the tabs. */
+function move(workspace: Workspace, from: string, to: string): Workspace {
+  const { files, spec, config, active } = workspace;
+  if (Object.hasOwn(files, to)) return workspace;
+  const moved = (file: string): string => (file === from ? to : file);
+  return {
+    ...workspace,
+    files: Object.fromEntries(Object.entries(files).map(([file, text]) => [moved(file), text])),
+    spec: moved(spec),
+    config: moved(config),
+    active: moved(active),
+  };
+}
+
+/** Returns why a new file, or the file `renamed`, cannot have this name; "" if it can. */
+export function nameError(files: Files, name: string, renamed: string | null): string {
+  if (name !== renamed && Object.hasOwn(files, name)) return `${name} already exists.`;
+  if (!/^[^\\]+\.\w+$/.test(name)) return "Enter a name with an extension, such as Spec.tla or Spec.cfg.";
+  if (name.endsWith(".tla") && !/^\w+$/.test(stem(name))) return "Use letters, digits and underscores for a module.";
+  const extension = /\.(tla|cfg)$/.exec(renamed ?? "")?.[0] ?? "";
+  return name.endsWith(extension) ? "" : `Keep the extension ${extension}.`;
+}
+
+/** Renames the active file, and the module in it. */
+export function renameFile(workspace: Workspace, name: string): Workspace {
+  const { files, active } = workspace;
+  const text = files[active].replace(header, (all, start, old) => (old === stem(active) ? start + stem(name) : all));
+  const edited = editFile(workspace, text);
+  return move(edited, edited.active, name);
+}
+
+export function createFile(workspace: Workspace, name: string): Workspace {
+  const text = name.endsWith(".tla") ? `---- MODULE ${stem(name)} ----\n\n====\n` : "";
+  const created = { ...workspace, files: { ...workspace.files, [name]: text }, active: name };
+  return name.endsWith(".cfg") ? selectConfig(created, name) : created;
+}
+
+/** Deletes the active file, which must not be the only module. */
+export function deleteFile(workspace: Workspace): Workspace {
+  const { [workspace.active]: _, ...files } = workspace.files;
+  const spec = Object.hasOwn(files, workspace.spec) ? workspace.spec : rootOf(files, modulesIn(files));
+  const isIntact = spec === workspace.spec && Object.hasOwn(files, workspace.config);
+  return { ...workspace, files, spec, config: isIntact ? workspace.config : configFor(files, spec), active: spec };
+}
+
+/** Adds or replaces at least one file. The root module changes only for a new module that no other one imports. */
+export function addFiles(draft: Draft, added: Files): Workspace {
+  const files = { ...draft.files, ...added };
+  const hasRoot = Object.hasOwn(draft.files, draft.spec);
+  const roots = modulesIn(added).filter((f) => !hasRoot || !(Object.hasOwn(draft.files, f) || isImported(files, f)));
+  const configs = configsIn(added);
+  if (roots.length > 0) {
+    const spec = rootOf(files, roots);
+    return { ...draft, files, spec, config: configFor(files, spec) || (configs[0] ?? ""), active: spec };
+  }
+  const merged = { ...draft, files, active: Object.keys(added)[0] };
+  return configs.length === 0 || configs.includes(draft.config) ? merged : selectConfig(merged, configs[0]);
+}
+
+/** Selects the root module, and its configuration if it has one. */
+export function selectSpec(workspace: Workspace, spec: string): Workspace {
+  return { ...workspace, spec, config: configFor(workspace.files, spec) || workspace.config };
+}
+
+/** Selects a configuration, and the module that it is named after. */
+function selectConfig(workspace: Workspace, config: string): Workspace {
+  return { ...workspace, config, spec: moduleFor(workspace.files, config) ?? workspace.spec };
+}
+
+/** Prefers a module with a configuration, then one that no other imports. */
+function rootOf(files: Files, candidates: readonly string[]): string {
+  const rank = (file: string): number => 2 * Number(configFor(files, file) !== "") + Number(!isImported(files, file));
+  const ranks = candidates.map(rank);
+  return candidates[ranks.indexOf(Math.max(...ranks))];
+}
+
+function isImported(files: Files, module: string): boolean {
+  return modulesIn(files).some((file) => {
+    if (file === module || !files[file].includes(stem(module))) return false;
+    const tokens = tokenize(files[file]).flat();
+    const code = tokens.flatMap(({ kind, text }) => (kind === "comment" ? [] : [text])).join(" ");
+    const lists = [...code.matchAll(/\b(?:EXTENDS|INSTANCE)\s+(\w+(?:\s*,\s*\w+)*)/g)];
+    return lists.some(([, names]) => names.split(/\W+/).includes(stem(module)));
+  });
+}
+
+/** The module whose name is the longest prefix of the configuration's: Raft.tla for Raft_Small.cfg. */
+const moduleFor = (files: Files, config: string): string | undefined =>
+  modulesIn(files)
+    .filter((file) => config.startsWith(stem(file)))
+    .sort((a, b) => b.length - a.length)[0];
+
+const configFor = (files: Files, spec: string): string =>
+  configsIn(files)
+    .filter((config) => moduleFor(files, config) === spec)
+    .sort((a, b) => a.length - b.length)[0] ?? "";
