@@ -1,4 +1,61 @@
-// Bundles the runner and starts it: `npm run bench -- [--only TEXT] [--topic NAME] [--list] [--limit SECONDS]`.
-import { runBundled } from "./run-bundled.js";
+// Bundles one benchmark of benchmarks.js and runs it: `npm run bench -- NAME ARGUMENTS`.
+import { basename, join } from "node:path";
+import { fileURLToPath, pathToFileURL } from "node:url";
+import { build } from "esbuild";
+import { bundle } from "../build.js";
+import { benchmarks } from "./benchmarks.js";
 
-await runBundled(import.meta.url, "bench");
+const root = fileURLToPath(new URL("..", import.meta.url));
+
+const usage = [
+  "usage: npm run bench -- NAME [ARGUMENTS]",
+  ...Object.entries(benchmarks).map(([name, { about }]) => `  ${name.padEnd(16)}${about}`),
+].join("\n");
+
+/** Returns the path of the benchmark's entry as JavaScript. */
+async function compile(name) {
+  const { files = [`${name}/main.ts`], library = false } = benchmarks[name];
+  const entryPoints = files.map((file) => join(root, "bench", file));
+  if (files[0].endsWith(".js")) return entryPoints[0];
+  const outdir = join(root, `node_modules/.cache/talus-${name}`);
+  if (library) await bundle(outdir);
+  await build({
+    entryPoints,
+    outdir,
+    entryNames: "[name]",
+    bundle: true,
+    format: "esm",
+    platform: "node",
+    target: "node20",
+    external: ["z3-solver", "bullmq", "ioredis"],
+    loader: { ".tla": "text" },
+    logLevel: "warning",
+    banner: {
+      js: "import { createRequire as __createRequire } from 'node:module'; const require = __createRequire(import.meta.url);",
+    },
+  });
+  return join(outdir, `${basename(files[0], ".ts")}.js`);
+}
+
+function reject(message) {
+  console.error(message);
+  process.exitCode = 64;
+}
+
+async function run(name) {
+  const { main } = await import(pathToFileURL(await compile(name)).href);
+  try {
+    if (main !== undefined) process.exitCode = await main(process.argv.slice(2), root);
+  } catch (error) {
+    if (!String(error.code).startsWith("ERR_PARSE_ARGS")) throw error;
+    reject(`${name}: ${error.message}`);
+  }
+}
+
+const first = process.argv[2];
+if (first === "--help" || first === "-h") console.log(usage);
+else if (first === undefined || first.startsWith("-")) await run("targets");
+else if (Object.hasOwn(benchmarks, first)) {
+  process.argv.splice(2, 1); // scripts see only their own arguments
+  await run(first);
+} else reject(`unknown benchmark '${first}'\n${usage}`);

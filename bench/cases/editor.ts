@@ -13,7 +13,7 @@ export const editorCases: readonly BenchCase[] = [
   {
     topic: "editor",
     name: "talus lsp, typing in etcd-raft",
-    command: ["bench/lsp/run.js"],
+    command: ["bench/run.js", "lsp"],
     expected: { exit: 0 },
     measures: [
       figure("start to the first answer", "s", 0.3, "startSeconds"),

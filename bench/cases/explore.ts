@@ -49,7 +49,8 @@ export const exploreCases: readonly BenchCase[] = [
     topic: "explore",
     name: "cluster-membership, 14 levels, 2 workers",
     command: [
-      "bench/explore/run.js",
+      "bench/run.js",
+      "explore",
       "specs/cluster-membership/ClusterMembership.tla",
       "--depth",
       "14",
@@ -63,7 +64,7 @@ export const exploreCases: readonly BenchCase[] = [
   {
     topic: "explore",
     name: "cluster-membership, 12 levels, against TLC",
-    command: ["bench/explore/against-tlc.js"],
+    command: ["bench/run.js", "explore-tlc"],
     needs: ["java"],
     expected: null,
     limitSeconds: 900,

@@ -28,7 +28,7 @@ export const satCases: readonly BenchCase[] = [
   {
     topic: "sat",
     name: "propositional core",
-    command: ["bench/sat/run.js", "compare"],
+    command: ["bench/run.js", "sat"],
     expected: { exit: 0 },
     measures: [comparedWithMinisat],
     limitSeconds: 900,

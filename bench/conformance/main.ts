@@ -12,7 +12,7 @@ interface Row {
   readonly talus: Run;
 }
 
-const usage = `usage: node bench/conformance/run.js --checkouts DIR --tlc COMMAND [--talus FILE] [--label NAME] [--seconds N] [--only REGEX]
+const usage = `usage: node bench/run.js conformance --checkouts DIR --tlc COMMAND [--talus FILE] [--label NAME] [--seconds N] [--only REGEX]
 DIR holds each repository as OWNER+NAME.`;
 
 /** The command line. Returns the exit code: 0, or 1 if the checkers differ on a model that TLC accepts; 64 for wrong usage. */

@@ -16,8 +16,9 @@ import { type Limits, runCase } from "./run-case.ts";
 import { tlcCases } from "./tlc-cases.ts";
 import { withFiles } from "./with-files.ts";
 
-const usage = `usage: npm run corpus -- [--examples DIR] [--apalache DIR] [--tlc DIR] [--facts DIR] [options]
-  --facts DIR     tables of what peers answer (without them: the manifests of the Examples only)
+const usage = `usage: npm run corpus -- [--examples DIR] [--apalache DIR] [--tlc DIR] [options]
+  --facts DIR     tables of expected results (default bench/tables)
+  --manifests     with check: judge all models of the Examples, by their manifests
   --engine NAME   check, or explore: the search through all states of the Examples, with counts as TLC's, and of TLC's test models (default check)
   --out DIR       results (default bench/results/corpus); cases that are in there already are not run again
   --fresh         run every case again
@@ -48,6 +49,7 @@ export async function main(args: readonly string[], root: string): Promise<numbe
       memory: text,
       jobs: text,
       talus: text,
+      manifests: { type: "boolean" },
       fresh: { type: "boolean" },
       help: { type: "boolean" },
     },
@@ -61,15 +63,15 @@ export async function main(args: readonly string[], root: string): Promise<numbe
   );
   mkdirSync(join(out, "scratch"), { recursive: true });
   const bound = Number(values.bound ?? "4");
-  const facts = values.facts === undefined ? null : resolve(values.facts);
+  const facts = resolve(values.facts ?? join(root, "bench/tables"));
   const cases: readonly Case[] = [
     ...(values.examples === undefined || values.engine === "explore"
       ? []
-      : examplesCases(resolve(values.examples), facts, bound)),
-    ...(values.examples === undefined || values.engine !== "explore" || facts === null
+      : examplesCases(resolve(values.examples), values.manifests === true ? null : facts, bound)),
+    ...(values.examples === undefined || values.engine !== "explore"
       ? []
       : exploreCases(resolve(values.examples), facts)),
-    ...(values.tlc === undefined || facts === null
+    ...(values.tlc === undefined
       ? []
       : tlcCases(
           resolve(values.tlc),
@@ -78,7 +80,7 @@ export async function main(args: readonly string[], root: string): Promise<numbe
           bound,
           join(out, "configs"),
         )),
-    ...(values.apalache === undefined || facts === null ? [] : apalacheCases(resolve(values.apalache), facts)),
+    ...(values.apalache === undefined ? [] : apalacheCases(resolve(values.apalache), facts)),
   ].map(withFiles);
   for (const { id, excluded } of cases)
     if (excluded?.startsWith("there is no file") === true) console.error(`     skipped      ${id}: ${excluded}`);

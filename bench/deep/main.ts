@@ -6,7 +6,7 @@ import { parseArgs } from "node:util";
 import { type DeepModel, prepareModel, readModels } from "./models.ts";
 import { runTool } from "./run-tool.ts";
 
-const usage = `usage: node bench/deep/run.js --checkouts DIR [--only REGEX] [--seeds 5] [--seconds 30] [--tlc COMMAND] PART...
+const usage = `usage: node bench/run.js deep --checkouts DIR [--only REGEX] [--seeds 5] [--seconds 30] [--tlc COMMAND] PART...
   guided   simulate in one thread, for --seconds of processor time on each seed
   uniform  the same with --uniform, on one seed
   tlc      the same with TLC's -simulate, on one seed

@@ -25,7 +25,7 @@ export async function main(args: readonly string[], root: string): Promise<numbe
   const { values } = parseArgs({ args: [...args], options: { only: { type: "string" }, fresh: { type: "boolean" } } });
   const names = Object.keys(rows).filter((name) => new RegExp(values.only ?? "").test(name));
   if (names.length === 0) {
-    console.log(`usage: node bench/disk/run.js [--only ${Object.keys(rows).join("|")}] [--fresh]`);
+    console.log(`usage: node bench/run.js disk [--only ${Object.keys(rows).join("|")}] [--fresh]`);
     return 64;
   }
   const out = join(root, "bench/results/disk");

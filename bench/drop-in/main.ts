@@ -7,7 +7,7 @@ import { parseArgs } from "node:util";
 import { type Line, type Source, sources } from "./lines.ts";
 
 const usage =
-  "usage: node bench/drop-in/run.js --checkouts DIR [--only REGEX] [--timeout SECONDS] [--fresh] lines|examples ...";
+  "usage: node bench/run.js drop-in --checkouts DIR [--only REGEX] [--timeout SECONDS] [--fresh] lines|examples ...";
 
 interface Setup {
   readonly checkouts: string;

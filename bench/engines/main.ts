@@ -33,7 +33,7 @@ export async function main(args: readonly string[], root: string): Promise<numbe
   });
   if (values.examples === undefined) {
     console.log(
-      "usage: node bench/engines/run.js --examples DIR [--cases DIR] [--out DIR] [--only REGEX] [--timeout S (30)] [--talus FILE]",
+      "usage: node bench/run.js engines --examples DIR [--cases DIR] [--out DIR] [--only REGEX] [--timeout S (30)] [--talus FILE]",
     );
     return 64;
   }

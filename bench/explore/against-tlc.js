@@ -1,5 +1,5 @@
 // The ratio to TLC, measured in one run: both search the same cut of cluster-membership, with one thread and with two,
-// one after the other. `TLA2TOOLS_JAR=tla2tools.jar node bench/explore/against-tlc.js [LEVELS]`: one line of JSON;
+// one after the other. `TLA2TOOLS_JAR=tla2tools.jar node bench/run.js explore-tlc [LEVELS]`: one line of JSON;
 // without a jar it says so and measures nothing.
 import { spawn } from "node:child_process";
 import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";

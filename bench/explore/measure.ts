@@ -11,7 +11,7 @@ import { silentReporter } from "../../src/eval/verdict/report.ts";
 
 // One search, measured: the counts, states a second of the search alone, and what memory a state takes.
 const request = readArguments(["explore", ...process.argv.slice(2)], ["explore"]);
-if (request.kind !== "run") throw new Error("usage: node bench/explore/run.js SPEC.tla [options of talus explore]");
+if (request.kind !== "run") throw new Error("usage: node bench/run.js explore SPEC.tla [options of talus explore]");
 const options = readOptions(request.spec, request.given);
 const model = readModel(requestOf("explore", options), diskHost());
 const { problem, diagnostics } = pose(model);

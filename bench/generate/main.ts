@@ -19,7 +19,7 @@ export async function main(args: readonly string[], root: string): Promise<numbe
   const text = { type: "string" } as const;
   const { values } = parseArgs({ args: [...args], options: { checkout: text, timeout: text } });
   if (values.checkout === undefined) {
-    console.log("usage: node bench/generate/run.js --checkout DIR [--timeout SECONDS (600)]");
+    console.log("usage: node bench/run.js generate --checkout DIR [--timeout SECONDS (600)]");
     return 64;
   }
   const directory = join(root, "bench/results/generate");

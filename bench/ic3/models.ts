@@ -1,5 +1,6 @@
-import { readFileSync, readdirSync } from "node:fs";
+import { existsSync, readFileSync, readdirSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
+import { readTable } from "../corpus/table.ts";
 
 /** A model that `prove` proves. */
 export interface Model {
@@ -21,6 +22,7 @@ interface Manifest {
 /** The models of our own specs of which a proof is expected. */
 export function ownModels(root: string): readonly Model[] {
   return readdirSync(join(root, "specs"))
+    .filter((folder) => existsSync(join(root, "specs", folder, "expect.json")))
     .sort()
     .flatMap((folder) => {
       const expected = JSON.parse(
@@ -36,13 +38,9 @@ export function ownModels(root: string): readonly Model[] {
     });
 }
 
-/** The models of a checkout of tlaplus/Examples that `docs/proofs.md` says are proved. */
+/** The models of a checkout of tlaplus/Examples that `prove` proves. */
 export function publicModels(root: string, checkout: string): readonly Model[] {
-  const table = readFileSync(join(root, "docs/proofs.md"), "utf8").split("\n");
-  const proved = table
-    .map((line) => /^\| (\S+)(?: \*)? \| \d+ \| \w+ \| proved/.exec(line)?.[1])
-    .filter((name) => name !== undefined);
-  return proved.flatMap((name) => {
+  return readTable(join(root, "bench/tables/examples-proved.tsv")).flatMap(({ model: name }) => {
     const [folder] = name.split("/");
     const manifest = JSON.parse(
       readFileSync(join(checkout, "specifications", folder, "manifest.json"), "utf8"),

@@ -35,7 +35,7 @@ export async function main(args: readonly string[], root: string): Promise<numbe
   });
   if (values.checkouts === undefined) {
     console.log(
-      "usage: node bench/industry/run.js --checkouts DIR [--talus DIR]... [--only REGEX] [--seconds S (25)] [--length N (10)] [--engine NAME (bounded)]",
+      "usage: node bench/run.js industry --checkouts DIR [--talus DIR]... [--only REGEX] [--seconds S (25)] [--length N (10)] [--engine NAME (bounded)]",
     );
     return 64;
   }

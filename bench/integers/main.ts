@@ -10,7 +10,7 @@ import { type IntegerModel, models } from "./models.ts";
 
 type Measured = Pick<Run, "exit" | "ended" | "cpuSeconds">;
 
-const usage = "usage: node bench/integers/run.js [--checkouts DIR] [--apalache FILE] [--only REGEX] [--limit SECONDS]";
+const usage = "usage: node bench/run.js integers [--checkouts DIR] [--apalache FILE] [--only REGEX] [--limit SECONDS]";
 
 /** The command line. Returns the exit code: 0, or 1 if Talus missed an answer; 64 for wrong usage. */
 export async function main(args: readonly string[], root: string): Promise<number> {

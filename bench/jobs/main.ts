@@ -3,8 +3,8 @@ import { parseArgs } from "node:util";
 import { measureQueue } from "./measure-queue.ts";
 import { measureWorkers } from "./measure-workers.ts";
 
-const usage = `usage: node bench/jobs/run.js queue                what a job of one second takes longer in a queue (needs redis-server)
-       node bench/jobs/run.js workers [--parts N (256)] [--sample N (16)] [--only REGEX]
+const usage = `usage: node bench/run.js jobs queue                what a job of one second takes longer in a queue (needs redis-server)
+       node bench/run.js jobs workers [--parts N (256)] [--sample N (16)] [--only REGEX]
                                                    how much of 2 to 256 workers five runs use, by the times of their jobs`;
 
 /** The command line. Returns the exit code: 0, 1 where a target is missed, 64 for wrong usage. */

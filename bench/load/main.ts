@@ -11,7 +11,7 @@ import { type Measured, runModel } from "./run-model.ts";
 type Run = (model: LoadModel, more: readonly string[], talus?: string) => Promise<Measured>;
 
 const usage =
-  "usage: node bench/load/run.js --checkouts DIR [--only REGEX] [--baseline FILE] load|shortest|time|cross-check ...";
+  "usage: node bench/run.js load --checkouts DIR [--only REGEX] [--baseline FILE] load|shortest|time|cross-check ...";
 const busyProcesses = 8;
 const repetitions = 20;
 

@@ -25,7 +25,7 @@ export function main(args: readonly string[], root: string): number {
   if (Number(values.memory) > 0) return measureMemory(root, Number(values.memory), new RegExp(values.only ?? ""));
   if (values.checkouts === undefined || values.tlc === undefined) {
     console.log(
-      "usage: node bench/logs/run.js --checkouts DIR --tlc CLASSPATH [--library DIR] [--only REGEX] [--seconds S (60)]\n       node bench/logs/run.js --memory LINES [--only REGEX]",
+      "usage: node bench/run.js logs --checkouts DIR --tlc CLASSPATH [--library DIR] [--only REGEX] [--seconds S (60)]\n       node bench/run.js logs --memory LINES [--only REGEX]",
     );
     return 64;
   }

@@ -48,7 +48,7 @@ export async function main(args: readonly string[], root: string): Promise<numbe
   const only = new RegExp(values.only ?? "");
   if (positionals[0] === "agreement" && values.examples !== undefined) return agreement(values.examples, only);
   if (positionals[0] !== "speed") {
-    console.log("usage: node bench/mutate/run.js [--only REGEX] speed | --examples DIR agreement");
+    console.log("usage: node bench/run.js mutate [--only REGEX] speed | --examples DIR agreement");
     return 64;
   }
   console.log(

@@ -42,7 +42,7 @@ export async function main(args: readonly string[], root: string): Promise<numbe
   });
   if (values.checkout === undefined) {
     console.log(
-      "usage: node bench/protocols/run.js --checkout DIR [--only REGEX] [--timeout S (60)] [--out DIR] [--talus FILE] [--tlapm FILE]",
+      "usage: node bench/run.js protocols --checkout DIR [--only REGEX] [--timeout S (60)] [--out DIR] [--talus FILE] [--tlapm FILE]",
     );
     return 64;
   }

@@ -1,5 +1,5 @@
 // prove: what `talus prove` says of public models that TLC has enumerated. Input: a checkout of tlaplus/Examples, and
-// the folder with the table of what TLC answers. Output: a row a model as Markdown, and a line of JSON a model, so that
+// TLC's results in bench/tables. Output: a row a model as Markdown, and a line of JSON a model, so that
 // a run can be resumed.
 import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
@@ -38,7 +38,6 @@ export async function main(args: readonly string[], root: string): Promise<numbe
     args: [...args],
     options: {
       examples: text,
-      facts: text,
       out: text,
       only: text,
       timeout: text,
@@ -46,9 +45,9 @@ export async function main(args: readonly string[], root: string): Promise<numbe
       fresh: { type: "boolean" },
     },
   });
-  if (values.examples === undefined || values.facts === undefined) {
+  if (values.examples === undefined) {
     console.log(
-      "usage: node bench/prove/run.js --examples DIR --facts DIR [--out DIR] [--only REGEX] [--timeout S (60)] [--talus FILE] [--fresh]",
+      "usage: node bench/run.js prove --examples DIR [--out DIR] [--only REGEX] [--timeout S (60)] [--talus FILE] [--fresh]",
     );
     return 64;
   }
@@ -70,7 +69,7 @@ export async function main(args: readonly string[], root: string): Promise<numbe
     seconds: Number(values.timeout ?? "60"),
     megabytes: 4000,
   };
-  for (const fact of readTable(join(resolve(values.facts), "examples-tlc-results.tsv"))) {
+  for (const fact of readTable(join(root, "bench/tables/examples-tlc-results.tsv"))) {
     if (known.has(nameOf(fact)) || !new RegExp(values.only ?? "").test(fact.model)) continue;
     const ran = await runCase(
       {

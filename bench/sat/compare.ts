@@ -1,5 +1,5 @@
 // Conflicts a second and seconds of this solver against minisat and cadical, where they are on PATH, on the formulas of
-// instances.ts: `node bench/sat/run.js compare [NAME...]`. Runs alternate, and processor time is compared, so that a
+// instances.ts: `node bench/run.js sat [NAME...]`. Runs alternate, and processor time is compared, so that a
 // busy machine slows all alike. Ours is without the start of Node and the reading of the file, but with the compiler's
 // warming up; with `SAT_WARM` also the search of the fourth of four runs in one process, without loading and
 // simplification. `SAT_ROUNDS` sets how often (3), `SAT_OPTIONS` our options.
@@ -23,7 +23,7 @@ interface Tool {
 }
 
 /** Beside this bundle. */
-const solver = new URL("sat-solve.js", import.meta.url).pathname;
+const solver = new URL("solve.js", import.meta.url).pathname;
 const limitSeconds = 100;
 const tools: readonly Tool[] = [
   {

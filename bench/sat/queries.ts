@@ -1,5 +1,5 @@
 // Small incremental questions: a plain IC3 (Bradley, VMCAI'11) on the benchmark's protocols, which asks the solver
-// thousands of them. Prints how many, of which answer, and the mean time of each: `node bench/sat/run.js queries [NAME]
+// thousands of them. Prints how many, of which answer, and the mean time of each: `node bench/run.js sat-queries [NAME]
 // [MOST]`.
 import { Sat, type SatAnswer } from "../../src/solver/sat/index.ts";
 import { Circuit } from "./circuit.ts";

@@ -1,4 +1,4 @@
-// Solves one DIMACS file: `node bench/sat/run.js solve FILE [--proof FILE | --times N]`; N times over in one process,
+// Solves one DIMACS file: `node bench/run.js sat-solve FILE [--proof FILE | --times N]`; N times over in one process,
 // with the report of the last, shows what is left when the compiler is warm. Exit code 10 sat, 20 unsat, as solvers
 // have it.
 import { readFileSync, writeFileSync } from "node:fs";

@@ -1,4 +1,4 @@
-// Writes the formulas of the comparison as DIMACS files: `node bench/sat/run.js write DIRECTORY [NAME...]`.
+// Writes the formulas of the comparison as DIMACS files: `node bench/run.js sat-write DIRECTORY [NAME...]`.
 import { mkdirSync, writeFileSync } from "node:fs";
 import { writeDimacs } from "../../src/solver/sat/index.ts";
 import { instances } from "./instances.ts";

@@ -23,7 +23,7 @@ export async function main(args: readonly string[], root: string): Promise<numbe
   const { values } = parseArgs({ args: [...args], options });
   if (values.examples === undefined) {
     console.log(
-      "usage: node bench/workers/run.js --examples DIR [--workers N (2)] [--runs N (3)] [--only REGEX] [--timeout S (120)]",
+      "usage: node bench/run.js workers --examples DIR [--workers N (2)] [--runs N (3)] [--only REGEX] [--timeout S (120)]",
     );
     return 64;
   }

@@ -26,7 +26,7 @@ export const timedModels: readonly TimedModel[] = [
   { command: "explore", from: "specs", spec: "cluster-membership/ClusterMembership.tla", options: ["--depth", "10"] },
   { command: "explore", from: "examples", spec: "Bakery-Boulangerie/MCBakery.tla", options: [] },
   { command: "explore", from: "examples", spec: "lamport_mutex/MCLamportMutex.tla", options: [] },
-  // the ten that take longest in docs/proofs.md
+  // the ten that take longest in the benchmark `prove`
   proof("allocator/AllocatorImplementation.tla", "AllocatorImplementation.cfg"),
   proof("Chameneos/Chameneos.tla", "Chameneos.cfg"),
   proof("nbacg_guer01/nbacg_guer01.tla", "nbacg_guer01.cfg"),

@@ -1,4 +1,4 @@
-// Measures `talus lsp` as an editor meets it, and prints one object: `node bench/lsp/run.js`. Seconds from the start of the process
+// Measures `talus lsp` as an editor meets it, and prints one object: `node bench/run.js lsp`. Seconds from the start of the process
 // to the answer that ends the handshake, the median of 7; milliseconds from a key press in the model of etcd's Raft to the
 // findings for that text, the median and the 95th of 100 key presses, of which half leave the text wrong.
 import { spawn } from "node:child_process";
