@@ -1,8 +1,8 @@
 import { readFileSync, truncateSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { type Answer, exitCodeOf } from "../../src/answer/index.ts";
-import { explore, exportModel, prove, tests, trace } from "../../src/api/index.ts";
+import { explore, exportModel, induct, prove, simulate, tests, trace } from "../../src/api/index.ts";
 import { toText } from "../../src/api/report/index.ts";
 import { StateCodec } from "../../src/engines/bfs/state-codec.ts";
 import { StateGraph } from "../../src/engines/bfs/state-graph.ts";
@@ -11,6 +11,7 @@ import { diskHost } from "../../src/frontend/model/disk-host.ts";
 import type { Model } from "../../src/frontend/model/index.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
 import { bounded } from "../../src/portfolio/commands/bounded.ts";
+import { tuning } from "../../src/runtime/index.ts";
 import { scratchFolder, shift } from "../engines/explore/stored-search.ts";
 import { modelOfLines } from "../soundness/model-of-lines.ts";
 import { module, talus } from "./talus.ts";
@@ -34,6 +35,18 @@ const temporal = (formula: string): Model => spec({ more: `Live == ${formula}`, 
 const symbolic = (parts: Parameters<typeof spec>[0]): Promise<Answer> => bounded(spec(parts), { length: 1 });
 const deep = "RECURSIVE Deep(_)\nDeep(n) == IF n = 0 THEN 0 ELSE 1 + Deep(n - 1)";
 const small = { memoryMegabytes: 0.4, workers: 1 };
+const deepSearch = { length: 8, seconds: 30 };
+
+/** An integer proof with lower budgets, since the real ones take a minute to exceed. */
+function proveWithin(
+  budgets: Partial<Record<keyof typeof tuning.integerProofs, unknown>>,
+  model: Model,
+): Promise<Answer> {
+  const original = { ...tuning.integerProofs };
+  onTestFinished(() => void Object.assign(tuning.integerProofs, original));
+  Object.assign(tuning.integerProofs, budgets);
+  return prove(model, { strategies: ["mining"], workers: 1 });
+}
 
 /** For each row, a run that exceeds its limit. None has a time limit: each must end by itself. */
 const exceed: Readonly<Record<string, () => Promise<Outcome>>> = {
@@ -84,6 +97,21 @@ const exceed: Readonly<Record<string, () => Promise<Outcome>>> = {
     symbolic({ init: "x \\in Seq({1})", next: "x' = x", inv: "Len(x) < 9" }),
   "The same with a stated bound": () => symbolic({ init: "x \\in {s \\in Seq({1}) : Len(s) <= 65}", next: "x' = x" }),
   "Finite domains": () => exportModel(spec({ next: "x' = x + 1" })),
+  Walk: () => simulate(spec({ next: "x' = x + 1", inv: "x <= 100" }), { walks: 20, workers: 1 }),
+  "Choices in one step": () =>
+    simulate(spec({ next: "\\E i \\in 1..131073 : i * i = x /\\ x' = i" }), { walks: 2, workers: 1 }),
+  "Unbounded set or sequence": () =>
+    induct(spec({ init: "x = {}", next: "x' = x \\cup {Cardinality(x) % 7}", inv: "6 \\notin x" }), {
+      candidate: ["x \\subseteq Nat", "Inv"],
+      workers: 1,
+    }),
+  "Invariant inference": () =>
+    proveWithin(
+      { candidates: 0, spacer: 1e-5, deepSearch },
+      spec({ init: "x = <<0, 0>>", next: "x' = <<x[1] + 1, x[2] + 1>>", inv: "x[1] = x[2]" }),
+    ),
+  "Counterexample to an integer proof": () =>
+    proveWithin({ spacer: 1e-5, deepSearch }, spec({ next: "x' = x + 1", inv: "x <= 8" })),
   "Log record": () =>
     trace(spec({ files: { "log.ndjson": `{"action": "Next"}\n{"note": "${"a".repeat(2 ** 28)}"}\n` } }), {
       logs: ["log.ndjson"],

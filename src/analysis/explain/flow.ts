@@ -34,7 +34,7 @@ export interface FlowState {
 /** NOTE(flow) For each state of a trace the places that its error depends on. Any last state (for a property of steps,
  *  step) with these values at these places shows the error, whatever else is in it, if evaluating it fails nowhere; and
  *  the action of step k, taken in the same way from any state that has the values of state k - 1, leads to those of
- *  state k, apart from those that are chosen. See docs/adr/0006-slices.md. */
+ *  state k, apart from those that are chosen. See docs/internals/analyses.md. */
 export type Flow = readonly FlowState[];
 
 /** Follows the values backwards from what the explanation of the error looked at. Only the explicit evaluator is

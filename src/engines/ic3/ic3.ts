@@ -31,7 +31,7 @@ export interface Ic3Options {
   /** Bits that are to stay in clauses as long as possible. */
   readonly preferred?: (bit: number) => boolean;
   /** How deep counterexamples to generalization are blocked inside one another; absent: 0, not at all
-   *  (docs/adr/0012). */
+   *  (docs/internals/proofs.md). */
   readonly nesting?: number;
   /** Clauses of other searches for the same proof, and for them. */
   readonly log?: ClauseLog;

@@ -5,7 +5,7 @@ import type { Path, Violation } from "./path.ts";
 import type { Stepped, Stepper } from "./stepper.ts";
 
 /** Takes short walks from rare states of its archive. Each walk has random action weights (swarm testing), most of them
- *  inherited from the walk that found its first state. See docs/internals/guided-search.md. */
+ *  inherited from the walk that found its first state. See docs/internals/explicit-search.md. */
 export class GuidedWalker {
   readonly archive = new Archive<Entry>(tuning.guided.maxCells);
   /** The greatest depth so far. */

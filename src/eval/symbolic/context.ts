@@ -98,7 +98,7 @@ export interface Cut {
 export interface Limits {
   /** A value that is put into a set is listed if it has at most so many values; a set of more stays lazy. */
   readonly expansion: number;
-  /** The same for sets, functions, records and sequences; see NOTE(composites) in ADR 5. */
+  /** The same for sets, functions, records and sequences; see docs/internals/bounded-search.md. */
   readonly composites: number;
   /** Elements of a lazy set that is listed because a quantifier needs it. */
   readonly enumeration: number;

@@ -84,7 +84,7 @@ interface Escape {
   readonly excluded: readonly Cube[];
 }
 
-/** Before IC3 the invariants may prove themselves, in one step: docs/adr/0010. */
+/** Before IC3 the invariants may prove themselves, in one step: docs/internals/proofs.md. */
 const conflictsOfInduction = 2000;
 
 const termOf = (system: TransitionSystem, l: BitLiteral): Term =>

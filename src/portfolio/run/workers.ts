@@ -12,7 +12,7 @@ export function workersFor(asked: number | undefined, megabytes = defaultMegabyt
   return asked ?? Math.max(1, Math.min(processors(), Math.floor(megabytes / megabytesOfThread)));
 }
 
-/** Threads for solvers that decide obligations. Two are no sooner done than one, see decision 22. */
+/** Threads for solvers that decide obligations. Two are no sooner done than one, see docs/internals/proofs.md. */
 export function solversFor(asked: number | undefined): number {
   const threads = workersFor(asked);
   return asked === undefined && threads === 2 ? 1 : threads;

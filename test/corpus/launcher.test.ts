@@ -1,0 +1,20 @@
+import { spawnSync } from "node:child_process";
+import { existsSync, readdirSync } from "node:fs";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { expect, test } from "vitest";
+
+const bench = fileURLToPath(new URL("../../bench", import.meta.url));
+const launch = (...args: string[]) =>
+  spawnSync(process.execPath, [join(bench, "run.js"), ...args], { encoding: "utf8" });
+
+test("a wrong name lists every benchmark", () => {
+  const { status, stderr } = launch("constructor");
+  const folders = readdirSync(bench).filter((name) => existsSync(join(bench, name, "main.ts")));
+  expect(status).toBe(64);
+  expect(stderr.match(/(?<=^ {2})\S+/gm)).toEqual(expect.arrayContaining(["corpus", ...folders]));
+});
+
+test("a benchmark gets the arguments after its name", () => {
+  expect(launch("disk", "--bogus")).toMatchObject({ status: 64, stderr: expect.stringContaining("'--bogus'") });
+});
