@@ -8,8 +8,10 @@ import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync, r
 import { dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
+import { licenseComment, licensesOf } from "./licenses.js";
 
 const root = fileURLToPath(new URL(".", import.meta.url));
+const z3 = "node_modules/z3-solver/build";
 
 /** Writes main.js, index.js (the library), browser.js, a file for each worker thread, and what they share into `outdir`,
  *  which has to be somewhere in the project. `compact`: without layout, but with all names, which reports of bugs show. */
@@ -40,7 +42,7 @@ export async function bundle(outdir, compact = false) {
     logLevel: "warning",
   });
   for (const file of Object.keys(metafile.outputs)) if (file.endsWith(".js")) dropBareImports(resolve(root, file));
-  await build({
+  const engine = await build({
     absWorkingDir: root,
     entryPoints: { browser: "src/apps/web/engine.ts" },
     outdir,
@@ -50,12 +52,23 @@ export async function bundle(outdir, compact = false) {
     platform: "browser",
     target: "es2022",
     sourcemap: true,
+    metafile: true,
     loader: { ".tla": "text" },
     plugins: [forBrowsers],
     logLevel: "warning",
   });
-  await writeTracePage(resolve(root, outdir));
-  writeFileSync(resolve(root, outdir, "licenses.txt"), licensesOf(Object.keys(metafile.inputs)));
+  const engineInputs = Object.keys(engine.metafile.inputs);
+  const library = resolve(root, outdir, "browser.js");
+  const code = readFileSync(library, "utf8");
+  writeFileSync(
+    library,
+    code.replace(/^(?=\/\/# sourceMappingURL=)/m, () => licenseComment(engineInputs)),
+  );
+  const pageInputs = await writeTracePage(resolve(root, outdir), engineInputs);
+  writeFileSync(
+    resolve(root, outdir, "licenses.txt"),
+    licensesOf([...Object.keys(metafile.inputs), ...pageInputs, z3]),
+  );
 }
 
 /** esbuild imports every reachable chunk into each entry, and resolving thousands of imports slows the start. No module is
@@ -80,15 +93,21 @@ function buildId() {
   return `${JSON.parse(read("package.json")).version}+${hash.digest("hex").slice(0, 12)}`;
 }
 
-/** Writes trace-page.html: the page of a trace, which lacks the trace and the engine (`src/api/report/page-files.ts`). */
-async function writeTracePage(outdir) {
-  const [SCRIPT, STYLE] = await Promise.all(["main.tsx", "style.css"].map((name) => forPage(`trace/${name}`)));
-  const parts = { STYLE, SCRIPT: SCRIPT.replaceAll("</script", "<\\/script") };
+/** Writes trace-page.html: the page of a trace, which lacks the trace and the engine (`src/api/report/page-files.ts`).
+ *  Returns the inputs of a complete page. */
+async function writeTracePage(outdir, engineInputs) {
+  const [script, style] = await Promise.all(["main.tsx", "style.css"].map((name) => forPage(`trace/${name}`)));
+  const inputs = [...script.inputs, ...style.inputs, ...engineInputs];
+  const parts = {
+    STYLE: style.text,
+    SCRIPT: script.text.replaceAll("</script", "<\\/script") + licenseComment(inputs),
+  };
   const page = readFileSync(join(root, "src/apps/web/trace/page.html"), "utf8");
   writeFileSync(
     join(outdir, "trace-page.html"),
     page.replace(/STYLE|SCRIPT/g, (name) => parts[name].trim()),
   );
+  return inputs;
 }
 
 /** Writes the playground, a static page with its engine and the specs of this project as examples, into `outdir`. */
@@ -96,11 +115,15 @@ export async function writePlayground(outdir) {
   const folder = join(root, "src/apps/web/playground");
   const parts = { "playground.js": "main.tsx", "playground.css": "style.css", "engine.js": "engine.ts" };
   mkdirSync(outdir, { recursive: true });
-  for (const [name, entry] of Object.entries(parts))
-    writeFileSync(join(outdir, name), await forPage(`playground/${entry}`));
+  const allInputs = [z3];
+  for (const [name, entry] of Object.entries(parts)) {
+    const { text, inputs } = await forPage(`playground/${entry}`);
+    writeFileSync(join(outdir, name), `${text}/*! Licences: see licenses.txt */\n`);
+    allInputs.push(...inputs);
+  }
+  writeFileSync(join(outdir, "licenses.txt"), licensesOf(allInputs));
   writeFileSync(join(outdir, "examples.json"), JSON.stringify(examples()));
-  for (const name of ["z3-built.js", "z3-built.wasm"])
-    cpSync(join(root, "node_modules/z3-solver/build", name), join(outdir, "z3", name));
+  for (const name of ["z3-built.js", "z3-built.wasm"]) cpSync(join(root, z3, name), join(outdir, "z3", name));
   writeFileSync(join(outdir, "index.html"), readFileSync(join(folder, "page.html")));
 }
 
@@ -134,12 +157,13 @@ function modulesOf(spec, modules, folder, found = new Set([spec])) {
   return [...found].filter((name) => name !== spec);
 }
 
-/** The text of a bundle that stands in a page. */
+/** Returns the text of a bundle for a page, and the paths of its inputs. */
 async function forPage(entry) {
-  const { outputFiles } = await build({
+  const { outputFiles, metafile } = await build({
     absWorkingDir: root,
     entryPoints: [`src/apps/web/${entry}`],
     write: false,
+    metafile: true,
     bundle: true,
     minify: true,
     format: "iife",
@@ -151,23 +175,7 @@ async function forPage(entry) {
     plugins: [forBrowsers],
     logLevel: "warning",
   });
-  return outputFiles[0].text;
-}
-
-/** The licenses of the packages that these files belong to. */
-export function licensesOf(paths) {
-  const folders = new Set(paths.map((path) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path)?.[0]).filter(Boolean));
-  return [...folders]
-    .sort()
-    .map((folder) => {
-      const file = readdirSync(join(root, folder)).find((name) => /^licen[cs]e/i.test(name));
-      const text =
-        file === undefined
-          ? JSON.parse(readFileSync(join(root, folder, "package.json"), "utf8")).license
-          : readFileSync(join(root, folder, file), "utf8");
-      return `${folder.replace(/^.*node_modules\//, "")}\n\n${text.trim()}\n`;
-    })
-    .join("\n\n");
+  return { text: outputFiles[0].text, inputs: Object.keys(metafile.inputs) };
 }
 
 /** Writes the declarations that a user of the library needs into `outdir`: those that its entries refer to. */
@@ -204,7 +212,9 @@ else if (script === fileURLToPath(import.meta.url)) {
   const target = `${root}dist`;
   const fresh = `${root}dist.${process.pid}`;
   try {
-    await bundle(fresh, ["pack", "publish"].includes(process.env.npm_command));
+    // npm packs a git URL without `prepack`: it runs `npm install` in a clone, with this variable set.
+    const isFromGit = process.env._PACOTE_NO_PREPARE_ !== undefined;
+    await bundle(fresh, isFromGit || ["pack", "publish"].includes(process.env.npm_command));
     if (existsSync(target)) renameSync(target, `${fresh}.old`);
     renameSync(fresh, target);
   } finally {

@@ -4,7 +4,8 @@ import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } f
 import { join, resolve } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { build } from "esbuild";
-import { bundle, licensesOf } from "../../build.js";
+import { bundle } from "../../build.js";
+import { licensesOf } from "../../licenses.js";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 const here = join(root, "editors/vscode");
