@@ -36,7 +36,7 @@ export class Editor {
 
   private constructor(directory: string) {
     this.#directory = directory;
-    this.child = spawn(process.execPath, [join(inject("dist"), "start.mjs"), "lsp"], {
+    this.child = spawn(process.execPath, [join(inject("dist"), "start.mjs"), "lsp", "--stdio"], {
       cwd: directory,
       stdio: ["pipe", "pipe", "inherit"],
     });
@@ -68,7 +68,7 @@ export class Editor {
   }
 
   uri(name: string): string {
-    return pathToFileURL(join(this.#directory, name)).href;
+    return name.includes(":") ? name : pathToFileURL(join(this.#directory, name)).href;
   }
 
   async open(name: string, text: string): Promise<void> {

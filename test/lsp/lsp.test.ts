@@ -144,3 +144,15 @@ test("explain finds an error beyond ten steps", async () => {
   });
   expect(answer).toMatchObject({ headline: "Invariant Small is violated after 12 steps." });
 });
+
+test.each([
+  ["untitled:Untitled-1", "check", "Small", "violated"],
+  ["file://", "prove", "Fine", "proved"],
+])("the untitled buffer %s has diagnostics, and %s runs on it", async (uri, command, name, verdict) => {
+  const editor = await Editor.start({});
+  await editor.open(uri, count.replace("n < 3", "m < 3"));
+  expect(await editor.findings(uri, () => true)).toEqual([expect.stringMatching(/^8:10-11 E220 /)]);
+  await editor.change(uri, `${count}---- CONFIG Count ----\n${config}====\n`);
+  const request = { command: "talus.run", arguments: [{ command, uri, name }] };
+  expect(await editor.connection.sendRequest(ExecuteCommandRequest.type, request)).toMatchObject({ verdict });
+});

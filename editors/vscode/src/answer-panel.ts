@@ -66,11 +66,20 @@ export class AnswerPanel {
       () => true,
       () => false,
     );
-    const uri = isThere ? beside : (await workspace.findFiles(`**/${file}`, undefined, 1)).at(0);
+    const uri =
+      untitledBuffer(this.#last.question.uri, file) ??
+      (isThere ? beside : (await workspace.findFiles(`**/${file}`, undefined, 1)).at(0));
     if (uri === undefined) return;
     const at = new Position(Number(line) - 1, Number(column) - 1);
     await window.showTextDocument(uri, { viewColumn: ViewColumn.One, selection: new Range(at, at) });
   }
+}
+
+/** Returns the untitled buffer `uri` if the server has checked it under the name `file`. */
+function untitledBuffer(uri: string, file: string): Uri | undefined {
+  const buffer = workspace.textDocuments.find((document) => document.isUntitled && document.uri.toString() === uri);
+  const module = /-{4,}\s*MODULE\s+(\w+)/.exec(buffer?.getText() ?? "")?.[1];
+  return file === `${module}.tla` ? buffer?.uri : undefined;
 }
 
 const nameOf = (uri: string): string => decodeURIComponent(uri.slice(uri.lastIndexOf("/") + 1));

@@ -3,7 +3,7 @@ import { nextTurn } from "../../runtime/next-turn.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { findingsOf, rememberParsed } from "../language/index.ts";
 import { reportBug } from "../cli/bug-report.ts";
-import type { Workspace } from "./workspace.ts";
+import { isFile, type Workspace } from "./workspace.ts";
 
 const warmEnough = 5;
 /** A message takes one turn to arrive and one to be dispatched. */
@@ -97,9 +97,8 @@ export class FindingsPublisher {
   #publish(path: string): void {
     const { diagnostics, sources } = this.#workspace.present.findings(path);
     const found = new Map<string, Shown[]>([[path, []]]);
-    const isSaved = this.#workspace.uriOf(path).startsWith("file:");
     for (const diagnostic of diagnostics) {
-      if (diagnostic.code === "E204" && !isSaved) continue; // it has no file name yet
+      if (diagnostic.code === "E204" && !isFile(path)) continue; // it has no file name yet
       const file =
         sources.has(diagnostic.span.file) && !diagnostic.span.file.startsWith("<") ? diagnostic.span.file : path;
       found.set(file, [...(found.get(file) ?? []), this.#shape(diagnostic, file)]);

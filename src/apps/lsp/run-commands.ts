@@ -10,7 +10,7 @@ import { options } from "../cli/options.ts";
 import { toldProgress } from "../cli/progress.ts";
 import type { Settings } from "../cli/settings.ts";
 import { type Ran, runClaim, type RunAnswer, type RunRequest } from "./run-claim.ts";
-import { pathOf, type Workspace } from "./workspace.ts";
+import { isFile, pathOf, type Workspace } from "./workspace.ts";
 
 /** What code lenses offer. */
 export interface RunCommands {
@@ -60,8 +60,12 @@ export function runCommands(
     const view = workspace.view(path);
     const claims = view === null ? [] : claimsOf(view, workspace.place);
     const isProperty = claims.some((claim) => claim.name === name && claim.kind === "property");
+    // An untitled buffer runs as if saved in the working directory: certificates and trace pages extend it by name.
+    const module = isFile(path) || path.endsWith(".tla") ? undefined : view?.loaded.root.name.text;
+    const spec = module === undefined ? path : `${module}.tla`;
+    const buffers = spec === path ? workspace.texts : { ...workspace.texts, [spec]: workspace.texts[path] };
     const ran = await withProgress(connection, request, token, (reporter, signal) =>
-      runClaim(request, { path, isProperty }, settings, workspace.texts, reporter, signal),
+      runClaim(request, { path: spec, isProperty }, settings, buffers, reporter, signal),
     );
     answers.set(keyOf(uri, name), { ran, texts });
     const { verdict, headline, brief, text, page } = ran;

@@ -127,9 +127,15 @@ function presentOf(place: Place) {
 
 /** The path of a document. One that is in no file has its URI as path. */
 export function pathOf(uri: string): string {
+  if (uri === "file://") return "untitled:Untitled"; // an unnamed buffer of Neovim
   return uri.startsWith("file:") ? fileURLToPath(uri).replaceAll(sep, "/") : uri;
 }
 
+/** Whether the path is on the disk, unlike that of an untitled buffer. */
+export function isFile(path: string): boolean {
+  return !/^[a-z][\w+.-]+:/i.test(path);
+}
+
 function uriOf(path: string): string {
-  return /^[a-z][\w+.-]+:/i.test(path) ? path : pathToFileURL(path).href;
+  return isFile(path) ? pathToFileURL(path).href : path;
 }

@@ -69,7 +69,8 @@ class Loader {
       this.#reportEmpty(path);
       return null;
     }
-    if (root.name.text !== baseName(path))
+    // an editor's untitled buffer has no file name to compare
+    if (root.name.text !== baseName(path) && !path.startsWith("untitled:"))
       this.diagnostics.push(moduleDiagnostic("E204", { module: baseName(path), file: path }, root.name.span));
     this.#reach(root);
     return root;

@@ -113,4 +113,10 @@ export const outputOptions = {
     alias: "q",
   },
   debug: { value: null, text: "print a stack trace on an internal error", default: null },
+  stdio: {
+    value: null,
+    text: "use standard input and output; this is the default, and some editors pass the flag",
+    default: null,
+    commands: ["lsp"],
+  },
 } as const satisfies OptionTable;
