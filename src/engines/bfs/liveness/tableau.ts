@@ -63,11 +63,11 @@ export class Tableau {
   }
 
   #successors(state: number, truth: Truth): readonly number[] {
-    const found: Formula[][] = [];
-    this.#expand(this.#states[state], [], truth, found);
-    const least = found.filter(
-      (set, i) => !found.some((other, j) => j !== i && isSubset(other, set) && (other.length < set.length || j < i)),
-    );
+    const branches: Formula[][] = [];
+    this.#expand(this.#states[state], [], truth, branches);
+    // Many branches end in the same set, and the subsumption test is quadratic.
+    const found = [...new Map(branches.map((set) => [keyOf(set), set])).values()];
+    const least = found.filter((set) => !found.some((other) => other !== set && isSubset(other, set)));
     return least.map((set) => this.#state(set));
   }
 
@@ -116,7 +116,7 @@ export class Tableau {
   }
 
   #state(formulas: readonly Formula[]): number {
-    const key = formulas.map((f) => f.id).join(",");
+    const key = keyOf(formulas);
     const known = this.#numbers.get(key);
     if (known !== undefined) return known;
     const number = this.#states.push(formulas) - 1;
@@ -126,6 +126,8 @@ export class Tableau {
     return number;
   }
 }
+
+const keyOf = (formulas: readonly Formula[]): string => formulas.map((f) => f.id).join(",");
 
 /** The decisions with one more: `leaf` after these answers. */
 function withAnswers(
