@@ -1,13 +1,16 @@
 import { defineConfig } from "vitest/config";
 import { readFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
 
 /** Tests that start processes, browsers or servers, or that search for long. */
 const integration = [
   "test/{api,cli,drop-in,editors,fuzz,jobs,lsp,mcp,page,specs,suite}/**/*.test.ts",
   "test/engines/*/{command,random,random-liveness,growing-graph,our-specs,claims,mutated-traces}.test.ts",
   "test/run/prove-{sizes,by-progress}.test.ts",
+  "test/released/formats.test.ts",
 ];
 
+const root = fileURLToPath(new URL(".", import.meta.url)).replaceAll("\\", "/");
 const all = ["test/**/*.test.ts"];
 
 /** The files of each `--mode`; without one, all tests run. */
@@ -15,6 +18,13 @@ const modes: Readonly<Record<string, { include: string[]; exclude?: string[] }>>
   quick: { include: all, exclude: integration },
   integration: { include: integration },
   growth: { include: ["bench/growth/*.test.ts"] },
+};
+
+/** Node loads `src` itself: under vitest's loader every use of an import calls a getter, which slows the engines. Runs
+ *  without a mode keep that loader, for watching files and for exact lines in stack traces. */
+const nativeSources = {
+  server: { deps: { external: [new RegExp(`^${root.replace(/[^\w/]/g, "\\$&")}(?:src|encodings)/`)] } },
+  execArgv: ["--import", new URL("test/native-sources.js", import.meta.url).href],
 };
 
 export default defineConfig(({ mode }) => ({
@@ -30,8 +40,9 @@ export default defineConfig(({ mode }) => ({
     setupFiles: ["test/random-seed.ts", "test/model-order.ts", "test/clean-up.ts"],
     testTimeout: 600_000, // only ends a test that hangs, also on a busy machine
     hookTimeout: 600_000,
-    maxWorkers: 2,
+    maxWorkers: 3, // on two cores: many tests wait for a time limit, a server or a child process
     isolate: false, // importing the source again for each file takes longer than most tests
+    ...(mode in modes ? nativeSources : {}),
     experimental: { fsModuleCache: true },
   },
 }));

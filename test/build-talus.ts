@@ -8,6 +8,8 @@ declare module "vitest" {
   interface ProvidedContext {
     /** The folder with the bundled command (`start.mjs` runs it) and library. */
     readonly dist: string;
+    /** The caller's NODE_EXTRA_CA_CERTS, for tests that run npm. */
+    readonly extraCertificates: string | undefined;
   }
 }
 
@@ -23,6 +25,9 @@ export default async function buildTalus(project: TestProject): Promise<() => vo
   await build();
   // Tests that import the source start its workers from here, see `workerFile`.
   process.env.TALUS_WORKERS_FOLDER = dist;
+  // Node parses these certificates at every start, which takes longer than the start itself.
+  project.provide("extraCertificates", process.env.NODE_EXTRA_CA_CERTS);
+  delete process.env.NODE_EXTRA_CA_CERTS;
   project.onTestsRerun(build);
   project.provide("dist", dist);
   return () => rmSync(dist, { recursive: true, force: true });

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import type { Verdict } from "../../../src/eval/verdict/verdict.ts";
+import type { Turn } from "../../../src/portfolio/proof/prove-options.ts";
 import { provingOf } from "./prove-text.ts";
 
 /** The verdict of `prove` in a few words, and the lines of the invariant beyond the shape of the variables. */
@@ -8,6 +9,7 @@ async function check(
   definitions: readonly string[],
   config = "INVARIANT Inv",
   induction = 0,
+  turns?: readonly Turn[],
 ): Promise<readonly string[]> {
   const spec = [
     "---- MODULE Spec ----",
@@ -21,7 +23,7 @@ async function check(
     certificate,
     engine,
     verdicts: [verdict],
-  } = await provingOf(spec, `INIT Init\nNEXT Next\n${config}\n`).prove(undefined, induction);
+  } = await provingOf(spec, `INIT Init\nNEXT Next\n${config}\n`).prove(turns, induction);
   if (certificate === null || verdict.kind !== "proved") return [shown(verdict)];
   const [invariant] = certificate.text.split("InductiveProperty ==");
   const [, body = ""] = invariant.split("Shape ==\n");
@@ -250,18 +252,6 @@ test.each<[string, string, readonly string[], readonly string[], string?]>([
     "INVARIANT Inv\nACTION_CONSTRAINT Small",
   ],
   [
-    "an unbounded counter",
-    "n, x",
-    ["Init == n = 0 /\\ x = 0", "Next == n' = n + 1 /\\ x' = 1 - x", "Inv == n # 7 \\/ x < 2"],
-    ["unknown: n is unbounded; bound it with a guard in Next or a CONSTRAINT"],
-  ],
-  [
-    "an unbounded sequence",
-    "q",
-    ["Init == q = <<>>", "Next == q' = Append(q, 1)", "Inv == Len(q) >= 0"],
-    ["unknown: q is unbounded; bound it with a guard in Next or a CONSTRAINT"],
-  ],
-  [
     "a queue that is bounded by what is reachable",
     "q",
     [
@@ -393,6 +383,26 @@ test.each<[string, string, readonly string[], readonly string[], string?]>([
   ],
 ])("%s", async (_, variables, definitions, expected, config) => {
   expect([...(await check(variables, definitions, config))].sort()).toEqual([...expected].sort());
+});
+
+/** An unbounded variable exhausts any budget. `test/cli/proofs.test.ts` runs one to the end of the default budget. */
+const shortTurns: readonly Turn[] = [{ limits: { rounds: 10, bits: 4000 }, queries: 500 }];
+
+test.each([
+  [
+    "an unbounded counter",
+    "n, x",
+    ["Init == n = 0 /\\ x = 0", "Next == n' = n + 1 /\\ x' = 1 - x", "Inv == n # 7 \\/ x < 2"],
+    ["unknown: n is unbounded; bound it with a guard in Next or a CONSTRAINT"],
+  ],
+  [
+    "an unbounded sequence",
+    "q",
+    ["Init == q = <<>>", "Next == q' = Append(q, 1)", "Inv == Len(q) >= 0"],
+    ["unknown: q is unbounded; bound it with a guard in Next or a CONSTRAINT"],
+  ],
+])("%s", async (_, variables, definitions, expected) => {
+  expect(await check(variables, definitions, undefined, 0, shortTurns)).toEqual(expected);
 });
 
 const swap = ["Init == x = 0 /\\ y = 0", "Next == x' = 1 - x /\\ y' = 1 - y", "Inv == ~(x = 1 /\\ y = 0)"];
