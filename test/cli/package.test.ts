@@ -12,58 +12,88 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { fileURLToPath } from "node:url";
-import { afterAll, expect, test } from "vitest";
-import { bundle, declare } from "../../build.js";
+import { fileURLToPath, pathToFileURL } from "node:url";
+import { Client } from "@modelcontextprotocol/client";
+import { StdioClientTransport } from "@modelcontextprotocol/client/stdio";
+import { afterAll, beforeAll, describe, expect, inject, onTestFinished, test } from "vitest";
 import { sourceFiles } from "../tidy/sources.ts";
 import { renewPage } from "./guide-page.ts";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
-mkdirSync(`${root}node_modules/.cache`, { recursive: true });
-const staged = mkdtempSync(`${root}node_modules/.cache/package-`); // esbuild writes inside of the project only
-const project = mkdtempSync(join(tmpdir(), "talus-project-"));
-afterAll(() => [staged, project].forEach((path) => rmSync(path, { recursive: true, force: true })));
+const folder = mkdtempSync(join(tmpdir(), "talus-install-"));
+const [repository, prefix, project] = ["repository", "prefix", "project"].map((name) => join(folder, name));
+const command = join(prefix, "bin/talus");
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-/** What `npm` prints; no other output is expected. */
-function npm(folder: string, ...words: readonly string[]): string {
-  const { status, stdout, stderr } = spawnSync("npm", words, { cwd: folder, encoding: "utf8", shell: true });
+/** Returns the output of a program, which must succeed without a warning. */
+function run(cwd: string, program: string, ...words: readonly string[]): string {
+  const env = { ...process.env, NODE_EXTRA_CA_CERTS: inject("extraCertificates") };
+  const { status, stdout, stderr } = spawnSync(program, words, { cwd, env, encoding: "utf8" });
   expect([status, stderr]).toEqual([0, ""]);
   return stdout;
 }
 
-test("the package is small, installs into an empty project, and runs the first page of the guide", {
-  timeout: 600_000,
-}, async () => {
-  for (const name of ["package.json", "README.md", "LICENSE", "bin", "specs", "docs"])
-    cpSync(root + name, join(staged, name), { recursive: true });
-  await bundle(join(staged, "dist"), true);
-  declare(join(staged, "types"));
-  const file = join(staged, npm(staged, "pack", "--ignore-scripts", "--silent").trim());
-  expect(statSync(file).size).toBeLessThan(1_850_000);
+const npm = (...words: readonly string[]): string =>
+  run(project, "npm", ...words, "--prefer-offline", "--no-audit", "--no-fund", "--loglevel=warn");
 
-  writeFileSync(join(project, "package.json"), "{}");
-  const needed = ["z3-solver", "async-mutex", "tslib"].map((name) => {
-    // copied, because npm cannot install from a path with a space
-    const copy = join(project, "packages", name);
-    cpSync(`${root}node_modules/${name}`, copy, { recursive: true });
-    return copy;
+/** Commits a copy of the working tree, so that uncommitted changes are tested too. */
+function commitCopy(): void {
+  const sources = ["bin", "docs", "encodings", "specs", "src"];
+  for (const entry of readdirSync(root, { withFileTypes: true }))
+    if (entry.isFile() ? entry.name !== ".git" : sources.includes(entry.name))
+      cpSync(root + entry.name, join(repository, entry.name), { recursive: true });
+  const identity = ["-c", "user.name=Test", "-c", "user.email=test@example.org"];
+  run(repository, "git", "init", "--quiet", "--initial-branch=main");
+  run(repository, "git", "add", ".");
+  run(repository, "git", ...identity, "commit", "--quiet", "--no-gpg-sign", "--message=Copy");
+}
+
+// `npm install -g GIT-URL` cannot work: npm passes `-g` on to the install that should build its temporary clone.
+describe("the tarball that npm packs from a git URL", () => {
+  let tarball: string;
+  beforeAll(() => {
+    commitCopy();
+    mkdirSync(project);
+    tarball = join(project, npm("pack", `git+${pathToFileURL(repository)}`).trim());
+    npm("install", "--global", "--prefix", prefix, tarball);
   });
-  cpSync(file, join(project, "talus.tgz"));
-  npm(project, "install", "--offline", "--install-links", "--no-audit", "--no-fund", "./talus.tgz", ...needed);
-  expect(readdirSync(join(project, "node_modules")).filter((name) => !name.startsWith("."))).toHaveLength(4);
 
-  const page = readFileSync(`${root}docs/guide/first-ten-minutes.md`, "utf8");
-  const command = join(project, "node_modules/.bin/talus");
-  const renewed = await renewPage(page, project, async (words) =>
-    spawnSync(command, words, { cwd: project, encoding: "utf8" }),
-  );
-  expect(renewed).toBe(page);
+  test("is small", () => {
+    expect(statSync(tarball).size).toBeLessThan(1_850_000);
+  });
 
-  const agents = spawnSync(command, ["mcp"], { cwd: project, encoding: "utf8" });
-  expect([agents.status, agents.stderr]).toEqual([
-    64,
-    expect.stringContaining("npm install @modelcontextprotocol/server"),
-  ]);
+  test("runs the first page of the guide after a global install", async () => {
+    const page = readFileSync(`${root}docs/guide/first-ten-minutes.md`, "utf8");
+    const renewed = await renewPage(page, project, async (words) =>
+      spawnSync(command, words, { cwd: project, encoding: "utf8" }),
+    );
+    expect(renewed).toBe(page);
+  });
+
+  test("serves MCP after a global install", async () => {
+    const client = new Client({ name: "test", version: "1" });
+    onTestFinished(() => client.close());
+    await client.connect(new StdioClientTransport({ command, args: ["mcp"], cwd: project }));
+    const answer = await client.callTool({ name: "evaluate", arguments: { expression: "6 * 7" } });
+    expect(answer).toMatchObject({ isError: false, structuredContent: { answer: expect.stringContaining("42") } });
+  });
+
+  test("installs into an empty project, with only Z3 and the MCP library", () => {
+    writeFileSync(join(project, "package.json"), "{}");
+    npm("install", tarball);
+    const installed = readdirSync(join(project, "node_modules")).filter((name) => !name.startsWith("."));
+    expect(installed).toEqual([
+      "@modelcontextprotocol",
+      "@opentelemetry",
+      "async-mutex",
+      "talus",
+      "tslib",
+      "z3-solver",
+      "zod",
+    ]);
+    expect(run(project, "node_modules/.bin/talus", "eval", "6 * 7")).toBe("42\n");
+    expect(existsSync(join(project, "node_modules/talus/types/src/index.d.ts"))).toBe(true);
+  });
 });
 
 test("no link in a page is dead, and none leads out of the package", () => {

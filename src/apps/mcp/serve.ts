@@ -1,5 +1,7 @@
 import { existsSync } from "node:fs";
 import type { CallToolResult, ServerContext } from "@modelcontextprotocol/server";
+import * as library from "@modelcontextprotocol/server";
+import { serveStdio, StdioServerTransport } from "@modelcontextprotocol/server/stdio";
 import { exitCodes } from "../../answer/exit-code.ts";
 import { version } from "../../api/report/version.ts";
 import { reportBug } from "../cli/bug-report.ts";
@@ -23,8 +25,7 @@ A trace shows only the variables that each step changes.`;
 export async function serve(settings: Settings, terminal: Terminal, signals: Signals): Promise<number> {
   const absent = settings.allowRead.find((folder) => !existsSync(folder));
   if (absent !== undefined) throw new UsageError(`--allow-read: there is no folder '${absent}'`);
-  const library = await protocol();
-  const { fromJsonSchema, McpServer, serveStdio, StdioServerTransport } = library;
+  const { fromJsonSchema, McpServer } = library;
   const newServer = (): InstanceType<typeof McpServer> => {
     const server = new McpServer({ name: "talus", version }, { instructions });
     for (const [name, tool] of Object.entries(tools))
@@ -56,21 +57,6 @@ export async function serve(settings: Settings, terminal: Terminal, signals: Sig
     signals.soon.addEventListener("abort", () => resolve(), { once: true });
   });
   return exitCodes.ok.code;
-}
-
-/** The library of the protocol, which only this command needs. */
-async function protocol() {
-  try {
-    const [server, stdio] = await Promise.all([
-      import("@modelcontextprotocol/server"),
-      import("@modelcontextprotocol/server/stdio"),
-    ]);
-    return { ...server, ...stdio };
-  } catch (error) {
-    if (!(error instanceof Error && "code" in error && error.code === "ERR_MODULE_NOT_FOUND")) throw error;
-    const name = "@modelcontextprotocol/server";
-    throw new UsageError(`talus mcp needs the package ${name}`, `npm install ${name}`);
-  }
 }
 
 /** The answer to a call. An undecided or failed check is an error of the call: no client takes it for a success. */

@@ -32,7 +32,9 @@ async function packages() {
     return { ...bullmq, Redis };
   } catch (error) {
     if (!(error instanceof Error && "code" in error && error.code === "ERR_MODULE_NOT_FOUND")) throw error;
-    throw new NoQueue("the packages bullmq and ioredis are not installed (npm install bullmq ioredis)");
+    throw new NoQueue(
+      "the packages bullmq and ioredis are not installed (npm install bullmq ioredis; add -g for a global Talus)",
+    );
   }
 }
 
