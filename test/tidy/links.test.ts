@@ -67,14 +67,14 @@ test("every Markdown link and anchor resolves", () => {
   expect(all.filter(({ fault }) => fault !== null)).toEqual([]);
 });
 
-test("the site's navigation and home page resolve, and reach every guide page", () => {
+test("the site's navigation and home page resolve, and reach every page", () => {
   const home = [...readFileSync(`${root}docs/index.md`, "utf8").matchAll(/^ +(?:link|src): (\S+)/gm)];
   const targets = [...nav, ...sidebar.flatMap(({ items }) => items), ...home.map(([, link]) => ({ link }))]
     .filter(({ link }) => link !== playground)
     .map(({ link }) => sourceOf(link));
   expect(targets.filter((target) => faultOf("docs/index.md", target) !== null)).toEqual([]);
-  const guide = readdirSync(`${root}docs/guide`).filter((name) => name.endsWith(".md"));
-  expect(guide.filter((name) => !targets.includes(`/guide/${name}`))).toEqual([]);
+  const unlisted = [...pages.keys()].filter((path) => path.startsWith("docs/") && !targets.includes(path.slice(4)));
+  expect(unlisted).toEqual(["docs/guide/codes/[code].md", "docs/index.md"]);
 });
 
 test("every page that the source code names exists", () => {
