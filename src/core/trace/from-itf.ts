@@ -8,7 +8,7 @@ export type ItfResult =
   { readonly kind: "trace"; readonly trace: Trace } | { readonly kind: "malformed"; readonly problem: string };
 
 /** Reads a trace in the Informal Trace Format (Apalache ADR-015), of Talus or of another tool. States carry no actions
- *  afterwards.
+ *  afterwards, only the `witnesses` of their `#meta`.
  *
  *  Strings that are model values: those that `#meta.modelValues` lists; where that is missing, those among
  *  `modelValues`, the program's. `#unserializable` is a model value when it is one of the program's, else the trace is
@@ -54,7 +54,9 @@ function readTrace(json: unknown, modelValues: readonly string[], environment: R
       if (!Object.hasOwn(fields, name)) throw new Malformed(`has no value for '${name}' in state ${i + 1}`);
       return readValue(fields[name], reader);
     });
-    return { values, action: null };
+    const witnesses = isObject(fields["#meta"]) ? fields["#meta"].witnesses : undefined;
+    if (!Array.isArray(witnesses)) return { values, action: null };
+    return { values, action: null, witnesses: witnesses.map((value) => readValue(value, reader)) };
   });
   if (root.loop === undefined || root.loop === null) return { variables, states };
   if (typeof root.loop !== "number" || states[root.loop] === undefined)

@@ -24,4 +24,6 @@ export interface Trace {
 export interface TraceState {
   readonly values: readonly Value[];
   readonly action: ActionLabel | null;
+  /** Values that the steps to this state chose from large sets. Replay tries them first, and does not trust them. */
+  readonly witnesses?: readonly Value[];
 }

@@ -155,9 +155,12 @@ export class BoundedLiveness {
   }
 
   #verdict(property: NamedExpr, { loops }: Closing, { decode }: Unrolled, model: Assignment): Verdict {
-    const states = decode(model);
+    const states = [...decode(model)];
     const last = states.length - 1;
     const loop = loops.findIndex((t) => model.truth(t));
+    const closing = states[last].witnesses;
+    if (loop >= 0 && closing !== undefined)
+      states[loop] = { ...states[loop], witnesses: [...(states[loop].witnesses ?? []), ...closing] };
     const variables = this.#machine.program.variables.map((v) => v.name);
     const trace =
       loop < 0

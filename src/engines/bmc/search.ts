@@ -33,7 +33,7 @@ import { PossibleSearch, type Witness } from "./possible.ts";
 import { emptyChecks, exchanges, possibility, repetition, type Subject } from "./subject.ts";
 import { Vacuity } from "./vacuity.ts";
 import { OpenChecks } from "./open-checks.ts";
-import { replayModel, statesOf, TargetSearch, type Unrolling } from "./target-search.ts";
+import { replayModel, TargetSearch, type Unrolling, witnessedStates } from "./target-search.ts";
 
 /** One run of bounded model checking: the behaviours so far as a list of guarded states, asserted step by step. */
 export class Search {
@@ -243,7 +243,7 @@ export class Search {
       states: this.#steps.map((s) => s.state),
       allowed,
       check: (question: Term) => this.#check([question], repetition),
-      decode: (model: Assignment) => statesOf(this.#unrolling, model),
+      decode: (model: Assignment) => witnessedStates(this.#unrolling, model),
     };
     for (;;) {
       const found = await liveness.look(unrolled);

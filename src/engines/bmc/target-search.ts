@@ -163,8 +163,17 @@ export class TargetSearch {
 }
 
 /** Returns the states of the asserted steps in a model. */
-export function statesOf({ machine, steps }: Unrolling, model: Assignment): readonly TraceState[] {
+function statesOf({ machine, steps }: Unrolling, model: Assignment): readonly TraceState[] {
   return steps.map((s, i) => decodeState(machine.m, s.state, i === 0 ? null : s.labels, model));
+}
+
+/** `statesOf` for a lasso, whose replay takes the model's choices from the states. */
+export function witnessedStates(unrolling: Unrolling, model: Assignment): readonly TraceState[] {
+  const { machine, steps } = unrolling;
+  return statesOf(unrolling, model).map((state, i) => {
+    if (machine.m.terms.integers.variables === 0) return state;
+    return { ...state, witnesses: [...new Set([...decodeChosen(machine.m, steps[i].chosen, model).values()].flat())] };
+  });
 }
 
 function traceOf(unrolling: Unrolling, model: Assignment): Trace {

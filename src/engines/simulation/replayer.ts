@@ -52,7 +52,8 @@ export class Replayer {
       const state = this.#lastState(prefix, this.#evaluator) ?? this.#lastState(prefix, evaluator);
       invariant(state !== undefined, "each step of a guided walk is a step of the spec");
       if (state instanceof EvaluationError) return errorVerdict(null, state.diagnostic, trace);
-      states.push(state);
+      const witnesses = [...this.#sampler.witnesses];
+      states.push(witnesses.length === 0 ? state : { ...state, witnesses });
     }
     const anyStep: Expr = { kind: "literal", value: true, span: this.#next.span };
     const checksOnly = { ...problem, init: anyStep, next: anyStep };

@@ -9,15 +9,15 @@ import { EvaluationError, isUnlistable } from "./evaluation-error.ts";
 import type { Evaluator } from "./evaluator.ts";
 import { truthOf } from "./judge.ts";
 import { isPartial } from "./runtime/force.ts";
-import { witnessesIn } from "./witnesses.ts";
+import { differences, witnessesIn } from "./witnesses.ts";
 import { type Chooser, positiveBinders } from "../../core/ir/positive-binders.ts";
 import { Pins } from "./runtime/pins.ts";
 
 /** `diagnostic` is that of a claimed evaluation error, which may be a limit of this evaluator. A refusal names the
  *  state (from 0) where the trace stops being one of the spec's; `undecided`: it was not refuted, only this evaluator
- *  cannot tell. */
+ *  cannot tell. `witnessed`: the trace with the `witnesses` that another replay needs, if it needs any. */
 export type Replayed =
-  | { readonly ok: true; readonly diagnostic: Diagnostic | null }
+  | { readonly ok: true; readonly diagnostic: Diagnostic | null; readonly witnessed?: Trace }
   | { readonly ok: false; readonly step: number; readonly reason: string; readonly undecided: boolean };
 
 /** The values that a solver has chosen in one step. */
@@ -50,6 +50,7 @@ class Replay {
   readonly #trace: Trace;
   readonly #atLevel: (level: number) => void;
   readonly #chosen: readonly Choices[];
+  readonly #used = new Map<number, { readonly witnesses: readonly Value[] }>();
 
   constructor(
     problem: Problem,
@@ -72,7 +73,9 @@ class Replay {
       const outside = refused ?? (i < states.length - 1 ? this.#outside(i) : null);
       if (outside !== null) return outside;
     }
-    return claim === null ? { ok: true, diagnostic: null } : this.#claimed(claim);
+    const end: Replayed = claim === null ? { ok: true, diagnostic: null } : this.#claimed(claim);
+    if (!end.ok || this.#used.size === 0) return end;
+    return { ...end, witnessed: { ...this.#trace, states: states.map((s, i) => ({ ...s, ...this.#used.get(i) })) } };
   }
 
   #values(i: number): readonly Value[] {
@@ -83,18 +86,21 @@ class Replay {
     const labels = this.#trace.states[i].action?.arguments.map((a) => a.value) ?? [];
     return witnessesIn([
       ...labels,
+      ...(this.#trace.states[i].witnesses ?? []),
       ...[...(this.#chosen[i]?.values() ?? [])].flat(),
       ...this.#values(i),
-      ...(i > 0 ? this.#values(i - 1) : []),
+      ...(i > 0 ? [...this.#values(i - 1), ...differences(this.#values(i - 1), this.#values(i))] : []),
     ]);
   }
 
   /** Evaluates Init or Next with only the choices that lead to state `i`; false if they are not known. */
   #asChosen(action: Expr, i: number, evaluate: () => Value): Truth {
-    const chosen = this.#chosen.at(i);
-    if (chosen === undefined) return false;
-    const pins = new Pins(positiveBinders(this.#problem.program, action), (id) => chosen.get(id), maxUnpinned);
-    return this.#truth(() => this.#evaluator.pinned(pins, evaluate));
+    const [chosen, recorded] = [this.#chosen.at(i), this.#trace.states.at(i)?.witnesses];
+    if (chosen === undefined && recorded === undefined) return false;
+    const pins = new Pins(positiveBinders(this.#problem.program, action), (id) => chosen?.get(id) ?? recorded, maxUnpinned);
+    const truth = this.#truth(() => this.#evaluator.pinned(pins, evaluate));
+    if (pins.used.size > 0) this.#used.set(i, { witnesses: [...pins.used] });
+    return truth;
   }
 
   #initial(): Replayed | null {

@@ -1,7 +1,7 @@
 import { makeInteger } from "../../core/value/construct.ts";
 import { domainList, isFunction, rangeList } from "../../core/value/apply.ts";
 import { hashValue } from "../../core/value/hash.ts";
-import { equalValues } from "../../core/value/compare.ts";
+import { equalValues, isInteger } from "../../core/value/compare.ts";
 import type { Value } from "../../core/value/value.ts";
 
 /** Candidates for the elements of infinite sets: everything that occurs in the values, at any depth, and the neighbours
@@ -30,4 +30,16 @@ export function witnessesIn(values: readonly Value[]): readonly Value[] {
   };
   values.forEach(visit);
   return found;
+}
+
+/** Returns the amounts by which a step changes integers, also within functions. Other tools record no witnesses. */
+export function differences(before: readonly Value[], after: readonly Value[]): readonly Value[] {
+  if (before.length !== after.length) return [];
+  return before.flatMap((a, i) => {
+    const b = after[i];
+    if (a === b) return [];
+    if (isInteger(a) && isInteger(b)) return [BigInt(b) - BigInt(a), BigInt(a) - BigInt(b)].map(makeInteger);
+    const areFunctions = typeof a === "object" && typeof b === "object" && isFunction(a) && isFunction(b);
+    return areFunctions ? differences(rangeList(a), rangeList(b)) : [];
+  });
 }

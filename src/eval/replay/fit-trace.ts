@@ -21,7 +21,7 @@ export function fitTrace(program: Program, trace: Trace): Fitted {
   if (missing.length > 0) return { trace: null, missing, extra };
   const states = trace.states.map((state) => {
     invariant(state.values.length === trace.variables.length, "a state has a value for each variable");
-    return { values: places.map((place) => state.values[place]), action: state.action };
+    return { ...state, values: places.map((place) => state.values[place]) };
   });
   return { trace: { ...trace, variables: names, states }, missing, extra };
 }

@@ -33,14 +33,15 @@ const evaluatorOf = perProgram((program) => createLevelled(program));
  *  as found. `levelled`: the evaluator of the search, where the spec may read registers (TLCGet) that it has set. */
 export function confirm(
   problem: Problem,
-  trace: Trace,
+  found: Trace,
   claim: Wrong,
   chosen: readonly Choices[] = [],
   levelled: Levelled = evaluatorOf(problem.program),
 ): Verdict {
   const { evaluator, atLevel } = levelled;
   const isDoubtful = claim.kind === "deadlock" && claim.doubtful === true;
-  const replayed = replay(problem, evaluator, trace, claim, atLevel, chosen);
+  const replayed = replay(problem, evaluator, found, claim, atLevel, chosen);
+  const trace = replayed.ok ? (replayed.witnessed ?? found) : found;
   if (!replayed.ok && isDoubtful && replay(problem, evaluator, trace, null, atLevel, chosen).ok)
     return { kind: "unknown", depth: trace.states.length - 2, reason: "incomplete", detail: undecidedDeadlock };
   if (!replayed.ok && replayed.undecided)

@@ -56,7 +56,7 @@ function rename(trace: Trace, records: readonly (Value | null)[]): Trace | null 
       record.fields.join() !== first.fields.join()
     )
       return null;
-    states.push({ values: record.values, action: trace.states[i].action });
+    states.push({ ...trace.states[i], values: record.values });
   }
   return { ...trace, variables: first.fields, states };
 }

@@ -10,6 +10,8 @@ import { Interval } from "./lazy-sets.ts";
  *  occur only positively. Then TRUE, a successor and an error are real, while FALSE says nothing if `hasSkipped`. */
 export class Pins {
   hasSkipped = false;
+  /** The witnesses that have stood for a set. */
+  readonly used = new Set<Value>();
   readonly #binders: ReadonlySet<Chooser>;
   readonly #witnessesOf: (binder: Chooser) => readonly Value[] | undefined;
   readonly #maxEnumerated: number;
@@ -30,7 +32,9 @@ export class Pins {
     if (witnesses === undefined || set.size <= this.#maxEnumerated) return null;
     this.hasSkipped = true;
     demand.unmade++; // keeps the result out of the caches
-    return new Cursor(witnesses.filter((value) => isWitness(set, value, site)));
+    const members = witnesses.filter((value) => isWitness(set, value, site));
+    for (const value of members) this.used.add(value);
+    return new Cursor(members);
   }
 
   inInterval(binder: Chooser, low: number | bigint, high: number | bigint, site: Site): readonly Value[] | null {

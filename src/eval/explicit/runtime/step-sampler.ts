@@ -18,6 +18,8 @@ const noChoices: Choices = { values: [], branches: [] };
 /** A sampler that records its choices, can repeat them, and limits the work of one search for a successor. Call `begin`,
  *  `imitate` or `repeat` before each search. In every mode it yields only members of the set. */
 export class StepSampler extends Sampler {
+  /** The choices since `repeat` that were from sets too large to enumerate. */
+  readonly witnesses = new Set<Value>();
   #values: Value[] = [];
   #branches: number[] = [];
   #given = noChoices;
@@ -45,6 +47,7 @@ export class StepSampler extends Sampler {
   repeat(choices: Choices, maxChoices: number): void {
     this.imitate(choices, maxChoices);
     this.#isExact = true;
+    this.witnesses.clear();
   }
 
   /** Ends all open choices, which is much cheaper than an exception through the generated code. */
@@ -78,6 +81,7 @@ export class StepSampler extends Sampler {
   }
 
   #substitutes(given: Value, set: AnySet, site: Site): readonly Value[] {
+    if (this.#isExact && !isNarrow(set)) this.witnesses.add(given);
     if (isMember(given, set, site)) return [given];
     if (this.#isExact || !isNarrow(set)) return [];
     const ranked = elementsOf(set, site).map((value) => ({ value, shared: sharedParts(value, given) }));
