@@ -46,6 +46,8 @@ export const ticks = {
   z3Step: 28,
   z3QuantifiedStep: 80,
   z3Context: 800_000,
+  /** One unit of `rlimit` with integers and no quantifiers: Z3 counts little of its simplex. */
+  z3ArithmeticStep: 140,
 } as const;
 
 export const tuning = {
@@ -107,7 +109,7 @@ export const tuning = {
     /** Conflicts of one such query. Its states are fixed, so propagation nearly always decides it. */
     conflicts: 500,
     /** Z3 takes no limit on conflicts. A query that is cut off tests nothing, and changes no verdict. */
-    z3Seconds: 4,
+    z3Seconds: 20,
   },
 
   // Engines and solvers
@@ -300,23 +302,22 @@ export const tuning = {
     /** Candidates in one round of Houdini, simplest first. Z3's time grows faster than their number. */
     candidates: 400,
     /** One query of Houdini. Linear ones take milliseconds, and a nonlinear one may never end. */
-    query: 1,
+    query: 5,
     /** A query about all candidates at once; after that, one query for each is faster. */
-    groupQuery: 0.2,
-    /** Houdini in a proof, and before a bounded search, which it must not delay for long. */
-    houdini: 30,
-    houdiniBeforeSearch: 2,
-    /** Beside other engines, a bounded search first works this long: the proof runs the same Houdini meanwhile. */
-    searchAlone: 8,
-    /** A shorter bounded search costs less than finding its lemmas. */
-    minLength: 5,
+    groupQuery: 1,
+    /** Houdini in a proof, and for the lemmas of a bounded search, where a few early ones are worth more. */
+    houdini: 90,
+    houdiniForLemmas: 10,
+    /** The lemmas get this share of a bounded search's work, which is lost if there are none. A search that ends within
+     *  `delay` would not repay the start of a second Z3. A query pauses for them after `turn`, doubled each time. */
+    lemmas: { share: 0.33, delay: 3, turn: 2 },
     /** Validating one candidate invariant: where Z3 does not end, another candidate gets its turn. */
-    validation: 30,
+    validation: 90,
     /** Spacer's longest attempt: it mostly converges within seconds, or not at all. */
     spacer: 25,
     /** The bounded search for a counterexample before Spacer, and after it. */
-    shallowSearch: { length: 6, seconds: 1 },
-    deepSearch: { length: 200, seconds: 30 },
+    shallowSearch: { length: 6, seconds: 3 },
+    deepSearch: { length: 200, seconds: 90 },
   },
 
   // Portfolios

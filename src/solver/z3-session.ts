@@ -69,7 +69,7 @@ export class Z3Session {
     const counts = this.#counts();
     const total = counts["rlimit count"] ?? 0;
     const steps = (total - (this.#steps ?? 0)) >>> 0; // the count may wrap around
-    const workSeconds = (steps * ticks.z3Step + (this.#steps === null ? ticks.z3Start : 0)) / ticksPerSecond;
+    const workSeconds = (steps * this.#ticksPerStep + (this.#steps === null ? ticks.z3Start : 0)) / ticksPerSecond;
     this.#steps = total;
     const reply = { id: request.id, counts, workSeconds };
     if (result === 1) return { kind: "sat", ...this.#model(), ...reply };
@@ -77,6 +77,10 @@ export class Z3Session {
     const reason = z3.UTF8ToString(z3._Z3_solver_get_reason_unknown(this.#context, this.#solver));
     const usable = !/memory|memout/i.test(reason);
     return { kind: "unknown", detail: usable && steps >= maxSteps ? budgetSpent.detail : reason, usable, ...reply };
+  }
+
+  get #ticksPerStep(): number {
+    return this.#arithmetic ? ticks.z3ArithmeticStep : ticks.z3Step;
   }
 
   #assert(ast: number): void {
@@ -183,7 +187,7 @@ export class Z3Session {
 
   /** Sets the limits of the next check, and returns its `rlimit`. */
   #limit({ milliseconds, workSeconds = Infinity }: CheckLimits): number {
-    const steps = Math.min(Math.ceil((workSeconds * ticksPerSecond) / ticks.z3Step), 2 ** 31 - 1);
+    const steps = Math.min(Math.ceil((workSeconds * ticksPerSecond) / this.#ticksPerStep), 2 ** 31 - 1);
     const limits = `${milliseconds} ${steps}`;
     if (limits === this.#limits) return steps;
     this.#limits = limits;

@@ -1,28 +1,45 @@
 import { isUnsupported, type Machine, type Step } from "../../eval/symbolic/index.ts";
 import { extensionOf } from "../../eval/unrolling/extension.ts";
-import type { CheckOptions } from "../../eval/verdict/report.ts";
-import { knowsIntegers } from "../../solver/names.ts";
-import type { Solver } from "../../solver/solver.ts";
+import type { CheckOptions, Lemmas } from "../../eval/verdict/report.ts";
+import { tuning } from "../../runtime/index.ts";
+import { isProgram, knowsIntegers } from "../../solver/names.ts";
+import { type Answer, budgetSpent, type Solver } from "../../solver/solver.ts";
+import type { Unrolling } from "./target-search.ts";
 
-/** Returns a function that asserts proved invariants in the states so far. They exclude no behaviour, and a query for an
- *  invariant among them ends at once. They are requested only after the search has needed Z3. */
-export function lemmaAsserter(
+/** Returns `check` with proved invariants asserted in the states of `steps`. They exclude no behaviour, and a query for an
+ *  invariant among them ends at once. Once Z3 is needed, the search for them takes turns with the queries. */
+export function withLemmas(
+  check: Unrolling["check"],
   machine: Machine,
+  steps: readonly Step[],
   solver: Solver,
-  { findLemmas }: CheckOptions,
-): (steps: readonly Step[]) => Promise<void> {
+  { findLemmas, solver: chosen }: CheckOptions,
+): Unrolling["check"] {
+  if (findLemmas === undefined) return check;
   let asserted = 0;
-  return async (steps) => {
-    const found = knowsIntegers(solver.name) ? await findLemmas?.() : null;
-    if (found == null) return;
-    const { holds } = extensionOf(machine, found.program);
+  const assert = ({ program, exprs }: Lemmas): void => {
+    const { holds } = extensionOf(machine, program);
     for (; asserted < steps.length; asserted++)
-      for (const expr of found.exprs) {
+      for (const expr of exprs) {
         try {
           solver.assert(holds(expr, steps[asserted].state));
         } catch (error) {
           if (!isUnsupported(error)) throw error;
         }
       }
+  };
+  return async (assumptions, subject, workSeconds): Promise<Answer> => {
+    if (machine.m.terms.integers.variables === 0) return check(assumptions, subject, workSeconds);
+    let left = workSeconds ?? Infinity;
+    for (let turn: number = tuning.integerProofs.lemmas.turn; left > 0; left -= turn, turn *= 2) {
+      const isWanted = knowsIntegers(solver.name) || turn > tuning.integerProofs.lemmas.turn;
+      const lemmas = isWanted ? await findLemmas() : undefined;
+      if (lemmas != null && asserted < steps.length) assert(lemmas);
+      // an external solver cannot pause
+      if (lemmas !== undefined || isProgram(chosen)) return check(assumptions, subject, workSeconds);
+      const answer = await check(assumptions, subject, Math.min(turn, left));
+      if (answer.kind !== "unknown" || answer.detail !== budgetSpent.detail) return answer;
+    }
+    return budgetSpent;
   };
 }

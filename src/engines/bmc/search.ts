@@ -19,7 +19,7 @@ import {
 } from "../../eval/symbolic/index.ts";
 import { FALSE, type Term, not } from "../../solver/term/term-table.ts";
 import type { Assignment } from "../../../encodings/integer-encoding.ts";
-import { lemmaAsserter } from "./bounded-lemmas.ts";
+import { withLemmas } from "./bounded-lemmas.ts";
 import { BoundedLiveness } from "./bounded-liveness.ts";
 import { trueOfAll } from "../../eval/temporal/true-of-all.ts";
 import type { CheckOptions, Reporter } from "../../eval/verdict/report.ts";
@@ -83,7 +83,7 @@ export class Search {
       assertions: this.#assertions,
       open: this.open,
       length: options.length,
-      check: (...query) => this.#check(...query),
+      check: withLemmas((...query) => this.#check(...query), machine, this.#steps, solver, options),
       onPhase: (phase) => this.#progress(Math.max(0, this.#steps.length - 1), phase),
     };
   }
@@ -94,7 +94,6 @@ export class Search {
     this.#progress(0, "unroll");
     let step = this.#restricted(initialStep(this.#machine, init));
     if (!(await this.#enumerate(0, expansionTargets(this.#machine, this.#problem, step, true), [], step))) return;
-    const assertLemmas = lemmaAsserter(this.#machine, this.#solver, this.#options);
     for (let k = 0; ; k++) {
       const expands = k < this.#options.length;
       const pruned = expands || k === 0 || this.#liveness !== null;
@@ -104,7 +103,6 @@ export class Search {
       const targets = this.open.encode((one) => stateTargets(this.#machine, one, step.state, k === 0));
       const started = (await this.#vacuity?.reached(step, targets, k === 0, pruned)) ?? possible;
       if (!started) return this.#finish(-1, true);
-      if (k > 1) await assertLemmas(this.#steps); // one step costs less than a round of Houdini
       if (k > 0)
         targets.push(...this.open.encode((one) => stepTargets(this.#machine, one, this.#state(k - 1), step.state)));
       const isConstrained = expands || this.#liveness !== null || !this.#possible.isEmpty;

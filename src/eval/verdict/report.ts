@@ -29,8 +29,8 @@ export interface CheckOptions {
   readonly findVacuous?: boolean;
   /** Test a "no error" against sampled behaviours (`cross-check`); absent: yes. */
   readonly crossCheck?: boolean;
-  /** Called at each depth; returns null, or the same validated invariants every time. */
-  readonly findLemmas?: () => Promise<Lemmas | null>;
+  /** Gives the search for validated invariants a turn. Undefined: it needs more turns; null: it has found none. */
+  readonly findLemmas?: () => Promise<Lemmas | null | undefined>;
   /** The number of earlier searches that postponed a query; absent: 0. */
   readonly attempt?: number;
   /** Measures what expressions cost; absent: nothing does. */

@@ -8,7 +8,8 @@ import { withoutChecks } from "../../core/ir/checks-of.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { type Model, type Posed, pose, resolve } from "../../frontend/model/index.ts";
 import type { Trace } from "../../core/trace/index.ts";
-import { tuning, workwatch } from "../../runtime/index.ts";
+import { tuning } from "../../runtime/index.ts";
+import { type SideTask, sideTask } from "../../runtime/side-task.ts";
 import { unusableSolver } from "../run/catalogue.ts";
 import { checked } from "../run/checked.ts";
 import { explainVerdict } from "./explain-verdict.ts";
@@ -102,6 +103,7 @@ export async function search(
   // With the history that trace invariants need as a variable no state comes twice, so no behaviour would repeat
   // itself.
   const remembers = problem.program.variables.some((v) => v.name === historyVariable);
+  const lemmas = remembers || posed.generated ? null : lemmaTask(model, problem, options, run);
   try {
     const report = await run.engine(problem.program, async (common) => {
       const asked: CheckOptions = {
@@ -113,7 +115,7 @@ export async function search(
         crossCheck: run.crossCheck,
         findVacuous: options.findVacuous ?? true,
         solver,
-        findLemmas: remembers || posed.generated ? undefined : lemmaSource(model, problem, options, run),
+        findLemmas: lemmas?.advance,
         encoding: options.encoding ?? "auto",
       };
       const own = remembers ? { ...problem, liveness: [] } : problem;
@@ -140,20 +142,17 @@ export async function search(
     );
   } catch (error) {
     return unusableSolver(solver, error);
+  } finally {
+    await lemmas?.stop();
   }
 }
 
-/** Runs Houdini once, when the search asks for lemmas; beside other engines, only after the search has turned out slow. */
-function lemmaSource(model: Model, problem: Problem, options: BoundedOptions, run: Run): CheckOptions["findLemmas"] {
-  if (options.profile === true || (model.request.first ?? []).length > 0) return undefined;
-  if ((options.length ?? defaultLength) < tuning.integerProofs.minLength) return undefined;
-  const worked = workwatch();
-  let lemmas: Promise<Lemmas | null> | null = null;
-  return async () => {
-    if (options.besideOthers !== true || worked() > tuning.integerProofs.searchAlone)
-      lemmas ??= (await import("../proof/integers/search-lemmas.ts")).searchLemmas(model, problem, run);
-    return lemmas;
-  };
+/** Houdini and Spacer, on a share of the bounded search's work. */
+function lemmaTask(model: Model, problem: Problem, options: BoundedOptions, run: Run): SideTask<Lemmas | null> | null {
+  if (options.profile === true || (model.request.first ?? []).length > 0) return null;
+  const find = async (signal: AbortSignal): Promise<Lemmas | null> =>
+    (await import("../proof/integers/search-lemmas.ts")).searchLemmas(model, problem, { ...run, signal });
+  return sideTask(find, tuning.integerProofs.lemmas, run.signal);
 }
 
 /** What holds is said of the values of Gen that were chosen from. */

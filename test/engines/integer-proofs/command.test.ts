@@ -1,8 +1,9 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test } from "vitest";
 import { models } from "../../../bench/integer-proofs/models.ts";
 import { check, diskHost, exportModel, induct, type Model, memoryHost, prove, readModel } from "../../../src/index.ts";
+import { tuning } from "../../../src/runtime/index.ts";
 import { quantifiedSolver } from "../../../src/solver/index.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";
 
@@ -73,6 +74,10 @@ test.each([
   ["", "holds", true],
   ["ACTION_CONSTRAINT Slow", "violated", false],
 ])("the bounded search with '%s' %s, with lemmas: %s", async (config, kind, hasLemmas) => {
+  // so short a search would leave no work for lemmas
+  const defaults = { ...tuning.integerProofs.lemmas };
+  onTestFinished(() => void Object.assign(tuning.integerProofs.lemmas, defaults));
+  Object.assign(tuning.integerProofs.lemmas, { share: 100, delay: 0 });
   const model = modelOf(
     "0",
     "n' = n + d /\\ x' = n",
@@ -89,7 +94,7 @@ test.each([
   expect([verdict.kind, notes.some((note) => note.includes("lemmas, including Safe"))]).toEqual([kind, hasLemmas]);
 });
 
-test("exported Horn clauses are satisfiable only if the invariant holds", async ({ onTestFinished }) => {
+test("exported Horn clauses are satisfiable only if the invariant holds", async () => {
   const solver = await quantifiedSolver(new AbortController().signal);
   onTestFinished(solver.dispose);
   const exported = async (safe: string): Promise<readonly string[]> => {

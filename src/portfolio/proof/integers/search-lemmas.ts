@@ -4,9 +4,8 @@ import type { Problem } from "../../../core/ir/ir.ts";
 import { isUnsupported } from "../../../eval/symbolic/index.ts";
 import { type Lemmas, silentReporter } from "../../../eval/verdict/report.ts";
 import type { Model } from "../../../frontend/model/index.ts";
-import { tuning } from "../../../runtime/index.ts";
+import { budgetOf, tuning } from "../../../runtime/index.ts";
 import type { Run } from "../../run/options.ts";
-import { shareOfRun } from "../../run/share-of-run.ts";
 import { hasWideIntegers } from "./has-wide-integers.ts";
 import { type Inductive, InvariantSearch } from "./invariant-search.ts";
 import { proofModule } from "./proof-module.ts";
@@ -19,7 +18,7 @@ export async function searchLemmas(model: Model, problem: Problem, run: Run): Pr
   if (checksOf(problem, "restriction", "step").length > 0 || !hasWideIntegers(problem) || isRefutedBySample(problem))
     return null;
   const module = proofModule(model, problem);
-  const { signal } = shareOfRun(run, tuning.integerProofs.houdiniBeforeSearch);
+  const { signal } = budgetOf(run.signal, tuning.integerProofs.houdiniForLemmas);
   const search = new InvariantSearch(module, signal);
   let texts: readonly string[] = [];
   try {
@@ -40,9 +39,9 @@ export async function searchLemmas(model: Model, problem: Problem, run: Run): Pr
   } finally {
     search.dispose();
   }
-  if (texts.length === 0) return null;
+  if (texts.length === 0 || run.signal.aborted) return null;
   const limits = {
-    signal: shareOfRun(run, tuning.integerProofs.houdiniBeforeSearch).signal,
+    signal: budgetOf(run.signal, tuning.integerProofs.validation).signal,
     timeoutSeconds: run.left(),
     crossCheck: run.crossCheck,
     encoding: "integers",

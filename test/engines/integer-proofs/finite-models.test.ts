@@ -1,0 +1,40 @@
+import { expect, onTestFinished, test, vi } from "vitest";
+import { pose } from "../../../src/frontend/model/index.ts";
+import { check, induct, type Model, prove } from "../../../src/index.ts";
+import { hasWideIntegers } from "../../../src/portfolio/proof/integers/has-wide-integers.ts";
+import * as z3 from "../../../src/solver/z3-module.ts";
+import { modelOfLines } from "../../soundness/model-of-lines.ts";
+
+const modelOf = (next: string): Model =>
+  modelOfLines(
+    ["VARIABLE x", "Init == x = 0", `Next == ${next}`, "Safe == x \\in 0..99"],
+    "INIT Init NEXT Next INVARIANT Safe CHECK_DEADLOCK FALSE",
+  );
+
+const bounded = { workers: 1, engines: ["bounded"], length: 5 } as const;
+const unbounded = "\\E n \\in Nat : x' = n + x";
+
+function forbidZ3(): unknown {
+  const load = vi.spyOn(z3, "z3Module").mockRejectedValue(new Error("Z3 was loaded"));
+  onTestFinished(() => load.mockRestore());
+  return load;
+}
+
+test.each(["x \\in Nat /\\ x' = (x + 1) % 40", "\\E n \\in 1..1000 : x' = n % 7"])("%s does not load Z3", async (next) => {
+  const [load, model] = [forbidZ3(), modelOf(next)];
+  expect((await check(model, bounded)).verdict.kind).toBe("holds");
+  expect((await prove(model, { workers: 1 })).verdict.kind).toBe("proved");
+  expect((await induct(model, { workers: 1, candidate: ["Safe"] })).verdict.kind).toBe("proved");
+  expect(hasWideIntegers(pose(model).problem ?? expect.unreachable())).toBe(false);
+  expect(load).not.toHaveBeenCalled();
+});
+
+test("an unbounded choice loads Z3", async () => {
+  forbidZ3();
+  await expect(check(modelOf(unbounded), bounded)).rejects.toThrow("Z3 was loaded");
+});
+
+test("IC3 marks an unbounded choice in its verdict", async () => {
+  const { verdict } = await prove(modelOf(unbounded), { workers: 1, strategies: ["ic3"] });
+  expect(verdict).toMatchObject({ kind: "unknown", isUnbounded: true });
+});
