@@ -49,5 +49,8 @@ async function overIntegers(
   if (problem().program.variables.length === 0 || (options.isChosen !== true && !hasWideIntegers(problem())))
     return null;
   const { proveOverIntegers } = await import("./proof/integers/prove-integers.ts");
-  return proveOverIntegers(model, problem(), stages, engineOptions(model, problem(), options, quietly(run)));
+  return proveOverIntegers(model, problem(), stages, {
+    ...engineOptions(model, problem(), options, quietly(run)),
+    besideOthers: options.besideOthers,
+  });
 }

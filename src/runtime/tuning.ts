@@ -299,6 +299,9 @@ export const tuning = {
     admittedSteps: 3,
     /** The walk that tells growing integers from bounded ones: long enough for a small counter to reach its bound. */
     walk: 1200,
+    /** Wide choices show within so many steps. IC3 rarely succeeds then, so the other strategies start this much sooner. */
+    shortWalk: 60,
+    headStart: 1.9,
     /** Candidates in one round of Houdini, simplest first. Z3's time grows faster than their number. */
     candidates: 400,
     /** One query of Houdini. Linear ones take milliseconds, and a nonlinear one may never end. */

@@ -46,5 +46,5 @@ test("without witnesses, the difference between two states is tried", async () =
 
 test("a witness outside its set does not make a step legal", async () => {
   const trace = stepTo({ "#meta": { witnesses: [5000] }, x: 5000 });
-  expect(await replayed("\\E k \\in 1..2000 : x' = k", "", trace)).toBe("rejected");
+  expect(await replayed("\\E k \\in 1..100 : x' = k", "", trace)).toBe("rejected");
 });

@@ -5,7 +5,11 @@ import type { ActionLabel, Trace } from "./trace.ts";
 export function reviveTrace(copy: Trace): Trace {
   return {
     ...copy,
-    states: copy.states.map(({ values, action, witnesses }) => ({ values: values.map(revive), action: label(action), ...(witnesses && { witnesses: witnesses.map(revive) }) })),
+    states: copy.states.map(({ values, action, witnesses }) => ({
+      values: values.map(revive),
+      action: label(action),
+      ...(witnesses && { witnesses: witnesses.map(revive) }),
+    })),
     ...(copy.back === undefined ? {} : { back: label(copy.back) }),
   };
 }

@@ -62,7 +62,11 @@ export function toItf(trace: Trace, meta: ItfMeta, texts: ItfTexts = noTexts): I
     },
     vars: trace.variables,
     states: trace.states.map((state, i) => ({
-      "#meta": { index: i, ...(state.action === null ? {} : stepMeta(state.action, texts)), ...(state.witnesses && { witnesses: state.witnesses.map(untyped) }) },
+      "#meta": {
+        index: i,
+        ...(state.action === null ? {} : stepMeta(state.action, texts)),
+        ...(state.witnesses && { witnesses: state.witnesses.map(untyped) }),
+      },
       ...Object.fromEntries(
         trace.variables.map((name, v) => [name, typed?.columns[v]?.[i] ?? untyped(state.values[v])]),
       ),
@@ -142,7 +146,8 @@ interface Names {
 
 function collectNames(trace: Trace): Names {
   const names: Names = { models: new Set(), strings: new Set() };
-  for (const { values, witnesses = [] } of trace.states) for (const value of [...values, ...witnesses]) addNames(value, names);
+  for (const { values, witnesses = [] } of trace.states)
+    for (const value of [...values, ...witnesses]) addNames(value, names);
   return names;
 }
 

@@ -97,7 +97,11 @@ class Replay {
   #asChosen(action: Expr, i: number, evaluate: () => Value): Truth {
     const [chosen, recorded] = [this.#chosen.at(i), this.#trace.states.at(i)?.witnesses];
     if (chosen === undefined && recorded === undefined) return false;
-    const pins = new Pins(positiveBinders(this.#problem.program, action), (id) => chosen?.get(id) ?? recorded, maxUnpinned);
+    const pins = new Pins(
+      positiveBinders(this.#problem.program, action),
+      (id) => chosen?.get(id) ?? recorded,
+      maxUnpinned,
+    );
     const truth = this.#truth(() => this.#evaluator.pinned(pins, evaluate));
     if (pins.used.size > 0) this.#used.set(i, { witnesses: [...pins.used] });
     return truth;

@@ -13,6 +13,7 @@ import { proofEngineNames } from "../../answer/engine-names.ts";
 import { type ProofPortfolioOptions, runProofPortfolio } from "../proof-portfolio.ts";
 import { proofStrategies } from "../strategies.ts";
 import { budgetOf, tuning, workwatch } from "../../runtime/index.ts";
+import { startsWide } from "./integers/has-wide-integers.ts";
 import { largeConstants } from "./large-constants.ts";
 
 interface ProveModelOptions {
@@ -56,10 +57,13 @@ function planOf(problem: Problem, options: ProveOptions, workers: number): Proof
   const inWorker = apart === 0 ? undefined : names.includes("smaller") ? "smaller" : "guards";
   const threadsOf = (name: string): number => (name === inWorker ? apart : name === "ic3" ? workers - apart : 1);
   const isChosen = options.strategies !== undefined;
+  const sooner: readonly string[] = startsWide(problem) ? ["houdini", "mining", "spacer"] : [];
   const requests = proofStrategies
     .filter(({ name }) => names.includes(name))
     .map((strategy) => ({
-      strategy,
+      strategy: sooner.includes(strategy.name)
+        ? { ...strategy, delay: strategy.delay - tuning.integerProofs.headStart }
+        : strategy,
       options: { encoding, seed, crossCheck, besideOthers, isChosen, workers: threadsOf(strategy.name) },
     }));
   return { requests, inWorker };

@@ -21,6 +21,8 @@ export interface ProveOptions extends Omit<CheckOptions, "length" | "maxErrors">
   readonly names: readonly string[];
   /** Called with the report of a complete search without an error, before the search for an invariant begins. */
   readonly onSeen?: (report: ProveReport) => void;
+  /** Other engines look for counterexamples meanwhile. */
+  readonly besideOthers?: boolean | undefined;
   /** Threads that search; absent: 1. */
   readonly workers?: number;
   /** What clauses may speak of besides the variables. */

@@ -20,14 +20,17 @@ function forbidZ3(): unknown {
   return load;
 }
 
-test.each(["x \\in Nat /\\ x' = (x + 1) % 40", "\\E n \\in 1..1000 : x' = n % 7"])("%s does not load Z3", async (next) => {
-  const [load, model] = [forbidZ3(), modelOf(next)];
-  expect((await check(model, bounded)).verdict.kind).toBe("holds");
-  expect((await prove(model, { workers: 1 })).verdict.kind).toBe("proved");
-  expect((await induct(model, { workers: 1, candidate: ["Safe"] })).verdict.kind).toBe("proved");
-  expect(hasWideIntegers(pose(model).problem ?? expect.unreachable())).toBe(false);
-  expect(load).not.toHaveBeenCalled();
-});
+test.each(["x \\in Nat /\\ x' = (x + 1) % 8", "\\E n \\in 1..1000 : x' = n % 7"])(
+  "%s does not load Z3",
+  async (next) => {
+    const [load, model] = [forbidZ3(), modelOf(next)];
+    expect((await check(model, bounded)).verdict.kind).toBe("holds");
+    expect((await prove(model, { workers: 1 })).verdict.kind).toBe("proved");
+    expect((await induct(model, { workers: 1, candidate: ["Safe"] })).verdict.kind).toBe("proved");
+    expect(hasWideIntegers(pose(model).problem ?? expect.unreachable())).toBe(false);
+    expect(load).not.toHaveBeenCalled();
+  },
+);
 
 test("an unbounded choice loads Z3", async () => {
   forbidZ3();

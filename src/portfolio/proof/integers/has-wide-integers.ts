@@ -21,11 +21,19 @@ const minDistinct = 24;
 
 /** Guesses whether the state has unbounded or wide integers: Init or Next chooses one, or they keep growing in a random
  *  walk. Counters that nothing reads do not count. It needs no solver, and only decides which strategies run. */
-export const hasWideIntegers: (problem: Problem) => boolean = remember((given: Problem) => {
+export const hasWideIntegers: (problem: Problem) => boolean = remember(
+  (problem: Problem) => walk(problem, tuning.integerProofs.walk) !== "narrow",
+  new WeakMap<Problem, boolean>(),
+);
+
+/** Whether the first steps of that walk already have wide integers. Cheap enough to precede every proof. */
+export const startsWide = (problem: Problem): boolean => walk(problem, tuning.integerProofs.shortWalk) === "wide";
+
+function walk(given: Problem, length: number): "wide" | "growing" | "narrow" {
   const { problem } = holdCounters(given);
   const { program, init, next } = problem;
-  if (init === null || next === null || ![init, next].some((e) => computes(program, e))) return false;
-  if ([init, next].some((e) => choosesInfinite(program, e))) return true;
+  if (init === null || next === null || ![init, next].some((e) => computes(program, e))) return "narrow";
+  if ([init, next].some((e) => choosesInfinite(program, e))) return "wide";
   const isInfinite = [init, next].some((e) => mentionsInfinite(program, e));
   const probe = new Probe(problem);
   const constraints = checksOf(problem, "restriction", "state");
@@ -40,7 +48,7 @@ export const hasWideIntegers: (problem: Problem) => boolean = remember((given: P
     weight += Math.abs(Number(v));
     if (Math.abs(Number(v)) > max) [max, grownAt] = [Math.abs(Number(v)), level];
   };
-  for (let steps = 0; steps < tuning.integerProofs.walk; steps++) {
+  for (let steps = 0; steps < length; steps++) {
     const { sampledSets } = probe.sampler;
     const found = probe.successor(state === null ? init : next, level, state);
     const values: readonly Value[] | null = found != null && "values" in found ? found.values : null;
@@ -49,8 +57,8 @@ export const hasWideIntegers: (problem: Problem) => boolean = remember((given: P
     values?.forEach(visit);
     const hasChosen = probe.sampler.sampledSets > sampledSets;
     if (hasChosen && (state === null ? mentionsInfinite(program, init) : isInfinite && seen.size >= minDistinct))
-      return true;
-    if (large >= minDistinct) return true;
+      return "wide";
+    if (large >= minDistinct) return "wide";
     if (values === null && (state === null || (found === undefined && !hasChosen))) break;
     // most steps down are rejected, so that a counter that moves both ways drifts up
     if (state !== null && values !== null && weight < before && probe.sampler.below(4) > 0) {
@@ -60,5 +68,5 @@ export const hasWideIntegers: (problem: Problem) => boolean = remember((given: P
     const goesOn: boolean = values !== null && constraints.every((c) => probe.truth(c, level + 1, values) === true);
     [state, level, restarts] = goesOn ? [values, level + 1, restarts] : [null, 0, restarts + 1];
   }
-  return restarts === 0 && seen.size >= minDistinct && 4 * grownAt > 3 * level;
-}, new WeakMap<Problem, boolean>());
+  return restarts === 0 && seen.size >= minDistinct && 4 * grownAt > 3 * level ? "growing" : "narrow";
+}

@@ -83,7 +83,8 @@ class IntegerProof {
       found = stronger ?? found;
       const report = stronger === null ? null : await this.#certify(stronger, "houdini");
       if (report !== null) return report;
-      const shallow = templates === 0 ? await this.#search(tuning.integerProofs.shallowSearch) : null;
+      const isSearchDue = templates === 0 && this.#options.besideOthers !== true;
+      const shallow = isSearchDue ? await this.#search(tuning.integerProofs.shallowSearch) : null;
       if (shallow !== null && hasError(shallow)) return shallow;
     }
     found ??= await search.houdini("types");
