@@ -36,7 +36,7 @@ export async function main(args: readonly string[], root: string): Promise<numbe
   const text = { type: "string" } as const;
   const options = { checkouts: text, only: text, seeds: text, seconds: text, tlc: text };
   const { values, positionals: parts } = parseArgs({ args: [...args], options, allowPositionals: true });
-  const only = new RegExp(values.only ?? "");
+  const only = new RegExp(values.only ?? "development|held-out");
   const models = readModels(join(root, "bench/deep/models.tsv")).filter((m) => only.test(m.name) || only.test(m.set));
   const isKnown = (part: string): boolean =>
     part === "tlc" ? values.tlc !== undefined : part === "memory" || searches.includes(part);

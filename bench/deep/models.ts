@@ -4,12 +4,14 @@ import { basename, join } from "node:path";
 /** A row of `models.tsv`, in which "-" stands for none and ";" separates items. */
 export interface DeepModel {
   readonly name: string;
-  /** "development", or "held-out": chosen after the parameters of the search were fixed. */
+  /** "development"; "held-out" and "held-out-extra": never used for tuning; "unreachable": the property holds. */
   readonly set: string;
   /** Below the checkouts, each of which is named `<repository>-<first 7 digits of the revision>`. */
   readonly folder: string;
   readonly module: string;
   readonly config: string;
+  /** The text of the configuration, for a model that has no file. */
+  readonly configText: string | null;
   /** `Name=value`, replacing the configuration's. */
   readonly constants: readonly string[];
   /** A violation of any of these counts. */
@@ -30,7 +32,8 @@ export function readModels(file: string): readonly DeepModel[] {
       set,
       folder: join(`${basename(repository)}-${revision.slice(0, 7)}`, folder),
       module,
-      config,
+      config: config.endsWith(".cfg") ? config : module.replace(/tla$/, "cfg"),
+      configText: config.endsWith(".cfg") ? null : config,
       constants: list(constants),
       properties: list(property),
       publishedDepth: depth === "-" ? null : Number(depth),
@@ -58,7 +61,7 @@ export function prepareModel(model: DeepModel, checkouts: string, directory: str
       const old = new RegExp(`^\\s*${constant.split("=")[0]}\\s*=.*`, "m");
       return old.test(text) ? text.replace(old, constant) : `${text}\nCONSTANT ${constant}\n`;
     },
-    readFileSync(join(source, model.config), "utf8"),
+    model.configText ?? readFileSync(join(source, model.config), "utf8"),
   );
   writeFileSync(join(directory, model.config), config);
 }
