@@ -16,6 +16,8 @@ export const ticks = {
   /** Guided search: one random choice of an action, and one visit of a cell in the archive. */
   choice: 6,
   cell: 5,
+  /** One state of a lasso on which a temporal formula is evaluated. */
+  lassoState: 400,
   /** One character of a module that is parsed, and one expression that is lowered. */
   character: 60,
   lowering: 1500,
@@ -165,6 +167,8 @@ export const tuning = {
     maxSeconds: 55,
     /** Fewer walks do not repay the start of a worker and a second archive. */
     walksPerThread: 50_000,
+    /** For checking all initial states before guided search samples them: enough for `maxChoices` simple ones. */
+    initialStates: 0.5,
   },
 
   guided: {
@@ -174,6 +178,8 @@ export const tuning = {
     /** Elements that one attempt at an action may try: enough for a few nodes and messages; about 0.1 s at most. */
     minChoices: 512,
     maxChoices: 131_072,
+    /** Integers of every magnitude up to an overflow of 32 bits, and quorums among a few thousand messages. */
+    sampleRange: { bits: 34, subsetBase: 4096 },
     /** Half of the actions dominate a walk, a quarter are rare, and a quarter are taken only if nothing else is enabled. */
     weights: [1, 32, 1024, 1024],
     /** A restart redraws one weight in so many: the others have led to a rare state. */
@@ -211,6 +217,8 @@ export const tuning = {
     search: 5,
     /** Each ends sooner after this long without a shorter trace. */
     withoutGain: 1,
+    /** Most lassos come from a breadth-first search, and are nearly shortest already. */
+    lassoWithoutGain: 0.2,
     /** That search ends after so many failures in a row for each step: a short trace has little to gain. */
     attemptsPerStep: 30,
   },

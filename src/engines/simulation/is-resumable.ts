@@ -1,5 +1,5 @@
 import { builtin, compositionProperty } from "../../core/ir/builtins.ts";
-import type { Argument, Problem } from "../../core/ir/ir.ts";
+import type { Argument, Problem, Program } from "../../core/ir/ir.ts";
 import { evaluatedParts } from "../../core/ir/reachable.ts";
 import { reaches } from "../../core/ir/reaches.ts";
 import { searchedExpressions } from "../../search/aspect.ts";
@@ -10,21 +10,38 @@ export function isResumable(problem: Problem): boolean {
   return !searchedExpressions({ ...problem, view: null }).some((e) => hasEffect(problem.program, e));
 }
 
+/** The precondition of minimizing a lasso. A loop revisits its states at other depths, and its formulas are evaluated apart
+ *  from the search, so nothing may read the level or the configuration either. */
+export function hasResumableLassos(problem: Problem): boolean {
+  const { program, fairness, liveness } = problem;
+  const all = [...searchedExpressions(problem), ...fairness, ...liveness.map(({ expr }) => expr)];
+  return !all.some((e) => hasEffect(program, e) || readsSearch(program, e));
+}
+
+const readsSearch = reaches((e) => isExit(e) || calls(e, "TLCGet", ["level", "config"]));
+
 /** Whether the expression may read `TLCGet("level")`. */
 export const readsLevel = reaches((e) => calls(e, "TLCGet", ["level"]));
 
 /** `TLCSet("exit", ...)` is TRUE whatever its argument, which usually reads the clock. */
 const isExit = (e: Argument): boolean => calls(e, "TLCSet", ["exit"]);
 
-const hasEffect = reaches(
-  (e) =>
-    e.kind === "builtin" &&
-    builtin(e.operator).effect !== undefined &&
-    !["Print", "PrintT", "Assert"].includes(e.operator) &&
-    !calls(e, "TLCGet", ["level", "config", compositionProperty]) &&
-    !isExit(e),
-  (e, program) => (isExit(e) ? [] : evaluatedParts(e, program)),
-);
+const isEffect = (e: Argument): boolean =>
+  e.kind === "builtin" &&
+  builtin(e.operator).effect !== undefined &&
+  !["Print", "PrintT", "Assert"].includes(e.operator) &&
+  !calls(e, "TLCGet", ["level", "config", compositionProperty]) &&
+  !isExit(e);
+
+const isStatistic = (e: Argument): boolean =>
+  calls(e, "TLCGet", ["duration", "diameter", "generated", "distinct", "queue", "stats"]);
+
+const hasEffectOutsideExit = reaches(isEffect, (e, program) => (isExit(e) ? [] : evaluatedParts(e, program)));
+const hasOtherEffect = reaches((e) => isEffect(e) && !isStatistic(e));
+
+/** An exit condition may read statistics, but not registers: each evaluator has its own. */
+const hasEffect = (program: Program, e: Argument): boolean =>
+  hasEffectOutsideExit(program, e) || hasOtherEffect(program, e);
 
 function calls(e: Argument, operator: string, keys: readonly unknown[]): boolean {
   if (e.kind !== "builtin" || e.operator !== operator) return false;

@@ -1,36 +1,44 @@
 import type { Problem } from "../../core/ir/ir.ts";
+import type { Trace } from "../../core/trace/trace.ts";
 import type { Limits } from "../../eval/verdict/limits.ts";
 import type { CheckReport } from "../../eval/verdict/report.ts";
 import { type Counterexample, isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
 import { metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
+import { aspectOf } from "../../search/aspect.ts";
 import type { Facts } from "../../search/facts.ts";
 import { searchTools } from "../../search/search-tools.ts";
 import { SharedSearch } from "../../search/shared-search.ts";
 import { GuidedWalker } from "./guided-walk.ts";
-import { isResumable } from "./is-resumable.ts";
+import { hasResumableLassos, isResumable } from "./is-resumable.ts";
+import { lassoGoal } from "./lasso-goal.ts";
 import { Minimizer } from "./minimize.ts";
 import { type Path, prefixesOf, type Violation } from "./path.ts";
 import { Stepper } from "./stepper.ts";
 
-/** Returns a shorter, replayed counterexample for the same error of any engine; otherwise the verdict itself. Lassos, and
- *  traces of specs that are not `isResumable`, stay as they are. */
+/** Returns a shorter, replayed counterexample for the same error of any engine; otherwise the verdict itself. Traces of
+ *  specs that are not `isResumable` stay as they are. */
 export async function minimizeVerdict(
   problem: Problem,
   verdict: Verdict,
   limits: Limits,
-  { mode, seed }: Pick<Facts, "mode" | "seed">,
+  { mode, seed, simulation }: Pick<Facts, "mode" | "seed" | "simulation">,
   effort: "quick" | "full" = "full",
 ): Promise<Verdict> {
-  if (!isCounterexample(verdict) || verdict.trace.states.length < 3 || !isResumable(problem)) return verdict;
-  if (verdict.kind === "violated" && verdict.of === "liveness") return verdict;
-  const stepper = new Stepper(searchTools(problem, { mode, seed, shared: new SharedSearch(1) }), seed);
+  if (!isCounterexample(verdict) || verdict.trace.states.length < 2) return verdict;
+  const isLasso = verdict.trace.loop !== undefined;
+  const searched = isLasso ? aspectOf(problem, "behaviours") : problem;
+  if (!(isLasso ? hasResumableLassos : isResumable)(searched)) return verdict;
+  const tools = searchTools(searched, { mode, seed, shared: new SharedSearch(1) });
+  tools.facts.simulation = simulation;
+  const conjuncts = problem.liveness.filter(({ name }) => name === propertyOf(verdict));
+  const stepper = new Stepper(tools, seed, isLasso ? lassoGoal(tools, conjuncts) : undefined);
   const found = metered(tuning.minimize.reduce * ticksPerSecond, () => retrace(stepper, verdict)).result;
   if (found?.path == null) return verdict;
   const minimizer = new Minimizer(stepper, limits, found);
   await minimizer.reduce();
   const walker = new GuidedWalker(stepper, prefixesOf(found.path)[0], () => limits.look(0));
   if (effort === "full") await minimizer.searchAgain(walker);
-  if (prefixesOf(minimizer.best.path).length >= verdict.trace.states.length) return verdict;
+  if (prefixesOf(minimizer.best.path).length >= statesOf(verdict.trace).length) return verdict;
   const shorter = stepper.replayer.verdictOf(minimizer.best);
   return shorter.kind === verdict.kind && propertyOf(shorter) === propertyOf(verdict) ? shorter : verdict;
 }
@@ -50,10 +58,14 @@ export async function minimizeReport<Report extends CheckReport>(
 
 const propertyOf = (verdict: Verdict): string | null => ("property" in verdict ? verdict.property : null);
 
+/** The states of a trace, with the one that closes its loop. */
+const statesOf = ({ states, loop }: Trace): Trace["states"] =>
+  loop === undefined ? states : [...states, states[loop]];
+
 /** Recovers the action and the choices of each step; null if sampling misses one. */
 function retrace(stepper: Stepper, { kind, trace }: Counterexample): Violation | null {
   let path: Path | null = null;
-  for (const { values } of trace.states) {
+  for (const { values } of statesOf(trace)) {
     const stepped = stepper.towards(path, values);
     if (stepped?.kind !== "path") return stepped;
     path = stepped;

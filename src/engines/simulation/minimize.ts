@@ -36,9 +36,10 @@ export class Minimizer {
 
   async #run(pieces: Pieces, seconds: number): Promise<void> {
     const worked = workwatch();
+    const withoutGain = this.best.loop === undefined ? tuning.minimize.withoutGain : tuning.minimize.lassoWithoutGain;
     let [depth, improvedAt] = [depthOf(this.best), 0];
     try {
-      while (worked() < Math.min(seconds, improvedAt + tuning.minimize.withoutGain)) {
+      while (worked() < Math.min(seconds, improvedAt + withoutGain)) {
         if (this.#stepper.tools.muted(() => pieces.next()).done === true) return;
         if (depthOf(this.best) < depth) [depth, improvedAt] = [depthOf(this.best), worked()];
         if (this.#limits.due) await this.#limits.pause(0);
@@ -54,7 +55,7 @@ export class Minimizer {
     for (let failures = 0; failures < tuning.minimize.attemptsPerStep * depthOf(this.best); failures++) {
       const depth = depthOf(this.best);
       const found = walker.walk(depth - 1 + expansion);
-      if (this.#accept(found)) yield* this.#reduce(found);
+      if (this.#accept(found) && depthOf(found) < depth) yield* this.#reduce(found);
       this.#accept(this.#mutate(this.best));
       if (depthOf(this.best) < depth) failures = 0;
       yield;

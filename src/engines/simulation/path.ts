@@ -24,7 +24,12 @@ export interface Violation {
   readonly path: Path | null;
   readonly claim: Wrong;
   readonly failing?: Step & { readonly diagnostic: Diagnostic };
+  /** For a temporal property: the depth of the state to which the last step returns. */
+  readonly loop?: number;
 }
+
+/** A further error to look for at the end of each path within the constraints. */
+export type Goal = (path: Path) => Violation | null;
 
 /** Returns all non-empty prefixes, indexed by depth. */
 export function prefixesOf(path: Path | null): readonly Path[] {

@@ -2,6 +2,7 @@ import { invariant } from "../../base/invariant.ts";
 import type { Expr } from "../../core/ir/ir.ts";
 import type { Trace, TraceState } from "../../core/trace/trace.ts";
 import { EvaluationError, type Evaluator, replay, StepSampler } from "../../eval/explicit/index.ts";
+import { confirmLasso } from "../../eval/lasso/index.ts";
 import { confirm } from "../../eval/verdict/confirm.ts";
 import { errorVerdict } from "../../eval/verdict/error-verdict.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
@@ -42,11 +43,12 @@ export class Replayer {
 
   /** Returns the verdict with a labelled trace. If Next fails on the way, in an action that the walk did not try, that
    *  error is the verdict. Throws `InternalError` if the path is not a behaviour. */
-  verdictOf({ path, claim, failing }: Violation): Verdict {
+  verdictOf({ path, claim, failing, loop }: Violation): Verdict {
     const { problem, evaluator, facts, muted } = this.#tools;
     const states: TraceState[] = [];
     const trace: Trace = { variables: problem.program.variables.map(({ name }) => name), states };
-    for (const prefix of prefixesOf(path)) {
+    const endsStuttering = path !== null && loop === path.depth - 1;
+    for (const prefix of prefixesOf(endsStuttering ? path.prefix : path)) {
       this.#sampler.repeat(prefix.choices, 0);
       // Next may make a choice where the split action has only a test
       const state = this.#lastState(prefix, this.#evaluator) ?? this.#lastState(prefix, evaluator);
@@ -54,6 +56,10 @@ export class Replayer {
       if (state instanceof EvaluationError) return errorVerdict(null, state.diagnostic, trace);
       const witnesses = [...this.#sampler.witnesses];
       states.push(witnesses.length === 0 ? state : { ...state, witnesses });
+    }
+    if (loop !== undefined && claim.kind === "violated") {
+      const back = endsStuttering ? null : states.pop()?.action;
+      return confirmLasso(problem, claim.check, { ...trace, loop, back }, facts.seed);
     }
     const anyStep: Expr = { kind: "literal", value: true, span: this.#next.span };
     const checksOnly = { ...problem, init: anyStep, next: anyStep };

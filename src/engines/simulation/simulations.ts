@@ -59,7 +59,9 @@ export function uniformSimulation({ tools, limits, minimize, onFound }: Simulati
 /** Guided search; null if sampling finds no initial state, so that Init must be enumerated. */
 export function guidedSimulation({ tools, limits, minimize, onFound }: SimulationSettings): Simulation | null {
   const stepper = new Stepper(tools, tools.facts.seed);
-  const start = stepper.random(null, 0, tuning.guided.maxChoices);
+  // a breadth-first search in parallel checks all initial states itself
+  const bad = tools.facts.mode === "bfs" ? null : stepper.badInitialState();
+  const start = bad ?? stepper.random(null, 0, tuning.guided.maxChoices);
   if (start === null) return null;
   // a walk says nothing about other behaviours of its length
   const verdictOf = (found: Violation): Verdict => {

@@ -2,13 +2,13 @@ import { invariant } from "../../base/invariant.ts";
 import type { Expr } from "../../core/ir/ir.ts";
 import { EvaluationError, type Evaluator, StepSampler } from "../../eval/explicit/index.ts";
 import type { Untaken } from "../../eval/verdict/untaken.ts";
-import { spend, ticks, tuning } from "../../runtime/index.ts";
+import { spend, ticks, tuning, workwatch } from "../../runtime/index.ts";
 import { searchedExpressions } from "../../search/aspect.ts";
 import type { State } from "../../search/expander.ts";
 import type { SearchTools } from "../../search/search-tools.ts";
 import { untakenBy } from "../../search/vacuity-of.ts";
 import { readsLevel } from "./is-resumable.ts";
-import { equalStates, type Path, type Step, type Violation } from "./path.ts";
+import { equalStates, type Goal, type Path, type Step, type Violation } from "./path.ts";
 import { Replayer } from "./replayer.ts";
 import { splitActions } from "./split-actions.ts";
 import { StepChecker } from "./step-checker.ts";
@@ -30,8 +30,9 @@ export class Stepper {
   readonly #evaluator: Evaluator;
   readonly #skipsStuttering: boolean;
   readonly #taken: number[] = [];
+  readonly #goal: Goal | undefined;
 
-  constructor(tools: SearchTools, seed: number) {
+  constructor(tools: SearchTools, seed: number, goal?: Goal) {
     const { program, init, next } = tools.problem;
     invariant(init !== null && next !== null, "a walk has Init and Next");
     const split = splitActions(program, next);
@@ -41,6 +42,7 @@ export class Stepper {
     this.replayer = new Replayer(tools, init, next);
     this.actions = split.actions;
     this.#init = init;
+    this.#goal = goal;
     this.#evaluator = tools.evaluatorFor(split.program, { sampler: this.sampler });
     this.#skipsStuttering = !searchedExpressions(tools.problem).some((e) => readsLevel(program, e));
   }
@@ -76,6 +78,20 @@ export class Stepper {
     return null;
   }
 
+  /** Checks as many initial states as a small budget allows, since few walks begin with a new one. */
+  badInitialState(): Stepped {
+    const worked = workwatch();
+    const isBad = (state: State): boolean => {
+      if (worked() > tuning.simulate.initialStates) this.sampler.stop();
+      const choices = this.sampler.recorded();
+      const checked = this.checker.check({ kind: "path", state, prefix: null, depth: 0, action: 0, choices });
+      this.tools.facts.level = 0;
+      return typeof checked !== "boolean";
+    };
+    this.sampler.begin(tuning.guided.maxChoices);
+    return this.tools.muted(() => this.#extend(null, 0, isBad));
+  }
+
   /** Returns the violation if the path ends in a deadlock that the model forbids. */
   deadlock(path: Path): Violation | null {
     const isDeadlock = this.tools.problem.checkDeadlock && this.replayer.isDeadlock(path);
@@ -98,7 +114,7 @@ export class Stepper {
       const checked = this.checker.check(path);
       tools.facts.level = depth;
       if (checked === false || (checked === true && isWanted === undefined && this.#stutters(path))) return;
-      result = checked === true ? path : { kind: "violation", path, claim: checked };
+      result = checked === true ? (this.#goal?.(path) ?? path) : { kind: "violation", path, claim: checked };
       accepted ||= 1;
       sampler.stop();
     };

@@ -6,6 +6,7 @@ import { openStorage } from "../run/open-storage.node.ts";
 import type { Storage, StorageOptions } from "../../engines/bfs/disk/storage.ts";
 import type { ExploreReport } from "../../engines/bfs/explore-options.ts";
 import { type Diagnostic, hasErrors } from "../../core/diagnostic/index.ts";
+import { Limits } from "../../eval/verdict/limits.ts";
 import type { CheckReport } from "../../eval/verdict/report.ts";
 import { dependsOnOrder } from "../../search/facts.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
@@ -114,12 +115,27 @@ async function searchIn(
       run.reporter,
     ),
   );
-  const judged = judge(report, refusals);
+  const judged = judge(await withShorterLasso(problem, report, options, run), refusals);
   const search = { ...report.search, whole: isWhole(report, judged.verdicts) };
   if (options.graph !== true) return answer(judged, { search });
   const graph = await drawnGraph(problem, judged.verdicts[0]);
   const cut = graph.isWhole ? [] : [runDiagnostic("W781", { states: graph.states.states.length }, noSpan)];
   return answer({ ...judged, warnings: [...judged.warnings, ...cut] }, { search, graph });
+}
+
+/** The search reaches a cycle by a shortest path, but builds the cycle greedily. A POSTCONDITION has already seen the trace. */
+async function withShorterLasso(
+  problem: Problem,
+  report: CheckReport,
+  { seed = 1, poll }: ExploreOptions,
+  run: Run,
+): Promise<CheckReport> {
+  const at = report.verdicts.findIndex((v) => v.kind === "violated" && v.of === "liveness");
+  if (at < 0 || problem.postcondition !== null) return report;
+  const { minimizeVerdict } = await import("../../engines/simulation/minimize-verdict.ts");
+  const limits = new Limits({ timeoutSeconds: run.left(), signal: run.signal, poll });
+  const shorter = await minimizeVerdict(problem, report.verdicts[at], limits, { mode: "bfs", seed });
+  return { ...report, verdicts: report.verdicts.with(at, shorter) };
 }
 
 /** Whether the search has expanded every state. */

@@ -2,6 +2,7 @@ import type { Checked } from "../../answer/index.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import type { Trace } from "../../core/trace/index.ts";
 import { afterSearch } from "../../engines/bfs/after-search.ts";
+import { minimizeVerdict } from "../../engines/simulation/minimize-verdict.ts";
 import { RandomWalker } from "../../engines/simulation/random-walk.ts";
 import { lassoTest } from "../../engines/simulation/walk-lassos.ts";
 import { EvaluationError } from "../../eval/explicit/index.ts";
@@ -123,7 +124,7 @@ async function takeWalks(
       if (verdict === null) options.onWalk?.(labelled(), counts.walks);
       else if (options.continue === true && verdict.kind === "violated" && walker.starts !== null)
         counts.violations.push(verdict);
-      else return withoutDepth(verdict);
+      else return withoutDepth(await minimizeVerdict(problem, verdict, limits, facts, "quick"));
       counts.walks++;
       counts.longest = Math.max(counts.longest, walker.steps);
       if (!limits.due) continue;

@@ -52,6 +52,28 @@ test.each([
     undefined,
     "violated 5",
   ],
+  [
+    "a quorum of many messages",
+    "Next == \\E s \\in SUBSET (1..200) : Cardinality(s) > 6 /\\ To(1)\nP == x = 0",
+    undefined,
+    "violated 1",
+  ],
+  [
+    "zero inside a huge interval",
+    "Next == \\E n \\in -2000000000..2000000000 : To(9 \\div n)",
+    "",
+    "evaluation-error 0",
+  ],
+  ["a large natural number", "Next == \\E n \\in Nat : To(n)\nP == x < 1000000", undefined, "violated 1"],
+  ["a middling number", `Next == \\E n \\in ${huge} : To(n)\nP == x \\notin 5000..20000`, undefined, "violated 1"],
+  ["a state that a VIEW hides", `${counting}V == 0\nP == x < 5`, "INVARIANT P VIEW V", "violated 5"],
+  ["no deadlock where a constraint ends a walk", "Next == To(x + 1)\nC == x < 3", "CONSTRAINT C", "unknown"],
+  [
+    "no error in a register that an exit condition reads",
+    `ASSUME TLCSet(1, 0)\nNext == To(1 - x)\nC == TLCSet("exit", TLCGet(1) > 0)`,
+    "CONSTRAINT C",
+    "unknown",
+  ],
   ["one element of a wide set", "Next == \\E n \\in 1..3000 : n = 1234 /\\ To(n)\nP == x = 0", undefined, "violated 1"],
   ["nothing beyond a constraint", `${counting}C == x < 4\nP == x < 5`, "INVARIANT P CONSTRAINT C", "unknown"],
   ["the first state outside it", `${counting}C == x < 4\nP == x < 4`, "INVARIANT P CONSTRAINT C", "violated 4"],
@@ -80,6 +102,11 @@ test("the traces of uniform walks and of depth-first search are minimized too", 
   const unminimized = await search(noisy, { uniform: true, minimize: "none" });
   const all = [unminimized, await search(noisy, { uniform: true }), await dfs(noisy)];
   expect(all.map(outcomeOf)).toEqual(["violated 26", "violated 6", "violated 6"]);
+});
+
+test("one bad initial state among many is found", async () => {
+  const lines = ["VARIABLE x", "Init == x \\in 1..20000", "Next == x' = 0", "P == x # 12345"];
+  expect(outcomeOf(await search(modelOfLines(lines, "INIT Init NEXT Next INVARIANT P")))).toBe("violated 0");
 });
 
 test("an interruption during minimization keeps the counterexample", async () => {

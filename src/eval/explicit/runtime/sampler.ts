@@ -35,14 +35,26 @@ const maxDraws = 24;
 /** Elements of a drawn sequence, or of a drawn subset of a large set. */
 const maxElements = 3;
 
+/** The sizes of drawn values. */
+export interface SampleRange {
+  /** A drawn integer, or its distance from a bound, has fewer bits. */
+  readonly bits: number;
+  /** Subsets of a set of up to this size have any density; those of a larger one have a few elements. */
+  readonly subsetBase: number;
+}
+
+const smallValues: SampleRange = { bits: 12, subsetBase: maxEnumerated };
+
 /** Resolves the choices of Init and Next in random order, and samples sets that are wide or infinite. Every value it
  *  yields is a member of the set, so every state found is a real one. ENABLED and tests are never sampled. */
 export class Sampler {
   /** Counts the sets that were sampled: a search during which it grew may have missed states. */
   sampledSets = 0;
   readonly #random: () => number;
+  readonly #range: SampleRange;
 
-  constructor(seed: number) {
+  constructor(seed: number, range: SampleRange = smallValues) {
+    this.#range = range;
     this.#random = randomFrom(seed);
   }
 
@@ -113,7 +125,10 @@ export class Sampler {
   }
 
   #subset(base: AnySet, site: Site): Value {
-    if (sizeOf(base) > maxEnumerated) return makeSetOf(this.#few(base, site), site);
+    const size = sizeOf(base);
+    if (size > this.#range.subsetBase || (size > maxEnumerated && this.below(2) === 0))
+      return makeSetOf(this.#few(base, site), site);
+    spend(size);
     const density = this.#random();
     return setOfSorted(elementsOf(base, site).filter(() => this.#random() < density));
   }
@@ -125,11 +140,12 @@ export class Sampler {
 
   /** Mostly small, because guards compare with small constants. */
   #magnitude(): number {
-    return this.below(this.below(4) > 0 ? 4 : 2 ** this.below(12));
+    return this.below(this.below(4) > 0 ? 4 : 2 ** this.below(this.#range.bits));
   }
 
-  /** Two thirds of the draws are at or near a bound. */
+  /** Two thirds of the draws are at or near a bound. Zero counts as one. */
   #between(low: bigint, high: bigint): Value {
+    if (low < 0n && high > 0n) return this.below(2) === 0 ? this.#between(low, 0n) : this.#between(0n, high);
     const size = high - low + 1n;
     const offset = this.below(3) === 0 ? (size * BigInt(this.below(2 ** 32))) >> 32n : BigInt(this.#magnitude()) % size;
     return makeInteger(this.below(2) === 0 ? low + offset : high - offset);

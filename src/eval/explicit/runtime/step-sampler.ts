@@ -1,7 +1,7 @@
 import { equalValues } from "../../../core/value/compare.ts";
 import { isFunction, rangeList } from "../../../core/value/apply.ts";
 import type { Value } from "../../../core/value/value.ts";
-import { spend, ticks } from "../../../runtime/index.ts";
+import { spend, ticks, tuning } from "../../../runtime/index.ts";
 import { attempt } from "./demand.ts";
 import type { Site } from "./failure.ts";
 import type { AnySet } from "./lazy-sets.ts";
@@ -26,6 +26,10 @@ export class StepSampler extends Sampler {
   #isExact = false;
   #choicesLeft = 0;
   #isStopped = false;
+
+  constructor(seed: number) {
+    super(seed, tuning.guided.sampleRange);
+  }
 
   /** The next search tries up to so many random elements, over all its sets. */
   begin(maxChoices: number): void {
