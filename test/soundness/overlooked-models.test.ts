@@ -78,7 +78,7 @@ test("models that are left out are named", async () => {
     "a/Tank.cfg passed",
     expect.stringContaining("'.old' was skipped: hidden folders"),
     expect.stringContaining("'linked' was skipped: symbolic links"),
-    expect.stringContaining("'models/Tank.cfg' was skipped: there is no module"),
+    expect.stringContaining("'models/Tank.cfg' was skipped: its folder has no module"),
     "'target/classes/Tank.cfg' was skipped: it is a copy of a/Tank.cfg",
   ]);
   expect(await check(root, ".old", "linked")).toEqual([21, ".old/specs/Tank.cfg failed", "linked/Tank.cfg failed"]);
