@@ -3,7 +3,7 @@ import { type Checked, type EngineSummary, headline } from "../../src/answer/ind
 import { nextCommand } from "../../src/apps/cli/next-command.ts";
 import { DiskFailure } from "../../src/engines/bfs/disk/disk.ts";
 import type { Verdict } from "../../src/eval/verdict/verdict.ts";
-import { check, explore, type Model, prove, simulate } from "../../src/index.ts";
+import { check, explore, type Model, prove, simulate, toText } from "../../src/index.ts";
 import { modelOf } from "../projects/project.ts";
 
 const spec = [
@@ -35,8 +35,9 @@ test.each<[string, string, (model: Model) => Promise<Checked>, string]>([
 });
 
 test("check reports that all states were seen, and does not suggest more time for an unsupported formula", async () => {
-  const answer = await check(await model("PROPERTY Visits"), one);
+  const answer = await check(await model("PROPERTY Visits"), { ...one, engines: ["bounded", "proof"] });
   expect(headline(answer.verdict)).toMatch(/^Unknown: Visits .* Otherwise there is no error in any reachable state\.$/);
+  expect(toText(answer, { color: false, width: 100 })).not.toMatch(/^No error|none found/m);
   expect(advice(answer)).toMatch(/^No engine supports this temporal formula/);
 });
 

@@ -63,6 +63,7 @@ function finding({ engine, verdict, depth, states, walks, failure }: EngineSumma
         ? `no walk finished${end}`
         : `${walks === null ? "" : `${formatCount(walks)} ${walks === 1 ? "walk" : "walks"}, `}${formatCount(states.generated)} states${hasLonger ? "" : ", no error"}${end}`;
     case "proof":
+      if (verdict?.kind === "unknown" && verdict.otherwise === "no error") return `safety only${end}`;
       return verdict?.kind === "proved"
         ? "an inductive invariant"
         : `${verdict === null ? "not finished" : "none found"}${end}`;

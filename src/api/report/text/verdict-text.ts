@@ -20,7 +20,9 @@ import { lastStepText, traceText } from "./trace-text.ts";
 /** The verdicts of an answer, each with its reason and its counterexample. What holds up to a bound says nothing new
  *  beside a verdict that says how far the search came. */
 export function verdictsText(answer: Checked, style: Style): string {
-  const verdicts = [answer.verdict, ...answer.others];
+  // a portfolio's `unknown` already states what was proved; a second headline would read as a success
+  const isOpen = answer.verdict.kind === "unknown" && answer.details.engines !== undefined;
+  const verdicts = [answer.verdict, ...answer.others.filter((v) => !isOpen || v.kind !== "proved")];
   const told = verdicts.some((v) => v.kind === "unknown" || v.kind === "proved")
     ? verdicts.filter((v) => v.kind !== "holds")
     : verdicts;

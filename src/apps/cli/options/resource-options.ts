@@ -45,7 +45,7 @@ export const resourceOptions = {
   },
   memory: {
     value: "MEGABYTES",
-    text: "memory budget, excluding Z3 and up to 300 MB of Node overhead (default: 60 % of the machine or container)",
+    text: "memory budget, excluding Z3 and up to 300 MB of Node overhead (default: 60% of the machine or container)",
     default: null,
     commands: [...ofBehaviours, "eval", "test", "mcp", "lsp", "worker"],
   },
