@@ -43,6 +43,7 @@ import { mostWidenings, type Widening } from "./widening.ts";
 import { withPredicates, type WithPredicates } from "../../transforms/predicates/with-predicates.ts";
 import { findMixture } from "../../certificate/invariant/writable.ts";
 import { type Symmetry, noSymmetry, symmetryOf } from "../../transforms/symmetry/symmetry-of.ts";
+import type { Decided, Escape } from "./search-outcome.ts";
 
 /** Proves that nothing bad is reachable in any number of steps, or finds a shortest counterexample: IC3 on the finite
  *  transition system. `proved` is said only after the certificate's text was checked again by `recheck`; so neither the
@@ -71,17 +72,6 @@ interface Clocks {
   readonly elapsed: () => number;
   readonly worked: () => number;
   readonly deadline: Deadline;
-}
-
-interface Decided {
-  readonly kind: "decided";
-  readonly report: ProveReport;
-}
-
-/** A step out of the system's shapes is reachable. */
-interface Escape {
-  readonly kind: "escape";
-  readonly excluded: readonly Cube[];
 }
 
 /** Before IC3 the invariants may prove themselves, in one step: docs/internals/proofs.md. */
@@ -272,8 +262,7 @@ class Proof {
       const symmetric = result.isSymmetric ? attempt : { ...attempt, images: noSymmetry.images };
       const report = await this.#write(system, result.cubes, symmetric);
       if (report !== null) return decided(report);
-      if (attempt !== noSymmetry)
-        this.#reporter.note("The constants are not symmetric: searching without symmetry reduction.");
+      if (attempt !== noSymmetry) this.#reporter.note("The constants are not symmetric: symmetry reduction is off.");
     }
     return decided(this.#contradicted(`the text of an inductive invariant is inductive: ${this.#refused}`));
   }
