@@ -97,11 +97,14 @@ Small == n < 11
 
 test.runIf(hasBrowser)("a pasted spec names its files, and the length bounds its check", async () => {
   const { page, complaints } = await open(await serve(folder, false), own);
-  for (const [tab, text] of [count, "INIT Init NEXT Next INVARIANT Small"].entries()) {
+  const paste = async (tab: number, text: string): Promise<void> => {
     await page.click(`.files [role=tab] >> nth=${tab}`);
     await page.press(".cm-content", "Control+A");
     await page.keyboard.insertText(text);
-  }
+  };
+  await paste(0, count);
+  expect(await page.innerText(".errors li")).toMatch(/^Count\.cfg:\d+ /); // still the example's configuration
+  await paste(1, "INIT Init NEXT Next INVARIANT Small");
   expect(await page.locator(".files [role=tab]").allInnerTexts()).toEqual(["Count.tla", "Count.cfg"]);
   await page.fill("[type=number]", "3");
   await page.click("button.run >> text=check");
@@ -127,12 +130,15 @@ test.runIf(hasBrowser)("dropped files replace the example, and a missing module 
     (data, [name, text]) => (data.items.add(new File([text], name)), data), new DataTransfer())`);
   await page.dispatchEvent(".cm-content", "drop", { dataTransfer });
   expect(await page.innerText(".errors li")).toMatch(/^MC\.tla:2 .*Extra/);
+  await page.click("button.run >> text=explore");
+  expect(await page.innerText(".result pre")).toContain("EXTENDS Count, Extra");
   await page.click("text=New file");
   await page.keyboard.insertText("Extra.tla");
   await page.keyboard.press("Enter");
   expect(await page.locator(".files [role=tab]").allInnerTexts()).toEqual([...Object.keys(files), "Extra.tla"]);
   await page.click("button.run >> text=explore");
   expect(await page.innerText(".trace-view h1", { timeout: 90_000 })).toContain("Small is violated after 11 steps");
+  expect(await page.evaluate("document.documentElement.scrollHeight - innerHeight")).toBe(0);
 
   // arrow keys in the editor do not move through the trace
   await page.press(".cm-content", "ArrowUp");

@@ -1,7 +1,7 @@
 // The engine of the playground, which runs in a web worker. The workers of the portfolio run this script too.
 import { exitCodeOf, headline } from "../../../answer/index.ts";
 import { pageOfCounterexample, pageOfTrace, toText } from "../../../api/report/index.ts";
-import { diagnosticToJson } from "../../../core/diagnostic/index.ts";
+import { diagnosticToJson, renderDiagnostics, sortDiagnostics } from "../../../core/diagnostic/index.ts";
 import { isCounterexample } from "../../../eval/verdict/verdict.ts";
 import { pose } from "../../../frontend/model/index.ts";
 import { memoryHost } from "../../../frontend/model/memory-host.ts";
@@ -10,7 +10,7 @@ import { serveStrategy } from "../../../portfolio/serve-strategy.ts";
 import { check } from "../../../api/check.ts";
 import { explain } from "../../../api/explain.ts";
 import { explore } from "../../../portfolio/commands/explore.ts";
-import { parse } from "../../../api/parse.ts";
+import { checkAbilities } from "../../../portfolio/conclude.ts";
 import { prove } from "../../../portfolio/commands/prove.ts";
 import { whatIf } from "../../../api/what-if.ts";
 import type { PageModel } from "../questions.ts";
@@ -24,17 +24,15 @@ const runs = { check, explore, prove, explain };
 serveStrategy(null);
 serve<PlaygroundQuestions>({
   ...traceAnswers,
-  findings: async (model) => {
-    const {
-      warnings,
-      model: { sources },
-    } = await parse(read(model));
-    return warnings.map((d) => diagnosticToJson(d, sources));
+  findings: async (given) => {
+    const model = read(given);
+    return sortDiagnostics(pose(model, checkAbilities).diagnostics).map((d) => diagnosticToJson(d, model.sources));
   },
   run: async ({ command, model, length }) => {
     const isBounded = length !== undefined && (command === "check" || command === "explain");
     const answer = await (isBounded ? runs[command](read(model), { length }) : runs[command](read(model)));
-    const text = toText(answer, { color: false, width: 100 });
+    const style = { color: false, width: 100 };
+    const text = `${toText(answer, style)}\n${renderDiagnostics(answer.warnings, answer.model.sources, style)}`;
     const isGood = exitCodeOf(answer) === 0;
     if (answer.kind !== "checked") return { headline: text.split("\n")[0], isGood, text, page: null };
     const { verdict, problem } = answer;

@@ -17,6 +17,7 @@ async function start(): Promise<void> {
     typeof linked === "string" ? [examples[0].draft, `The link ${linked}. Showing an example instead.`] : [linked, ""];
   const root = document.getElementById("root");
   if (root === null) return;
+  root.replaceChildren(); // the loading message
   const engine = () => startEngine<PlaygroundQuestions>(library);
   render(
     <Playground first={first} firstNotice={notice} examples={examples} typing={engine()} running={engine()} />,

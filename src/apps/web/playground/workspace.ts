@@ -20,8 +20,9 @@ export interface Workspace extends Draft {
 }
 
 const stem = (file: string): string => file.replace(/\.\w+$/, "");
-const header = /^([ \t]*-{4,}[ \t]*MODULE\s+)(\w+)/gm;
-const moduleNames = (text: string): readonly string[] => [...text.matchAll(header)].map((match) => match[2]);
+const header = /^([^\S\r\n]*-{4,}[ \t]*(?:MODULE|CONFIG)\s+)(\w+)/gm;
+const moduleNames = (text: string): readonly string[] =>
+  [...text.matchAll(header)].flatMap(([, start, name]) => (start.includes("MODULE") ? [name] : []));
 
 export const modulesIn = (files: Files): readonly string[] => Object.keys(files).filter((f) => f.endsWith(".tla"));
 
@@ -73,7 +74,7 @@ export function nameError(files: Files, name: string, renamed: string | null): s
   return name.endsWith(extension) ? "" : `Keep the extension ${extension}.`;
 }
 
-/** Renames the active file, and the module in it. */
+/** Renames the active file, with its module and CONFIG section. */
 export function renameFile(workspace: Workspace, name: string): Workspace {
   const { files, active } = workspace;
   const text = files[active].replace(header, (all, start, old) => (old === stem(active) ? start + stem(name) : all));

@@ -37,6 +37,7 @@ export function Sequence({ trace, ends, messages: all, processes, filter, steps,
   const scale: Scale = {
     lanes,
     rows,
+    hasDot: (lane, row) => rows[row] > 0 && processes.byStep[rows[row]].has(lanes[lane]),
     color: (message) => `var(--series-${types.indexOf(typeOf(message)) % colorCount})`,
   };
   if (all.length === 0)
@@ -88,6 +89,7 @@ interface Scale {
   readonly lanes: readonly string[];
   /** The state of each row. */
   readonly rows: readonly number[];
+  hasDot(lane: number, row: number): boolean;
   color(message: Message): string;
 }
 
@@ -96,15 +98,18 @@ const center = (axis: readonly unknown[], index: number): string => `${(100 * (i
 
 function Arrow({ message, scale, at }: { readonly message: Message; readonly scale: Scale; readonly at: number }) {
   const { from, to, record, received } = message;
-  const { lanes, rows, color } = scale;
+  const { lanes, rows, hasDot, color } = scale;
   const sent = message.sent ?? 0;
   const [x1, y1, target] = [lanes.indexOf(from), rows.indexOf(sent), lanes.indexOf(to)];
   // a message that is still in flight stops short of its receiver
   const [x2, y2] =
     received === null ? [target - 0.1 * Math.sign(target - x1), y1 + 0.2] : [target, rows.indexOf(received)];
-  // Arrows to the sender itself bend sideways. Those that cross a lifeline sag, or a broadcast could look like a relay.
+  // An arrow to the sender itself bends sideways. One through another process's dot would look like a relay, so it sags.
+  const hitsDot = lanes.some(
+    (_, lane) => (lane - x1) * (lane - x2) < 0 && hasDot(lane, y1 + ((y2 - y1) * (lane - x1)) / (x2 - x1)),
+  );
   const x = center(lanes, (x1 + x2) / 2 + (from === to ? 0.25 : 0));
-  const y = center(rows, (y1 + y2) / 2 + (received !== null && Math.abs(x2 - x1) > 1 ? 0.45 : 0));
+  const y = center(rows, (y1 + y2) / 2 + (hitsDot ? 0.5 : 0));
   return (
     <g
       class={`message ${received === null ? "open" : ""} ${sent === at || received === at ? "selected" : ""}`}
