@@ -9,6 +9,8 @@ export const ticks = {
   /** A state that a search generates or expands, and each of its variables. */
   state: 30,
   variable: 3,
+  /** One lookup of a memoized expression. */
+  memo: 6,
   /** One level of a breadth-first search, apart from its states. */
   level: 200,
   /** One lookup in the file of spilled fingerprints, from the page cache. */
@@ -122,6 +124,22 @@ export const tuning = {
   /** A search stays in one thread for this long: most models are done before another thread has started. */
   secondsAlone: 1,
 
+  memo: {
+    /** The table of one evaluator, in elements of values: some tens of megabytes. */
+    size: 2 ** 20,
+    /** An entry itself; and the most that its keys count, since states mostly share them. */
+    entrySize: 32,
+    maxKeySize: 256,
+    /** Lookups after which a memo must have paid, and the evaluations of its first pause. */
+    trial: 512,
+    firstPause: 2048,
+    /** Ticks that hits must save for each lookup and each miss. The loops of invariants are faster than they are counted. */
+    lookupTicks: 40,
+    missTicks: 200,
+    /** Members that a lazy set remembers, a power of two: the values of a variable in a stretch of the queue. */
+    members: 512,
+  },
+
   bfs: {
     /** Deeper levels are reported at the rate of `progress`: a report costs far more than a narrow level. */
     reportedLevels: 1000,
@@ -149,6 +167,15 @@ export const tuning = {
     graceSeconds: 300,
     /** Scheduler slices in which a state may finish after Ctrl-C; a longer one loses the work since the last checkpoint. */
     slicesToFinish: 100,
+  },
+
+  bounded: {
+    /** Alternatives of a choice that exclude each other pair by pair: the number of clauses is quadratic. */
+    maxExclusive: 40,
+    /** A query about the last steps alone; an inductive one rarely needs more. */
+    windowConflicts: 3000,
+    /** Depths in a row at which such a query may fail: later states only have more values. */
+    windowFailures: 2,
   },
 
   vacuity: {

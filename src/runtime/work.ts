@@ -64,6 +64,9 @@ export function switchTo(account: Account): void {
 /** Returns the exact ticks of the current account, or of one above it. */
 export const ticksOf = (account: Account): number => account.ticks + (current.mutes > 0 ? 0 : quantum - meter.left);
 
+/** Returns a count that grows with each `spend`, muted or not. Only differences within synchronous code have a meaning. */
+export const ticksSpent = (): number => current.ticks + current.mutedTicks + quantum - meter.left;
+
 /** Stops charging the calling task for `spend` until the returned function is called. For work whose amount depends on
  *  timing: the caller charges an estimate with `spendSeconds` instead. */
 export function muteWork(): () => void {

@@ -1,7 +1,7 @@
 import { equalValues } from "./compare.ts";
 import { setOfSorted } from "./construct.ts";
 import { ListIndex, searchSorted } from "./list-index.ts";
-import { FunctionNode, SetNode } from "./nodes.ts";
+import { FunctionNode, ListNode } from "./nodes.ts";
 import type { FunctionValue, RecordValue, SetValue, TupleValue, Value } from "./value.ts";
 
 /** Whether the value is a function in TLA+'s sense: sequences and records are. */
@@ -36,10 +36,10 @@ export function indexOfKey(f: FunctionValue, argument: Value): number {
 
 /** The position of an element, or -1. */
 export function indexOfElement(set: SetValue, value: Value): number {
-  if (set.elements.length <= 8 || typeof value !== "object" || !(set instanceof SetNode))
+  if (set.elements.length <= 8 || typeof value !== "object" || !(set instanceof ListNode))
     return indexOfSorted(set.elements, value);
-  let index = SetNode.index(set);
-  if (index === null) SetNode.keepIndex(set, (index = new ListIndex(set.elements)));
+  let index = ListNode.index(set);
+  if (index === null) ListNode.keepIndex(set, (index = new ListIndex(set.elements)));
   return index.find(value);
 }
 

@@ -2,12 +2,12 @@ import { spend, ticks } from "../../runtime/index.ts";
 import { LRUCache } from "lru-cache";
 import { invariant } from "../../base/invariant.ts";
 import { compareValues, type Mismatch } from "./compare.ts";
-import { FunctionNode, ModelNode, RecordNode, SetNode, TupleNode } from "./nodes.ts";
+import { FunctionNode, ModelNode, RecordNode, ListNode } from "./nodes.ts";
 import type { FunctionValue, ModelValue, RecordValue, SetValue, TupleValue, Value } from "./value.ts";
 
-export const emptySet: SetValue = new SetNode([]);
-export const emptyTuple: TupleValue = new TupleNode([]);
-export const booleanSet: SetValue = new SetNode([false, true]);
+export const emptySet: SetValue = new ListNode("set", []);
+export const emptyTuple: TupleValue = new ListNode("tuple", []);
+export const booleanSet: SetValue = new ListNode("set", [false, true]);
 
 const models = new Map<string, ModelNode>();
 
@@ -47,13 +47,13 @@ export function makeInteger(value: bigint | number): number | bigint {
  *  `mismatch` decides on elements of different kinds, see `compareValues`. */
 export function makeSet(elements: Iterable<Value>, mismatch?: Mismatch): SetValue {
   const list = [...elements];
-  return list.length === 0 ? emptySet : new SetNode(sortDistinct(list, mismatch));
+  return list.length === 0 ? emptySet : new ListNode("set", sortDistinct(list, mismatch));
 }
 
 /** The set of `elements`, which are strictly ascending already; the array now belongs to the set. */
 export function setOfSorted(elements: readonly Value[]): SetValue {
   spend(elements.length * ticks.element);
-  return elements.length === 0 ? emptySet : new SetNode(elements);
+  return elements.length === 0 ? emptySet : new ListNode("set", elements);
 }
 
 /** Sorts `list` in place and drops repetitions. Linear when it is ascending already. */
@@ -76,7 +76,7 @@ export function sortDistinct(list: Value[], mismatch?: Mismatch): Value[] {
 /** The tuple, or sequence; the array now belongs to it. */
 export function makeTuple(elements: readonly Value[]): TupleValue {
   spend(elements.length);
-  return elements.length === 0 ? emptyTuple : new TupleNode(elements);
+  return elements.length === 0 ? emptyTuple : new ListNode("tuple", elements);
 }
 
 /** The record with these fields, in any order, no name twice. The empty record is the empty function, `<<>>`. */
@@ -136,7 +136,7 @@ export function functionOfSorted(
   if (keys.length === 0) return emptyTuple;
   const first = keys[0];
   if (first === 1 && keys[keys.length - 1] === keys.length && keys.every((k, i) => k === i + 1))
-    return new TupleNode(values);
+    return new ListNode("tuple", values);
   if (typeof first === "string" && areStrings(keys)) return new RecordNode(sharedFields(keys), values);
   return new FunctionNode(keys, values);
 }

@@ -38,6 +38,9 @@ export function hashValue(value: Value): number {
   return lanes(value);
 }
 
+/** The hash of a composite value if it is computed already, as for the parts of a state that was found; else 0. */
+export const knownHash = (value: Value): number => (value instanceof Hashed ? Hashed.first(value) : 0);
+
 /** A second hash of 32 bits, independent of `hashValue`. */
 export function hashAgain(value: Value): number {
   lanes(value);
@@ -112,10 +115,22 @@ function compute(value: Composite): number {
     case "tuple":
       return lanesOfList(seeds[value.kind], seeds[value.kind], value.elements);
     case "record":
-      return lanesOfMapping(seeds.record, value.fields, value.values);
+      return lanesOfRecord(value.fields, value.values);
     case "function":
       return lanesOfMapping(seeds.function, value.keys, value.values);
   }
+}
+
+/** Records of one shape share their list of fields, so its text is hashed once. */
+const fieldLanes = new WeakMap<readonly string[], readonly [number, number]>();
+
+function lanesOfRecord(fields: readonly string[], values: readonly Value[]): number {
+  let known = fieldLanes.get(fields);
+  if (known === undefined) {
+    known = [lanesOfList(seeds.record, seeds.record, fields), second];
+    fieldLanes.set(fields, known);
+  } else spend(fields.length * ticks.element); // counted work does not depend on earlier runs
+  return lanesOfList(known[0], known[1], values);
 }
 
 function lanesOfMapping(seed: number, keys: readonly Value[], values: readonly Value[]): number {

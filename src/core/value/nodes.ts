@@ -1,5 +1,5 @@
 import type { ListIndex } from "./list-index.ts";
-import type { FunctionValue, ModelValue, RecordValue, SetValue, TupleValue, Value } from "./value.ts";
+import type { FunctionValue, ModelValue, RecordValue, Value } from "./value.ts";
 
 /** Remembers the two hash lanes of a composite value; private, so that equal values also look equal to deep comparison
  *  and to JSON. Both are 0 until computed. */
@@ -47,27 +47,20 @@ export class ModelNode extends Hashed implements ModelValue {
   }
 }
 
-export class SetNode extends Hashed implements SetValue {
-  readonly kind = "set";
+/** A set or a tuple. They share a class because V8 inlines a property access for at most four shapes. */
+export class ListNode<Kind extends "set" | "tuple"> extends Hashed {
+  readonly kind: Kind;
   readonly elements: readonly Value[];
   #index: ListIndex | null = null;
-  static index(node: SetNode): ListIndex | null {
+  static index(node: ListNode<"set">): ListIndex | null {
     return node.#index;
   }
-  static keepIndex(node: SetNode, index: ListIndex): void {
+  static keepIndex(node: ListNode<"set">, index: ListIndex): void {
     node.#index = index;
   }
-  constructor(elements: readonly Value[]) {
+  constructor(kind: Kind, elements: readonly Value[]) {
     super();
-    this.elements = elements;
-  }
-}
-
-export class TupleNode extends Hashed implements TupleValue {
-  readonly kind = "tuple";
-  readonly elements: readonly Value[];
-  constructor(elements: readonly Value[]) {
-    super();
+    this.kind = kind;
     this.elements = elements;
   }
 }

@@ -10,6 +10,7 @@ import { compileCase, compileChoose, compileIf, compileJunction, compileQuantifi
 import { compileExcept, compileFunction, compileRecord, compileRecordSet, compileSelect } from "./functions.ts";
 import { compileFilter, compileMap } from "./sets.ts";
 import type { Unit } from "./unit.ts";
+import { compileMemoized, isMemoizable } from "./memoize.ts";
 
 /** Generates the code of an expression into the context's block and returns how its value is named there. */
 export function compile(e: Expr, context: CompileContext): Piece {
@@ -30,6 +31,7 @@ const isAtom = (e: Expr): boolean => e.kind === "literal" || e.kind === "variabl
 
 function compileUnmeasured(e: Expr, context: CompileContext): Piece {
   if (isWorthKeeping(e) && context.unit.analysis.isConstant(e)) return compileConstant(e, context);
+  if (isMemoizable(e, context)) return compileMemoized(e, context, (inner) => compileNow(e, inner));
   return compileNow(e, context);
 }
 

@@ -6,6 +6,7 @@ import type { Value } from "../../../core/value/value.ts";
 import type { Site } from "../runtime/failure.ts";
 import type { Analysis } from "./analysis.ts";
 import { Block } from "./block.ts";
+import type { MemoTable } from "../runtime/memo.ts";
 
 /** The state an expression is evaluated in: 0 the current one, 1 the next one (under a prime, and everything in
  *  Init). */
@@ -36,6 +37,7 @@ export class CodeBase {
   readonly sampled: boolean;
   /** The index among the constants of `EvaluatorOptions.onTest`, if it is given. */
   testObserver: number | null = null;
+  memoTable: MemoTable | null = null;
   readonly #constantIndex = new Map<number, number[]>();
   readonly #fieldLists = new Map<string, readonly string[]>();
   readonly #shared = new Map<object, number>();

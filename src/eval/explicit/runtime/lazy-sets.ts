@@ -416,6 +416,7 @@ export class FilteredSet extends LazySet {
     return `{x \\in ${this.base.text()}: ...}`;
   }
   has(value: Value, site: Site): boolean {
+    LazySet.predicateTests++;
     return this.base.has(value, site) && this.#test(value);
   }
   protected *walk(site: Site): Iterable<Value> {

@@ -6,7 +6,8 @@ import { attempt } from "./demand.ts";
 import { comparing, Failure, type Site } from "./failure.ts";
 import type { LazyFunction } from "./lazy-function.ts";
 import { UnlistedSet } from "./unlisted.ts";
-import { spend, ticks } from "../../../runtime/index.ts";
+import { spend, ticks, tuning } from "../../../runtime/index.ts";
+import { knownHash } from "../../../core/value/hash.ts";
 
 /** What an expression of compiled code yields: a value, or something that becomes one only where it must. */
 export type Outcome = Value | LazySet | LazyFunction;
@@ -20,6 +21,10 @@ export abstract class LazySet {
   readonly kind = "lazy-set";
   #expanded: SetValue | null = null;
   #walks = 0;
+  /** Known members by their hash; before that, the number of membership tests. */
+  #members: (Value | undefined)[] | number = 0;
+  /** Counts the membership tests that have evaluated a predicate of the spec. */
+  protected static predicateTests = 0;
 
   /** Number of elements, at most; Infinity where `walk` must not be used. */
   abstract readonly size: number;
@@ -32,6 +37,23 @@ export abstract class LazySet {
   /** Membership, with TLC's errors for values of a kind that no element has. */
   abstract has(value: Value, site: Site): boolean;
   protected abstract walk(site: Site): Iterable<Value>;
+
+  /** `has` with a cache of members: a type invariant tests the same parts of states again and again.
+   *  A test that evaluates a predicate is not cached, since that may have effects. */
+  hasCached(value: Value, site: Site): boolean {
+    const hash = knownHash(value);
+    if (hash === 0) return this.has(value, site);
+    if (typeof this.#members === "number") {
+      if (++this.#members < tuning.memo.members / 4) return this.has(value, site);
+      this.#members = new Array<Value | undefined>(tuning.memo.members).fill(undefined);
+    }
+    const slot = hash & (this.#members.length - 1);
+    if (this.#members[slot] === value) return true;
+    const { predicateTests } = LazySet;
+    const isMember = this.has(value, site);
+    if (isMember && predicateTests === LazySet.predicateTests) this.#members[slot] = value;
+    return isMember;
+  }
 
   get finite(): boolean {
     return this.size !== Infinity;

@@ -7,7 +7,8 @@ import type { LazySet } from "./lazy.ts";
 
 /** `value \in set`, with TLC's error where the comparison with an element is refused. */
 export function memberOf(value: Value, set: SetValue | LazySet, site: Site): boolean {
-  return set.kind === "set" ? memberOfListed(value, set, site) : set.has(anyUnlisted ? listed(value) : value, site);
+  if (set.kind === "set") return memberOfListed(value, set, site);
+  return set.hasCached(anyUnlisted ? listed(value) : value, site);
 }
 
 /** Membership in a listed set. */

@@ -1,5 +1,4 @@
-import { hashValue } from "../../../core/value/hash.ts";
-import { Hashed } from "../../../core/value/nodes.ts";
+import { hashValue, knownHash } from "../../../core/value/hash.ts";
 import type { Value } from "../../../core/value/value.ts";
 import type { Outcome } from "./lazy.ts";
 
@@ -46,7 +45,7 @@ function keyOf(value: Value): number {
     case "bigint":
       return 0;
     default:
-      return value.kind === "model" ? hashValue(value) : value instanceof Hashed ? Hashed.first(value) : 0;
+      return value.kind === "model" ? hashValue(value) : knownHash(value);
   }
 }
 

@@ -1,0 +1,37 @@
+import { freeLocals } from "../../../core/ir/free-locals.ts";
+import type { Expr } from "../../../core/ir/ir.ts";
+import { mentionedVariables } from "../../../core/ir/mentioned-variables.ts";
+import { createMemoTable, Memo } from "../runtime/memo.ts";
+import { type CompileContext, keep, type Piece } from "./context.ts";
+
+/** Conjunctions and applications are left out, so that each conjunct of an invariant is keyed by its own variables. */
+const costly: ReadonlySet<Expr["kind"]> = new Set(["forall", "exists", "choose", "filter", "map", "let", "box-action"]);
+
+/** Precondition of a memo: the value depends on the mentioned variables alone, and nobody observes the evaluation. */
+export function isMemoizable(e: Expr, { unit, frame }: CompileContext): boolean {
+  const { analysis, base } = unit;
+  if (!costly.has(e.kind) || unit.traced || frame.open || base.profiled !== null || base.testObserver !== null)
+    return false;
+  return (
+    freeLocals(e).size === 0 && !analysis.isImpure(e) && !analysis.mentionsSearch(e) && !analysis.mentionsUnknown(e)
+  );
+}
+
+/** Generates a lookup, and `generate` for a miss. A replay that follows witnesses bypasses the memo: it skips elements. */
+export function compileMemoized(e: Expr, context: CompileContext, generate: (inner: CompileContext) => Piece): Piece {
+  const { unit, block, mode } = context;
+  const { analysis, base } = unit;
+  const states = mode === 1 ? ["N"] : analysis.mentionsPrime(e) ? ["S", "N"] : ["S"];
+  const keys = [...mentionedVariables(analysis.program, e)].flatMap((id) => states.map((state) => `${state}[${id}]`));
+  base.memoTable ??= createMemoTable();
+  const memo = unit.constantName(base.object(new Memo(base.memoTable, base.constants.length)));
+  const isActive = `R.pins === null && R.witnesses === null && --${memo}.pause < 0`;
+  const entry = keep(context, `${isActive} ? ${memo}.lookUp([${keys.join(", ")}]) : null`, "any").code;
+  const result = base.fresh("m");
+  block.line(`let ${result} = ${entry}?.result;`);
+  const miss = block.braced(`if (${result} === undefined)`);
+  const { code, type } = generate({ ...context, block: miss });
+  miss.line(`${result} = ${code};`);
+  miss.line(`if (${entry} !== null) ${memo}.store(${entry}, ${result});`);
+  return { code: result, type };
+}

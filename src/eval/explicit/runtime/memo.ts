@@ -1,0 +1,85 @@
+import { LRUCache } from "lru-cache";
+import { equalValues } from "../../../core/value/compare.ts";
+import { hashValue, knownHash } from "../../../core/value/hash.ts";
+import { anyUnlisted } from "../../../core/value/unlisted.ts";
+import type { Value } from "../../../core/value/value.ts";
+import { spend, ticks, ticksSpent, tuning } from "../../../runtime/index.ts";
+import { demand } from "./demand.ts";
+import type { Outcome } from "./lazy.ts";
+
+interface Entry {
+  readonly owner: Memo;
+  readonly hash: number;
+  readonly keys: readonly Value[];
+  readonly unmade: number;
+  /** Until there is a result: the ticks spent before the evaluation. Then: its cost. */
+  ticks: number;
+  result: Outcome | undefined;
+}
+
+export type MemoTable = LRUCache<number, Entry>;
+
+/** Returns the table that all memos of one evaluator share. */
+export const createMemoTable = (): MemoTable => new LRUCache({ maxSize: tuning.memo.size, sizeCalculation: sizeOf });
+
+/** An estimate in elements: what an evaluation has read or built, and what a lazy result may list later. */
+function sizeOf({ ticks: cost, result }: Entry): number {
+  const lazy = typeof result === "object" && result.kind === "lazy-set" && result.finite ? result.size : 0;
+  const visited = Math.min(cost / ticks.explicitStep, typeof result === "object" ? Infinity : tuning.memo.maxKeySize);
+  return tuning.memo.entrySize + Math.ceil(Math.min(visited + lazy, tuning.memo.size / 4));
+}
+
+/** Hashing a part that is not listed may fail, unless it was done before. */
+const isKey = (value: Value | undefined): value is Value =>
+  value !== undefined && (!anyUnlisted || typeof value !== "object" || knownHash(value) !== 0);
+
+/** The results of one expression, by the values of the variables that it reads. It pauses, ever longer, while its hits
+ *  save less work than its lookups cost. */
+export class Memo {
+  /** Evaluations that generated code still runs without a lookup. */
+  pause = 0;
+  readonly #table: MemoTable;
+  readonly #seed: number;
+  #nextPause: number = tuning.memo.firstPause;
+  #lookups = 0;
+  #savedTicks = 0;
+
+  constructor(table: MemoTable, seed: number) {
+    this.#table = table;
+    this.#seed = seed;
+  }
+
+  /** Returns the entry for these values: one without a result is for `store`. Null if a variable has no value yet, or
+   *  may have one that cannot be hashed. */
+  lookUp(keys: readonly (Value | undefined)[]): Entry | null {
+    this.pause = 0;
+    if (++this.#lookups === tuning.memo.trial) this.#review();
+    if (!keys.every(isKey)) return null;
+    spend(ticks.memo);
+    let hash = this.#seed;
+    for (const key of keys) hash = Math.imul(hash ^ hashValue(key), 0x9e3779b1) >> 2; // stays a small integer
+    const known = this.#table.get(hash);
+    if (known?.owner !== this || !keys.every((key, i) => equalValues(key, known.keys[i])))
+      return { owner: this, hash, keys, unmade: demand.unmade, ticks: ticksSpent(), result: undefined };
+    this.#savedTicks += known.ticks;
+    return known;
+  }
+
+  store(entry: Entry, result: Outcome): void {
+    if (entry.unmade !== demand.unmade) return; // see NOTE(demand)
+    entry.ticks = Math.max(0, ticksSpent() - entry.ticks);
+    // a lazy set does its work after it is returned
+    if (typeof result === "object" && result.kind === "lazy-set" && result.finite) entry.ticks += result.size;
+    entry.result = result;
+    this.#savedTicks -= tuning.memo.missTicks;
+    this.#table.set(entry.hash, entry);
+  }
+
+  #review(): void {
+    const pays = this.#savedTicks >= this.#lookups * tuning.memo.lookupTicks;
+    if (!pays) this.pause = this.#nextPause;
+    this.#nextPause = pays ? tuning.memo.firstPause : Math.min(this.#nextPause * 4, 2 ** 28);
+    this.#lookups = 0;
+    this.#savedTicks = 0;
+  }
+}
