@@ -20,6 +20,7 @@ export class CnfWriter {
   readonly #table: TermTable;
   readonly #sink: ClauseSink;
   readonly #freeAtoms: boolean;
+  readonly #firstGate: number;
   #variables = new Int32Array(1024); // of a node, 0 if it has none
   #written = new Uint8Array(1024); // polarities whose clauses exist
   #uses = new Uint8Array(1024); // 0 never seen, 1 one conjunction uses it, 2 more uses than that
@@ -27,8 +28,10 @@ export class CnfWriter {
   readonly #nodeOf: number[] = [];
   readonly #pending: number[] = []; // node * 4 + polarity
 
-  /** With `freeAtoms`, an integer comparison is a variable that nothing is known of; without, there must be none. */
-  constructor(table: TermTable, sink: ClauseSink, freeAtoms = false) {
+  /** With `freeAtoms`, an integer comparison is a variable that nothing is known of; without, there must be none.
+   *  Nodes below `firstGate` are free variables too. */
+  constructor(table: TermTable, sink: ClauseSink, freeAtoms = false, firstGate = 0) {
+    this.#firstGate = firstGate;
     this.#table = table;
     this.#sink = sink;
     this.#freeAtoms = freeAtoms;
@@ -58,7 +61,7 @@ export class CnfWriter {
     for (let next = stack.pop(); next !== undefined; next = stack.pop()) {
       if (next === TRUE) continue;
       const node = next >> 1;
-      if (next !== FALSE && this.#table.kind(node) === nodeKind.and && this.#variables[node] === 0) {
+      if (next !== FALSE && this.#kind(node) === nodeKind.and && this.#variables[node] === 0) {
         if ((next & 1) === 0) stack.push(this.#table.second(node), this.#table.first(node));
         else this.#clause(this.#conjuncts(node).map((part) => this.#use(not(part))));
       } else {
@@ -102,7 +105,7 @@ export class CnfWriter {
     };
     count(t, 2);
     for (let node = stack.pop(); node !== undefined; node = stack.pop()) {
-      const kind = table.kind(node);
+      const kind = this.#kind(node);
       if (kind === nodeKind.variable || kind === nodeKind.constant) continue;
       if (kind === nodeKind.atom) {
         invariant(this.#freeAtoms, "a propositional solver gets no integer comparisons");
@@ -115,8 +118,16 @@ export class CnfWriter {
     }
   }
 
+  #kind(node: number): number {
+    return node < this.#firstGate ? nodeKind.variable : this.#table.kind(node);
+  }
+
   #conjuncts(node: number): Term[] {
-    return conjuncts(this.#table, node, (inner) => this.#uses[inner] < 2 && this.#variables[inner] === 0);
+    return conjuncts(
+      this.#table,
+      node,
+      (inner) => inner >= this.#firstGate && this.#uses[inner] < 2 && this.#variables[inner] === 0,
+    );
   }
 
   #literalOf(t: Term): number {
@@ -138,7 +149,7 @@ export class CnfWriter {
   }
 
   #want(node: number, wanted: number): void {
-    const kind = this.#table.kind(node);
+    const kind = this.#kind(node);
     if (kind > nodeKind.variable && kind !== nodeKind.atom && (this.#written[node] & wanted) !== wanted)
       this.#pending.push(node * 4 + wanted);
   }

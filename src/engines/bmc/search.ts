@@ -151,8 +151,7 @@ export class Search {
   /** Asserts a step. Values that no behaviour has cost little in a state that is not expanded, and finding them costs
    *  much: it is not `pruned`. */
   #append(step: Step, pruned: boolean): Step {
-    const taken = pruned ? this.#assertions.take(step) : step;
-    if (!pruned) this.#assertions.assert(step.taken);
+    const taken = this.#assertions.take(step, pruned);
     this.#steps.push(taken);
     this.#machine.levels.set(taken.state, this.#steps.length);
     return taken;

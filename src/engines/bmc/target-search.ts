@@ -55,6 +55,8 @@ export class TargetSearch {
   async next(blocked: readonly Term[]): Promise<Found> {
     const { machine, assertions, onPhase } = this.#unrolling;
     onPhase("solve");
+    // the last steps alone would not notice that no behaviour is this long
+    if (this.#targets.length > 0 && blocked.length === 0 && !machine.feasible([], true)) return { kind: "empty" };
     for (let known = blocked.length === 0 ? await this.#exclude() : null; ; known = null) {
       const bad = machine.m.terms.any(this.#targets.map((t) => t.term));
       const answer = known ?? (await this.#query([bad, ...blocked], counterexample));
@@ -64,7 +66,8 @@ export class TargetSearch {
           : answer;
       if (answer.kind === "unsat") {
         if (bad !== FALSE && !answer.core.includes(bad) && blocked.length === 0) return { kind: "empty" };
-        assertions.assert(not(bad)); // known now; also ends the search for the same thing in longer behaviours
+        if (blocked.length === 0) assertions.addLemma(not(bad));
+        else assertions.assert(not(bad)); // ends the search for the same thing in longer behaviours
         return { kind: "none" };
       }
       const found = await this.#examine(answer.model);
@@ -83,14 +86,25 @@ export class TargetSearch {
         { bad: term, subject: subjectOf(claim) },
       ];
       for (const { bad, subject } of queries) {
+        if (assertions.refutesLocally(bad, `${subject.about} ${subject.span?.start}`)) {
+          if (bad === term) this.#settle(target);
+          continue;
+        }
         const answer = await this.#query([bad], subject);
         if (answer.kind === "unknown" && this.#skip(target, answer)) break;
         if (answer.kind === "sat" && machine.m.terms.integers.variables > 0) return answer;
         if (answer.kind !== "unsat" || !answer.core.includes(bad)) return null;
-        assertions.assert(not(bad));
+        assertions.addLemma(not(bad));
       }
     }
     return null;
+  }
+
+  /** Drops a target that the last steps exclude. Only an invariant is worth its clauses in the solver: it helps with others. */
+  #settle(target: Target): void {
+    const { claim, term } = target;
+    this.#targets = this.#targets.filter((t) => t !== target);
+    if (claim.kind === "violated" && claim.check.about === "state") this.#unrolling.assertions.addLemma(not(term));
   }
 
   #query(assumptions: readonly Term[], subject: Subject): Promise<Answer> {

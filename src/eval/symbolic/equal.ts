@@ -20,6 +20,7 @@ import { isHuge } from "./intervals.ts";
 export function equal(cx: Context, a: Sym, b: Sym, span: Span): Term {
   spend(ticks.symbolicValue);
   if (a === b) return equalItself(cx, a, span);
+  if (a.kind !== "union" && b.kind !== "union") return equalParts(cx, a, b, span);
   const terms = cx.m.terms;
   const found: Term[] = [];
   for (const p of partsOf(a)) {
@@ -40,7 +41,7 @@ function equalParts(cx: Context, a: PlainSym, b: PlainSym, span: Span): Term {
   if (a.kind === "integer") return equalInteger(cx, a, b, span);
   if (b.kind === "integer") return equalInteger(cx, b, a, span);
   if (isSet(a) && isSet(b)) return equalSets(cx, a, b, span);
-  if (isFunction(a) && isFunction(b)) return equalFunctions(cx, a, b, span);
+  if (isFunction(a) && isFunction(b)) return equalRecords(cx, a, b, span) ?? equalFunctions(cx, a, b, span);
   incomparable(cx, a, b, span);
   return FALSE;
 }
@@ -60,11 +61,15 @@ function incomparable(cx: Context, a: PlainSym, b: PlainSym, span: Span): void {
 
 function equalScalars(cx: Context, a: PlainSym, b: PlainSym, span: Span): Term {
   if (a.kind === "ground" && b.kind === "ground") {
-    incomparable(cx, a, b, span);
+    if (!comparable(sortOf(a.value), sortOf(b.value))) fail(cx, TRUE, "compare", span);
     return FALSE; // equal ones are one object
   }
   if (a.kind === "bool" && b.kind === "bool") return cx.m.terms.iff(a.term, b.term);
   if (mixed(cx, a, b)) incomparable(cx, a, b, span);
+  if (a.kind === "ground" || b.kind === "ground") {
+    const [ground, other] = a.kind === "ground" ? [a, b] : [b, a];
+    return scalarsOf(cx.m, other).find((s) => s.value === ground)?.guard ?? FALSE;
+  }
   const right = new Map(scalarsOf(cx.m, b).map((s) => [s.value, s.guard]));
   return select(
     cx.m.terms,
@@ -208,6 +213,17 @@ function refuseRecords(cx: Context, a: PlainSym, b: PlainSym, span: Span): void 
   );
   fail(cx, cx.m.terms.and(reversed, equal(cx, sizes[0], sizes[1], span)), "compare", span);
 }
+
+/** Records whose fields are always present are compared without an index. Null for any other functions. */
+function equalRecords(cx: Context, a: PlainSym, b: PlainSym, span: Span): Term | null {
+  const [left, right] = [cellsOfFunction(cx.m, a), cellsOfFunction(cx.m, b)];
+  if (!left.every(isSureField) || !right.every(isSureField)) return null;
+  if (left.length !== right.length || left.some((c, i) => c.key !== right[i].key)) return FALSE;
+  let i = 0;
+  return inOrder(cx, left, (c) => equal(cx, c.value, right[i++].value, span));
+}
+
+const isSureField = (c: FunctionCell): boolean => c.guard === TRUE && typeof keyValue(c) === "string";
 
 function equalFunctions(cx: Context, a: PlainSym, b: PlainSym, span: Span): Term {
   if ([a, b].some((f) => cellsOfFunction(cx.m, f).some((c) => c.key.kind !== "ground")))

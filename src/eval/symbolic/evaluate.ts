@@ -212,6 +212,7 @@ function conditionOf(cx: Context, e: Expr): Term {
 
 /** When `s` is TRUE. */
 export function truth(cx: Context, s: Sym, span: Span): Term {
+  if (s.kind === "bool") return s.term;
   const found: Term[] = [];
   for (const p of partsOf(s)) {
     if (p.value.kind === "bool") found.push(cx.m.terms.and(p.guard, p.value.term));

@@ -4,6 +4,7 @@ import type { Context, Machine } from "./context.ts";
 import type { Outcome } from "./outcome.ts";
 import { assume } from "./path.ts";
 import type { Ground, Guarded, Sym } from "./sym.ts";
+import { select } from "./merge.ts";
 
 /** NOTE(precedence): where two values are treated alike by everything that is evaluated, a behaviour stays one when they are
  *  exchanged in all of it. So it is enough to look at the behaviours in which \E of Next chooses the values of a group in the
@@ -59,7 +60,10 @@ export function joinChosen(
   return new Map(
     [...values].map((v) => [
       v,
-      m.terms.any(ways.map(({ guard, value }) => m.terms.and(guard, value?.get(v) ?? FALSE))),
+      select(
+        m.terms,
+        ways.map(({ guard, value }) => ({ guard, value: value?.get(v) ?? FALSE })),
+      ),
     ]),
   );
 }

@@ -14,6 +14,8 @@ import type { FunctionCell, Guarded, PlainSym, Sym } from "./sym.ts";
 
 /** f[x]; outside the domain it is a failure of `kind`. Where there is no cell at all, any value will do. */
 export function apply(cx: Context, f: Sym, x: Sym, span: Span): Sym {
+  const sure = x.kind === "ground" ? sureCell(cx, f, x) : undefined;
+  if (sure !== undefined) return sure.value;
   const results: Guarded<Sym>[] = [];
   for (const p of partsOf(f)) {
     const inside = under(cx, p.guard);
@@ -26,6 +28,14 @@ export function apply(cx: Context, f: Sym, x: Sym, span: Span): Sym {
   }
   const live = results.filter((r) => r.guard !== FALSE);
   return live.length === 0 ? cx.m.ground(false) : mergeAll(cx.m, live);
+}
+
+/** The cell at a ground key, if it is always present and no symbolic key has to be compared. */
+function sureCell(cx: Context, f: Sym, key: Sym): FunctionCell | undefined {
+  if (f.kind === "union" || !isFunction(f) || (f.kind === "function" && f.cells.at(-1)?.key.kind !== "ground"))
+    return undefined;
+  const cell = indexOf(cx, f).get(key);
+  return cell?.guard === TRUE ? cell : undefined;
 }
 
 const indexes = new WeakMap<PlainSym, ReadonlyMap<Sym, FunctionCell>>();

@@ -10,28 +10,35 @@ import { shareCells } from "./share-cells.ts";
 /** Above so many integers a choice becomes an integer term. */
 const largestIntegerChoice = 64;
 
+/** A part of a merge. `weight` counts the equal parts that it stands for; default 1. The heaviest value needs no guard,
+ *  so a cell that most actions leave unchanged depends only on the selectors of the others. */
+interface Branch<T> extends Guarded<T> {
+  readonly weight?: number | undefined;
+}
+
 /** The value that is `parts[i].value` where `parts[i].guard` holds: joins cell by cell and keeps what is common. Guards
  *  are disjoint, and one of them holds wherever the result is used. Size: the number of distinct (cell, guard) pairs,
  *  not of parts. */
-export function mergeAll(m: SymTable, parts: readonly Guarded<Sym>[]): Sym {
+export function mergeAll(m: SymTable, parts: readonly Branch<Sym>[]): Sym {
   spend(parts.length * ticks.symbolicValue);
+  if (parts.every((p) => p.value === parts[0].value)) return parts[0].value;
   const distinct = joinEqual(m.terms, parts);
   if (distinct.length === 1) return distinct[0].value;
-  const classes: Record<"scalar" | "integer" | "set" | "function", Guarded<PlainSym>[]> = {
+  const classes: Record<"scalar" | "integer" | "set" | "function", Branch<PlainSym>[]> = {
     scalar: [],
     integer: [],
     set: [],
     function: [],
   };
-  const lazies: Guarded<PlainSym>[] = [];
+  const lazies: Branch<PlainSym>[] = [];
   for (const part of flatten(m.terms, distinct)) {
     const c = classOf(part.value);
     if (c === "lazy") lazies.push(part);
     else classes[c].push(part);
   }
   if (classes.integer.length > 0 || countIntegers(classes.scalar) > largestIntegerChoice) moveIntegers(m, classes);
-  const joined: Guarded<PlainSym>[] = [];
-  const add = (list: Guarded<PlainSym>[], join: (list: Guarded<PlainSym>[]) => Sym): void => {
+  const joined: Branch<PlainSym>[] = [];
+  const add = (list: Branch<PlainSym>[], join: (list: Branch<PlainSym>[]) => Sym): void => {
     if (list.length === 0) return;
     const value = list.length === 1 ? list[0].value : join(list);
     if (value.kind !== "union") joined.push({ guard: m.terms.any(list.map((p) => p.guard)), value });
@@ -58,47 +65,61 @@ export function merge(m: SymTable, g: Term, a: Sym, b: Sym): Sym {
 /** The boolean that is `parts[i].value` where `parts[i].guard` holds; as in `mergeAll`, the most common value needs no
  *  guard. */
 export function select(terms: TermTable, parts: readonly Guarded<Term>[]): Term {
-  const groups = new Map<Term, Term[]>();
-  for (const { guard, value } of parts) {
-    if (guard === FALSE) continue;
-    if (guard === TRUE) return value;
-    const group = groups.get(value);
-    if (group === undefined) groups.set(value, [guard]);
-    else group.push(guard);
-  }
-  const ordered = [...groups].sort((a, b) => b[1].length - a[1].length || a[0] - b[0]);
+  return selectBy(terms, parts, (i) => parts[i].value);
+}
+
+function selectBy(terms: TermTable, parts: readonly Branch<unknown>[], valueAt: (i: number) => Term): Term {
+  const ordered = groupByValue(parts, valueAt).sort((a, b) => b.weight - a.weight || a.value - b.value);
   if (ordered.length === 0) return FALSE;
-  let result = ordered[0][0];
-  for (let i = 1; i < ordered.length; i++) result = terms.ite(terms.any(ordered[i][1]), ordered[i][0], result);
+  let result = ordered[0].value;
+  for (let i = 1; i < ordered.length; i++) result = terms.ite(terms.any(ordered[i].guards), ordered[i].value, result);
   return result;
 }
 
-/** Parts with the same value become one; a part whose guard is TRUE stands alone. */
-function joinEqual<T extends Sym>(terms: TermTable, parts: readonly Guarded<T>[]): Guarded<T>[] {
-  const guards = new Map<T, Term[]>();
-  for (const { guard, value } of parts) {
+interface Group<T> {
+  readonly value: T;
+  readonly guards: Term[];
+  weight: number;
+}
+
+/** A part whose guard is TRUE is the only group. */
+function groupByValue<T>(parts: readonly Branch<unknown>[], valueAt: (i: number) => T): Group<T>[] {
+  const groups = new Map<T, Group<T>>();
+  let group: Group<T> | undefined;
+  for (let i = 0; i < parts.length; i++) {
+    const { guard, weight = 1 } = parts[i];
     if (guard === FALSE) continue;
-    if (guard === TRUE) return [{ guard, value }];
-    const list = guards.get(value);
-    if (list === undefined) guards.set(value, [guard]);
-    else list.push(guard);
+    const value = valueAt(i);
+    if (guard === TRUE) return [{ value, guards: [guard], weight }];
+    if (group?.value !== value) group = groups.get(value);
+    if (group === undefined) {
+      group = { value, guards: [], weight: 0 };
+      groups.set(value, group);
+    }
+    group.guards.push(guard);
+    group.weight += weight;
   }
-  const joined: Guarded<T>[] = [];
-  for (const [value, list] of guards) joined.push({ guard: terms.any(list), value });
+  return [...groups.values()];
+}
+
+/** Parts with the same value become one; a part whose guard is TRUE stands alone. */
+function joinEqual<T extends Sym>(terms: TermTable, parts: readonly Branch<T>[]): Branch<T>[] {
+  const groups = groupByValue(parts, (i) => parts[i].value);
+  const joined = groups.map(({ value, guards, weight }) => ({ guard: terms.any(guards), value, weight }));
   // no part can be the case: the value is never used, any will do
   if (joined.length === 0 && parts.length > 0) return [{ guard: TRUE, value: parts[0].value }];
   return joined;
 }
 
-function flatten(terms: TermTable, parts: readonly Guarded<Sym>[]): Guarded<PlainSym>[] {
-  const flat: Guarded<PlainSym>[] = [];
-  for (const { guard, value } of parts) {
+function flatten(terms: TermTable, parts: readonly Branch<Sym>[]): Branch<PlainSym>[] {
+  const flat: Branch<PlainSym>[] = [];
+  for (const { guard, value, weight } of parts) {
     if (value.kind === "union") {
       for (const a of value.alternatives) {
         const both = terms.and(guard, a.guard);
-        if (both !== FALSE) flat.push({ guard: both, value: a.value });
+        if (both !== FALSE) flat.push({ guard: both, value: a.value, weight });
       }
-    } else flat.push({ guard, value });
+    } else flat.push({ guard, value, weight });
   }
   return flat;
 }
@@ -138,7 +159,7 @@ export function scalarsOf(m: SymTable, p: PlainSym): readonly Guarded<Ground>[] 
   }
 }
 
-function countIntegers(parts: readonly Guarded<PlainSym>[]): number {
+function countIntegers(parts: readonly Branch<PlainSym>[]): number {
   const seen = new Set<Ground>();
   for (const { value } of parts) {
     if (value.kind === "ground" && isInteger(value.value)) seen.add(value);
@@ -149,8 +170,8 @@ function countIntegers(parts: readonly Guarded<PlainSym>[]): number {
 }
 
 /** Takes the integers out of the scalar class into the integer class. */
-function moveIntegers(m: SymTable, classes: Record<"scalar" | "integer", Guarded<PlainSym>[]>): void {
-  const kept: Guarded<PlainSym>[] = [];
+function moveIntegers(m: SymTable, classes: Record<"scalar" | "integer", Branch<PlainSym>[]>): void {
+  const kept: Branch<PlainSym>[] = [];
   for (const part of classes.scalar) {
     const scalars = scalarsOf(m, part.value);
     const integers = scalars.filter((s) => isInteger(s.value.value));
@@ -176,26 +197,23 @@ function asPart(s: Sym): PlainSym {
   return s;
 }
 
-function mergeScalars(m: SymTable, parts: readonly Guarded<PlainSym>[]): Sym {
+function mergeScalars(m: SymTable, parts: readonly Branch<PlainSym>[]): Sym {
   const columns = parts.map((p) => new Map(scalarsOf(m, p.value).map((s) => [s.value, s.guard])));
   const values = new Set(columns.flatMap((c) => [...c.keys()]));
   const alternatives = [...values].map((value) => ({
     value,
-    guard: select(
-      m.terms,
-      parts.map((p, i) => ({ guard: p.guard, value: columns[i].get(value) ?? FALSE })),
-    ),
+    guard: selectBy(m.terms, parts, (i) => columns[i].get(value) ?? FALSE),
   }));
   return alternatives.every((a) => a.guard === FALSE) ? alternatives[0].value : m.choice(alternatives);
 }
 
-function mergeIntegers(m: SymTable, parts: readonly Guarded<PlainSym>[]): Sym {
+function mergeIntegers(m: SymTable, parts: readonly Branch<PlainSym>[]): Sym {
   let result = integerOf(m, parts[0].value);
   for (const part of parts.slice(1)) result = m.integers.ite(part.guard, integerOf(m, part.value), result);
   return m.integer(result);
 }
 
-function mergeSets(m: SymTable, parts: readonly Guarded<PlainSym>[]): Sym {
+function mergeSets(m: SymTable, parts: readonly Branch<PlainSym>[]): Sym {
   const columns = shareCells(
     m,
     parts,
@@ -205,15 +223,12 @@ function mergeSets(m: SymTable, parts: readonly Guarded<PlainSym>[]): Sym {
   return m.set(
     [...values].map((value) => ({
       value,
-      guard: select(
-        m.terms,
-        parts.map((p, i) => ({ guard: p.guard, value: columns[i].get(value) ?? FALSE })),
-      ),
+      guard: selectBy(m.terms, parts, (i) => columns[i].get(value) ?? FALSE),
     })),
   );
 }
 
-function mergeFunctions(m: SymTable, parts: readonly Guarded<PlainSym>[]): Sym {
+function mergeFunctions(m: SymTable, parts: readonly Branch<PlainSym>[]): Sym {
   const columns = shareCells(
     m,
     parts,
@@ -222,15 +237,12 @@ function mergeFunctions(m: SymTable, parts: readonly Guarded<PlainSym>[]): Sym {
   const keys = new Set(columns.flatMap((c) => [...c.keys()]));
   const cells: FunctionCell[] = [];
   for (const key of keys) {
-    const guard = select(
-      m.terms,
-      parts.map((p, i) => ({ guard: p.guard, value: columns[i].get(key)?.guard ?? FALSE })),
-    );
+    const guard = selectBy(m.terms, parts, (i) => columns[i].get(key)?.guard ?? FALSE);
     if (guard === FALSE) continue;
-    const values: Guarded<Sym>[] = [];
+    const values: Branch<Sym>[] = [];
     parts.forEach((p, i) => {
       const cell = columns[i].get(key);
-      if (cell !== undefined) values.push({ guard: p.guard, value: cell.value });
+      if (cell !== undefined) values.push({ guard: p.guard, value: cell.value, weight: p.weight });
     });
     cells.push({ key, guard, value: mergeAll(m, values) });
   }

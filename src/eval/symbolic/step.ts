@@ -33,6 +33,8 @@ export interface Step {
   readonly age: Age;
   /** Some outcome is selected: the condition for the step to be taken at all. */
   readonly taken: Term;
+  /** The selector of each outcome, under the condition that allows it; none if there is no choice. */
+  readonly selectors: readonly Guarded<Term>[];
   readonly state: StateSym;
   readonly labels: readonly Guarded<LabelSym | null>[];
   /** The values of each choice, on all branches of the step. */
@@ -162,6 +164,7 @@ export function withState(step: Step, state: StateSym): Step {
     inputs,
     age,
     taken,
+    selectors: step.selectors,
     state,
     labels,
     chosen,
@@ -239,7 +242,7 @@ function select(
   machine: Machine,
   inputs: Inputs,
   outcomes: readonly Outcome[],
-): Pick<Step, "taken" | "state" | "labels" | "chosenBefore"> {
+): Pick<Step, "taken" | "selectors" | "state" | "labels" | "chosenBefore"> {
   const { m, program } = machine;
   const chosen = outcomes.length === 1 ? [outcomes[0].path.term] : selectors(m, inputs, outcomes, "action");
   const state = program.variables.map((v): Sym => {
@@ -255,5 +258,6 @@ function select(
     machine,
     outcomes.map((o, i) => ({ guard: chosen[i], value: o.chosen })),
   );
-  return { taken: m.terms.any(chosen), state, labels, chosenBefore: before };
+  const ways = outcomes.length === 1 ? [] : outcomes.map((o, i) => ({ guard: o.path.term, value: chosen[i] }));
+  return { taken: m.terms.any(chosen), selectors: ways, state, labels, chosenBefore: before };
 }

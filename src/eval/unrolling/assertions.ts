@@ -2,6 +2,8 @@ import type { Solver } from "../../solver/solver.ts";
 import { type Machine, type Step, pruneState, withState } from "../symbolic/index.ts";
 import type { Term } from "../../solver/term/term-table.ts";
 import { Feasibility } from "./feasibility.ts";
+import { choiceLemmas } from "./choice-lemmas.ts";
+import { StepWindow } from "./step-window.ts";
 
 /** What is asserted for good to a solver. The evaluator of the machine learns of it, and leaves out what cannot be the
  *  case any more: so whatever it makes from then on means something only together with these assertions.
@@ -11,11 +13,13 @@ export class Assertions {
   readonly #machine: Machine;
   readonly #solver: Solver;
   readonly #feasibility: Feasibility;
+  readonly #window: StepWindow;
 
   constructor(machine: Machine, solver: Solver) {
     this.#machine = machine;
     this.#solver = solver;
     this.#feasibility = new Feasibility(machine.m.terms);
+    this.#window = new StepWindow(machine.m.terms);
     machine.feasible = (conditions, matters) => this.#feasibility.feasible(conditions, matters);
     machine.example = (conditions) => this.#feasibility.example(conditions);
   }
@@ -24,12 +28,35 @@ export class Assertions {
     for (const t of list) {
       this.#solver.assert(t);
       this.#feasibility.assert(t);
+      this.#window.assert(t);
     }
   }
 
-  /** Asserts that a step is taken, whose inputs are asserted; the step, with the state that is left. */
-  take(step: Step): Step {
+  /** Adds a consequence of the assertions. The feasibility solver gets it only if it may follow by arithmetic, which that
+   *  solver lacks: each of its models would have to evaluate the lemma. */
+  addLemma(t: Term): void {
+    this.#solver.assert(t);
+    this.#window.assert(t);
+    if (this.#hasIntegers) this.#feasibility.assert(t);
+  }
+
+  /** True only if the last steps alone exclude `t`. `topic` names the same query at every depth. */
+  refutesLocally(t: Term, topic: string): boolean {
+    return !this.#hasIntegers && this.#window.refutes(t, topic);
+  }
+
+  /** Asserts that a step is taken, whose inputs are asserted and whose evaluation errors are excluded. Returns the step,
+   *  with the state that pruning leaves. */
+  take(step: Step, prunes = true): Step {
+    this.#feasibility.extendModels(step);
     this.assert(step.taken);
-    return withState(step, pruneState(this.#machine, step.state));
+    const state = prunes ? pruneState(this.#machine, step.state) : step.state;
+    this.#window.advance();
+    if (prunes) for (const lemma of choiceLemmas(this.#machine.m.terms, state)) this.assert(lemma);
+    return withState(step, state);
+  }
+
+  get #hasIntegers(): boolean {
+    return this.#machine.m.terms.integers.variables > 0;
   }
 }

@@ -2,6 +2,7 @@ import { Sat } from "../../solver/sat/index.ts";
 import { CnfWriter } from "../../solver/cnf.ts";
 import { FALSE, TRUE, type Term, type TermTable } from "../../solver/term/term-table.ts";
 import { ModelPool } from "./model-pool.ts";
+import type { Step } from "../symbolic/index.ts";
 
 /** Conflicts after which a condition counts as feasible. */
 const conflictLimit = 500;
@@ -35,6 +36,12 @@ export class Feasibility {
     this.#cnf.assert(t);
     this.#pool.require(t);
     this.#patience = patience.questions;
+  }
+
+  /** Lets each known model take the step, so that it still answers queries after it. */
+  extendModels({ selectors, inputs }: Step): void {
+    this.#pool.choose(selectors);
+    for (const t of inputs) this.#pool.require(t);
   }
 
   /** False if `conditions` surely contradict each other or the known facts. `matters`: ask even when patience is used up. */

@@ -1,9 +1,10 @@
 import { spend, ticks } from "../../runtime/index.ts";
 import { type Term, type TermTable, nodeKind } from "../../solver/term/term-table.ts";
+import type { Guarded } from "../symbolic/sym.ts";
 
-const words = 8; // of 32 models each
+const words = 16; // of 32 models each
 
-/** The last 256 models that were found, and what each node of the table is in each of them: one bit a model, all
+/** The last 512 models that were found, and what each node of the table is in each of them: one bit a model, all
  *  computed side by side. Variables that are younger than a model are false in it. A model counts as long as everything
  *  that was required holds in it. */
 export class ModelPool {
@@ -15,20 +16,20 @@ export class ModelPool {
 
   constructor(table: TermTable) {
     this.#table = table;
-    for (let w = 0; w < words; w++) this.#values.push(new Int32Array(1024).fill(-1, 0, 1)); // the constant
+    this.#values.push(new Int32Array(1024).fill(-1, 0, 1)); // the constant
   }
 
   /** Forgets the models in which `t` is false. */
   require(t: Term): void {
     this.#extend();
-    for (let w = 0; w < words; w++) this.#valid[w] &= wordOf(this.#values[w], t);
+    for (let w = 0; w < this.#values.length; w++) this.#valid[w] &= wordOf(this.#values[w], t);
   }
 
   /** A model in which all of `terms` are true, as the value of each term in it; null if there is none. */
   find(terms: readonly Term[]): ((t: Term) => boolean) | null {
     spend(ticks.term);
     this.#extend();
-    for (let w = 0; w < words; w++) {
+    for (let w = 0; w < this.#values.length; w++) {
       let models = this.#valid[w];
       for (const t of terms) {
         if (models === 0) break;
@@ -46,6 +47,7 @@ export class ModelPool {
     const word = this.#next >> 5;
     const bit = 1 << (this.#next & 31);
     this.#next = (this.#next + 1) % (32 * words);
+    this.#values[word] ??= this.#values[0].slice();
     const values = this.#values[word];
     const table = this.#table;
     for (let node = 1; node < this.#known; node++) {
@@ -54,6 +56,37 @@ export class ModelPool {
       values[node] = holds ? values[node] | bit : values[node] & ~bit;
     }
     this.#valid[word] |= bit;
+  }
+
+  /** Sets one of the variables in each model: of those whose guard holds there, the one that was set least often.
+   *  The caller must require again whatever depends on them. */
+  choose(variables: readonly Guarded<Term>[]): void {
+    if (variables.length === 0) return;
+    this.#extend();
+    const uses = variables.map(() => 0);
+    const rarity = variables.map(({ guard }) => this.#count(guard));
+    const order = [...variables.keys()].sort((a, b) => rarity[a] - rarity[b]);
+    for (const [w, values] of this.#values.entries()) {
+      for (const { value } of variables) values[value >> 1] = 0;
+      for (let rest = this.#valid[w]; rest !== 0; rest &= rest - 1) {
+        spend(variables.length);
+        const bit = rest & -rest;
+        let best = -1;
+        for (const i of order)
+          if ((wordOf(values, variables[i].guard) & bit) !== 0 && (best < 0 || uses[i] < uses[best])) best = i;
+        if (best < 0) continue;
+        uses[best]++;
+        values[variables[best].value >> 1] |= bit;
+      }
+    }
+    this.#known = variables.reduce((first, { value }) => Math.min(first, value >> 1), this.#known);
+  }
+
+  #count(t: Term): number {
+    let count = 0;
+    for (const [w, values] of this.#values.entries())
+      for (let rest = this.#valid[w] & wordOf(values, t); rest !== 0; rest &= rest - 1) count++;
+    return count;
   }
 
   #extend(): void {

@@ -46,7 +46,7 @@ export function collect(state: State): void {
     state.cleanedFixed = fixed;
   }
   compact(state);
-  state.schedule.collectTicks = state.counters.ticks + state.arena.end + state.variables * 16;
+  state.schedule.collectTicks = state.counters.ticks + (state.arena.end + state.variables * 16) * 4;
 }
 
 function forEachReason(state: State, visit: (words: Int32Array, clause: number) => void): void {
