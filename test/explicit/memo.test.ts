@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { makeSet, makeTuple } from "../../src/core/value/construct.ts";
 import { hashValue } from "../../src/core/value/hash.ts";
 import { metered } from "../../src/runtime/index.ts";
-import { specOf, successors } from "./spec.ts";
+import { nextOf, specOf, successors } from "./spec.ts";
 
 function checkOf(body: string, section = "INVARIANT", options = {}) {
   const text = `VARIABLES s, n\nInit == s = {} /\\ n = 0\nNext == UNCHANGED <<s, n>>\nP == ${body}`;
@@ -53,4 +53,29 @@ test("the cache of a type's members admits no other value", () => {
   values.forEach(hashValue);
   for (let round = 0; round < 2; round++)
     expect(values.filter((s) => evaluator.state(expr, [s, 0]))).toHaveLength(1000);
+});
+
+test.each(["(x' = 0) \\cdot (x' = f[0] + 1)", "x' \\in 0..4 /\\ (ENABLED (x = f[0] + 1))'"])(
+  "a closure that is called in another state keeps its own: %s",
+  (action) => {
+    const next = `\\E f \\in {[i \\in Nat |-> CHOOSE k \\in 0..9 : k = x]} : ${action}`;
+    const spec = specOf(`VARIABLE x\nInit == x = 0\nNext == ${next}`);
+    for (const x of [0, 1, 2])
+      expect(spec.evaluator.successors(nextOf(spec), [x])).toMatchObject([{ values: [x + 1] }]);
+  },
+);
+
+test("an error that an application defers in one state is reported in another", () => {
+  const spec = specOf(`VARIABLES s, n
+T == {t \\in SUBSET {1, 2} : Len(<<[j \\in {0, 1} |-> 1 \\div (j + s)]>>) = 1}
+Init == s = 0 /\\ n = 0
+Next == s' = s /\\ n' = IF n = 0 THEN <<Cardinality(T)>>[1] ELSE Cardinality(T)`);
+  expect(successors(spec)).toEqual(["Next: s = 0, n = 4"]);
+  expect(() => spec.evaluator.successors(nextOf(spec), [0, 4])).toThrow("by zero");
+});
+
+test("the values of a lazy function do not outlive their state", () => {
+  const { evaluator, expr } = checkOf(`LET F == LET f[i \\in Nat] == IF i = 0 THEN s ELSE f[i - 1] IN f IN F[200] > n`);
+  const [first, second] = [0, 1].map((n) => metered(Infinity, () => evaluator.state(expr, [5, n])).ticks);
+  expect(second).toBeGreaterThan(first / 2);
 });

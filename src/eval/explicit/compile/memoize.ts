@@ -19,13 +19,16 @@ export function isMemoizable(e: Expr, { unit, frame }: CompileContext): boolean 
 
 /** Generates a lookup, and `generate` for a miss. A replay that follows witnesses bypasses the memo: it skips elements. */
 export function compileMemoized(e: Expr, context: CompileContext, generate: (inner: CompileContext) => Piece): Piece {
-  const { unit, block, mode } = context;
+  const { unit, block, frame, mode } = context;
   const { analysis, base } = unit;
   const states = mode === 1 ? ["N"] : analysis.mentionsPrime(e) ? ["S", "N"] : ["S"];
-  const keys = [...mentionedVariables(analysis.program, e)].flatMap((id) => states.map((state) => `${state}[${id}]`));
+  const variables = [...mentionedVariables(analysis.program, e)];
+  const keys = variables.flatMap((id) => states.map((state) => `${state}[${id}]`));
   base.memoTable ??= createMemoTable();
   const memo = unit.constantName(base.object(new Memo(base.memoTable, base.constants.length)));
-  const isActive = `R.pins === null && R.witnesses === null && --${memo}.pause < 0`;
+  // a closure keeps the variables of its frame, while \cdot or a primed ENABLED may call it in another state
+  const inOwnState = mode === 1 ? [] : variables.map((id) => `${frame.stateVariable(id)} === S[${id}]`);
+  const isActive = ["R.pins === null", "R.witnesses === null", `--${memo}.pause < 0`, ...inOwnState].join(" && ");
   const entry = keep(context, `${isActive} ? ${memo}.lookUp([${keys.join(", ")}]) : null`, "any").code;
   const result = base.fresh("m");
   block.line(`let ${result} = ${entry}?.result;`);

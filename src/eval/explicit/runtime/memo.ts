@@ -11,20 +11,31 @@ interface Entry {
   readonly owner: Memo;
   readonly hash: number;
   readonly keys: readonly Value[];
-  readonly unmade: number;
   /** Until there is a result: the ticks spent before the evaluation. Then: its cost. */
   ticks: number;
   result: Outcome | undefined;
 }
 
-export type MemoTable = LRUCache<number, Entry>;
+export interface MemoTable {
+  readonly entries: LRUCache<number, Entry>;
+  /** The table is valid until `demand.unmade` changes: from then on a lazy result or a thunk may hide an error that
+   *  another evaluation would report, see NOTE(demand). */
+  readonly unmade: number;
+}
 
 /** Returns the table that all memos of one evaluator share. */
-export const createMemoTable = (): MemoTable => new LRUCache({ maxSize: tuning.memo.size, sizeCalculation: sizeOf });
+export const createMemoTable = (): MemoTable => ({
+  entries: new LRUCache({ maxSize: tuning.memo.size, sizeCalculation: sizeOf }),
+  unmade: demand.unmade,
+});
+
+/** Such a result accumulates values after it is stored, and `sizeOf` has no estimate for them. */
+const mayGrow = (result: Outcome): boolean =>
+  typeof result === "object" && (result.kind === "lazy-function" || (result.kind === "lazy-set" && !result.finite));
 
 /** An estimate in elements: what an evaluation has read or built, and what a lazy result may list later. */
 function sizeOf({ ticks: cost, result }: Entry): number {
-  const lazy = typeof result === "object" && result.kind === "lazy-set" && result.finite ? result.size : 0;
+  const lazy = typeof result === "object" && result.kind === "lazy-set" ? result.size : 0;
   const visited = Math.min(cost / ticks.explicitStep, typeof result === "object" ? Infinity : tuning.memo.maxKeySize);
   return tuning.memo.entrySize + Math.ceil(Math.min(visited + lazy, tuning.memo.size / 4));
 }
@@ -50,29 +61,29 @@ export class Memo {
   }
 
   /** Returns the entry for these values: one without a result is for `store`. Null if a variable has no value yet, or
-   *  may have one that cannot be hashed. */
+   *  may have one that cannot be hashed, or if the table is no longer valid. */
   lookUp(keys: readonly (Value | undefined)[]): Entry | null {
     this.pause = 0;
     if (++this.#lookups === tuning.memo.trial) this.#review();
-    if (!keys.every(isKey)) return null;
+    if (this.#table.unmade !== demand.unmade || !keys.every(isKey)) return null;
     spend(ticks.memo);
     let hash = this.#seed;
     for (const key of keys) hash = Math.imul(hash ^ hashValue(key), 0x9e3779b1) >> 2; // stays a small integer
-    const known = this.#table.get(hash);
+    const known = this.#table.entries.get(hash);
     if (known?.owner !== this || !keys.every((key, i) => equalValues(key, known.keys[i])))
-      return { owner: this, hash, keys, unmade: demand.unmade, ticks: ticksSpent(), result: undefined };
+      return { owner: this, hash, keys, ticks: ticksSpent(), result: undefined };
     this.#savedTicks += known.ticks;
     return known;
   }
 
   store(entry: Entry, result: Outcome): void {
-    if (entry.unmade !== demand.unmade) return; // see NOTE(demand)
+    if (mayGrow(result)) return;
     entry.ticks = Math.max(0, ticksSpent() - entry.ticks);
     // a lazy set does its work after it is returned
-    if (typeof result === "object" && result.kind === "lazy-set" && result.finite) entry.ticks += result.size;
+    if (typeof result === "object" && result.kind === "lazy-set") entry.ticks += result.size;
     entry.result = result;
     this.#savedTicks -= tuning.memo.missTicks;
-    this.#table.set(entry.hash, entry);
+    this.#table.entries.set(entry.hash, entry);
   }
 
   #review(): void {
