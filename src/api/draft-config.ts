@@ -22,7 +22,7 @@ export function draftConfig({ spec, constants, names, candidates }: Draft): stri
   const section = (title: string, lines: readonly string[]): readonly string[] =>
     lines.length === 0 ? [] : ["", title, ...lines.map((line) => `  ${line}`)];
   const values = constants.map(({ name, value }) =>
-    value === null ? `\\* ${name} <- the name of a definition` : `${name} = ${value}`,
+    value === null ? `\\* ${name} = a value, or ${name} <- a definition` : `${name} = ${value}`,
   );
   const listed = (kind: Candidate["kind"]): readonly string[] =>
     candidates

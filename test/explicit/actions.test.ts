@@ -296,3 +296,14 @@ test.each([
 ] as const)("initial states of %s", (init, expected) => {
   expect(initialStates(specOf(`VARIABLES x, y\nInit == ${init}\nNext == UNCHANGED <<x, y>>`))).toEqual(expected);
 });
+
+test.each([
+  "\\E f \\in {[i \\in Nat |-> D]} : (x' = 0) \\cdot (x' = f[0])",
+  "\\E t \\in {<<{i \\in Nat : i = D}>>} : (x' = 0) \\cdot (x' \\in 0..4 /\\ x' \\in t[1])",
+  "\\E f \\in {[i \\in Nat |-> D]} : x' \\in 0..4 /\\ (ENABLED (x = f[0]))'",
+  "x' \\in 0..4 /\\ \\E f \\in {[i \\in Nat |-> x']} : ENABLED (x' = 0 /\\ f[0] = 3)",
+])("a lazy value keeps the states in which it was made: %s", (next) => {
+  expect(successors(specOf(`VARIABLE x\nD == x + 1\nInit == x = 2\nNext == ${next}`))).toEqual([
+    expect.stringMatching(/: x = 3$/),
+  ]);
+});

@@ -13,6 +13,7 @@ export class Analysis {
   readonly #read = new WeakMap<object, ReadonlySet<VariableId>>();
   readonly #primed = new Map<DefId, ReadonlySet<LocalId>>();
   #strict: ReadonlySet<LocalId> | null = null;
+  #hasSearch: boolean | undefined;
 
   constructor(program: Program) {
     this.program = program;
@@ -41,6 +42,12 @@ export class Analysis {
   /** Whether evaluating it may evaluate an ENABLED or a composition of actions. */
   mentionsSearch(e: Argument): boolean {
     return mentionsSearch(this.program, e);
+  }
+
+  /** Whether the program has an ENABLED or a composition anywhere. */
+  get hasSearch(): boolean {
+    this.#hasSearch ??= this.program.definitions.some(({ body }) => this.mentionsSearch(body));
+    return this.#hasSearch;
   }
 
   /** Whether evaluating it may compute the values of a function that is written somewhere. */

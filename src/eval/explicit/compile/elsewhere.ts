@@ -1,6 +1,7 @@
 import type { Block } from "./block.ts";
 import type { CompileContext, Entry, Environment } from "./context.ts";
 import { FunctionCode } from "./unit.ts";
+import type { Expr } from "../../../core/ir/ir.ts";
 
 /** A function whose code looks at the state that it is called in. */
 export function opened(
@@ -47,3 +48,8 @@ export function elsewhere(environment: Environment, block: Block, frame: Functio
   };
   return move(environment);
 }
+
+/** The closure of a lazy set or function. A bound variable can carry it under ENABLED or into a composition, where the
+ *  machine holds other states. */
+export const anchored = (closure: string, e: Expr, { unit }: CompileContext): string =>
+  unit.analysis.hasSearch && !unit.analysis.isConstant(e) ? `R.anchor(${closure})` : closure;

@@ -15,6 +15,7 @@ import {
 } from "./context.ts";
 import { compile, compileValues } from "./expr.ts";
 import { bindVariable, compileBounds } from "./loops.ts";
+import { anchored } from "./elsewhere.ts";
 
 type FunctionExpr = Extract<Expr, { kind: "function" }>;
 
@@ -33,7 +34,9 @@ export function compileFunction(e: FunctionExpr, context: CompileContext): Piece
   const arms = compileArms(e, context, outer);
   if (e.self === null) return tabulated(arms, e, context);
   const { domain, compute } = arms;
-  context.block.line(`${self} = lazyFunction(${domain}, ${compute}, ${compilePartial(e, e.self, outer)});`);
+  context.block.line(
+    `${self} = lazyFunction(${domain}, ${anchored(compute, e, context)}, ${compilePartial(e, e.self, outer)});`,
+  );
   return { code: self, type: "any" };
 }
 
@@ -44,8 +47,8 @@ function compilePartial(e: FunctionExpr, self: LocalId, outer: CompileContext): 
   const partial = outer.unit.base.fresh("f");
   const inner = openFunction(e, partial, outer);
   const { domain, compute } = compileArms(body, inner, inner);
-  inner.block.line(`return lazyFunction(${domain}, ${compute});`);
-  return partial;
+  inner.block.line(`return lazyFunction(${domain}, ${anchored(compute, e, outer)});`);
+  return anchored(partial, e, outer);
 }
 
 /** Opens the JavaScript function `name` of one argument, an argument of `e`; the context of its body. */
@@ -90,7 +93,7 @@ function tabulated({ domain, compute, lazy }: Arms, e: Expr, context: CompileCon
   const [result, keys, values, i] = ["t", "a", "r", "i"].map((p) => unit.base.fresh(p));
   const isRule = ["demand.applied", ...lazy.map((s) => `isDomainOfRules(${s})`)].join(" || ");
   block.line(`let ${result};`);
-  block.line(`if (${isRule}) ${result} = functionOnDemand(${domain}, ${compute}, ${site});`);
+  block.line(`if (${isRule}) ${result} = functionOnDemand(${domain}, ${anchored(compute, e, context)}, ${site});`);
   const all = block.braced("else");
   all.line(`const ${keys} = (${domain}.kind === "set" ? ${domain} : ${domain}.expand(${site})).elements;`);
   all.line(`const ${values} = [];`);

@@ -3,6 +3,7 @@ import { call, type CompileContext, forced, keep, type Piece } from "./context.t
 import { asBoolean, compile } from "./expr.ts";
 import { closureOver } from "./logic.ts";
 import { compileBounds, loopOver } from "./loops.ts";
+import { anchored } from "./elsewhere.ts";
 
 /** {x \in S : p}: for a listed set the elements that satisfy p; for a lazy one again a lazy one. */
 export function compileFilter(e: Extract<Expr, { kind: "filter" }>, context: CompileContext): Piece {
@@ -21,7 +22,8 @@ export function compileFilter(e: Extract<Expr, { kind: "filter" }>, context: Com
     `for (let ${i} = 0; ${i} < ${setName}.elements.length; ${i}++) if (${test.code}(${setName}.elements[${i}])) ${list}.push(${setName}.elements[${i}]);`,
   );
   listed.line(`${result} = ${list}.length === ${setName}.elements.length ? ${setName} : sorted(${list});`);
-  if (!bound.listed) context.block.line(`else ${result} = filteredSet(${setName}, ${test.code});`);
+  if (!bound.listed)
+    context.block.line(`else ${result} = filteredSet(${setName}, ${anchored(test.code, e, context)});`);
   return { code: result, type: bound.listed ? "set" : "any" };
 }
 

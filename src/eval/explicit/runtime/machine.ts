@@ -122,6 +122,23 @@ export class Machine {
     }
   }
 
+  /** Returns `closure` bound to the current state, and to the next values that are assigned by now. */
+  anchor<T>(closure: (x: Value) => T): (x: Value) => T {
+    const [current, next] = [this.current.slice(), this.next.slice()];
+    return (x) => {
+      if (current.every((v, i) => v === this.current[i]) && next.every((v, i) => v === undefined || v === this.next[i]))
+        return closure(x);
+      const [here, saved] = [this.current.slice(), this.next.slice()];
+      for (const [i, value] of next.entries()) if (value !== undefined) this.next[i] = value;
+      try {
+        return this.#inState(current, () => closure(x));
+      } finally {
+        this.next.splice(0, Infinity, ...saved);
+        this.#enterState(here);
+      }
+    };
+  }
+
   /** In the state between two actions: anything at all, which is not a choice that can be tried. */
   open(variable: VariableId, site: Site): never {
     if (this.#befores.length === 0) this.unassigned(variable, site);
