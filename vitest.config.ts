@@ -21,7 +21,8 @@ const modes: Readonly<Record<string, { include: string[]; exclude?: string[] }>>
 };
 
 /** Node loads `src` itself: under vitest's loader every use of an import calls a getter, which slows the engines. Runs
- *  without a mode keep that loader, for watching files and for exact lines in stack traces. */
+ *  without a mode keep that loader, for watching files and for exact lines in stack traces. Node's module namespaces
+ *  are immutable, so a test can spy on a method but not on an export. */
 const nativeSources = {
   server: { deps: { external: [new RegExp(`^${root.replace(/[^\w/]/g, "\\$&")}(?:src|encodings)/`)] } },
   execArgv: ["--import", new URL("test/native-sources.js", import.meta.url).href],

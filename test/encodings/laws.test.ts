@@ -1,3 +1,4 @@
+import assert from "node:assert/strict";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { Unsupported, encodingNames, encodingNamed, type Range } from "../../encodings/index.ts";
@@ -46,8 +47,9 @@ describe.each(Object.keys(subjects))("%s", (name) => {
                 [b, y],
               ]),
             );
-            expect(got, `${x} and ${y} in ${lowA}..${highA} and ${lowB}..${highB}`).toBe(meant(x, y));
-            expect(inside(range, got), "the result lies in its range").toBe(true);
+            // `expect` would cost more than the operation
+            assert.equal(got, meant(x, y), `${x} and ${y} in ${lowA}..${highA} and ${lowB}..${highB}`);
+            assert(inside(range, got), "the result lies in its range");
           }
         }
       }
@@ -122,6 +124,8 @@ describe.each(Object.keys(subjects))("%s", (name) => {
   });
 
   test.each(operations)("$name means the same to the solver", async ({ encoded, meant, defined }) => {
+    const { table, encoding } = subject();
+    const solver = await createSolver("z3", table); // starting it costs more than all its queries
     for (const [p, q] of [
       [
         [-4n, 5n],
@@ -136,11 +140,9 @@ describe.each(Object.keys(subjects))("%s", (name) => {
         [-2n, 6n],
       ],
     ] as const) {
-      const { table, encoding } = subject();
       const a = encoding.fresh("a", { low: p[0], high: p[1] });
       const b = encoding.fresh("b", { low: q[0], high: q[1] });
       const zero = encoding.equal(b.value, encoding.constant(0n));
-      const solver = await createSolver("z3", table);
       for (const side of [a.side, b.side]) solver.assert(side);
       // Said again, for the subject that forgets the ranges of some.
       for (const [i, [low, high]] of [
@@ -167,8 +169,8 @@ describe.each(Object.keys(subjects))("%s", (name) => {
           expect(inside({ low: p[0], high: p[1] }, x) && inside({ low: q[0], high: q[1] }, y)).toBe(true);
         }
       }
-      solver.dispose();
     }
+    solver.dispose();
   });
 });
 
