@@ -15,7 +15,7 @@ export function licensesOf(paths) {
         .replaceAll("\r\n", "\n")
         .trim();
     const files = readdirSync(join(root, folder)).filter((file) =>
-      /^(licen[cs]e|notice|thirdpartynotices)/i.test(file),
+      /^(licen[cs]e|notice|thirdpartynotices)(-\w+)?(\.(md|txt))?$/i.test(file),
     );
     const { name, version, license, author } = JSON.parse(read("package.json"));
     if (files.length === 0 && !(license && author)) throw new Error(`${folder} is bundled, but states no licence`);
