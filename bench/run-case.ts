@@ -39,6 +39,7 @@ export function runCommand(
     }, 50);
     const limit = setTimeout(() => {
       ended = "by the limit";
+      clearInterval(look); // a later sample would miss the killed children
       killGroup(child.pid);
     }, limitSeconds * 1000);
     child.stdout.setEncoding("utf8").on("data", (text: string) => {

@@ -6,7 +6,7 @@ import { dirname, join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import type { Run } from "../case.ts";
 import { runCommand } from "../run-case.ts";
-import { type IntegerModel, models } from "./models.ts";
+import { apalacheOptions, type IntegerModel, models } from "./models.ts";
 
 type Measured = Pick<Run, "exit" | "ended" | "cpuSeconds">;
 
@@ -65,7 +65,7 @@ function resumable(file: string): (key: string, run: () => Promise<Run>) => Prom
 }
 
 async function runApalache(program: string, model: IntegerModel, cwd: string, limit: number): Promise<Run> {
-  const [command, spec, ...options] = model.args;
+  const [command, spec, ...options] = [...model.args, ...apalacheOptions(model)];
   const out = mkdtempSync(join(tmpdir(), "talus-bench-"));
   try {
     return await runCommand([command, `--out-dir=${out}`, ...options, spec], cwd, limit, program);

@@ -20,6 +20,10 @@ const erc20 = "tla-apalache-workshop/examples/erc20-approve-attack";
 const clockSync = "tla-apalache-workshop/examples/clock-sync";
 const tendermint = "tendermint-spec/spec/light-client/accountability";
 
+/** Returns the options that only Apalache gets: these specs annotate records in its older syntax. */
+export const apalacheOptions = ({ folder }: IntegerModel): readonly string[] =>
+  folder === clockSync || folder === tendermint ? ["--features=no-rows"] : [];
+
 export const models: readonly IntegerModel[] = [
   model(null, "check Vault.tla --inv=Safe --no-deadlock", 12),
   model(null, "check Wei.tla --inv=Safe --no-deadlock", 12),
