@@ -6,6 +6,7 @@ const functionLimit = 75;
 
 /** Files over the limit, and why each is better whole. */
 const longFiles: Readonly<Record<string, string>> = {
+  "src/runtime/tuning.ts": "the one table of tuning constants",
   "test/fuzz/rows.test.ts": "one table of rows",
   "test/library/library-rows.ts": "one table of rows",
 };

@@ -70,6 +70,9 @@ function summary(report: MutationReport): readonly string[] {
   return [
     `${mutants.length} ${mutants.length === 1 ? "mutant" : "mutants"}: ${counts.join(", ")}.`,
     ...(properties.length === 0 ? ["The configuration names no invariant or temporal property."] : []),
+    ...(properties.length < 2
+      ? []
+      : ["A mutant stops at its first violation; to see what one invariant needs, use --inv."]),
     ...(idle.length === 0 ? [] : [`Properties that killed nothing: ${idle.join(", ")}.`]),
     ...(score === null ? [] : [`Mutation score: ${Math.floor(score)} %.`]),
     ...(threshold === undefined ? [] : [`The threshold of ${threshold} % ${outcome}.`]),
