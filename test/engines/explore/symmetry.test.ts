@@ -36,7 +36,7 @@ async function search(
   return {
     outcome: told(report).split(";")[0],
     distinct: report.search.distinct,
-    apart: warning === undefined ? null : (/that (.*) tells/.exec(warning.message)?.[1] ?? ""),
+    apart: warning === undefined ? null : (/that (.*) distinguishes/.exec(warning.message)?.[1] ?? ""),
   };
 }
 
