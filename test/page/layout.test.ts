@@ -108,6 +108,27 @@ describe.runIf(hasBrowser)("40 steps of five servers at 1366 x 850", () => {
     expect(await texts(".options strong")).toEqual(['Broadcast("s1")']);
   });
 
+  test("no line of a record breaks inside an arrow", async () => {
+    await page.click(".steps li >> nth=1");
+    const brokenArrows = `(() => {
+      const walker = document.createTreeWalker(e, NodeFilter.SHOW_TEXT);
+      let broken = 0;
+      while (walker.nextNode())
+        for (const match of walker.currentNode.data.matchAll(/[|]->/g)) {
+          const range = new Range();
+          range.setStart(walker.currentNode, match.index);
+          range.setEnd(walker.currentNode, match.index + 3);
+          if (range.getClientRects().length > 1) broken++;
+        }
+      return broken;
+    })()`;
+    expect((await texts(".state .value, .changes pre")).join()).toContain("|->");
+    for (let width = 700; width <= 1366; width += 37) {
+      await page.setViewportSize({ ...size, width });
+      expect(Math.max(...(await each<number>(".state .value, .changes pre", brokenArrows))), `${width}`).toBe(0);
+    }
+  });
+
   test("panes resize by mouse and keyboard, and fold", async () => {
     const [steps] = await boxes(".steps");
     await page.mouse.move(steps.right, 300);

@@ -1,4 +1,5 @@
 import type { DisabledJson, LeafJson, ReasonJson, WhyJson } from "../../../api/report/index.ts";
+import { keepArrows } from "./keep-arrows.tsx";
 
 /** Told that somebody wants to see a place in the spec: `Spec.tla:279:5`. */
 export type OnPlace = (place: string) => void;
@@ -144,13 +145,13 @@ function Values({ values }: { readonly values: LeafJson["values"] }) {
 /** A text that is cut to its first line until somebody asks for it. */
 function LongText({ text }: { readonly text: string }) {
   const mostCharacters = 110;
-  if (text.length <= mostCharacters) return <code>{text}</code>;
+  if (text.length <= mostCharacters) return <code>{keepArrows(text)}</code>;
   return (
     <details>
       <summary>
         <code class="cut">{text.slice(0, mostCharacters)}…</code>
       </summary>
-      <code>{text}</code>
+      <code>{keepArrows(text)}</code>
     </details>
   );
 }

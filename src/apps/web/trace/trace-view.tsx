@@ -5,6 +5,7 @@ import { Pane, Splitter } from "../pane.tsx";
 import type { Ask } from "../questions.ts";
 import { filterSteps, noFilter } from "./filter.ts";
 import { ProcessFilter } from "./filter-controls.tsx";
+import { keepArrows } from "./keep-arrows.tsx";
 import { type Ends, endsOf, messagesOf } from "./messages-of.ts";
 import { processesOf } from "./processes.ts";
 import { failingPlaces, Why } from "./reason.tsx";
@@ -79,7 +80,7 @@ function Changes({ trace, at, ends }: { readonly trace: Trace; readonly at: numb
     <Pane title="Changes" class="diff" caption={`State ${at + 1}: ${stepTitle(trace.states[at].action, at, ends)}`}>
       <div class="changes scroll padded">
         {changes.map((text) => (
-          <pre key={text}>{text}</pre>
+          <pre key={text}>{keepArrows(text)}</pre>
         ))}
       </div>
     </Pane>

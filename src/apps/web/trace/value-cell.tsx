@@ -1,6 +1,7 @@
 import { useState } from "preact/hooks";
 import { inReadingOrder, layoutValue, shorten } from "../../../core/trace/index.ts";
 import { equalValues, printValue, type Value } from "../../../core/value/index.ts";
+import { keepArrows } from "./keep-arrows.tsx";
 
 /** Characters of a line for a whole value. */
 const columns = 72;
@@ -8,7 +9,7 @@ const columns = 72;
 interface Props {
   readonly value: Value | undefined;
   readonly before?: Value | undefined;
-  /** Characters that there is room for; a longer value is cut until somebody clicks it. */
+  /** Characters that there is room for; a longer value is cut until it is clicked. */
   readonly room: number;
 }
 
@@ -28,15 +29,15 @@ export function ValueCell({ value, before, room }: Props) {
   const old = before === undefined || equalValues(before, value) ? "" : textOf(before);
   const text =
     old === "" ? (
-      short
+      keepArrows(short)
     ) : (
       <>
         {old.length + short.length <= 2 * room && (
           <>
-            <del>{old}</del>{" "}
+            <del>{keepArrows(old)}</del>{" "}
           </>
         )}
-        <ins>{short}</ins>
+        <ins>{keepArrows(short)}</ins>
       </>
     );
   if (fits) return <span class="value">{text}</span>;
