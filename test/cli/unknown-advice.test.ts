@@ -41,6 +41,14 @@ test("check reports that all states were seen, and does not suggest more time fo
   expect(advice(answer)).toMatch(/^No engine supports this temporal formula/);
 });
 
+test.each([
+  ["explore", explore],
+  ["prove", prove],
+])("the Checks line of %s gives the cause without repeating the property", async (_, run) => {
+  const text = toText(await run(await model("PROPERTY Visits"), one), { color: false, width: 100 });
+  expect(text).toContain("Visits: not checked (a temporal formula of this form cannot be checked)");
+});
+
 test("a limit is answered with the option that raises it", async () => {
   const base = await explore(await model(""), one);
   const unknown = { kind: "unknown", depth: 1, detail: "" } as const;

@@ -1,12 +1,12 @@
 import { absurd } from "../../../base/invariant.ts";
-import type { Obligation, ObligationResult } from "../../../answer/obligation.ts";
+import type { Obligation } from "../../../answer/obligation.ts";
 
 /** One line with all obligations, grouped by result: `Checks: TypeOK, no deadlock: proved; Safe: violated.` Empty where
  *  there are none. */
 export function obligationsText(obligations: readonly Obligation[]): string {
   const groups = new Map<string, readonly Obligation[]>();
   for (const one of obligations) {
-    const result = resultText(one.result);
+    const result = resultText(one);
     groups.set(result, [...(groups.get(result) ?? []), one]);
   }
   const parts = [...groups].map(([result, group]) => `${namesOf(group, obligations).join(", ")}: ${result}`);
@@ -24,7 +24,7 @@ function namesOf(group: readonly Obligation[], all: readonly Obligation[]): read
   return [...new Set(names)];
 }
 
-function resultText(result: ObligationResult): string {
+function resultText({ name, result }: Obligation): string {
   const within = "within" in result && result.within.length > 0 ? ` within ${result.within.join(" and ")}` : "";
   switch (result.status) {
     case "violated":
@@ -34,8 +34,14 @@ function resultText(result: ObligationResult): string {
     case "holds":
       return `holds to depth ${result.depth}${within}`;
     case "unchecked":
-      return `not checked (${result.reason})`;
+      return `not checked (${causeOf(result.reason, name)})`;
     default:
       return absurd(result);
   }
+}
+
+/** Drops the opening "Live was not checked: " of a reason that is printed next to that name. */
+function causeOf(reason: string, name: string): string {
+  const match = /^(.+?) (?:was|were) not (?:checked|decided): /.exec(reason);
+  return match?.[1].split(", ").includes(name) === true ? reason.slice(match[0].length) : reason;
 }
