@@ -1,3 +1,4 @@
+import { plural } from "../../base/format-count.ts";
 import { UsageError } from "../cli/usage-error.ts";
 
 /** The numbers of steps after which invariants of each kind are checked. */
@@ -38,7 +39,7 @@ export function invariantFilter(tuning: ReadonlyMap<string, string>, length: num
     });
   const filter = { state: stepsOf("state"), action: stepsOf("action") };
   if (filter.state.length + filter.action.length === 0)
-    throw new UsageError(`search.invariantFilter=${source} selects no invariant within ${length} steps`);
+    throw new UsageError(`search.invariantFilter=${source} selects no invariant within ${plural(length, "step")}`);
   return filter;
 }
 

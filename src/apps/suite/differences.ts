@@ -1,3 +1,4 @@
+import { plural } from "../../base/format-count.ts";
 import type { Expectation } from "./expectation.ts";
 import { type Found, type Place, vacuities } from "./found.ts";
 
@@ -74,7 +75,7 @@ function sizeDifferences(expected: Expectation, found: Found): readonly string[]
   const { checked, vacuous, states = 0, reachable, bounds = [] } = expected;
   const fewer = (what: string, steps: number | "all", before: number): readonly string[] => {
     const now = statesWithin(found, steps);
-    const within = steps === "all" ? "" : ` within ${count(steps)} steps`;
+    const within = steps === "all" ? "" : ` within ${plural(steps, "step")}`;
     return now !== null && now < before
       ? [`fewer states ${what}${within}: ${count(now)}, previously ${count(before)}`]
       : [];
@@ -100,10 +101,11 @@ function verdictWords(verdict: string, property: string | undefined): string {
 
 function stepDifferences({ steps, verdict = "holds" }: Expectation, found: Found): readonly string[] {
   if (steps === undefined || found.steps === steps || found.steps === null) return [];
-  if (verdict !== "holds") return [`the error occurs after ${found.steps} steps, previously after ${steps}`];
+  const now = found.steps === "all" ? "all steps" : plural(found.steps, "step");
+  if (verdict !== "holds") return [`the error occurs after ${now}, previously after ${steps}`];
   if (found.steps === "all" || (steps !== "all" && found.steps > steps)) return [];
-  const before = steps === "all" ? "all reachable states" : `${steps} steps`;
-  return [`only ${found.steps} steps were checked, previously ${before}`];
+  const before = steps === "all" ? "all reachable states" : plural(steps, "step");
+  return [`only ${now} ${found.steps === 1 ? "was" : "were"} checked, previously ${before}`];
 }
 
 function untakenDifferences({ actions = [] }: Expectation, found: Found): readonly Difference[] {

@@ -1,3 +1,4 @@
+import { plural } from "../../base/format-count.ts";
 import { commandLine, type GivenOption } from "../../api/report/index.ts";
 import { type Paint, paintFor } from "../../core/diagnostic/index.ts";
 import type { Found } from "./found.ts";
@@ -42,7 +43,9 @@ export function resultWords({ verdict, property, steps, states, headline, text }
   switch (verdict) {
     case "holds":
       if (states !== null) return `no error in ${states.toLocaleString("en")} ${states === 1 ? "state" : "states"}`;
-      return steps === "all" ? "no error" : `no error up to ${steps} steps${text === "" ? "" : `. ${text}`}`;
+      return steps === "all"
+        ? "no error"
+        : `no error up to ${plural(steps ?? 0, "step")}${text === "" ? "" : `. ${text}`}`;
     case "violated":
       return `${property ?? "an Assert"} violated ${after}`;
     case "deadlock":

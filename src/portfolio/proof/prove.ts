@@ -1,5 +1,6 @@
 import { UnboundedInteger } from "../../../encodings/unsupported.ts";
 import { checkpoint, type Deadline, deadlineIn, every, stopwatch, tuning, workwatch } from "../../runtime/index.ts";
+import { plural } from "../../base/format-count.ts";
 import { InternalError, invariant } from "../../base/invariant.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Problem } from "../../core/ir/ir.ts";
@@ -184,7 +185,7 @@ class Proof {
   }
 
   async #closed(system: TransitionSystem): Promise<ProveReport> {
-    this.#reporter.note(`Finite transition system: ${system.bits.length} state bits.`);
+    this.#reporter.note(`Finite transition system: ${plural(system.bits.length, "state bit")}.`);
     const { predicates = [] } = this.#options;
     const { system: whole, ...spoken } = await withPredicates(
       this.#machine,
@@ -243,7 +244,7 @@ class Proof {
     const system = { ...given, wellFormed: [...given.wellFormed, ...this.#known(given)] };
     const decided = (report: ProveReport): Decided => ({ kind: "decided", report });
     this.#stateBits = system.bits.length;
-    this.#step(0, `${system.bits.length} state bits`);
+    this.#step(0, plural(system.bits.length, "state bit"));
     const mixture = findMixture(this.#problem.program, system);
     if (mixture !== null) return decided(this.#unknown(mixture));
     const early = await this.#induct(system);
@@ -355,12 +356,10 @@ class Proof {
   /** The verdict that the re-check of the certificate allows; null where it refuses the text. */
   async #certify(system: TransitionSystem, cert: Certificate): Promise<ProveReport | null> {
     const properties = provedNames(this.#problem);
-    this.#reporter.note(
-      `Inductive invariant found: ${system.bits.length} state bits, ${cert.clauses} clauses. Validating the certificate.`,
-    );
-    const { signal } = this.#options;
+    const size = `${plural(system.bits.length, "state bit")}, ${plural(cert.clauses, "clause")}`;
+    this.#reporter.note(`Inductive invariant found: ${size}. Validating the certificate.`);
     const { obligations, proved, stats } = await this.#options.recheck(cert, {
-      signal,
+      signal: this.#options.signal,
       timeoutSeconds: this.#clocks.deadline.left(),
     });
     this.#seconds += stats.solverSeconds;
@@ -419,7 +418,7 @@ class Proof {
 
   /** IC3 says that something bad is near: bounded search finds a shortest behaviour and has it replayed. */
   async #counterexample(depth: number): Promise<ProveReport> {
-    this.#reporter.note(`An error is reachable within ${depth + 1} steps: looking for a shortest trace.`);
+    this.#reporter.note(`An error is reachable within ${plural(depth + 1, "step")}: looking for a shortest trace.`);
     const report = await checkBounded(
       this.#given,
       {
