@@ -19,8 +19,8 @@ import { refused } from "../portfolio/run/refused.ts";
 import { reportBound } from "../portfolio/commands/length-bound.ts";
 
 export interface CheckOptions extends BoundedOptions {
-  /** Engines to run side by side. Default: all; only "bounded" where an option is given that the others do not have
-   *  (`maxErrors`, `view`, `solver`, `profile`). One alone answers as its own command does. */
+  /** Engines to run in parallel. Default: all, or only "bounded" if one of its own options is given (`maxErrors`,
+   *  `view`, `solver`, `profile`). A single engine answers as its own command does. */
   readonly engines?: readonly EngineName[];
   /** A `length` bounds every engine: a longer violation is a warning (W731) with its trace in `details.beyond`. True: it
    *  is the verdict, as it is without a `length`. Default false. */
@@ -37,9 +37,9 @@ export interface CheckOptions extends BoundedOptions {
   readonly turn?: Promise<void>;
 }
 
-/** Runs several engines on the model and gives the strongest answer that any of them finds: a violation with a shortest
- *  trace, else that there is no error in any reachable state, else that there is none up to `length` steps.
- *  `details.engines` has what each of them found out. See `endOfRun` for when it ends. */
+/** Runs a portfolio of engines and returns the strongest result: a violation with a shortest trace, no error in any
+ *  reachable state, or no error up to `length` steps. `details.engines` has the result of each engine. `endOfRun`
+ *  decides when the run ends. */
 export async function check(model: Model, options: CheckOptions = {}): Promise<Checked> {
   const names = options.engines ?? (isForBounded(options) ? ["bounded"] : engineNames);
   const run = begin(options);

@@ -24,9 +24,9 @@ export interface CompareOptions extends RunOptions {
   readonly length?: number;
   /** One of `solverNames`. Default "auto". */
   readonly solver?: string;
-  /** How integers become formulas. Default "auto". */
+  /** The integer encoding. Default "auto". */
   readonly encoding?: string;
-  /** Seed of everything random. Default 1. */
+  /** The random seed. Default 1. */
   readonly seed?: number;
   /** tla2tools.jar, or a Java class path with TLC. Absent: TLC is not run. */
   readonly tlc?: string;
@@ -35,8 +35,8 @@ export interface CompareOptions extends RunOptions {
 /** States that the enumeration keeps at most; more than that is what `explore` is for. */
 const enumeratedStates = 300_000;
 
-/** Runs the symbolic and the explicit checker on the same model, and TLC where a jar is given, and says point by point
- *  whether they agree. Tests put in other `engines`. */
+/** Compares the results of the symbolic and explicit engines on one model, and those of TLC if `tlc` is given. Tests
+ *  substitute their own `engines`. */
 export async function compare(
   model: Model,
   options: CompareOptions = {},

@@ -21,12 +21,12 @@ import { type Constant, draftConfig, type Draft } from "./draft-config.ts";
 import { begin, type Run, type RunOptions } from "../portfolio/run/options.ts";
 
 export interface ConfigureOptions extends RunOptions {
-  /** Write a configuration also where the spec has one. Default false. */
+  /** Overwrite an existing configuration. Default false. */
   readonly force?: boolean;
 }
 
-/** A first configuration for a spec: samples of its CONSTANTS, which the ASSUMEs allow where such are found, its
- *  behaviour and its properties. The answer has its text; `filesOf` makes it a file. */
+/** Generates a configuration: sample CONSTANTS that satisfy the ASSUMEs where possible, the behaviour spec and
+ *  candidate properties. The answer has its text, and `filesOf` returns it as a file. */
 export async function configure(given: Model, options: ConfigureOptions = {}): Promise<Written> {
   const run = begin(options);
   const answer = (model: Model, text: string | null, warnings: readonly Diagnostic[]): Written => ({

@@ -9,11 +9,11 @@ import { begin, type RunOptions } from "../portfolio/run/options.ts";
 import { refused } from "../portfolio/run/refused.ts";
 
 export interface DfsOptions extends RunOptions {
-  /** Greatest number of steps. Default 100. */
+  /** The maximum number of steps. Default 100. */
   readonly length?: number;
 }
 
-/** Looks for an error depth first: deep ones are found soon, and traces are minimized but not always shortest. */
+/** Searches depth first. Traces are minimized, but not always shortest. */
 export async function dfs(model: Model, options: DfsOptions = {}): Promise<Checked> {
   const run = begin(options);
   const { problem, diagnostics } = pose(model);

@@ -5,8 +5,8 @@ import { type ExplainOptions, explainWith } from "./explain-with.ts";
 
 export type { ExplainOptions };
 
-/** Explains a counterexample: what fails with which values, and what that follows from. A trace that the spec does not
- *  allow, or that shows no error, is answered as `replay` answers it. */
+/** Explains a counterexample: the failing subformulas, their values and the steps that caused them. A trace that the
+ *  spec does not allow, or that shows no error, gets the answer of `replay`. */
 export function explain(model: Model, options: ExplainOptions = {}): Promise<Checked | Replayed> {
   return explainWith(check, model, options);
 }

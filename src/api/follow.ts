@@ -5,19 +5,20 @@ import { type Accepted, type LiveOptions, rejected, startLiveRun } from "./logs/
 
 export type { Accepted };
 
-/** What a test states of one step: `action`, `arguments`, `process`, and values of variables, or parts of them, by name.
- *  What is left out may be anything. */
+/** A log record of one step: `action`, `arguments`, `process`, and full or partial values of variables. Omitted fields
+ *  are unconstrained. */
 export type Step = Readonly<Record<string, Json>>;
 
-/** An implementation under test beside its spec. */
+/** An incremental trace validation. */
 export interface Following {
-  /** Takes the next step. After one that the spec does not allow, the run is where it was before. */
+  /** Validates the next step. A rejected step leaves the run unchanged. */
   accepts(step: Step): Accepted;
   /** A behaviour of the spec that fits the steps so far. */
   behaviour(): Trace;
 }
 
-/** Follows a running implementation. With a wrong model no step is accepted, and the reason says what is wrong. */
+/** Starts trace validation of a running implementation. An invalid model rejects every step, with its error as the
+ *  reason. */
 export function follow(model: Model, options: LiveOptions = {}): Following {
   const run = startLiveRun(model, options);
   if ("error" in run)

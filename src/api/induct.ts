@@ -29,26 +29,26 @@ import { theoremOf } from "../portfolio/proof/theorem-of.ts";
 import { solversFor } from "../portfolio/run/workers.ts";
 
 export interface InductOptions extends RunOptions, ProfileOptions {
-  /** Names of the spec, or expressions, that together are the candidate for an inductive invariant. */
+  /** The conjuncts of the candidate invariant, as names or expressions. */
   readonly candidate: readonly string[];
-  /** What the candidate has to imply. Default: the invariants of the model. */
+  /** The properties that the candidate must imply. Default: the invariants of the model. */
   readonly safety?: readonly string[];
-  /** States in a row that the candidate is assumed in (k-induction). Default 1. */
+  /** The k of k-induction: the number of consecutive states in which the candidate is assumed. Default 1. */
   readonly length?: number;
   /** Counterexamples to look for, for each obligation. Default 1. */
   readonly maxErrors?: number;
-  /** Counterexamples are different when this expression is, by name or as text. Default: the whole state. */
+  /** The name or expression that distinguishes counterexamples. Default: the whole state. */
   readonly view?: string;
   /** One of `solverNames`. Default "auto". */
   readonly solver?: string;
-  /** How integers become formulas. Default "auto". */
+  /** The integer encoding. Default "auto". */
   readonly encoding?: string;
   /** Threads that decide obligations. The answer does not depend on it. Default: one at first, then one for each
    *  processor where there are more than two. */
   readonly workers?: number;
   /** Obligations to decide; absent: all. */
   readonly share?: Share;
-  /** What others have decided: then nothing is asked, and the answer says what follows from theirs. */
+  /** Obligations that jobs have decided. No query is run, and the answer combines their results. */
   readonly decided?: Decided;
   /** Takes an answer with the first obligation that fails, while the others are still open. */
   readonly onDraft?: (answer: Checked, milliseconds: number) => void;

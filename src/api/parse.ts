@@ -5,8 +5,8 @@ import type { Definition } from "../core/ir/ir.ts";
 import { type Model, overridesOf } from "../frontend/model/index.ts";
 import { begin, type RunOptions } from "../portfolio/run/options.ts";
 
-/** What a spec declares and defines; its errors are the warnings of the answer. Nothing is evaluated, and a constant
- *  without a value is not an error. */
+/** Lists the declarations and definitions of a spec; its errors are the `warnings` of the answer. Nothing is evaluated,
+ *  and constants need no values. */
 export async function parse(model: Model, options: RunOptions = {}): Promise<Parsed> {
   const run = begin(options);
   const { lowered, config, request } = model;

@@ -18,8 +18,8 @@ export interface ReplayOptions extends RunOptions {
   readonly trace: string;
 }
 
-/** Whether a trace is a behaviour of the spec; if not, the first step that the spec does not allow, with the conjunct that keeps it from
- *  being one. */
+/** Checks that a trace is a behaviour of the spec. Otherwise the answer has the first rejected step and its failing
+ *  conjunct. */
 export async function replay(model: Model, options: ReplayOptions): Promise<Replayed | Checked> {
   const run = begin(options);
   const { problem, diagnostics } = pose(model, { generators: true });

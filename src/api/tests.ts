@@ -11,14 +11,14 @@ import { hiddenInput } from "../search/hidden-input.ts";
 export interface TestsOptions extends RunOptions {
   /** The parts of the spec that the behaviours must cover. Default "actions". */
   readonly goal?: CoverGoal;
-  /** Greatest number of steps of a behaviour. Default: any. */
+  /** The maximum number of steps in a test. Default: no limit. */
   readonly depth?: number;
-  /** States to look at, at most. Default 200,000. */
+  /** The maximum number of states to explore. Default 200,000. */
   readonly states?: number;
 }
 
-/** Few behaviours that cover each action, each pair of actions or each branch, to test an implementation with; and what cannot
- *  be covered. */
+/** Generates model-based tests: a small set of behaviours that cover each action, pair of actions or branch. The answer
+ *  also lists the uncovered goals. */
 export async function tests(model: Model, options: TestsOptions = {}): Promise<Covered | Checked> {
   const run = begin(options);
   const { problem, diagnostics } = pose(model);

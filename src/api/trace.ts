@@ -19,7 +19,7 @@ export interface TraceOptions extends RunOptions, LogOptions {
 
 type TraceAnswer = Followed | Checked;
 
-/** Whether the spec allows what an implementation has logged; for the first line that it does not allow, why. */
+/** Validates an implementation's logs against the spec, and explains the first rejected line. */
 export async function trace(model: Model, options: TraceOptions): Promise<Followed | Checked> {
   const run = begin(options);
   const { problem, diagnostics } = pose(model);

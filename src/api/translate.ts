@@ -7,11 +7,11 @@ import { runDiagnostic } from "../portfolio/run/catalogue.ts";
 import { begin, type RunOptions } from "../portfolio/run/options.ts";
 
 export interface TranslateOptions extends RunOptions {
-  /** Write over a translation that was changed by hand. Default false. */
+  /** Overwrite a translation that has been edited. Default false. */
   readonly force?: boolean;
 }
 
-/** The file of the root module with the translation of its PlusCal algorithm. `filesOf` makes it a file. */
+/** Translates the PlusCal algorithm of the root module. `filesOf` returns the updated file. */
 export async function translate(model: Model, options: TranslateOptions = {}): Promise<Written> {
   const run = begin(options);
   const path = model.files.spec;

@@ -20,25 +20,25 @@ import { withinRanges } from "./within-ranges.ts";
 
 /** How a model is searched up to a bound. */
 export interface SearchOptions extends RunOptions {
-  /** Greatest number of steps; 0 checks the initial states only. Default 10. */
+  /** The maximum number of steps; 0 checks only the initial states. Default 10. */
   readonly length?: number;
   /** Counterexamples to look for, each different from the others. Default 1. */
   readonly maxErrors?: number;
-  /** Counterexamples are different when this expression is, by name or as text, in some state. Default: the VIEW of the
-   *  configuration, else the whole state. */
+  /** The name or expression that distinguishes counterexamples, in some state. Default: the VIEW of the configuration,
+   *  or else the whole state. */
   readonly view?: string;
   /** One of `solverNames`. Default "auto": the embedded ones. */
   readonly solver?: string;
-  /** How integers become formulas: "auto", "mixed", "bits" or "integers". Default "auto". */
+  /** The integer encoding: "auto", "mixed", "bits" or "integers". Default "auto". */
   readonly encoding?: string;
-  /** Seed of everything random. Default 1. */
+  /** The random seed. Default 1. */
   readonly seed?: number;
 }
 
 export interface BoundedOptions extends SearchOptions, ProfileOptions {
-  /** Look for signs that the check could not have found anything, and warn of them. Default true. */
+  /** Warn if the check is vacuous. Default true. */
   readonly findVacuous?: boolean;
-  /** Other engines run beside this one, and one of them has the POSTCONDITION. Default false. */
+  /** This run is part of a portfolio, in which another engine checks the POSTCONDITION. Default false. */
   readonly besideOthers?: boolean;
   /** Explain the first counterexample, too. Default false. */
   readonly explain?: boolean;

@@ -22,19 +22,19 @@ import { refused } from "../run/refused.ts";
 import { workersFor } from "../run/workers.ts";
 
 export interface ExploreOptions extends RunOptions, ProfileOptions, StorageOptions {
-  /** Greatest number of steps: states that are that far away are checked and not expanded. Default: all states. */
+  /** The maximum number of steps: states at that depth are checked but not expanded. Default: no limit. */
   readonly depth?: number;
   /** Threads that search. With one, the search has always the same order. Default: one at first, then one for each
    *  processor; only one where the answer depends on the order. */
   readonly workers?: number;
-  /** Seed of everything random. Default 1. */
+  /** The random seed. Default 1. */
   readonly seed?: number;
   /** Memory for the states; beyond it they spill to disk. Default: 60 % of the machine's. */
   readonly memoryMegabytes?: number;
   /** Collect the states with the steps between them, for a drawing. Default false. */
   readonly graph?: boolean;
-  /** Takes what is known as soon as nothing is wrong within `length` steps; the search goes on. Not told with a VIEW, nor
-   *  where whole behaviours are asked about. */
+  /** Called once there is no error within `length` steps; the search continues. Not called with a VIEW or temporal
+   *  properties. */
   readonly onBound?: (answer: Checked) => void;
   /** Called with the number of distinct initial states, once all are known. */
   readonly onInitialStates?: (count: number) => void;
@@ -49,7 +49,7 @@ export interface ExploreOptions extends RunOptions, ProfileOptions, StorageOptio
   readonly onDraft?: (answer: Checked, milliseconds: number) => void;
 }
 
-/** Checks every reachable state, one by one, as TLC does. `details.search` has TLC's counts. */
+/** Runs an explicit-state breadth-first search, as TLC does. `details.search` has TLC's counts. */
 export async function explore(model: Model, options: ExploreOptions = {}): Promise<Checked> {
   const run = begin(options);
   const { problem, diagnostics } = pose(model, { checks: ["POSTCONDITION", "_POSSIBLE"] });

@@ -18,22 +18,21 @@ import type { ProofEngineName } from "../../answer/engine-names.ts";
 export interface ProveOptions extends RunOptions, ProfileOptions {
   /** Strategies to run in parallel. Default: all that apply. */
   readonly strategies?: readonly ProofEngineName[];
-  /** How integers become formulas. Default "auto". */
+  /** The integer encoding. Default "auto". */
   readonly encoding?: string;
-  /** Seed of everything random. Default 1. */
+  /** The random seed. Default 1. */
   readonly seed?: number;
   /** Threads that look for a proof. Default: one at first, then one for each processor. */
   readonly workers?: number;
-  /** Other engines run beside this one: one of them has the POSTCONDITION, and all answer the same question. Default
-   *  false. */
+  /** This run is part of a portfolio, in which another engine checks the POSTCONDITION. Default false. */
   readonly besideOthers?: boolean;
-  /** Takes what is proved before each property of whole behaviours, for a run that is cut short there. It ends after so
-   *  many milliseconds more. */
+  /** Called before each temporal property with the partial result and the milliseconds left, in case the run is stopped
+   *  there. */
   readonly onDraft?: (answer: Checked, milliseconds: number) => void;
 }
 
-/** Proves that nothing bad can happen in any number of steps, or finds a counterexample. The inductive invariant is in
- *  `details.certificate`; it counts only after its text was parsed again and validated. */
+/** Proves the properties by inferring an inductive invariant, or finds a counterexample. `details.certificate` has the
+ *  invariant, which is parsed again and validated before the proof is reported. */
 export async function prove(model: Model, options: ProveOptions = {}): Promise<Checked> {
   const run = begin(options);
   const { problem: posed, diagnostics } = pose(model);

@@ -15,7 +15,7 @@ export interface SimulateOptions extends RunOptions, ProfileOptions {
   /** Walks to take, in all threads together. Default: 1000 uniform walks; guided ones while coverage grows, up to the time
    *  limit or else about a minute's work. */
   readonly walks?: number;
-  /** Greatest number of steps from an initial state. Default 100. */
+  /** The maximum number of steps from an initial state. Default 100. */
   readonly length?: number;
   /** The same seed and number of workers take the same walks. Default 1. */
   readonly seed?: number;

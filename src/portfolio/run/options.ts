@@ -4,18 +4,18 @@ import type { Reporter, StepProgress } from "../../eval/verdict/report.ts";
 import type { Program } from "../../core/ir/ir.ts";
 import { Profiler } from "../../core/profile/index.ts";
 
-/** Steps that `check` looks at where nobody says how many. */
+/** The default bound of `check`, in steps. */
 export const defaultLength = 10;
 
-/** What every command may be told. */
+/** The options of every command. */
 export interface RunOptions {
-  /** Seconds after which the run ends with what is known; undecided checks are `unknown`. Absent: no limit. */
+  /** The time limit; undecided checks are `unknown`. Default: no limit. */
   readonly timeoutSeconds?: number;
-  /** Ends the run soon, with what is known. */
+  /** Cancels the run, which then returns its partial result. */
   readonly signal?: AbortSignal;
-  /** Told at the end of each step, and often inside a long one. */
+  /** Called after each step, and periodically during a long one. */
   readonly onProgress?: (progress: StepProgress) => void;
-  /** Told a sentence that is worth showing once. */
+  /** Called with a one-time status message. */
   readonly onNote?: (text: string) => void;
   /** Called where an engine computes for long without a pause: a chance to abort `signal`. */
   readonly poll?: () => void;
