@@ -14,7 +14,9 @@ test("the page of a trace has the colors of the editor", () => {
   const namesIn = (text: string): readonly string[] => [
     ...new Set([...text.matchAll(/^ *(--[a-z-]+):/gm)].map(([, name]) => name)),
   ];
-  const [style] = sourceFiles(["src/apps/web/trace/style.css"], [".css"]);
-  expect(namesIn(style.text).length).toBeGreaterThan(5);
-  expect(namesIn(answerPage({ ...answer, page: "<head></head>" }))).toEqual(namesIn(style.text));
+  const [style] = sourceFiles(["src/apps/web/styles/base.css"], [".css"]);
+  // the other colors are derived from these, or follow `color-scheme`
+  const themed = namesIn(style.text.slice(style.text.indexOf("prefers-color-scheme: dark")));
+  expect(themed.length).toBeGreaterThan(5);
+  expect(namesIn(answerPage({ ...answer, page: "<head></head>" }))).toEqual(themed);
 });

@@ -123,7 +123,7 @@ describe.skipIf(!hasRedis)("a real server", () => {
       {},
       { environment, interruptAt: "waiting for jobs", signals: ["SIGTERM"] },
     );
-    expect(run).toMatchObject({ code: 0, stderr: expect.stringMatching(/^Talus [\d.]+\+[0-9a-f]{12} waits/) });
+    expect(run).toMatchObject({ code: 0, stderr: expect.stringMatching(/^Talus [\d.]+\+[0-9a-f]{12} is waiting/) });
     expect(run.stderr).not.toContain("sesame");
   });
 

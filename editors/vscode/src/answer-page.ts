@@ -7,7 +7,7 @@ export function answerPage(answer: Answer): string {
   return page.replace("<head>", () => `<head><script>${tellPlaces}</script><style>${editorColors}</style>`);
 }
 
-/** The colors of the page of a trace (`src/apps/web/trace/style.css`) and the browser's own, as the editor has them. */
+/** The colors of the page of a trace (`src/apps/web/styles/base.css`) and the browser's own, as the editor has them. */
 const editorColors = `
 :root:root {
   --back: var(--vscode-editor-background);
