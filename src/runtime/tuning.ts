@@ -302,8 +302,9 @@ export const tuning = {
     smallRadius: 7,
     /** An arithmetic query is postponed after this long: a deeper violation is often easier than this "unsat". */
     firstAttempt: 3,
-    /** Linear queries that may be postponed. They are decidable, so the second attempt has no budget. */
-    maxPostponed: 3,
+    /** Linear queries that may be postponed: one at each of the later steps of the default bound. They are decidable, so
+     *  the second attempt has no budget. */
+    maxPostponed: 6,
     /** Z3 may never decide a nonlinear query. Each attempt repeats the search, so the budget grows quickly. */
     nonlinearGrowth: 8,
     /** Apparent deadlocks that are refuted at one depth. Guards that need more usually need infinitely many. */
