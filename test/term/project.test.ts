@@ -23,8 +23,9 @@ interface Made {
   readonly young: { readonly boolean: Term; readonly integers: number };
 }
 
-/** A random formula over an old and a young Boolean, two old integers and two young ones, one of them not negative. */
-function make(seed: number): Made {
+/** A random formula over an old and a young Boolean, two old integers and two young ones, one of them not negative.
+ *  `hasEquation`: one conjunct is an equation with an if-then-else, from which the projection may read the only value. */
+function make(seed: number, hasEquation: boolean): Made {
   const next = random(seed);
   const table = new TermTable();
   const { integers } = table;
@@ -54,7 +55,8 @@ function make(seed: number): Made {
       ? table.or(boolean(depth - 1), boolean(depth - 1))
       : table.ite(boolean(depth - 1), boolean(depth - 1), boolean(depth - 1));
   };
-  const term = table.and(x.side, boolean(3));
+  const equation = (): Term => integers.eq(integers.ite(boolean(0), number(0), number(0)), number(0));
+  const term = table.and(x.side, hasEquation ? table.and(equation(), boolean(1)) : boolean(3));
   return {
     table,
     term,
@@ -70,8 +72,8 @@ const values = (low: number, high: number): readonly number[] =>
 test("a projection is true where some values of what is projected away make the formula true", () => {
   let decided = 0;
   let open = 0;
-  for (let seed = 1; seed <= 150; seed++) {
-    const { table, term, projected, old, young } = make(seed);
+  for (let seed = 1; seed <= 250; seed++) {
+    const { table, term, projected, old, young } = make(seed, seed > 150);
     if (projected === null) continue;
     decided++;
     for (const a of [false, true])
