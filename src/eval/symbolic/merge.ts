@@ -16,9 +16,9 @@ interface Branch<T> extends Guarded<T> {
   readonly weight?: number | undefined;
 }
 
-/** The value that is `parts[i].value` where `parts[i].guard` holds: joins cell by cell and keeps what is common. Guards
- *  are disjoint, and one of them holds wherever the result is used. Size: the number of distinct (cell, guard) pairs,
- *  not of parts. */
+/** The value that is `parts[i].value` where `parts[i].guard` holds: joins cell by cell and keeps what is common.
+ *  Precondition: the guards are disjoint, and one of them holds wherever the result is used. Elsewhere each cell has its
+ *  own default, and the cells may contradict each other. Size: the number of distinct (cell, guard) pairs, not of parts. */
 export function mergeAll(m: SymTable, parts: readonly Branch<Sym>[]): Sym {
   spend(parts.length * ticks.symbolicValue);
   if (parts.every((p) => p.value === parts[0].value)) return parts[0].value;

@@ -4,7 +4,8 @@ import type { StateSym, Sym } from "../symbolic/index.ts";
 
 /** Returns the representation invariant of a state: exactly one alternative of each choice holds, and a sequence has no
  *  gaps. A solver would otherwise derive it from all earlier steps, again for each query.
- *  Precondition: the step to this state is asserted, and its evaluation errors are excluded. */
+ *  Precondition: the step to this state is asserted, and its evaluation errors are excluded. Otherwise no guard of a
+ *  merge may hold, and the lemmas would exclude behaviours. A part is constrained only where it is present. */
 export function choiceLemmas(terms: TermTable, state: StateSym): readonly Term[] {
   const lemmas = new Set<Term>();
   const exactlyOne = (guards: readonly Term[], present: Term): void => {

@@ -6,7 +6,8 @@ const words = 16; // of 32 models each
 
 /** The last 512 models that were found, and what each node of the table is in each of them: one bit a model, all
  *  computed side by side. Variables that are younger than a model are false in it. A model counts as long as everything
- *  that was required holds in it. */
+ *  that was required holds in it.
+ *  Precondition: a model only answers "feasible" or proposes a choice, so a stale one costs pruning, not soundness. */
 export class ModelPool {
   readonly #table: TermTable;
   readonly #values: Int32Array[] = []; // of the nodes, for 32 models each

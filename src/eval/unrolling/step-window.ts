@@ -10,7 +10,8 @@ interface Frame {
 }
 
 /** Refutes queries by the last steps of an unrolling alone, which is enough for whatever is inductive. Older terms and
- *  integer comparisons are free variables, so "unsat" holds for the whole unrolling; "sat" means nothing. */
+ *  integer comparisons are free variables, so "unsat" holds for the whole unrolling; "sat" means nothing.
+ *  Precondition: each fact is asserted in the unrolling too, or follows from it, and is never retracted. */
 export class StepWindow {
   readonly #table: TermTable;
   readonly #frames: Frame[] = [];
