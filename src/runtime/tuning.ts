@@ -455,6 +455,9 @@ export const tuning = {
   },
 
   prove: {
+    /** Terms for closing the finite domains before reachable states are sampled. Closed domains spare IC3 the proof that
+     *  no step overflows them, which can double its time; but each round may be several times as large as the last. */
+    firstTurnTerms: 65_000,
     /** The weight of `guards` while IC3's domains are open: guards are not used there, so it would repeat IC3's work. */
     idleGuards: 0.01,
     /** A longer invariant is hard to read, and worth a wait for another strategy. */

@@ -1,3 +1,4 @@
+import { tuning } from "../../runtime/index.ts";
 import type { NamedExpr } from "../../core/ir/ir.ts";
 import type { WrittenExpressions } from "../../frontend/model/index.ts";
 import { defaultSystemLimits, type SystemLimits } from "../../transforms/finite-domains/build-system.ts";
@@ -50,6 +51,6 @@ export interface Turn {
 /** Where Next bounds the variables, a few small rounds mostly show it; and where it does not, the rounds get larger and
  *  larger. So both ways take turns. */
 export const defaultTurns: readonly Turn[] = [
-  { limits: { ...defaultSystemLimits, terms: 50_000 }, queries: 5000 },
+  { limits: { ...defaultSystemLimits, terms: tuning.prove.firstTurnTerms }, queries: 5000 },
   { limits: defaultSystemLimits, queries: 300_000 },
 ];
