@@ -67,21 +67,25 @@ const isUnbounded = ({ answer }: Attempt<string>): boolean =>
 const isDecided = ({ answer, isRunning }: Attempt<string>): boolean =>
   answer !== null && !isRunning && answer.verdict.kind !== "unknown" && answer.verdict.kind !== "holds";
 
-/** A proof ends the run, unless it is the main strategy's, is hard to read, and another may find a better one. */
+/** A proof ends the run, unless it is hard to read and another strategy may find a better one: the smaller model one for
+ *  any size, or the guards a shorter one than the main strategy's. */
 function endOfProof(attempts: readonly Attempt<string>[]): number {
   const [main, ...others] = attempts;
-  if (main.failure !== null || attempts.some(isRefuted) || others.some(isDecided)) return 0;
-  if (!isDecided(main)) {
+  if (main.failure !== null || attempts.some(isRefuted)) return 0;
+  const decided = attempts.filter(isDecided);
+  if (decided.length === 0) {
     const isHoudiniLast = attempts.every(
       (a) => !a.isRunning || (a !== main && a.engine === "houdini" && a.answer === null),
     );
     return isHoudiniLast ? Math.max(...attempts.map((a) => a.seconds)) + tuning.prove.houdiniAlone : Infinity;
   }
   const { readableClauses, hopelessClauses, minWait, shorterWait, generalWait } = tuning.prove;
-  const clauses = main.answer?.details.certificate?.clauses ?? 0;
+  const clauses = Math.min(...decided.map((a) => a.answer?.details.certificate?.clauses ?? 0));
+  const since = Math.min(...decided.map((a) => a.seconds));
   const runs = (name: string): boolean => others.some((a) => a.engine === name && a.isRunning);
-  const maxWait = runs("smaller") ? generalWait : runs("guards") && clauses < hopelessClauses ? shorterWait : 0;
-  return clauses <= readableClauses ? 0 : main.seconds + Math.min(maxWait, Math.max(minWait, 2 * main.seconds));
+  const mayShorten = runs("guards") && !others.some(isDecided) && clauses < hopelessClauses;
+  const maxWait = runs("smaller") ? generalWait : mayShorten ? shorterWait : 0;
+  return clauses <= readableClauses ? 0 : since + Math.min(maxWait, Math.max(minWait, 2 * since));
 }
 
 function bestProof(attempts: readonly Attempt<string>[], { run }: Subject): ProveReport {

@@ -51,7 +51,7 @@ export function compareResults(a: Result, b: Result): number {
 }
 
 /** Smaller is better: the stronger verdict, the shorter trace, safety before liveness, the exact search, the greater
- *  depth, fewer open obligations, the shorter invariant. */
+ *  depth, fewer open obligations, more sets of any size, the shorter invariant. */
 function keyOf({ verdict, details, obligations }: Result): readonly number[] {
   return [
     strengths.indexOf(strengthOf(verdict)),
@@ -60,6 +60,7 @@ function keyOf({ verdict, details, obligations }: Result): readonly number[] {
     Number(skipsStates(verdict)),
     -reach(verdict),
     strengthOf(verdict) === "complete" ? unmet(obligations).length : 0,
+    verdict.kind === "proved" ? -(verdict.anySize?.sets.length ?? 0) : 0,
     details.certificate?.clauses ?? Infinity,
   ];
 }

@@ -470,9 +470,8 @@ export const tuning = {
     generalWait: 10,
     /** For Houdini to find any lemma after all others have given up: Z3 may never end on nonlinear arithmetic. */
     houdiniAlone: 60,
-    /** Each attempt at a proof for any size gets the effort of the first proof, within these. */
-    minGeneralizing: 6,
-    maxGeneralizing: 10,
+    /** Each attempt at a proof for any size. With less, a few queries that Z3 cannot decide use it up. */
+    generalizing: 10,
     /** On a smaller model only a proof for any size is of use, so that search gets much more. */
     generalizingSmaller: 60,
   },

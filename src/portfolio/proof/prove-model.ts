@@ -1,6 +1,8 @@
 import type { ProveReport } from "./prove-options.ts";
 import { silentReporter } from "../../eval/verdict/report.ts";
 import type { Problem } from "../../core/ir/ir.ts";
+import { printValue } from "../../core/value/index.ts";
+import { freeSets } from "../../eval/first-order/free-sets.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import { certificateText } from "../../certificate/validate/certificate-text.ts";
 import type { Run } from "../run/options.ts";
@@ -33,12 +35,10 @@ export async function proveModel(
   run: Run,
   { workers, isForAll = false, onKnown }: ProveModelOptions,
 ): Promise<ProveReport> {
-  const worked = workwatch();
   const report = await runProofPortfolio({ model, problem, run }, { ...planOf(problem, options, workers), onKnown });
   const hasSizes = report.verdicts.some((v) => v.kind === "proved" && v.anySize !== undefined);
   if (options.besideOthers === true || hasSizes) return report; // `check` does not wait for other sizes
-  const { minGeneralizing, maxGeneralizing, generalizingSmaller } = tuning.prove;
-  const effort = Math.min(maxGeneralizing, Math.max(minGeneralizing, worked()));
+  const { generalizing: effort, generalizingSmaller } = tuning.prove;
   const generalizing = workwatch();
   return forAnySize(model, problem, report, run, effort, async () => {
     if (options.profile === true || (generalizing() > 1.5 * effort && !isForAll)) return null;
@@ -70,7 +70,7 @@ function planOf(problem: Problem, options: ProveOptions, workers: number): Proof
 }
 
 /** Finds out for which other constants a proof holds. Where another invariant may say more, one is made from this one, or
- *  `again` looks for one. */
+ *  from one that `again` finds. */
 async function forAnySize(
   model: Model,
   problem: Problem,
@@ -82,17 +82,29 @@ async function forAnySize(
   const sizes = await sizesOf(model, problem, report, seconds, run);
   if (sizes === null) return report;
   const known = withSize(report, sizes);
-  if (sizes.possible.length === sizes.anySize.sets.length) return known;
-  run.reporter.note(`Proved. Looking for an invariant for any number of elements in ${sizes.possible.join(" and ")}.`);
-  const general = (): Promise<ProveReport | null> =>
-    proveGenerally(model, problem, report, sizes.possible, seconds, run);
-  for (const other of sizes.isOpen ? [general, again] : [general]) {
-    const found = await other();
+  const named = sizes.isOpen ? setsNamedBy(report, problem) : [];
+  const possible = [...named, ...sizes.possible];
+  if (possible.length === sizes.anySize.sets.length) return known;
+  run.reporter.note(`Proved. Looking for an invariant for any number of elements in ${possible.join(" and ")}.`);
+  const ifBetter = async (found: ProveReport | null): Promise<ProveReport | null> => {
     const more = found === null ? null : await sizesOf(model, problem, found, seconds, run);
-    if (found !== null && more !== null && more.anySize.sets.length > sizes.anySize.sets.length)
-      return withSize(found, more);
-  }
-  return known;
+    if (found === null || more === null) return null;
+    return more.anySize.sets.length > sizes.anySize.sets.length ? withSize(found, more) : null;
+  };
+  const general = async (from: ProveReport): Promise<ProveReport | null> =>
+    ifBetter(await proveGenerally(model, problem, from, possible, seconds, run));
+  const first = named.length > 0 ? null : await general(report);
+  if (first !== null) return first;
+  const other = sizes.isOpen ? await again() : null;
+  if (other === null) return known;
+  return (await ifBetter(other)) ?? (named.length > 0 ? await general(other) : null) ?? known;
+}
+
+/** Returns the spec's free sets of strings that have an element in the certificate, which thereby fixes their size. */
+function setsNamedBy({ certificate }: ProveReport, { program }: Problem): readonly string[] {
+  return freeSets(program)
+    .filter(({ elements }) => elements.some((v) => typeof v === "string" && certificate?.text.includes(printValue(v))))
+    .map(({ name }) => name);
 }
 
 /** The proof with an invariant that holds for any size of these sets; null where none can be made from that of `report`. */

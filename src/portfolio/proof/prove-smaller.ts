@@ -63,7 +63,7 @@ export async function proveSmaller(
   const report = transferred(last, {});
   // other sets were generalized with the large ones fixed at the smaller size
   const wasGeneral = last.verdicts.some((v) => v.kind === "proved" && (v.anySize?.sets.length ?? 0) > 0);
-  const sizes = wasGeneral ? await sizesOf(model, problem, report, tuning.prove.minGeneralizing, run) : null;
+  const sizes = wasGeneral ? await sizesOf(model, problem, report, tuning.prove.generalizing, run) : null;
   return sizes === null ? report : withSize(report, sizes);
 }
 

@@ -1,0 +1,52 @@
+import { expect, test } from "vitest";
+import { pose } from "../../src/frontend/model/index.ts";
+import { memoryHost } from "../../src/frontend/model/memory-host.ts";
+import { readModel } from "../../src/frontend/model/read-model.ts";
+import type { Request } from "../../src/portfolio/executors.ts";
+import { runProofPortfolio } from "../../src/portfolio/proof-portfolio.ts";
+import { bareResult } from "../../src/portfolio/result.ts";
+import { begin } from "../../src/portfolio/run/options.ts";
+import type { Strategy } from "../../src/portfolio/strategy.ts";
+import { checkpoint, spendSeconds } from "../../src/runtime/index.ts";
+
+/** A strategy finds a proof with so many clauses after so many work seconds; that of `smaller` is for any size. */
+type Script = readonly [name: string, seconds: number, clauses: number];
+
+function requestOf([name, seconds, clauses]: Script): Request {
+  const run: Strategy["run"] = async ({ run: { signal } }) => {
+    for (let spent = 0; spent < seconds; spent += 0.05) {
+      if (signal.aborted) return bareResult({ kind: "unknown", depth: 0, reason: "interrupted", detail: "" });
+      spendSeconds(0.05);
+      await checkpoint(signal);
+    }
+    const anySize = { sets: name === "smaller" ? ["Node"] : [], quorums: [] };
+    const texts = { module: "M", text: "", config: "", invariant: "Inv" };
+    const certificate = { ...texts, property: null, constants: [], length: 1, clauses };
+    const proof = bareResult({ kind: "proved", invariant: "", properties: [], anySize });
+    return { ...proof, engine: name, details: { certificate } };
+  };
+  return { strategy: { name, delay: 0, weight: 1, run }, options: {} };
+}
+
+async function winnerOf(...scripts: readonly Script[]): Promise<string> {
+  const text = "---- MODULE Spec ----\nVARIABLE x\nInit == x = 0\nNext == x' = x\n====\n";
+  const model = readModel({ spec: "Spec.tla" }, memoryHost({ "Spec.tla": text }));
+  const { problem } = pose(model);
+  if (problem === null) return expect.unreachable();
+  return (await runProofPortfolio({ model, problem, run: begin({}) }, { requests: scripts.map(requestOf) })).engine;
+}
+
+test.each(["ic3", "guards", "houdini"])("a long proof by %s waits for one of any size", async (first) => {
+  const others = ["ic3", "guards", "houdini"].map((name): Script => [name, name === first ? 1 : 100, 11]);
+  expect(await winnerOf(...others, ["smaller", 1.5, 12])).toBe("smaller");
+  expect(await winnerOf(...others, ["smaller", 50, 12])).toBe(first);
+});
+
+test("a readable proof ends the run", async () => {
+  expect(await winnerOf(["ic3", 100, 11], ["guards", 1, 3], ["smaller", 1.5, 2])).toBe("guards");
+});
+
+test("only the main strategy's proof waits for a shorter one by the guards", async () => {
+  expect(await winnerOf(["ic3", 1, 20], ["guards", 1.5, 9], ["houdini", 100, 1])).toBe("guards");
+  expect(await winnerOf(["ic3", 100, 1], ["guards", 1.5, 9], ["houdini", 1, 20])).toBe("houdini");
+});
