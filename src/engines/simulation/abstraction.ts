@@ -59,6 +59,17 @@ export class Abstraction {
     return mix(sum, parts.length);
   }
 
+  /** Returns a much coarser hash: of the sizes of the value's parts, in any order. */
+  shape(value: Value): number {
+    const parts = partsOf(value);
+    if (parts.length > tuning.guided.maxValueWidth) return parts.length;
+    spend((1 + parts.length) * ticks.element);
+    return mix(
+      parts.reduce<number>((sum, part) => (sum + mix(0, partsOf(part).length)) | 0, 0),
+      parts.length,
+    );
+  }
+
   #hashScalar(value: Value): number {
     if (typeof value !== "string" && typeof value !== "object") return hashValue(value) >> 2;
     const known = this.#hashes.get(value);

@@ -90,6 +90,12 @@ export class Archive<Entry extends { readonly depth: number }> {
     return best.entry;
   }
 
+  /** Drops the cells of a family, whose features get another meaning. */
+  forget(family: number): void {
+    for (const { cells } of this.#families[family]?.splice(0) ?? []) this.size -= cells.length;
+    this.#byFeature[family]?.splice(0);
+  }
+
   #addGroup(family: number, feature: number): Group<Entry> {
     const group: Group<Entry> = { byKey: new Map(), cells: [] };
     while (this.#families.length <= family) {

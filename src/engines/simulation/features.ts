@@ -34,7 +34,8 @@ interface Position {
 
 /** Maps each step to cells of the archive: the abstract value of each changed component, alone and paired with every
  *  other one; each new scalar and size by its position; the signature of each property; and each changed component
- *  within each signature, so that progress after a rare one is novel again (as in best-first width search). */
+ *  within each signature, so that progress after a rare one is novel again (as in best-first width search).
+ *  A component with too many values is ignored. Once half of them have so many, they count by their shape instead. */
 export class Features {
   readonly #archive: Archive<Entry>;
   readonly #abstraction: Abstraction;
@@ -45,6 +46,9 @@ export class Features {
   /** The hash of each component in `#state`. */
   readonly #hashes: number[] = [];
   #state: State = [];
+  /** The components that have had too many values, and those of them that count by their shape. */
+  readonly #overflowed = new Set<number>();
+  #coarse: readonly number[] = [];
 
   constructor(problem: Problem, initial: State, archive: Archive<Entry>) {
     this.#archive = archive;
@@ -57,23 +61,40 @@ export class Features {
     const entry: Entry = { path, depth: path.depth, weights, contexts: this.#contextsAfter(before, signatures) };
     const [archive, hashes] = [this.#archive, this.#hashes];
     const { state, prefix } = path;
+    if (this.#overflowed.size > this.#coarse.length && 2 * this.#overflowed.size >= hashes.length) this.#coarsen();
     if (prefix !== null && prefix.state !== this.#state) this.#moveTo(prefix.state);
     const changed = this.#moveTo(state);
     for (const [property, hash] of signatures) archive.visit(families.signature, property, hash, entry);
     for (const a of changed) {
       archive.visit(families.component, a, hashes[a], entry);
-      if (!archive.isInformative(families.component, a)) continue;
-      for (const context of entry.contexts)
-        if (context !== undefined) archive.visit(families.context, context, mix(a, hashes[a]), entry);
-      for (let b = 0; b < hashes.length; b++) {
-        if (b === a || !archive.isInformative(families.component, b)) continue;
-        const [low, high] = [Math.min(a, b), Math.max(a, b)];
-        archive.visit(families.pair, low * hashes.length + high, mix(hashes[low], hashes[high]), entry);
-      }
+      if (archive.isInformative(families.component, a)) this.#combine(a, entry);
+      else this.#overflowed.add(a);
     }
+    for (const [property, context] of entry.contexts.entries())
+      if (context !== undefined && context !== before?.contexts[property])
+        for (const a of this.#coarse)
+          if (!changed.includes(a)) archive.visit(families.context, context, mix(a, hashes[a]), entry);
     for (let v = 0; prefix !== null && v < state.length; v++)
       if (state[v] !== prefix.state[v]) this.#leaves(this.#child(this.#root, v), state[v], prefix.state[v], entry, 0);
     return entry;
+  }
+
+  /** Visits the cells that combine a changed component with a signature or another component. */
+  #combine(a: number, entry: Entry): void {
+    const [archive, hashes] = [this.#archive, this.#hashes];
+    for (const context of entry.contexts)
+      if (context !== undefined) archive.visit(families.context, context, mix(a, hashes[a]), entry);
+    for (let b = 0; b < hashes.length; b++) {
+      if (b === a || !archive.isInformative(families.component, b)) continue;
+      const [low, high] = [Math.min(a, b), Math.max(a, b)];
+      archive.visit(families.pair, low * hashes.length + high, mix(hashes[low], hashes[high]), entry);
+    }
+  }
+
+  #coarsen(): void {
+    this.#coarse = [...this.#overflowed];
+    this.#state = [];
+    for (const family of [families.component, families.pair, families.context]) this.#archive.forget(family);
   }
 
   #contextsAfter(before: Entry | null, signatures: StepChecker["signatures"]): Entry["contexts"] {
@@ -91,7 +112,9 @@ export class Features {
     const changed: number[] = [];
     this.#components.forEach(({ variable, field, numberedLevels }, i) => {
       if (state[variable] === this.#state[variable]) return;
-      const hash = this.#abstraction.hash(state[variable], numberedLevels, field);
+      const hash = this.#coarse.includes(i)
+        ? this.#abstraction.shape(state[variable])
+        : this.#abstraction.hash(state[variable], numberedLevels, field);
       if (hash !== (this.#hashes[i] ?? hash)) changed.push(i);
       this.#hashes[i] = hash;
     });
