@@ -176,6 +176,8 @@ export const tuning = {
     windowConflicts: 3000,
     /** Depths in a row at which such a query may fail: later states only have more values. */
     windowFailures: 2,
+    /** Learned clauses on their way between the main and the feasibility solver: those of a few seconds, a few megabytes. */
+    sharedClauses: 16_000,
   },
 
   vacuity: {

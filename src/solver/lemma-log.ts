@@ -14,20 +14,23 @@ interface Entry extends Lemma<Term> {
   readonly assertions: number;
 }
 
-/** The log forgets the older half beyond so many lemmas. */
-const mostKept = 100_000;
-
 /** What solvers over one table tell one another. All get the same assertions in the same order, though not at the same
  *  time. */
 export class LemmaLog {
   #entries: Entry[] = [];
   #forgotten = 0;
+  readonly #mostKept: number;
+
+  /** The log forgets the older half beyond `mostKept` lemmas, an even number. */
+  constructor(mostKept = 100_000) {
+    this.#mostKept = mostKept;
+  }
 
   add(lemma: Lemma<Term>, by: object, assertions: number): void {
     this.#entries.push({ ...lemma, by, assertions });
-    if (this.#entries.length <= mostKept) return;
-    this.#entries = this.#entries.slice(mostKept / 2);
-    this.#forgotten += mostKept / 2;
+    if (this.#entries.length <= this.#mostKept) return;
+    this.#entries = this.#entries.slice(this.#mostKept / 2);
+    this.#forgotten += this.#mostKept / 2;
   }
 
   /** The lemmas of others from this place of the log on that hold for someone with so many assertions, and the place to go on

@@ -5,7 +5,8 @@ import { Evaluator } from "./term/evaluate.ts";
 import { FALSE, not, TRUE, type Term, type TermTable } from "./term/term-table.ts";
 import { CnfWriter } from "./cnf.ts";
 import { ProofChecker } from "./proof-checker.ts";
-import { type LemmaLog, lemmasIn } from "./lemma-log.ts";
+import { LemmaExchange } from "./lemma-exchange.ts";
+import type { LemmaLog } from "./lemma-log.ts";
 import { type Answer, budgetSpent, type CheckLimits, deadlineOf, type Solver } from "./solver.ts";
 
 /** After this much work (some tenths of a second) timers and Ctrl-C get their turn. Counted, not timed, so that the
@@ -17,6 +18,8 @@ export interface SatOptions {
   readonly lemmas?: LemmaLog | undefined;
   /** Check a proof of each "unsat" before returning it. Default false. */
   readonly isProving?: boolean | undefined;
+  /** See the option of `Sat`. */
+  readonly vsids?: boolean | undefined;
 }
 
 /** Our own propositional core, in this thread, in slices of search. Integer comparisons are refused with an exception:
@@ -28,24 +31,23 @@ export function satSolver(table: TermTable, options: SatOptions = {}): Solver {
 class SatSolver implements Solver {
   readonly name = "talus-sat";
   readonly #table: TermTable;
-  readonly #log: LemmaLog | undefined;
-  readonly #learned: number[] = []; // see `Options.lemmas`
+  readonly #exchange: LemmaExchange | undefined;
   readonly #checker: ProofChecker | undefined;
   readonly #sat: Sat;
   readonly #cnf: CnfWriter;
   readonly #isCheckpointDue = every();
-  #place = 0; // in the log
   #assertions = 0;
   #seconds = 0;
   #checks = 0;
   #clauses = 0;
 
-  constructor(table: TermTable, { lemmas, isProving = false }: SatOptions) {
+  constructor(table: TermTable, { lemmas, isProving = false, vsids = false }: SatOptions) {
     this.#table = table;
     if (isProving) this.#checker = new ProofChecker(table);
-    else this.#log = lemmas; // clauses of other solvers have no proof here
+    else this.#exchange = lemmas && new LemmaExchange(lemmas); // clauses of other solvers have no proof here
     this.#sat = new Sat({
-      ...(this.#log === undefined ? {} : { lemmas: this.#learned }),
+      vsids,
+      ...(this.#exchange === undefined ? {} : { lemmas: this.#exchange.learned }),
       ...(this.#checker === undefined ? {} : { proof: this.#proofFor(this.#checker) }),
     });
     this.#cnf = new CnfWriter(table, {
@@ -83,7 +85,7 @@ class SatSolver implements Solver {
       terms.set(this.#cnf.assumption(t), t);
     }
     this.#checks++;
-    if (this.#log !== undefined) this.#listen(this.#log);
+    this.#exchange?.listen(this.#sat, this.#cnf, this.#assertions);
     try {
       const answer = await this.#search([...terms.keys()], limits);
       if (answer === "sat") return { kind: "sat", model: this.#model() };
@@ -93,26 +95,9 @@ class SatSolver implements Solver {
       invariant(this.#checker?.implies(core.map(not)) ?? true, "the answer unsat has a proof");
       return { kind: "unsat", core };
     } finally {
-      if (this.#log !== undefined) this.#tell(this.#log);
+      this.#exchange?.tell(this.#cnf, this.#assertions);
       this.#seconds += elapsed();
     }
-  }
-
-  /** Takes in what others have learned about terms that have clauses here. A gate may have them in one polarity only; the lemma
-   *  holds all the same for the value that the gate has. */
-  #listen(log: LemmaLog): void {
-    const { lemmas, place } = log.since(this.#place, this, this.#assertions);
-    this.#place = place;
-    for (const { glue, literals } of lemmas) {
-      const own = literals.map((t) => this.#cnf.variableOf(t >> 1) * ((t & 1) === 0 ? 1 : -1));
-      if (!own.includes(0)) this.#sat.addLemma(own, glue);
-    }
-  }
-
-  #tell(log: LemmaLog): void {
-    for (const { glue, literals } of lemmasIn(this.#learned))
-      log.add({ glue, literals: literals.map((literal) => this.#cnf.termOf(literal)) }, this, this.#assertions);
-    this.#learned.length = 0;
   }
 
   async #search(

@@ -2,7 +2,7 @@ import { noSpan } from "../../base/span.ts";
 import { type Machine, type StateSym, evaluateBool, rootContext } from "../../eval/symbolic/index.ts";
 import { equal } from "../../eval/symbolic/equal.ts";
 import { FALSE, TRUE, type Term, not } from "../../solver/term/term-table.ts";
-import type { Formula } from "../../eval/temporal/formula.ts";
+import { type Formula, isTail } from "../../eval/temporal/formula.ts";
 import type { Atom } from "../../eval/temporal/translate.ts";
 
 /** Atoms over the states of an unrolled behaviour, each evaluated once for each place. */
@@ -58,11 +58,11 @@ export function closingOf(machine: Machine, states: readonly StateSym[]): Closin
   let begun: Term = FALSE;
   for (let l = 0; l < last; l++) {
     repeated.push(begun);
-    const loop = terms.fresh(`back to ${l}`);
     const cx = rootContext(machine, states[last], null);
     const same = terms.all(
       states[l].map((value, v) => equal(cx, value ?? m.ground(false), states[last][v] ?? m.ground(false), noSpan)),
     );
+    const loop = machine.feasible([same], true) ? terms.fresh(`back to ${l}`) : FALSE;
     valid = terms.and(valid, terms.and(terms.implies(loop, same), not(terms.and(loop, begun))));
     begun = terms.or(begun, loop);
     loops.push(loop);
@@ -102,7 +102,9 @@ class BoundedFormula {
   terms(f: Formula): readonly Term[] {
     const known = this.#known.get(f);
     if (known !== undefined) return known;
-    const made = this.#make(f);
+    const places = this.#make(f);
+    // the last place depends only on the repeated states, so the solver need not encode the others
+    const made = isTail(f) ? places.map(() => places[places.length - 1]) : places;
     this.#known.set(f, made);
     return made;
   }

@@ -1,5 +1,5 @@
 import type { Problem } from "../../core/ir/ir.ts";
-import { createSolver, isSolverName } from "../../solver/index.ts";
+import { createSolver, isSolverName, LemmaLog } from "../../solver/index.ts";
 import { type Exchange, OrderMatters, Unsupported, isUnsupported } from "../../eval/symbolic/index.ts";
 import { createMachine, mostComposites } from "../../eval/unrolling/create-machine.ts";
 import { checkAssumptions } from "../../eval/verdict/check-assumptions.ts";
@@ -11,7 +11,7 @@ import { Search } from "./search.ts";
 import { invariant } from "../../base/invariant.ts";
 import { type EncodingName, chooseEncoding } from "../../../encodings/index.ts";
 import { createLevelled } from "../../eval/explicit/levelled.ts";
-import { deadlineIn } from "../../runtime/index.ts";
+import { deadlineIn, tuning } from "../../runtime/index.ts";
 
 /** Bounded model checking (Biere, Cimatti, Clarke, Zhu, TACAS'99): unrolls Next step by step and asks, at each depth,
  *  for something bad. So the first counterexample is a shortest one, unless an arithmetic query was postponed.
@@ -60,8 +60,9 @@ async function searchWith(
   );
   machine.exchanges = exchanges;
   invariant(isSolverName(options.solver), "the solver is one of the known ones");
-  const solver = await createSolver(options.solver, machine.m.terms);
-  const search = new Search(problem, machine, solver, options, reporter);
+  const sat = { vsids: true, lemmas: new LemmaLog(tuning.bounded.sharedClauses) };
+  const solver = await createSolver(options.solver, machine.m.terms, sat);
+  const search = new Search(problem, machine, { solver, sat }, options, reporter);
   try {
     await search.run();
   } catch (error) {

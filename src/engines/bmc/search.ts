@@ -2,6 +2,7 @@ import { type Deadline, deadlineIn, stopwatch } from "../../runtime/index.ts";
 import { InternalError } from "../../base/invariant.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import type { Expr, Problem } from "../../core/ir/ir.ts";
+import type { SatOptions } from "../../solver/sat-solver.ts";
 import { type Answer, type Solver, timeLimitOf } from "../../solver/solver.ts";
 import {
   type Machine,
@@ -35,6 +36,12 @@ import { Vacuity } from "./vacuity.ts";
 import { OpenChecks } from "./open-checks.ts";
 import { replayModel, TargetSearch, type Unrolling, witnessedStates } from "./target-search.ts";
 
+/** A solver, and the options that it was created with. */
+interface Solving {
+  readonly solver: Solver;
+  readonly sat: SatOptions;
+}
+
 /** One run of bounded model checking: the behaviours so far as a list of guarded states, asserted step by step. */
 export class Search {
   readonly verdicts: Verdict[] = [];
@@ -60,7 +67,7 @@ export class Search {
   readonly #possible: PossibleSearch;
   readonly #unrolling: Unrolling;
 
-  constructor(problem: Problem, machine: Machine, solver: Solver, options: CheckOptions, reporter: Reporter) {
+  constructor(problem: Problem, machine: Machine, { solver, sat }: Solving, options: CheckOptions, reporter: Reporter) {
     this.#problem = problem;
     this.#machine = machine;
     this.#solver = solver;
@@ -71,7 +78,7 @@ export class Search {
       options.findVacuous === true
         ? new Vacuity(problem, machine, (assumptions, budget) => this.#check(assumptions, emptyChecks, budget))
         : null;
-    this.#assertions = new Assertions(machine, solver);
+    this.#assertions = new Assertions(machine, solver, sat);
     this.crossCheck = options.crossCheck === false ? null : new BoundedCrossCheck(problem, machine, solver, options);
     this.#possible = new PossibleSearch(problem, machine);
     this.#liveness = problem.liveness.length === 0 ? null : new BoundedLiveness(problem, machine, options.seed);

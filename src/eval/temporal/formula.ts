@@ -96,7 +96,7 @@ export class FormulaTable {
 }
 
 /** Whether the formula is true at all places of a behaviour or at none. */
-function isTail(f: Formula): boolean {
+export function isTail(f: Formula): boolean {
   switch (f.kind) {
     case "strong":
       return true;

@@ -1,3 +1,4 @@
+import type { SatOptions } from "../../solver/sat-solver.ts";
 import type { Solver } from "../../solver/solver.ts";
 import { type Machine, type Step, pruneState, withState } from "../symbolic/index.ts";
 import type { Term } from "../../solver/term/term-table.ts";
@@ -15,10 +16,11 @@ export class Assertions {
   readonly #feasibility: Feasibility;
   readonly #window: StepWindow;
 
-  constructor(machine: Machine, solver: Solver) {
+  /** `options`: those that `solver` was created with. */
+  constructor(machine: Machine, solver: Solver, options: SatOptions = {}) {
     this.#machine = machine;
     this.#solver = solver;
-    this.#feasibility = new Feasibility(machine.m.terms);
+    this.#feasibility = new Feasibility(machine.m.terms, options);
     this.#window = new StepWindow(machine.m.terms);
     machine.feasible = (conditions, matters) => this.#feasibility.feasible(conditions, matters);
     machine.example = (conditions) => this.#feasibility.example(conditions);

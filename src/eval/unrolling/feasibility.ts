@@ -1,5 +1,7 @@
 import { Sat } from "../../solver/sat/index.ts";
 import { CnfWriter } from "../../solver/cnf.ts";
+import { LemmaExchange } from "../../solver/lemma-exchange.ts";
+import type { SatOptions } from "../../solver/sat-solver.ts";
 import { FALSE, TRUE, type Term, type TermTable } from "../../solver/term/term-table.ts";
 import { ModelPool } from "./model-pool.ts";
 import type { Step } from "../symbolic/index.ts";
@@ -18,12 +20,17 @@ const patience = { questions: 256, worth: 4, hard: 32 };
  *  value assumes all facts asserted here. */
 export class Feasibility {
   readonly #pool: ModelPool;
-  readonly #sat = new Sat();
+  readonly #sat: Sat;
+  readonly #exchange: LemmaExchange | undefined;
   readonly #cnf: CnfWriter;
   readonly #impossible = new Set<Term>();
   #patience = patience.questions;
 
-  constructor(table: TermTable) {
+  /** `lemmas` is shared with the solver of those queries. Precondition: it is the only other user of the log, and gets each
+   *  fact before its next query. Then each may use all that the other learns. */
+  constructor(table: TermTable, { lemmas, vsids = false }: SatOptions = {}) {
+    this.#exchange = lemmas && new LemmaExchange(lemmas);
+    this.#sat = new Sat({ vsids, ...(this.#exchange === undefined ? {} : { lemmas: this.#exchange.learned }) });
     this.#pool = new ModelPool(table);
     this.#cnf = new CnfWriter(
       table,
@@ -50,7 +57,9 @@ export class Feasibility {
     if (asked.some((t) => t === FALSE || this.#impossible.has(t))) return false;
     if ((this.#patience === 0 && !matters) || this.#pool.find(asked) !== null) return true;
     const literals = asked.map((t) => this.#cnf.assumption(t));
+    this.#exchange?.listen(this.#sat, this.#cnf, Infinity);
     const answer = this.#sat.solve(literals, { conflicts: conflictLimit });
+    this.#exchange?.tell(this.#cnf, 0);
     if (answer === "sat") this.#pool.add((node) => this.#valueOf(node));
     if (answer !== "unsat") {
       this.#patience = Math.max(0, this.#patience - (answer === "sat" ? 1 : patience.hard));

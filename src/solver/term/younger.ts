@@ -14,7 +14,7 @@ export function ageOf(table: TermTable): Age {
 /** Does `root` depend on a variable, Boolean or integer, that was made after `age`? */
 export function dependsOnYounger(table: TermTable, root: Term, age: Age): boolean {
   const marks = new Uint8Array(table.integers.size);
-  for (const node of cone(table, [root])) {
+  for (const node of cone(table, [root], (older) => older < age.nodes)) {
     const kind = table.kind(node);
     if (kind === nodeKind.variable && node >= age.nodes) return true;
     if (kind === nodeKind.atom && comparesYounger(table, node, age.integers, marks)) return true;

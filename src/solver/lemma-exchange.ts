@@ -1,0 +1,33 @@
+import type { CnfWriter } from "./cnf.ts";
+import { type LemmaLog, lemmasIn } from "./lemma-log.ts";
+import type { Sat } from "./sat/index.ts";
+
+/** One SAT solver's access to a log of learned clauses. A gate may be encoded in one polarity only, but a learned clause
+ *  also holds for the true values of its gates, so it is valid in every solver that has the assertions it relies on. */
+export class LemmaExchange {
+  /** Where the solver writes what it learns; see `Options.lemmas`. */
+  readonly learned: number[] = [];
+  readonly #log: LemmaLog;
+  #place = 0;
+
+  constructor(log: LemmaLog) {
+    this.#log = log;
+  }
+
+  /** Adds the clauses of other solvers that rely on at most so many assertions, and whose terms are all encoded. */
+  listen(sat: Sat, cnf: CnfWriter, assertions: number): void {
+    const { lemmas, place } = this.#log.since(this.#place, this, assertions);
+    this.#place = place;
+    for (const { glue, literals } of lemmas) {
+      const own = literals.map((t) => cnf.variableOf(t >> 1) * ((t & 1) === 0 ? 1 : -1));
+      if (!own.includes(0)) sat.addLemma(own, glue);
+    }
+  }
+
+  /** Publishes the clauses learned since the last call, which rely on so many assertions. */
+  tell(cnf: CnfWriter, assertions: number): void {
+    for (const { glue, literals } of lemmasIn(this.learned))
+      this.#log.add({ glue, literals: literals.map((literal) => cnf.termOf(literal)) }, this, assertions);
+    this.learned.length = 0;
+  }
+}
