@@ -4,7 +4,7 @@ export interface IndustryModel {
   readonly spec: string;
   /** Beside the spec. */
   readonly config: string;
-  /** The deepest step that release d76f9f1 finishes within 60 s, or the length of its counterexample. */
+  /** The deepest step that release d76f9f1 finishes within 60 processor seconds, or the length of its counterexample. */
   readonly length: number;
 }
 
@@ -20,31 +20,31 @@ const studied = (spec: string, config: string, length: number): IndustryModel =>
 /** Each as its authors check it. Revisions: specula-case-studies 0545df7, raft cdfbeed, CCF f157da8, tla-plus 8ae629d,
  *  logless-reconfig 05178a7, raft-tlaplus 69ad9d6, kafka-tlaplus 823615e, vsr-tlaplus 7566e8a. */
 export const models: readonly IndustryModel[] = [
-  studied("dragonboat/spec/MC.tla", "MC.cfg", 0),
-  studied("besu-qbft/spec/MC.tla", "MC.cfg", 0),
-  studied("autobahn/spec/MC.tla", "MC.cfg", 0),
-  studied("braft/spec/MC.tla", "MC.cfg", 0),
-  studied("hashicorp-raft/scenarios/base/spec/MChashiraft.tla", "MChashiraft.cfg", 0),
-  studied("substrate/spec/MC.tla", "MC.cfg", 0),
-  model("etcd-io/raft", "tla/MCetcdraft.tla", "MCetcdraft.cfg", 0),
-  model("cjen1-msft/CCF", "tla/consistency/MCMultiNodeReads.tla", "MCMultiNodeReads.cfg", 0),
-  model("pingcap/tla-plus", "DistributedTransaction/Test1.tla", "Test1.cfg", 0),
-  model("will62794/logless-reconfig", "MCMongoRaftReconfig.tla", "models/MCMongoRaftReconfig.cfg", 0),
-  model("Vanlightly/raft-tlaplus", "specifications/pull-raft/KRaft.tla", "KRaft.cfg", 0),
+  studied("dragonboat/spec/MC.tla", "MC.cfg", 6),
+  studied("besu-qbft/spec/MC.tla", "MC.cfg", 8),
+  studied("autobahn/spec/MC.tla", "MC.cfg", 13),
+  studied("braft/spec/MC.tla", "MC.cfg", 10),
+  studied("hashicorp-raft/scenarios/base/spec/MChashiraft.tla", "MChashiraft.cfg", 9),
+  studied("substrate/spec/MC.tla", "MC.cfg", 6),
+  model("etcd-io/raft", "tla/MCetcdraft.tla", "MCetcdraft.cfg", 10),
+  model("cjen1-msft/CCF", "tla/consistency/MCMultiNodeReads.tla", "MCMultiNodeReads.cfg", 8),
+  model("pingcap/tla-plus", "DistributedTransaction/Test1.tla", "Test1.cfg", 11),
+  model("will62794/logless-reconfig", "MCMongoRaftReconfig.tla", "models/MCMongoRaftReconfig.cfg", 10),
+  model("Vanlightly/raft-tlaplus", "specifications/pull-raft/KRaft.tla", "KRaft.cfg", 13),
   model(
     "Vanlightly/kafka-tlaplus",
     "transactions/diary/02_AddPartitionsToTxn/tlaplus/kafka_transactions.tla",
     "kafka_transactions.cfg",
-    0,
+    12,
   ),
 ];
 
 /** Not used for tuning the bounded search. */
 export const heldOut: readonly IndustryModel[] = [
-  studied("aptosbft/spec/MC.tla", "MC.cfg", 0),
-  studied("cometbft/spec/MC.tla", "MC.cfg", 0),
-  studied("sofa-jraft/spec/MC.tla", "MC.cfg", 0),
-  model("pingcap/tla-plus", "RaftMerge/Test1.tla", "Test1.cfg", 0),
-  model("Vanlightly/vsr-tlaplus", "vsr-revisited/paper/VSR.tla", "VSR.cfg", 0),
-  model("Vanlightly/raft-tlaplus", "specifications/flexible-raft/FlexibleRaft.tla", "FlexibleRaft.cfg", 0),
+  studied("aptosbft/spec/MC.tla", "MC.cfg", 10),
+  studied("cometbft/spec/MC.tla", "MC.cfg", 13),
+  studied("sofa-jraft/spec/MC.tla", "MC.cfg", 8),
+  model("pingcap/tla-plus", "RaftMerge/RaftMerge.tla", "Test1.cfg", 17),
+  model("Vanlightly/vsr-tlaplus", "vsr-revisited/paper/VSR.tla", "VSR.cfg", 11),
+  model("Vanlightly/raft-tlaplus", "specifications/flexible-raft/FlexibleRaft.tla", "FlexibleRaft.cfg", 14),
 ];
