@@ -150,3 +150,15 @@ test("a preferred variable is decided first", () => {
   expect(sat.solve()).toBe("sat");
   expect([sat.value(1), sat.value(5)]).toEqual([false, true]);
 });
+
+test("with vsids, a variable made after conflicts is decided before older ones", () => {
+  const cnf = pigeonhole(5, 4);
+  const solver = new CheckedSat(cnf.variables + 2, { vsids: true });
+  const [active, older] = [cnf.variables + 1, cnf.variables + 2];
+  for (const clause of clausesOf(cnf.literals)) solver.addClause([-active, ...clause]);
+  expect(solver.solve([active])).toBe("unsat");
+  const newer = solver.sat.newVariable();
+  solver.addClause([older, newer]);
+  expect(solver.solve()).toBe("sat");
+  expect([solver.sat.value(older), solver.sat.value(newer)]).toEqual([true, false]);
+});
