@@ -35,7 +35,9 @@ export function runCommand(
     let ended: Run["ended"] = "by itself";
     let books: Books = { megabytes: null, cpuSeconds: null };
     const look = setInterval(() => {
-      books = processUsage(child.pid) ?? books;
+      const now = processUsage(child.pid);
+      // a process that has ended no longer shows its peak
+      if (now !== null) books = { ...now, megabytes: Math.max(now.megabytes, books.megabytes ?? 0) };
     }, 50);
     const limit = setTimeout(() => {
       ended = "by the limit";

@@ -171,6 +171,20 @@ test.each([nodes(3), `Node = {"a", "b", "c"}`, "Node = {1, 2, 3}", "Node = {0, 1
   },
 );
 
+test.each([1, 2, 3])("variables with too many values guide the search by their shapes (seed %i)", async (seed) => {
+  // each queue may grow alone, but together only in step
+  const lines = [
+    "VARIABLES a, b",
+    "Init == a = <<>> /\\ b = <<>>",
+    "Push(p, q) == \\E n \\in 1..1000 : p' = Append(p, n) /\\ q' = q",
+    "InStep == a = <<>> \\/ b = <<>> \\/ Len(a) - Len(b) \\in -1..1",
+    "Next == IF InStep THEN Push(a, b) \\/ Push(b, a) ELSE a' = <<>> /\\ b' = <<>>",
+    "P == Len(a) * Len(b) < 900",
+  ];
+  const queues = modelOfLines(lines, "INIT Init NEXT Next INVARIANT P");
+  expect((await search(queues, { seed, walks: 3000, minimize: "none" })).verdict.kind).toBe("violated");
+});
+
 test("a full archive gives up its largest groups", () => {
   const archive = new Archive(100);
   archive.visit(0, 0, 0, { depth: 1 });
