@@ -42,14 +42,15 @@ function byKind(a: Value, b: Value): number {
  *  domains, then by their values. Model values
  *  come in the order in which the config names them first, strings in that of their UTF-16 text (TLC has the order in
  *  which its own tables met them, which is also that of the config for model values). `mismatch` replaces the order of
- *  values of different kinds, and of model values, at any depth. */
+ *  values of different kinds, and of model values of different types, at any depth. */
 export function compareValues(a: Value, b: Value, mismatch: Mismatch = byKind): number {
   if (isSame(a, b)) return 0;
   if (typeof a === "number" && typeof b === "number") return a - b;
   if (typeof a === "string" && typeof b === "string") return a < b ? -1 : 1;
   if (typeof a === "boolean" && typeof b === "boolean") return a ? 1 : -1;
   if (typeof a === "object" && typeof b === "object") {
-    if (a.kind === "model" && b.kind === "model" && mismatch === byKind) return ModelNode.compare(a, b);
+    if (a.kind === "model" && b.kind === "model" && (mismatch === byKind || ModelNode.areAlike(a, b)))
+      return ModelNode.compare(a, b);
     if (a.kind === "model" || b.kind === "model") return mismatch(a, b);
     if (anyUnlisted && isUnlisted(a, b))
       return whenListed(a, b, (x, y) => compareValues(x, y, mismatch), compareUnlisted);

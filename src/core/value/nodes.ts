@@ -6,6 +6,16 @@ import type { FunctionValue, ModelValue, RecordValue, Value } from "./value.ts";
 export abstract class Hashed {
   #first = 0;
   #second = 0;
+  #permuted: readonly number[] | null = null;
+
+  /** The hashes under symmetry that `SymmetricHash` has stored last. */
+  static permuted(node: Hashed): readonly number[] | null {
+    return node.#permuted;
+  }
+
+  static storePermuted(node: Hashed, lanes: readonly number[]): void {
+    node.#permuted = lanes;
+  }
 
   static first(node: Hashed): number {
     return node.#first;
@@ -37,6 +47,10 @@ export class ModelNode extends Hashed implements ModelValue {
     this.name = name;
     this.#type = name.charCodeAt(1) === 95 && name.length > 2 ? name[0] : null; // 95 is "_"
     this.#place = ModelNode.#count++;
+  }
+
+  static areAlike(a: ModelValue, b: ModelValue): boolean {
+    return a instanceof ModelNode && b instanceof ModelNode && a.#type === b.#type;
   }
 
   /** Before (negative) or after: model values are ordered as they were made, which is the order in which the config

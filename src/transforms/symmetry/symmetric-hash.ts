@@ -1,8 +1,12 @@
 import { spend, ticks } from "../../runtime/index.ts";
 import { modelValue } from "../../core/value/construct.ts";
 import { hashAgain, hashValue } from "../../core/value/hash.ts";
+import { Hashed } from "../../core/value/nodes.ts";
 import type { Value } from "../../core/value/value.ts";
 import type { Permutation } from "./symmetry.ts";
+
+/** The number of a `SymmetricHash`, then two words for each of its permutations. Typed arrays are slow to allocate. */
+type Lanes = readonly number[];
 
 /** Most primitive values whose hashes are kept. */
 const mostPrimitives = 1 << 16;
@@ -13,9 +17,11 @@ const mostPrimitives = 1 << 16;
  *  state costs a look-up (MultiPaxos-SMR, whose states hold a set of messages, took two thirds of the time that it took
  *  with permuted values). */
 export class SymmetricHash {
+  static #count = 0;
+  readonly #id = SymmetricHash.#count++;
   readonly #group: readonly Permutation[];
-  readonly #kept = new WeakMap<object, Int32Array>();
-  readonly #primitives = new Map<Value, Int32Array>();
+  readonly #primitives = new Map<Value, Lanes>();
+  readonly #fields = new WeakMap<readonly string[], Lanes>();
 
   /** `group` has the identity, too: the empty map. */
   constructor(group: readonly Permutation[]) {
@@ -24,31 +30,27 @@ export class SymmetricHash {
 
   /** Writes the smallest of the fingerprints that the values have when they are permuted to `into`. */
   least(values: readonly Value[], into: Int32Array): void {
-    const lanes = values.map((v) => this.#lanes(v));
-    for (let g = 0; g < this.#group.length; g++) {
-      let a = values.length;
-      let b = 0x71374491;
-      for (const lane of lanes) {
-        a = first(a, lane[2 * g]);
-        b = second(b, lane[2 * g + 1]);
-      }
-      if (g > 0 && (a > into[0] || (a === into[0] && b >= into[1]))) continue;
-      into[0] = a;
-      into[1] = b;
+    const lanes = this.#same(values.length, 0x71374491);
+    for (const value of values) mix(lanes, this.#lanes(value));
+    for (let i = 1; i < lanes.length; i += 2) {
+      if (i > 1 && (lanes[i] > into[0] || (lanes[i] === into[0] && lanes[i + 1] >= into[1]))) continue;
+      into[0] = lanes[i];
+      into[1] = lanes[i + 1];
     }
   }
 
-  #lanes(value: Value): Int32Array {
+  #lanes(value: Value): Lanes {
     spend(ticks.edge + this.#group.length);
     if (typeof value !== "object") return this.#ofPrimitive(value);
-    const known = this.#kept.get(value);
-    if (known !== undefined) return known;
+    if (!(value instanceof Hashed)) return this.#compute(value);
+    const known = Hashed.permuted(value);
+    if (known !== null && known[0] === this.#id) return known;
     const made = this.#compute(value);
-    this.#kept.set(value, made);
+    Hashed.storePermuted(value, made);
     return made;
   }
 
-  #ofPrimitive(value: Value): Int32Array {
+  #ofPrimitive(value: Value): Lanes {
     const known = this.#primitives.get(value);
     if (known !== undefined) return known;
     const made = this.#same(hashValue(value), hashAgain(value));
@@ -56,15 +58,29 @@ export class SymmetricHash {
     return made;
   }
 
-  #same(a: number, b: number): Int32Array {
-    return new Int32Array(2 * this.#group.length).map((_, i) => (i % 2 === 0 ? a : b));
+  #ofFields(fields: readonly string[]): Lanes {
+    const known = this.#fields.get(fields);
+    if (known !== undefined) return known;
+    const made = this.#ofPrimitive(fields.join("\n"));
+    this.#fields.set(fields, made);
+    return made;
   }
 
-  #compute(value: Exclude<Value, boolean | number | bigint | string>): Int32Array {
+  #same(a: number, b: number): number[] {
+    const lanes = new Array<number>(1 + 2 * this.#group.length);
+    lanes[0] = this.#id;
+    for (let i = 1; i < lanes.length; i += 2) {
+      lanes[i] = a;
+      lanes[i + 1] = b;
+    }
+    return lanes;
+  }
+
+  #compute(value: Exclude<Value, boolean | number | bigint | string>): Lanes {
     switch (value.kind) {
       case "model": {
         const images = this.#group.map((p) => p.get(modelValue(value.name)) ?? value);
-        return Int32Array.from(images.flatMap((image) => [hashValue(image), hashAgain(image)]));
+        return [this.#id, ...images.flatMap((image) => [hashValue(image), hashAgain(image)])];
       }
       case "set": {
         const lanes = this.#same(0x7ed55d16, value.elements.length);
@@ -74,7 +90,7 @@ export class SymmetricHash {
       case "tuple":
         return this.#list(0x165667b1, value.elements);
       case "record":
-        return mix(this.#list(0x4cf5ad43, value.values), this.#lanes(value.fields.join("\n")));
+        return mix(this.#list(0x4cf5ad43, value.values), this.#ofFields(value.fields));
       case "function": {
         const lanes = this.#same(0x27d4eb2f, value.keys.length);
         value.keys.forEach((key, i) => add(lanes, mix(this.#list(0x2c1b3c6d, [key]), this.#lanes(value.values[i]))));
@@ -83,7 +99,7 @@ export class SymmetricHash {
     }
   }
 
-  #list(seed: number, list: readonly Value[]): Int32Array {
+  #list(seed: number, list: readonly Value[]): number[] {
     const lanes = this.#same(seed, list.length);
     for (const element of list) mix(lanes, this.#lanes(element));
     return lanes;
@@ -101,8 +117,8 @@ function second(hash: number, next: number): number {
 }
 
 /** Takes `next` into `lanes`; the order matters. */
-function mix(lanes: Int32Array, next: Int32Array): Int32Array {
-  for (let i = 0; i < lanes.length; i += 2) {
+function mix(lanes: number[], next: Lanes): number[] {
+  for (let i = 1; i < lanes.length; i += 2) {
     lanes[i] = first(lanes[i], next[i]);
     lanes[i + 1] = second(lanes[i + 1], next[i + 1]);
   }
@@ -110,9 +126,9 @@ function mix(lanes: Int32Array, next: Int32Array): Int32Array {
 }
 
 /** Takes `next` into `lanes`; the order does not matter. */
-function add(lanes: Int32Array, next: Int32Array): void {
-  for (let i = 0; i < lanes.length; i += 2) {
-    lanes[i] += first(0x3c6ef372, next[i]);
-    lanes[i + 1] += second(0x510e527f, next[i + 1]);
+function add(lanes: number[], next: Lanes): void {
+  for (let i = 1; i < lanes.length; i += 2) {
+    lanes[i] = (lanes[i] + first(0x3c6ef372, next[i])) | 0;
+    lanes[i + 1] = (lanes[i + 1] + second(0x510e527f, next[i + 1])) | 0;
   }
 }
