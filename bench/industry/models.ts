@@ -21,16 +21,16 @@ const studied = (spec: string, config: string, length: number): IndustryModel =>
  *  logless-reconfig 05178a7, raft-tlaplus 69ad9d6, kafka-tlaplus 823615e, vsr-tlaplus 7566e8a. */
 export const models: readonly IndustryModel[] = [
   studied("dragonboat/spec/MC.tla", "MC.cfg", 6),
-  studied("besu-qbft/spec/MC.tla", "MC.cfg", 8),
+  studied("besu-qbft/spec/MC.tla", "MC.cfg", 9),
   studied("autobahn/spec/MC.tla", "MC.cfg", 13),
   studied("braft/spec/MC.tla", "MC.cfg", 10),
-  studied("hashicorp-raft/scenarios/base/spec/MChashiraft.tla", "MChashiraft.cfg", 9),
-  studied("substrate/spec/MC.tla", "MC.cfg", 6),
-  model("etcd-io/raft", "tla/MCetcdraft.tla", "MCetcdraft.cfg", 10),
+  studied("hashicorp-raft/scenarios/base/spec/MChashiraft.tla", "MChashiraft.cfg", 10),
+  studied("substrate/spec/MC.tla", "MC.cfg", 7),
+  model("etcd-io/raft", "tla/MCetcdraft.tla", "MCetcdraft.cfg", 12),
   model("cjen1-msft/CCF", "tla/consistency/MCMultiNodeReads.tla", "MCMultiNodeReads.cfg", 8),
-  model("pingcap/tla-plus", "DistributedTransaction/Test1.tla", "Test1.cfg", 11),
+  model("pingcap/tla-plus", "DistributedTransaction/Test1.tla", "Test1.cfg", 12),
   model("will62794/logless-reconfig", "MCMongoRaftReconfig.tla", "models/MCMongoRaftReconfig.cfg", 10),
-  model("Vanlightly/raft-tlaplus", "specifications/pull-raft/KRaft.tla", "KRaft.cfg", 13),
+  model("Vanlightly/raft-tlaplus", "specifications/pull-raft/KRaft.tla", "KRaft.cfg", 14),
   model(
     "Vanlightly/kafka-tlaplus",
     "transactions/diary/02_AddPartitionsToTxn/tlaplus/kafka_transactions.tla",
@@ -41,10 +41,10 @@ export const models: readonly IndustryModel[] = [
 
 /** Not used for tuning the bounded search. */
 export const heldOut: readonly IndustryModel[] = [
-  studied("aptosbft/spec/MC.tla", "MC.cfg", 10),
-  studied("cometbft/spec/MC.tla", "MC.cfg", 13),
+  studied("aptosbft/spec/MC.tla", "MC.cfg", 11),
+  studied("cometbft/spec/MC.tla", "MC.cfg", 14),
   studied("sofa-jraft/spec/MC.tla", "MC.cfg", 8),
-  model("pingcap/tla-plus", "RaftMerge/RaftMerge.tla", "Test1.cfg", 17),
-  model("Vanlightly/vsr-tlaplus", "vsr-revisited/paper/VSR.tla", "VSR.cfg", 11),
+  model("pingcap/tla-plus", "RaftMerge/RaftMerge.tla", "Test1.cfg", 18),
+  model("Vanlightly/vsr-tlaplus", "vsr-revisited/paper/VSR.tla", "VSR.cfg", 12),
   model("Vanlightly/raft-tlaplus", "specifications/flexible-raft/FlexibleRaft.tla", "FlexibleRaft.cfg", 14),
 ];
