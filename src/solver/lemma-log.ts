@@ -14,8 +14,8 @@ interface Entry extends Lemma<Term> {
   readonly assertions: number;
 }
 
-/** What solvers over one table tell one another. All get the same assertions in the same order, though not at the same
- *  time. */
+/** What solvers over one table tell one another. A count of assertions identifies them if all solvers get the same ones in
+ *  the same order; otherwise the caller must know which lemmas are valid for whom, as `Feasibility` does. */
 export class LemmaLog {
   #entries: Entry[] = [];
   #forgotten = 0;

@@ -18,7 +18,7 @@ export interface SatOptions {
   readonly lemmas?: LemmaLog | undefined;
   /** Check a proof of each "unsat" before returning it. Default false. */
   readonly isProving?: boolean | undefined;
-  /** See the option of `Sat`. */
+  /** See the option of `Sat`. It only affects speed, and solvers in other threads or with integers ignore it. */
   readonly vsids?: boolean | undefined;
 }
 

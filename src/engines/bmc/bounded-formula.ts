@@ -48,6 +48,7 @@ export interface Closing {
   readonly repeated: readonly Term[];
 }
 
+/** A loop that no behaviour closes is FALSE. Precondition: each query about the result includes the current assertions. */
 export function closingOf(machine: Machine, states: readonly StateSym[]): Closing {
   const { m } = machine;
   const { terms } = m;

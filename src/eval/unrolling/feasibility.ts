@@ -26,8 +26,9 @@ export class Feasibility {
   readonly #impossible = new Set<Term>();
   #patience = patience.questions;
 
-  /** `lemmas` is shared with the solver of those queries. Precondition: it is the only other user of the log, and gets each
-   *  fact before its next query. Then each may use all that the other learns. */
+  /** `lemmas` is shared with the solver of those queries. Precondition: it is the only other user of the log, gets each fact
+   *  before its next query, and whatever else it is told is permanent and excludes no behaviour. Then each solver may use
+   *  all that the other learns. */
   constructor(table: TermTable, { lemmas, vsids = false }: SatOptions = {}) {
     this.#exchange = lemmas && new LemmaExchange(lemmas);
     this.#sat = new Sat({ vsids, ...(this.#exchange === undefined ? {} : { lemmas: this.#exchange.learned }) });

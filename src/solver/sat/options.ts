@@ -20,7 +20,8 @@ export interface Options {
    *  latter. */
   readonly stable?: boolean;
   /** Never alternate: decide by VSIDS with saved phases and Luby restarts, and try new variables early. This suits many
-   *  refutations over one growing circuit, where each restart propagates through all of it. Default false. */
+   *  refutations over one growing circuit, where each restart propagates through all of it. Overrides `stable`.
+   *  Default false. */
   readonly vsids?: boolean;
 }
 

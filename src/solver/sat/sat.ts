@@ -57,7 +57,7 @@ export class Sat {
     return this.#state.consistent;
   }
 
-  /** Adds a clause that follows from the others, which may be forgotten again. */
+  /** Adds a redundant clause, which may be forgotten again. With `proof`, it must follow from the other clauses. */
   addLemma(literals: readonly number[], glue: number): void {
     const { removed } = this.#state;
     if (!literals.some((literal) => removed.has(Math.abs(literal))))

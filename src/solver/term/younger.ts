@@ -11,7 +11,8 @@ export function ageOf(table: TermTable): Age {
   return { nodes: table.size, integers: table.integers.size };
 }
 
-/** Does `root` depend on a variable, Boolean or integer, that was made after `age`? */
+/** Does `root` depend on a variable, Boolean or integer, that was made after `age`? Older nodes cannot, so they are
+ *  skipped: `age` must come from one call of `ageOf`. */
 export function dependsOnYounger(table: TermTable, root: Term, age: Age): boolean {
   const marks = new Uint8Array(table.integers.size);
   for (const node of cone(table, [root], (older) => older < age.nodes)) {

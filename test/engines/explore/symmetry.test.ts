@@ -1,8 +1,11 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { makeTuple, modelValue } from "../../../src/core/value/construct.ts";
+import type { Value } from "../../../src/core/value/value.ts";
 import { explore } from "../../../src/engines/bfs/explore.ts";
 import type { ExploreOptions } from "../../../src/engines/bfs/explore-options.ts";
 import { silentReporter } from "../../../src/eval/verdict/report.ts";
+import { SymmetricHash } from "../../../src/transforms/symmetry/symmetric-hash.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 import "../../random-seed.ts";
 import { told } from "./told.ts";
@@ -163,3 +166,21 @@ test("a search with symmetry finds an error where one without it does, after as 
   );
   expect(reduced).toBeGreaterThan(10);
 }, 3_600_000);
+
+test("hashes that one symmetry group keeps on a value are not used by another", () => {
+  const [a, b, c] = ["a", "b", "c"].map(modelValue);
+  const swap = (x: Value, y: Value) => new SymmetricHash([new Map(), new Map().set(x, y).set(y, x)]);
+  const states = [a, b, c].map((node) => [makeTuple([node])]);
+  const classes = (hash: SymmetricHash) => {
+    const prints = states.map((state) => {
+      const words = new Int32Array(2);
+      hash.least(state, words);
+      return words.join();
+    });
+    return prints.map((print) => prints.indexOf(print));
+  };
+  expect([swap(a, b), swap(b, c)].map(classes)).toEqual([
+    [0, 0, 2],
+    [0, 1, 1],
+  ]);
+});

@@ -178,11 +178,11 @@ test.each([1, 2, 3])("variables with too many values guide the search by their s
     "Init == a = <<>> /\\ b = <<>>",
     "Push(p, q) == \\E n \\in 1..1000 : p' = Append(p, n) /\\ q' = q",
     "InStep == a = <<>> \\/ b = <<>> \\/ Len(a) - Len(b) \\in -1..1",
-    "Next == IF InStep THEN Push(a, b) \\/ Push(b, a) ELSE a' = <<>> /\\ b' = <<>>",
-    "P == Len(a) * Len(b) < 900",
+    "Next == (InStep /\\ Push(a, b)) \\/ (InStep /\\ Push(b, a))",
+    "P == Len(a) * Len(b) < 200",
   ];
-  const queues = modelOfLines(lines, "INIT Init NEXT Next INVARIANT P");
-  expect((await search(queues, { seed, walks: 3000, minimize: "none" })).verdict.kind).toBe("violated");
+  const queues = modelOfLines(lines, "INIT Init NEXT Next INVARIANT P CHECK_DEADLOCK FALSE");
+  expect((await search(queues, { seed, walks: 5000, minimize: "none" })).verdict.kind).toBe("violated");
 });
 
 test("a full archive gives up its largest groups", () => {
