@@ -1,9 +1,10 @@
-/** The suites 001indinv and 002bmc in `performance` of informalsystems/apalache-tests (1b76b8e): a spec and its options. */
+/** The suites 001indinv and 002bmc in `performance` of informalsystems/apalache-tests (1b76b8e): a spec and its options.
+ *  Apalache reports a deadlock only if all behaviours end. Where only some do, Talus would stop early without `--no-deadlock`. */
 export const apalacheBenchmarks: readonly string[] = [
   "Bakery-Boulangerie/APABakery.tla --init=Init --inv=Inv --length=0",
-  "Bakery-Boulangerie/APABakery.tla --init=Inv --inv=Inv --length=1",
+  "Bakery-Boulangerie/APABakery.tla --init=Inv --inv=Inv --length=1 --no-deadlock",
   "ewd840/APAEWD840.tla --inv=InvAndTypeOK --length=0 --cinit=ConstInit10",
-  "ewd840/APAEWD840.tla --init=InvAndTypeOK --inv=InvAndTypeOK --length=1 --cinit=ConstInit10",
+  "ewd840/APAEWD840.tla --init=InvAndTypeOK --inv=InvAndTypeOK --length=1 --cinit=ConstInit10 --no-deadlock",
   "bcastByz/APAbcastByz.tla --init=InitNoBcast --inv=IndInv_Unforg_NoBcast --length=0 --cinit=ConstInit4",
   "bcastByz/APAbcastByz.tla --init=IndInv_Unforg_NoBcast --inv=IndInv_Unforg_NoBcast --length=1 --cinit=ConstInit4",
   "two-phase/APATwoPhase.tla --inv=Inv --length=0 --cinit=ConstInit7",
@@ -11,8 +12,8 @@ export const apalacheBenchmarks: readonly string[] = [
   "traffic/APAtraffic.tla --length=4",
   "Prisoners/APAPrisoners.tla --inv=SafetyInv --length=15 --cinit=ConstInit",
   "Bakery-Boulangerie/APABakery.tla --inv=MutualExclusion --length=8",
-  "ewd840/APAEWD840.tla --inv=Inv --length=12 --cinit=ConstInit4",
-  "ewd840/APAEWD840.tla --inv=Inv --length=30 --cinit=ConstInit10",
+  "ewd840/APAEWD840.tla --inv=Inv --length=12 --cinit=ConstInit4 --no-deadlock",
+  "ewd840/APAEWD840.tla --inv=Inv --length=30 --cinit=ConstInit10 --no-deadlock",
   "allocator/APASimpleAllocator.tla --inv=ResourceMutex --length=7 --cinit=ConstInit22",
   "allocator/APASimpleAllocator.tla --inv=ResourceMutex --length=7 --cinit=ConstInit53",
   "bcastFolklore/APAbcastFolklore.tla --init=Init --length=10 --cinit=ConstInit4",

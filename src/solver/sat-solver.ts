@@ -19,7 +19,7 @@ export interface SatOptions {
   /** Check a proof of each "unsat" before returning it. Default false. */
   readonly isProving?: boolean | undefined;
   /** See the option of `Sat`. It only affects speed, and solvers in other threads or with integers ignore it. */
-  readonly vsids?: boolean | undefined;
+  readonly stableFirst?: boolean | undefined;
 }
 
 /** Our own propositional core, in this thread, in slices of search. Integer comparisons are refused with an exception:
@@ -41,12 +41,12 @@ class SatSolver implements Solver {
   #checks = 0;
   #clauses = 0;
 
-  constructor(table: TermTable, { lemmas, isProving = false, vsids = false }: SatOptions) {
+  constructor(table: TermTable, { lemmas, isProving = false, stableFirst = false }: SatOptions) {
     this.#table = table;
     if (isProving) this.#checker = new ProofChecker(table);
     else this.#exchange = lemmas && new LemmaExchange(lemmas); // clauses of other solvers have no proof here
     this.#sat = new Sat({
-      vsids,
+      stableFirst,
       ...(this.#exchange === undefined ? {} : { lemmas: this.#exchange.learned }),
       ...(this.#checker === undefined ? {} : { proof: this.#proofFor(this.#checker) }),
     });

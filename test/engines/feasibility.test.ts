@@ -65,7 +65,7 @@ test("integer comparisons count as free", () => {
 
 describe("clauses shared with the main solver", () => {
   async function sharing(table: TermTable) {
-    const options = { vsids: true, lemmas: new LemmaLog() };
+    const options = { stableFirst: true, lemmas: new LemmaLog() };
     return { solver: await createSolver("sat", table, options), feasibility: new Feasibility(table, options) };
   }
 

@@ -54,7 +54,7 @@ const configurations: readonly Options[] = [
   {},
   { stable: false, phase: true },
   { intervals: 0.005 },
-  { vsids: true, intervals: 0.005 },
+  { stableFirst: true, intervals: 0.005 },
 ];
 
 test.each(families)("$name: $answer, model or proof checked", ({ cnf, answer }) => {

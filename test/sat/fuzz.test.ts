@@ -37,7 +37,7 @@ const options: fc.Arbitrary<Options> = fc.record({
   phase: fc.boolean(),
   inprocess: fc.boolean(),
   stable: fc.boolean(),
-  vsids: fc.boolean(),
+  stableFirst: fc.boolean(),
   intervals: fc.constantFrom(1, 0.01, 0.001),
 });
 

@@ -151,9 +151,9 @@ test("a preferred variable is decided first", () => {
   expect([sat.value(1), sat.value(5)]).toEqual([false, true]);
 });
 
-test("with vsids, a variable made after conflicts is decided before older ones", () => {
+test("with stableFirst, a variable made after conflicts is decided before older ones", () => {
   const cnf = pigeonhole(5, 4);
-  const solver = new CheckedSat(cnf.variables + 2, { vsids: true });
+  const solver = new CheckedSat(cnf.variables + 2, { stableFirst: true });
   const [active, older] = [cnf.variables + 1, cnf.variables + 2];
   for (const clause of clausesOf(cnf.literals)) solver.addClause([-active, ...clause]);
   expect(solver.solve([active])).toBe("unsat");

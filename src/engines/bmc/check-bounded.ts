@@ -60,7 +60,7 @@ async function searchWith(
   );
   machine.exchanges = exchanges;
   invariant(isSolverName(options.solver), "the solver is one of the known ones");
-  const sat = { vsids: true, lemmas: new LemmaLog(tuning.bounded.sharedClauses) };
+  const sat = { stableFirst: true, lemmas: new LemmaLog(tuning.bounded.sharedClauses) };
   const solver = await createSolver(options.solver, machine.m.terms, sat);
   const search = new Search(problem, machine, { solver, sat }, options, reporter);
   try {

@@ -29,9 +29,9 @@ export class Feasibility {
   /** `lemmas` is shared with the solver of those queries. Precondition: it is the only other user of the log, gets each fact
    *  before its next query, and whatever else it is told is permanent and excludes no behaviour. Then each solver may use
    *  all that the other learns. */
-  constructor(table: TermTable, { lemmas, vsids = false }: SatOptions = {}) {
+  constructor(table: TermTable, { lemmas, stableFirst = false }: SatOptions = {}) {
     this.#exchange = lemmas && new LemmaExchange(lemmas);
-    this.#sat = new Sat({ vsids, ...(this.#exchange === undefined ? {} : { lemmas: this.#exchange.learned }) });
+    this.#sat = new Sat({ stableFirst, ...(this.#exchange === undefined ? {} : { lemmas: this.#exchange.learned }) });
     this.#pool = new ModelPool(table);
     this.#cnf = new CnfWriter(
       table,

@@ -40,7 +40,7 @@ export class StepWindow {
     const failures = this.#failures.get(topic) ?? 0;
     if (this.#frames.length < 3 || t === TRUE || t === FALSE || failures >= tuning.bounded.windowFailures) return false;
     if (this.#solver === null) {
-      const sat = new Sat({ vsids: true });
+      const sat = new Sat({ stableFirst: true });
       const cnf = new CnfWriter(this.#table, sat, true, this.#frames[0].firstNode);
       for (const { facts } of this.#frames.slice(1)) for (const fact of facts) cnf.assert(fact);
       this.#solver = { sat, cnf };

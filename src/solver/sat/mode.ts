@@ -3,14 +3,12 @@ import { backtrack } from "./backtrack.ts";
 import type { State } from "./state.ts";
 
 const firstPeriod = 1000;
-/** Conflicts before the first restart of a stable period, and of a call with the option `vsids`. */
-const restartUnit = { stable: 1024, vsids: 256 };
 
-/** Begins a call that does not go on with an unfinished one: in focused mode, which answers small questions faster. */
+/** Begins a call that does not go on with an unfinished one: by default in focused mode, which answers small questions faster. */
 export function startModes(state: State): void {
   const schedule = state.schedule;
-  state.stable = state.options.vsids === true;
-  if (state.stable) startRestarts(state, restartUnit.vsids);
+  state.stable = state.options.stableFirst === true;
+  if (state.stable) startRestarts(state);
   schedule.modePhase = 0;
   schedule.mode = state.counters.conflicts + firstPeriod * state.intervals;
   schedule.modeStart = state.counters.ticks;
@@ -20,7 +18,7 @@ export function startModes(state: State): void {
  *  first period is counted in conflicts, the others are as long in `ticks`, growing with the square of their number. */
 export function modeDue(state: State): boolean {
   const schedule = state.schedule;
-  if (state.options.stable === false || state.options.vsids === true) return false;
+  if (state.options.stable === false) return false;
   if (schedule.modePhase === 0) return state.counters.conflicts >= schedule.mode;
   return state.counters.ticks >= schedule.mode;
 }
@@ -35,11 +33,11 @@ export function switchMode(state: State): void {
   state.stable = !state.stable;
   backtrack(state, Math.min(state.assumptionCount, state.assignment.level));
   if (!state.stable) return;
-  startRestarts(state, restartUnit.stable);
+  startRestarts(state);
   state.targetSize = 0;
 }
 
-function startRestarts(state: State, unit: number): void {
-  state.reluctant = new ReluctantDoubling(unit);
+function startRestarts(state: State): void {
+  state.reluctant = new ReluctantDoubling(state.options.stableFirst === true ? 256 : 1024);
   state.reluctantDue = false;
 }

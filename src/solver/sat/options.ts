@@ -19,10 +19,10 @@ export interface Options {
   /** Alternate between searching for a contradiction and searching for a model. Default true; false never does the
    *  latter. */
   readonly stable?: boolean;
-  /** Never alternate: decide by VSIDS with saved phases and Luby restarts, and try new variables early. This suits many
-   *  refutations over one growing circuit, where each restart propagates through all of it. Overrides `stable`.
+  /** Begin each call in stable mode, use saved phases only, and try new variables early. This suits many refutations over
+   *  one growing circuit, where each restart propagates through all of it. With `stable: false` the mode never changes.
    *  Default false. */
-  readonly vsids?: boolean;
+  readonly stableFirst?: boolean;
 }
 
 /** How much one call of `solve` may do; a limit that is reached gives "unknown". The conflict that reaches it is learned

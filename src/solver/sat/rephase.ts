@@ -8,7 +8,7 @@ const interval = 1000;
 /** Called at a conflict, before analysis: if the assignment up to the last decision is the largest so far without a
  *  conflict, its values become the target or best phases. */
 export function updateTarget(state: State): void {
-  if (state.options.vsids === true) return;
+  if (state.options.stableFirst === true) return;
   const assignment = state.assignment;
   const size = assignment.levelStart[assignment.level];
   if (size > state.targetSize) {
@@ -23,7 +23,7 @@ export function updateTarget(state: State): void {
 
 /** Is it time to reset the saved phases? */
 export function rephaseDue(state: State): boolean {
-  return state.counters.conflicts >= state.schedule.rephase && state.options.vsids !== true;
+  return state.counters.conflicts >= state.schedule.rephase && state.options.stableFirst !== true;
 }
 
 /** Sets the saved phases, in turn, to the best, the initial, the best and the opposite of the initial ones. */

@@ -36,7 +36,7 @@ export class Sat {
     state.initialPhases[variable] = phase;
     state.savedPhases[variable] = phase;
     state.heap.places[variable] = -1;
-    if (state.options.vsids === true) state.heap.bump(variable);
+    if (state.options.stableFirst === true) state.heap.bump(variable);
     state.heap.insert(variable);
     state.queue.append(variable, false);
     return variable;
