@@ -15,7 +15,7 @@ export class LemmaExchange {
   }
 
   /** Adds the clauses of other solvers that rely on at most so many assertions, and whose terms are all encoded. */
-  listen(sat: Sat, cnf: CnfWriter, assertions: number): void {
+  importClauses(sat: Sat, cnf: CnfWriter, assertions: number): void {
     const { lemmas, place } = this.#log.since(this.#place, this, assertions);
     this.#place = place;
     for (const { glue, literals } of lemmas) {
@@ -25,7 +25,7 @@ export class LemmaExchange {
   }
 
   /** Publishes the clauses learned since the last call, which rely on so many assertions. */
-  tell(cnf: CnfWriter, assertions: number): void {
+  exportClauses(cnf: CnfWriter, assertions: number): void {
     for (const { glue, literals } of lemmasIn(this.learned))
       this.#log.add({ glue, literals: literals.map((literal) => cnf.termOf(literal)) }, this, assertions);
     this.learned.length = 0;

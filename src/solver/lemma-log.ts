@@ -14,23 +14,24 @@ interface Entry extends Lemma<Term> {
   readonly assertions: number;
 }
 
-/** What solvers over one table tell one another. A count of assertions identifies them if all solvers get the same ones in
- *  the same order; otherwise the caller must know which lemmas are valid for whom, as `Feasibility` does. */
+/** The learned clauses that solvers over one term table share. Each records how many assertions it relies on, which suffices
+ *  if all solvers get the same assertions in the same order. Otherwise the caller must justify the sharing, as
+ *  `Feasibility` does. */
 export class LemmaLog {
   #entries: Entry[] = [];
   #forgotten = 0;
-  readonly #mostKept: number;
+  readonly #maxSize: number;
 
-  /** The log forgets the older half beyond `mostKept` lemmas, an even number. */
-  constructor(mostKept = 100_000) {
-    this.#mostKept = mostKept;
+  /** The log forgets the older half beyond `maxSize` lemmas, an even number. */
+  constructor(maxSize = 100_000) {
+    this.#maxSize = maxSize;
   }
 
   add(lemma: Lemma<Term>, by: object, assertions: number): void {
     this.#entries.push({ ...lemma, by, assertions });
-    if (this.#entries.length <= this.#mostKept) return;
-    this.#entries = this.#entries.slice(this.#mostKept / 2);
-    this.#forgotten += this.#mostKept / 2;
+    if (this.#entries.length <= this.#maxSize) return;
+    this.#entries = this.#entries.slice(this.#maxSize / 2);
+    this.#forgotten += this.#maxSize / 2;
   }
 
   /** The lemmas of others from this place of the log on that hold for someone with so many assertions, and the place to go on

@@ -47,7 +47,7 @@ class SatSolver implements Solver {
     else this.#exchange = lemmas && new LemmaExchange(lemmas); // clauses of other solvers have no proof here
     this.#sat = new Sat({
       stableFirst,
-      ...(this.#exchange === undefined ? {} : { lemmas: this.#exchange.learned }),
+      lemmas: this.#exchange?.learned,
       ...(this.#checker === undefined ? {} : { proof: this.#proofFor(this.#checker) }),
     });
     this.#cnf = new CnfWriter(table, {
@@ -85,7 +85,7 @@ class SatSolver implements Solver {
       terms.set(this.#cnf.assumption(t), t);
     }
     this.#checks++;
-    this.#exchange?.listen(this.#sat, this.#cnf, this.#assertions);
+    this.#exchange?.importClauses(this.#sat, this.#cnf, this.#assertions);
     try {
       const answer = await this.#search([...terms.keys()], limits);
       if (answer === "sat") return { kind: "sat", model: this.#model() };
@@ -95,7 +95,7 @@ class SatSolver implements Solver {
       invariant(this.#checker?.implies(core.map(not)) ?? true, "the answer unsat has a proof");
       return { kind: "unsat", core };
     } finally {
-      this.#exchange?.tell(this.#cnf, this.#assertions);
+      this.#exchange?.exportClauses(this.#cnf, this.#assertions);
       this.#seconds += elapsed();
     }
   }

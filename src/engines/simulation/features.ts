@@ -70,10 +70,7 @@ export class Features {
       if (archive.isInformative(families.component, a)) this.#combine(a, entry);
       else this.#overflowed.add(a);
     }
-    for (const [property, context] of entry.contexts.entries())
-      if (context !== undefined && context !== before?.contexts[property])
-        for (const a of this.#coarse)
-          if (!changed.includes(a)) archive.visit(families.context, context, mix(a, hashes[a]), entry);
+    if (this.#coarse.length > 0) this.#visitNewContexts(entry, before, changed);
     for (let v = 0; prefix !== null && v < state.length; v++)
       if (state[v] !== prefix.state[v]) this.#leaves(this.#child(this.#root, v), state[v], prefix.state[v], entry, 0);
     return entry;
@@ -88,6 +85,15 @@ export class Features {
       if (b === a || !archive.isInformative(families.component, b)) continue;
       const [low, high] = [Math.min(a, b), Math.max(a, b)];
       archive.visit(families.pair, low * hashes.length + high, mix(hashes[low], hashes[high]), entry);
+    }
+  }
+
+  /** Combines each signature that the step has changed with the coarse components that it has left unchanged. */
+  #visitNewContexts(entry: Entry, before: Entry | null, changed: readonly number[]): void {
+    const unchanged = this.#coarse.filter((a) => !changed.includes(a));
+    for (const [property, context] of entry.contexts.entries()) {
+      if (context === undefined || context === before?.contexts[property]) continue;
+      for (const a of unchanged) this.#archive.visit(families.context, context, mix(a, this.#hashes[a]), entry);
     }
   }
 

@@ -27,11 +27,11 @@ export class Feasibility {
   #patience = patience.questions;
 
   /** `lemmas` is shared with the solver of those queries. Precondition: it is the only other user of the log, gets each fact
-   *  before its next query, and whatever else it is told is permanent and excludes no behaviour. Then each solver may use
+   *  before its next query, and its further assertions are permanent and exclude no behaviour. Then each solver may use
    *  all that the other learns. */
   constructor(table: TermTable, { lemmas, stableFirst = false }: SatOptions = {}) {
     this.#exchange = lemmas && new LemmaExchange(lemmas);
-    this.#sat = new Sat({ stableFirst, ...(this.#exchange === undefined ? {} : { lemmas: this.#exchange.learned }) });
+    this.#sat = new Sat({ stableFirst, lemmas: this.#exchange?.learned });
     this.#pool = new ModelPool(table);
     this.#cnf = new CnfWriter(
       table,
@@ -58,9 +58,9 @@ export class Feasibility {
     if (asked.some((t) => t === FALSE || this.#impossible.has(t))) return false;
     if ((this.#patience === 0 && !matters) || this.#pool.find(asked) !== null) return true;
     const literals = asked.map((t) => this.#cnf.assumption(t));
-    this.#exchange?.listen(this.#sat, this.#cnf, Infinity);
+    this.#exchange?.importClauses(this.#sat, this.#cnf, Infinity);
     const answer = this.#sat.solve(literals, { conflicts: conflictLimit });
-    this.#exchange?.tell(this.#cnf, 0);
+    this.#exchange?.exportClauses(this.#cnf, 0);
     if (answer === "sat") this.#pool.add((node) => this.#valueOf(node));
     if (answer !== "unsat") {
       this.#patience = Math.max(0, this.#patience - (answer === "sat" ? 1 : patience.hard));

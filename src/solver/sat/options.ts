@@ -6,7 +6,7 @@ export interface Options {
   readonly proof?: ProofSink;
   /** Takes learned clauses that are worth telling other solvers: for each, its glue, the number of its literals, and these as
    *  signed variables. Default: nobody listens. */
-  readonly lemmas?: number[];
+  readonly lemmas?: number[] | undefined;
   /** Keep all original clauses and check each model against them, each core against its assumptions. Default false. */
   readonly selfCheck?: boolean;
   /** The value a variable is first tried with. Default false. */
