@@ -53,6 +53,8 @@ interface Binder {
 /** Instances of one binder in one state, and terms of a sum. */
 const maxInstances = 8;
 const maxScopes = 24;
+/** Instances multiply with each binder, and a function from a set to its own subsets offers one binder after another. */
+const maxBound = 4;
 
 const natural: StateType = [{ kind: "integers", isNatural: true }];
 
@@ -73,6 +75,7 @@ export function scopesOf(types: readonly StateType[], states: readonly Row[], gl
       const isRepeated = scope.binders.some((b) => b.key === binder.key);
       const isAllowed =
         length < 2 || binder.uses === 2 ** length - 1 || (isRepeated && binder.uses === 2 ** (length - 1) - 1);
+      if (binders.filter((b) => b.bound !== null).length > maxBound) continue;
       if (!isAllowed || seen.has(key) || (isRepeated && binder.bound === null) || scopes.length >= maxScopes) continue;
       seen.add(key);
       const rows = scope.rows.flatMap((row) =>

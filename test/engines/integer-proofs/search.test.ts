@@ -6,6 +6,7 @@ import { hasWideIntegers } from "../../../src/portfolio/proof/integers/has-wide-
 import { type ProofModule, proofModule } from "../../../src/portfolio/proof/integers/proof-module.ts";
 import { cellsOf } from "../../../src/transforms/integers/cells.ts";
 import { mineCandidates } from "../../../src/transforms/integers/mine-candidates.ts";
+import { type Row, scopesOf } from "../../../src/transforms/integers/scopes.ts";
 import { typeOf } from "../../../src/transforms/integers/state-type.ts";
 import { typeInvariant } from "../../../src/transforms/integers/type-text.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";
@@ -17,6 +18,14 @@ function moduleOf(first: string, next: string): ProofModule {
   if (problem === null) throw new Error("the row is a spec");
   return proofModule(model, problem);
 }
+
+const typesOf = (states: readonly Row[], { sets }: ProofModule["glossary"]) =>
+  [0, 1].map((v) =>
+    typeOf(
+      states.map((state) => state[v]),
+      sets,
+    ),
+  );
 
 test.each([
   ["n' \\in Nat /\\ x' = x", true],
@@ -42,16 +51,18 @@ test.each([
 ])("from %s by %s, mining suggests %s and %s", (first, next, type, lemma) => {
   const { problem, glossary, parse } = moduleOf(first, `\\E p \\in P : n' = n + 1 /\\ x' = ${next}`);
   const states = sampleOf(problem).walks.flatMap((walk) => walk.states.slice(0, 9).map(({ values }) => values));
-  const types = [0, 1].map((v) =>
-    typeOf(
-      states.map((state) => state[v]),
-      glossary.sets,
-    ),
-  );
+  const types = typesOf(states, glossary);
   const cells = cellsOf(types, glossary).cells.map(({ text }) => text);
   const texts = [...typeInvariant(types, glossary), ...mineCandidates(types, states, [], glossary, 1), ...cells];
   expect(texts).toEqual(expect.arrayContaining([type, lemma]));
   expect(parse(texts).exprs).toHaveLength(texts.length);
+});
+
+test("mining nests at most four quantifiers over a function into the subsets of its domain", () => {
+  const { problem, glossary } = moduleOf("[p \\in P |-> {}]", "n' = n + 1 /\\ x' \\in [P -> SUBSET P]");
+  const states = sampleOf(problem).walks.flatMap((walk) => walk.states.slice(0, 3).map(({ values }) => values));
+  const types = typesOf(states, glossary);
+  expect(Math.max(...scopesOf(types, states, glossary).map(({ binders }) => binders.length))).toBe(4);
 });
 
 test.each([
