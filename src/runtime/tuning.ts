@@ -302,6 +302,8 @@ export const tuning = {
     maxMultiplier: 2 ** 17,
     /** Most bugs need no large numbers, and four bits keep the search for them cheap. */
     smallRadius: 7,
+    /** A target with more cases is one query: each costs a call of Z3's thread. */
+    maxCases: 256,
     /** An arithmetic query is postponed after this long: a deeper violation is often easier than this "unsat". */
     firstAttempt: 3,
     /** Linear queries that may be postponed: one at each of the later steps of the default bound. They are decidable, so

@@ -13,10 +13,11 @@ export function withLemmas(
   machine: Machine,
   steps: readonly Step[],
   solver: Solver,
-  { findLemmas, solver: chosen }: CheckOptions,
+  { findLemmas, solver: chosen, length }: CheckOptions,
 ): Unrolling["check"] {
   if (findLemmas === undefined) return check;
   let asserted = 0;
+  let lemmas: Lemmas | null | undefined;
   const assert = ({ program, exprs }: Lemmas): void => {
     const { holds } = extensionOf(machine, program);
     for (; asserted < steps.length; asserted++)
@@ -32,8 +33,10 @@ export function withLemmas(
     if (machine.m.terms.integers.variables === 0) return check(assumptions, subject, workSeconds);
     let left = workSeconds ?? Infinity;
     for (let turn: number = tuning.integerProofs.lemmas.turn; left > 0; left -= turn, turn *= 2) {
-      const isWanted = knowsIntegers(solver.name) || turn > tuning.integerProofs.lemmas.turn;
-      const lemmas = isWanted ? await findLemmas() : undefined;
+      // in the last step, only a hard query can repay the search
+      const isWanted =
+        (knowsIntegers(solver.name) && steps.length <= length) || turn > tuning.integerProofs.lemmas.turn;
+      if (isWanted) lemmas = await findLemmas();
       if (lemmas != null && asserted < steps.length) assert(lemmas);
       // an external solver cannot pause
       if (lemmas !== undefined || isProgram(chosen)) return check(assumptions, subject, workSeconds);

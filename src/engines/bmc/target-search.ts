@@ -83,7 +83,7 @@ export class TargetSearch {
       const { claim, term, parts = [] } = target;
       const queries = [
         ...parts.map((f) => ({ bad: f.guard, subject: errorAt(f.span) })),
-        { bad: term, subject: subjectOf(claim) },
+        ...[...this.#casesOf(target), term].map((bad) => ({ bad, subject: subjectOf(claim) })),
       ];
       for (const { bad, subject } of queries) {
         if (assertions.refutesLocally(bad, `${subject.about} ${subject.span?.start}`)) {
@@ -98,6 +98,14 @@ export class TargetSearch {
       }
     }
     return null;
+  }
+
+  /** Z3 refutes the cases of a linear target faster one by one; the SAT solver does not. */
+  #casesOf({ cases }: Target): readonly Term[] {
+    const { width, isNonlinear } = this.#unrolling.machine.m.terms.integers;
+    if (cases === undefined || width <= tuning.integers.maxBlastedBits || isNonlinear) return [];
+    const all = cases();
+    return all.length > 1 && all.length <= tuning.integers.maxCases ? all : [];
   }
 
   /** Drops a target that the last steps exclude. Only an invariant is worth its clauses in the solver: it helps with others. */

@@ -1,6 +1,7 @@
 import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Check, Expr, Problem } from "../../core/ir/ir.ts";
 import type { Wrong } from "../../core/ir/wrong.ts";
+import { disjuncts } from "../../solver/term/disjuncts.ts";
 import { FALSE, type Term, not } from "../../solver/term/term-table.ts";
 import { type Failure, type Machine, type StateSym, joinFailures } from "./context.ts";
 import { evaluateBool } from "./evaluate.ts";
@@ -14,6 +15,8 @@ export interface Target {
   /** The possible errors behind it, place by place, where there are many: small questions that answer most of the large
    *  one. */
   readonly parts?: readonly Failure[];
+  /** Returns terms whose disjunction is `term`: one for each conjunct or instance that can be false. */
+  readonly cases?: () => readonly Term[];
   /** The part of `term` where an evaluation may not end; absent: there is none. */
   readonly endless?: Term;
 }
@@ -59,10 +62,10 @@ function targetsOf(
 ): readonly Target[] {
   return checks.flatMap((check): readonly Target[] => {
     const { holds, ...fails } = predicate(machine, check.expr, state, next);
-    return [
-      failing(check, fails),
-      { claim: { kind: "violated", check }, term: machine.m.terms.and(not(holds), not(fails.fails)) },
-    ];
+    const { terms } = machine.m;
+    const defined = (t: Term): Term => terms.and(t, not(fails.fails));
+    const cases = (): readonly Term[] => disjuncts(terms, not(holds)).map(defined);
+    return [failing(check, fails), { claim: { kind: "violated", check }, term: defined(not(holds)), cases }];
   });
 }
 
