@@ -1,5 +1,6 @@
 // Garbage collection: removes dead clauses and those true at level 0, shortens clauses by literals false at level 0,
 // and compacts the arena. May run at any decision level after complete propagation.
+import { growInt32 } from "../../base/grow.ts";
 import { spend, ticks } from "../../runtime/index.ts";
 import { reasonOffset, variableShift } from "./assignment.ts";
 import { attachBinary } from "./attach.ts";
@@ -126,12 +127,15 @@ function cleanBinaries(state: State): void {
   }
 }
 
+/** Serves every compaction in this thread: V8 frees a discarded arena long after it is replaced. */
+let scratch: Int32Array<ArrayBuffer> = new Int32Array(0);
+
 /** Moves the living clauses together. Clauses watched by recently bumped variables come first and side by side (as
  *  CaDiCaL orders them): propagation visits them together, and most often. */
 function compact(state: State): void {
   const { arena, watches, queue } = state;
-  const live = arena.end - arena.wasted;
-  const to = new Int32Array(live + (live >> 2) + 1024);
+  scratch = growInt32(scratch, arena.end - arena.wasted);
+  const to = scratch;
   let end = headerSize;
   for (let variable = queue.last; variable !== 0; variable = queue.links[variable * 2]) {
     for (let p = variable * 2; p <= variable * 2 + 1; p++) {
@@ -142,7 +146,7 @@ function compact(state: State): void {
   renewWatches(state);
   renewReasons(state);
   renewLearnedClauses(state);
-  arena.words = to;
+  arena.words.set(to.subarray(0, end));
   arena.end = end;
   arena.wasted = 0;
 }
