@@ -36,6 +36,7 @@ export async function bundle(outdir, compact = false) {
     define: { TALUS_BUILD: JSON.stringify(buildId()) },
     external: ["z3-solver", "@modelcontextprotocol/server", "bullmq", "ioredis"],
     loader: { ".tla": "text" },
+    plugins: [withoutYargsShim],
     banner: {
       js: "import { createRequire as __createRequire } from 'node:module'; const require = __createRequire(import.meta.url);",
     },
@@ -196,6 +197,16 @@ export function declare(outdir) {
     if (path.endsWith(".d.ts") && !needed.has(path)) rmSync(path);
   }
 }
+
+/** Lets esbuild drop the part of yargs that lays out help texts. Talus only uses the parser, and the rest slows each start. */
+const withoutYargsShim = {
+  name: "without-yargs-shim",
+  setup: ({ onResolve }) =>
+    onResolve({ filter: /\/platform-shims\/esm\.mjs$/ }, ({ path, resolveDir }) => ({
+      path: join(resolveDir, path),
+      sideEffects: false,
+    })),
+};
 
 /** `x.browser.ts` takes the place of `x.node.ts`. */
 const forBrowsers = {

@@ -1,6 +1,6 @@
 import { homedir } from "node:os";
 import { delimiter } from "node:path";
-import yargs from "yargs";
+import { Parser } from "yargs/helpers";
 import { javaArguments } from "../cli/java-arguments.ts";
 import { UsageError } from "../cli/usage-error.ts";
 import { readOptionsFile, readTuningFile } from "./option-files.ts";
@@ -121,15 +121,13 @@ function parse(args: readonly string[]): {
   readonly given: ReadonlyMap<string, string>;
 } {
   // switches are parsed as strings, since yargs would read `--no-deadlock=yes` as false
-  const { _, $0, ...options } = yargs(
+  const { _, ...options } = Parser(
     args.map((word) => (switches.some((s) => word === `--${s}`) ? `${word}=true` : word)),
-  )
-    .help(false)
-    .version(false)
-    .exitProcess(false)
-    .parserConfiguration({ "boolean-negation": false, "camel-case-expansion": false, "dot-notation": false })
-    .string(known)
-    .parseSync();
+    {
+      string: [...known],
+      configuration: { "boolean-negation": false, "camel-case-expansion": false, "dot-notation": false },
+    },
+  );
   for (const [name, value] of Object.entries<unknown>(options)) {
     if (Array.isArray(value)) throw new UsageError(`--${name} is given twice`);
     if (value === "" && name !== "tuning-options") throw new UsageError(`--${name} needs a value`);

@@ -1,4 +1,4 @@
-import yargs from "yargs";
+import { Parser } from "yargs/helpers";
 import { nearest } from "../../base/nearest.ts";
 import { commandWord } from "./command-word.ts";
 import { foreignCommands, foreignOptions } from "./foreign-options.ts";
@@ -141,11 +141,12 @@ function plainWords(argv: readonly string[]): readonly string[] {
 }
 
 function parse(argv: readonly string[]): Parsed {
-  const parser = yargs([...argv])
-    .help(false)
-    .version(false)
-    .exitProcess(false)
-    .parserConfiguration({
+  const entries = Object.entries<OptionEntry>(options);
+  return Parser([...argv], {
+    boolean: entries.filter(([, { value }]) => value === null).map(([name]) => name),
+    string: entries.filter(([, { value }]) => value !== null).map(([name]) => name),
+    alias: Object.fromEntries(entries.flatMap(([name, { alias }]) => (alias === undefined ? [] : [[name, alias]]))),
+    configuration: {
       "boolean-negation": false,
       "camel-case-expansion": false,
       "dot-notation": false,
@@ -153,20 +154,14 @@ function parse(argv: readonly string[]): Parsed {
       "parse-positional-numbers": false,
       "strip-aliased": true,
       "duplicate-arguments-array": true,
-    });
-  for (const [name, entry] of Object.entries<OptionEntry>(options)) {
-    parser.option(name, {
-      type: entry.value === null ? "boolean" : "string",
-      ...(entry.alias === undefined ? {} : { alias: entry.alias }),
-    });
-  }
-  return parser.parseSync() as Parsed; // its type depends on options that a loop declared
+    },
+  });
 }
 
 function givenOptions(parsed: Parsed): GivenOptions {
   const given: Partial<Record<OptionName, string | true | readonly string[]>> = {};
   for (const [key, value] of Object.entries(parsed)) {
-    if (key === "_" || key === "$0" || value === undefined || value === false) continue;
+    if (key === "_" || value === undefined || value === false) continue;
     if (!isOption(key)) throw unknownOption(key);
     const entry: OptionEntry = options[key];
     if (entry.value === null) given[key] = true;
