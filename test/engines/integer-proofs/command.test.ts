@@ -101,8 +101,8 @@ test.each([
 ])("the bounded search decides each instance of an invariant, with a bound of %i: %s", async (length, kind) => {
   const model = modelOf(
     "[i \\in 1..4 |-> 0]",
-    "n' = n + 1 /\\ \\E i \\in 1..4 : x' = [x EXCEPT ![i] = d]",
-    "\\A i, j \\in 1..4 : x[i] + x[j] >= 0 /\\ (i = 2 /\\ j = 3 => x[i] # 2^70 \\/ x[j] # 2^71)",
+    "n' = n + 1 /\\ \\E i \\in 1..4 : x' = [x EXCEPT ![i] = 2 * d]",
+    "\\A i, j \\in 1..4 : x[i] # x[j] + 1 /\\ (i = 2 /\\ j = 3 => x[i] # 2^70 \\/ x[j] # 2^71)",
   );
   const { verdict } = await check(model, { ...alone, engines: ["bounded"], length });
   expect(verdict).toMatchObject(kind === "holds" ? { kind } : { kind, trace: { states: { length: 3 } } });
