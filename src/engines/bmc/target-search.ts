@@ -90,7 +90,7 @@ export class TargetSearch {
           if (bad === term) this.#settle(target);
           continue;
         }
-        const answer = await this.#query([bad], subject);
+        const answer = await this.#query([bad], subject, term);
         if (answer.kind === "unknown" && this.#skip(target, answer)) break;
         if (answer.kind === "sat" && machine.m.terms.integers.variables > 0) return answer;
         if (answer.kind !== "unsat" || !answer.core.includes(bad)) return null;
@@ -100,11 +100,13 @@ export class TargetSearch {
     return null;
   }
 
-  /** Z3 refutes the cases of a linear target faster one by one; the SAT solver does not. */
+  /** Z3 refutes the cases of a linear target faster one by one; the SAT solver does not. Before the last step, a hard
+   *  target is better postponed. */
   #casesOf({ cases }: Target): readonly Term[] {
-    const { width, isNonlinear } = this.#unrolling.machine.m.terms.integers;
-    if (cases === undefined || width <= tuning.integers.maxBlastedBits || isNonlinear) return [];
-    const all = cases();
+    const { machine, steps, length } = this.#unrolling;
+    const { width, isNonlinear } = machine.m.terms.integers;
+    if (steps.length <= length || width <= tuning.integers.maxBlastedBits || isNonlinear) return [];
+    const all = cases?.() ?? [];
     return all.length > 1 && all.length <= tuning.integers.maxCases ? all : [];
   }
 
@@ -115,9 +117,10 @@ export class TargetSearch {
     if (claim.kind === "violated" && claim.check.about === "state") this.#unrolling.assertions.addLemma(not(term));
   }
 
-  #query(assumptions: readonly Term[], subject: Subject): Promise<Answer> {
+  /** `whole`: the term of the target that the query is a case of. */
+  #query(assumptions: readonly Term[], subject: Subject, whole: Term = assumptions[0]): Promise<Answer> {
     const { machine, check, open, steps, length } = this.#unrolling;
-    const isLast = steps.length > length && open.isEmpty && assumptions[0] === this.#targets.at(-1)?.term;
+    const isLast = steps.length > length && open.isEmpty && whole === this.#targets.at(-1)?.term;
     return check(assumptions, subject, isLast ? undefined : open.budget(machine.m.terms.integers));
   }
 
