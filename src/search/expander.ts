@@ -23,6 +23,8 @@ export interface Visitor {
   leaveOut?(state: State): void;
   /** If present, takes each violated invariant or action property with the violating state, and the search goes on. */
   readonly onViolation?: (check: number, state: State) => void;
+  /** If present, tells whether to drop a state in which a check is false or has an error, and go on with the others. */
+  readonly drops?: (state: State, check: Check, error: EvaluationError | null) => boolean;
   /** The states up to the one that is expanded. */
   way(): readonly State[];
 }
@@ -30,8 +32,10 @@ export interface Visitor {
 /** Ends a search through the evaluator with what is wrong. */
 class Found {
   readonly claim: Claim;
-  constructor(claim: Claim) {
+  readonly failed: Parameters<Tell> | undefined;
+  constructor(claim: Claim, failed?: Parameters<Tell>) {
     this.claim = claim;
+    this.failed = failed;
   }
 }
 
@@ -106,7 +110,7 @@ export class Expander {
   start(): Claim | null {
     const { problem, evaluator } = this.#tools;
     const { init } = problem;
-    return init === null ? null : this.#search(0, () => evaluator.visitInitial(init, this.#initial));
+    return init === null ? null : this.#search(0, () => evaluator.visitInitial(init, this.#dropping(this.#initial)));
   }
 
   /** Finds the successors of a state; comes back with what is wrong with one, with the step to it, or with Next. */
@@ -119,7 +123,7 @@ export class Expander {
     const { between } = evaluator;
     const before = this.#generated;
     const distinct = this.#distinct;
-    const wrong = this.#search(level, () => evaluator.visitSuccessors(next, state, this.#successor));
+    const wrong = this.#search(level, () => evaluator.visitSuccessors(next, state, this.#dropping(this.#successor)));
     const isDead = this.#generated === before;
     this.#countBetween(evaluator.between - between);
     if (wrong !== null) return wrong;
@@ -143,6 +147,19 @@ export class Expander {
       if (thrown.diagnostic.code === "E520") this.#generated++;
       return { kind: "evaluation-error", check: null };
     }
+  }
+
+  #dropping(visit: (state: State, label: number) => void): typeof visit {
+    const { drops } = this.#visitor;
+    if (drops === undefined) return visit;
+    return (state, label) => {
+      try {
+        visit(state, label);
+      } catch (thrown) {
+        if (!(thrown instanceof Found && thrown.failed !== undefined && drops(state, ...thrown.failed))) throw thrown;
+        this.#tools.facts.level = this.#level;
+      }
+    };
   }
 
   readonly #initial = (state: State, label: number): void => {
@@ -269,7 +286,7 @@ export class Expander {
   /** Ends the search with the first check that is not true. */
   readonly #wrong: Tell = (check, error) => {
     const kind = error === null ? "violated" : "evaluation-error";
-    throw new Found({ kind, check: this.#tools.problem.checks.indexOf(check) });
+    throw new Found({ kind, check: this.#tools.problem.checks.indexOf(check) }, [check, error]);
   };
 
   /** The states up to the one that is expanded or, one level further, judged. */

@@ -70,9 +70,15 @@ function fitting(states: readonly TraceState[], word: number, tools: SearchTools
   return [...found.values()];
 }
 
-/** The verdict that the claim makes of a path whose states are known; their actions are found here. */
-export function concludePath(path: readonly (readonly Value[])[], claim: Claim, tools: SearchTools): Verdict | null {
-  return tools.muted(() => concluded(labelPath(path, tools), claim, tools));
+/** The verdict that the claim makes of a path whose states are known; their actions are found here. `hash`: as for
+ *  `rebuildTrace`. */
+export function concludePath(
+  path: readonly (readonly Value[])[],
+  claim: Claim,
+  tools: SearchTools,
+  hash?: number,
+): Verdict | null {
+  return tools.muted(() => concluded(labelPath(path, tools), claim, tools, hash));
 }
 
 /** Returns the states of a path with the actions that lead to them. */

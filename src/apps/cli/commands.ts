@@ -28,8 +28,9 @@ export interface Common extends RunOptions, Pick<ProfileOptions, "onProfile"> {
   readonly onDraft: (answer: Answer) => void;
 }
 
-const askSimulate: Question["ask"] = async (model, { walks, walkLength, seed, profile, uniform, workers }, common) => {
-  const options = { ...common, walks, length: walkLength, seed, profile, uniform, workers: workers ?? undefined };
+const askSimulate: Question["ask"] = async (model, settings, common) => {
+  const { walks, walkLength: length, seed, profile, uniform, maxErrors, workers } = settings;
+  const options = { ...common, walks, length, seed, profile, uniform, maxErrors, workers: workers ?? undefined };
   return (await import("../../portfolio/commands/simulate.ts")).simulate(model, {
     ...options,
     onFound: common.onDraft,

@@ -64,9 +64,9 @@ export class Archive<Entry extends { readonly depth: number }> {
     }
   }
 
-  /** Returns an entry of fewer than `maxDepth` steps, by a tournament that prefers rare cells, small groups and shallow
-   *  states; otherwise a growing log would be novel forever. Null if the tournament has none. */
-  draw(below: (limit: number) => number, maxDepth: number): Entry | null {
+  /** Returns an open entry of fewer than `maxDepth` steps, by a tournament that prefers rare cells, small groups and
+   *  shallow states; otherwise a growing log would be novel forever. Null if the tournament has none. */
+  draw(below: (limit: number) => number, maxDepth: number, isOpen?: (entry: Entry) => boolean): Entry | null {
     const { tournament, depthOffset } = tuning.guided;
     const families = this.#families.filter((groups) => groups.length > 0);
     if (families.length === 0) return null;
@@ -80,7 +80,7 @@ export class Archive<Entry extends { readonly depth: number }> {
       for (let i = 0; i < count; i++) {
         const cell = cells[count === cells.length ? i : below(cells.length)];
         const score = cell.visits * cells.length * (cell.depth + depthOffset) ** 2;
-        if (score >= minScore || cell.depth >= maxDepth) continue;
+        if (score >= minScore || cell.depth >= maxDepth || isOpen?.(cell.entry) === false) continue;
         best = cell;
         minScore = score;
       }

@@ -18,6 +18,7 @@ export class GuidedWalker {
   /** The cells discovered after geometrically increasing numbers of walks. */
   readonly #history = [{ walks: 0, cells: 0, coarse: 0 }];
   #walks = 0;
+  readonly #closed = new WeakSet<Path>();
 
   /** `start`: any initial state. `look` is called at each step, and may throw. */
   constructor(stepper: Stepper, start: Path, look: () => void) {
@@ -43,7 +44,7 @@ export class GuidedWalker {
     if (this.#walks > this.#history[this.#history.length - 1].walks * growth.resolution)
       this.#history.push({ walks: this.#walks, cells: this.archive.discovered, coarse: this.archive.coarseCells });
     const isFresh = ++this.#walks <= firstFresh || this.#walks % freshEvery === 0;
-    const origin = isFresh ? null : this.archive.draw(this.#below, length);
+    const origin = isFresh ? null : this.archive.draw(this.#below, length, this.#isOpen);
     const weights = this.#weights(origin);
     let at = origin ?? this.#initial(weights);
     for (let left = origin === null ? length : span; !("claim" in at); left--) {
@@ -58,6 +59,16 @@ export class GuidedWalker {
     this.longest = Math.max(this.longest, at.path?.depth ?? 0);
     return at;
   }
+
+  /** Excludes a path that ends in an error, and its extensions, from restarts. */
+  close(path: Path): void {
+    this.#closed.add(path);
+  }
+
+  readonly #isOpen = ({ path }: Entry): boolean => {
+    for (let at: Path | null = path; at !== null; at = at.prefix) if (this.#closed.has(at)) return false;
+    return true;
+  };
 
   readonly #below = (limit: number): number => this.#stepper.sampler.below(limit);
 

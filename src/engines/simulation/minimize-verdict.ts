@@ -8,6 +8,7 @@ import { aspectOf } from "../../search/aspect.ts";
 import type { Facts } from "../../search/facts.ts";
 import { searchTools } from "../../search/search-tools.ts";
 import { SharedSearch } from "../../search/shared-search.ts";
+import { type Cause, causeOf } from "./cause-of.ts";
 import { GuidedWalker } from "./guided-walk.ts";
 import { hasResumableLassos, isResumable } from "./is-resumable.ts";
 import { lassoGoal } from "./lasso-goal.ts";
@@ -16,13 +17,14 @@ import { type Path, prefixesOf, type Violation } from "./path.ts";
 import { Stepper } from "./stepper.ts";
 
 /** Returns a shorter, replayed counterexample for the same error of any engine; otherwise the verdict itself. Traces of
- *  specs that are not `isResumable` stay as they are. */
+ *  specs that are not `isResumable` stay as they are. `known`: the causes of earlier errors. */
 export async function minimizeVerdict(
   problem: Problem,
   verdict: Verdict,
   limits: Limits,
   { mode, seed, simulation }: Pick<Facts, "mode" | "seed" | "simulation">,
   effort: "quick" | "full" = "full",
+  known: ReadonlySet<Cause> = new Set(),
 ): Promise<Verdict> {
   if (!isCounterexample(verdict) || verdict.trace.states.length < 2) return verdict;
   const isLasso = verdict.trace.loop !== undefined;
@@ -34,12 +36,13 @@ export async function minimizeVerdict(
   const stepper = new Stepper(tools, seed, isLasso ? lassoGoal(tools, conjuncts) : undefined);
   const found = metered(tuning.minimize.reduce * ticksPerSecond, () => retrace(stepper, verdict)).result;
   if (found?.path == null) return verdict;
-  const minimizer = new Minimizer(stepper, limits, found);
+  const minimizer = new Minimizer(stepper, limits, found, known);
   await minimizer.reduce();
   const walker = new GuidedWalker(stepper, prefixesOf(found.path)[0], () => limits.look(0));
   if (effort === "full") await minimizer.searchAgain(walker);
   if (prefixesOf(minimizer.best.path).length >= statesOf(verdict.trace).length) return verdict;
   const shorter = stepper.replayer.verdictOf(minimizer.best);
+  if (known.has(causeOf(shorter))) return verdict;
   return shorter.kind === verdict.kind && propertyOf(shorter) === propertyOf(verdict) ? shorter : verdict;
 }
 

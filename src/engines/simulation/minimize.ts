@@ -1,6 +1,7 @@
 import { hashValue } from "../../core/value/hash.ts";
 import { LimitReached, type Limits } from "../../eval/verdict/limits.ts";
 import { tuning, workwatch } from "../../runtime/index.ts";
+import { type Cause, causeOf } from "./cause-of.ts";
 import type { GuidedWalker } from "./guided-walk.ts";
 import { mix } from "./mix.ts";
 import { type Path, prefixesOf, type Step, type Violation } from "./path.ts";
@@ -17,8 +18,11 @@ export class Minimizer {
   best: Violation;
   readonly #stepper: Stepper;
   readonly #limits: Limits;
+  readonly #known: ReadonlySet<Cause>;
 
-  constructor(stepper: Stepper, limits: Limits, found: Violation) {
+  /** `known`: the causes of earlier errors, which a shorter trace must not have. */
+  constructor(stepper: Stepper, limits: Limits, found: Violation, known: ReadonlySet<Cause>) {
+    this.#known = known;
     this.#stepper = stepper;
     this.#limits = limits;
     this.best = found;
@@ -110,6 +114,8 @@ export class Minimizer {
 
   #accept(found: Violation | null): found is Violation {
     if (found === null || depthOf(found) > depthOf(this.best) || !isSameError(found, this.best)) return false;
+    // only a replay shows where a check fails, and whether Next fails on the way
+    if (this.#known.size > 0 && this.#known.has(causeOf(this.#stepper.replayer.verdictOf(found)))) return false;
     this.best = found;
     return true;
   }

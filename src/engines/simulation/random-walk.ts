@@ -2,18 +2,23 @@ import { spend, ticks } from "../../runtime/index.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 import { Expander, type State, type Visitor } from "../../search/expander.ts";
 import type { Claim } from "../../search/finding.ts";
-import { concludePath } from "../../search/rebuild-trace.ts";
+import { concludePath, hashOfState } from "../../search/rebuild-trace.ts";
 import type { SearchTools } from "../../search/search-tools.ts";
+import { type Cause, causeAt } from "./cause-of.ts";
 
 /** Takes random walks through the states of a spec. All successors of a state on the way are judged; one of those within
  *  the constraints is gone to, all with the same chance. */
 export class RandomWalker implements Visitor {
   readonly expander: Expander;
+  /** The causes of earlier errors. A successor with such an error is dropped, or it would hide its siblings. */
+  known: ReadonlySet<Cause> = new Set();
   readonly #tools: SearchTools;
   readonly #random: () => number;
   readonly #look: () => void;
   #starts: readonly State[] | null = null;
   #way: State[] = [];
+  /** Of the successor with a new error, since a dropped one may fail the same check. */
+  #hash: number | undefined;
   /** What may follow. */
   #kept: State[] = [];
   /** The same by action, if an action is chosen first. */
@@ -76,6 +81,11 @@ export class RandomWalker implements Visitor {
     this.#byAction?.get(label)?.push(copy);
   }
 
+  readonly drops: Visitor["drops"] = (state, check, error) => {
+    if (this.known.size > 0) this.#hash = hashOfState(state);
+    return this.known.has(causeAt(error?.diagnostic.span ?? check.name));
+  };
+
   way(): readonly State[] {
     return this.#way;
   }
@@ -84,7 +94,7 @@ export class RandomWalker implements Visitor {
     this.#kept = [];
     this.#byAction?.clear();
     const claim = search();
-    return claim === null ? null : concludePath(this.#way, claim, this.#tools);
+    return claim === null ? null : concludePath(this.#way, claim, this.#tools, this.#hash);
   }
 
   #candidates(): readonly State[] {

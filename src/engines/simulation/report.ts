@@ -8,7 +8,7 @@ import { isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
 
 export interface SimulateReport extends CheckReport {
   readonly coverage: Coverage;
-  /** Whether the walks ran until their budget or a limit ended them, without an error. */
+  /** Whether the walks ran until their budget or a limit ended them, before they had enough errors. */
   readonly isMiss: boolean;
 }
 
@@ -27,6 +27,18 @@ export function reportOf(verdict: Verdict, coverage: Coverage, warnings: readonl
     coverage,
     isMiss: false,
   };
+}
+
+/** Returns the report of walks with these verdicts. `violations`: how many of them are minimized counterexamples;
+ *  undefined if the search was for a single error. */
+export function errorsReport(
+  verdicts: readonly Verdict[],
+  coverage: Coverage,
+  warnings: readonly Diagnostic[],
+  violations: number | undefined,
+): SimulateReport {
+  const report = reportOf(verdicts[0], coverage, warnings);
+  return violations === undefined ? report : { ...report, verdicts, stats: { ...report.stats, violations } };
 }
 
 /** Returns the report of walks that found no error. `limit`: null if they used their whole budget. */

@@ -4,16 +4,17 @@ import type { Problem } from "../../core/ir/ir.ts";
 import type { Profiler } from "../../core/profile/index.ts";
 import { checkAssumptions } from "../../eval/verdict/check-assumptions.ts";
 import { type Coverage, noCoverage } from "../../eval/verdict/coverage.ts";
-import { LimitReached, Limits } from "../../eval/verdict/limits.ts";
+import { type Limit, LimitReached, Limits } from "../../eval/verdict/limits.ts";
 import { noStates } from "../../eval/verdict/no-states.ts";
 import type { Reporter, StepProgress } from "../../eval/verdict/report.ts";
 import { constraintsOf, restricted } from "../../eval/verdict/restriction.ts";
-import type { Verdict } from "../../eval/verdict/verdict.ts";
+import { isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
 import { every, tuning, workwatch } from "../../runtime/index.ts";
-import { searchTools } from "../../search/search-tools.ts";
+import { type SearchTools, searchTools } from "../../search/search-tools.ts";
 import { SharedSearch } from "../../search/shared-search.ts";
+import { type Cause, causeOf } from "./cause-of.ts";
 import { isResumable } from "./is-resumable.ts";
-import { missReport, reportOf, type SimulateReport } from "./report.ts";
+import { errorsReport, missReport, reportOf, type SimulateReport } from "./report.ts";
 import { guidedSimulation, type Minimization, type Simulation, uniformSimulation } from "./simulations.ts";
 
 export interface SimulateOptions {
@@ -23,7 +24,9 @@ export interface SimulateOptions {
   readonly uniform?: boolean;
   /** Default "full". */
   readonly minimize?: Minimization;
-  /** Takes a counterexample that may still get shorter. */
+  /** Stop after this many errors of different causes; default 1. */
+  readonly maxErrors?: number;
+  /** Takes the errors so far; the last one may still get shorter. */
   readonly onFound?: (report: SimulateReport) => void;
   /** Greatest number of steps from an initial state. */
   readonly length: number;
@@ -41,56 +44,81 @@ export interface SimulateOptions {
   readonly profiler?: Profiler;
 }
 
-/** Takes walks until one of them finds an error, and minimizes its trace. When none does, the verdict is `unknown`: walks
- *  are not a proof. */
+/** Takes walks until they have found `maxErrors` errors, and minimizes each trace. When they find none, the verdict is
+ *  `unknown`: walks are not a proof. */
 export async function simulate(
   problem: Problem,
   options: SimulateOptions,
   reporter: Reporter,
 ): Promise<SimulateReport> {
   const warnings: Diagnostic[] = [];
-  const { seed, now, profiler, mode = "generate", minimize = "full" } = options;
+  const { minimize = "full", maxErrors = 1 } = options;
   let walks = 0;
-  const tools = searchTools(problem, {
-    mode,
-    shared: new SharedSearch(1),
-    seed,
-    now,
-    profiler,
-    salt: () => walks,
-    print: mode === "bfs" ? undefined : (text) => reporter.note(text), // beside a search, that search prints
-    warn: (warning) => {
-      if (!warnings.some(({ code, span }) => code === warning.code && span === warning.span)) warnings.push(warning);
-    },
-  });
+  const tools = toolsFor(problem, options, reporter, warnings, () => walks);
   const limits = new Limits(options);
   const wrong = checkAssumptions(problem, tools.evaluator);
   if (wrong !== null || problem.init === null || problem.next === null)
     return reportOf(wrong ?? { kind: "holds", depth: 0, complete: true }, noCoverage, warnings);
   const coverage = (): Coverage => ({ ...simulation.coverage(), walks });
-  const report = (verdict: Verdict): SimulateReport => reportOf(verdict, { ...coverage(), walks: walks + 1 }, warnings);
-  const settings = { tools, limits, minimize, onFound: (found: Verdict) => options.onFound?.(report(found)) };
+  const [errors, known]: [Verdict[], Set<Cause>] = [[], new Set()];
+  const report = (last: readonly Verdict[], taken = walks + 1): SimulateReport =>
+    errorsReport(
+      [...errors, ...last],
+      { ...coverage(), walks: taken },
+      warnings,
+      maxErrors > 1 ? errors.length : undefined,
+    );
+  const settings = { tools, limits, minimize, known, onFound: (found: Verdict) => options.onFound?.(report([found])) };
   const guided = options.uniform !== true && isResumable(problem) ? guidedSimulation(settings) : null;
   const simulation: Simulation = guided ?? uniformSimulation(settings);
   const [goesOn, isProgressDue] = [budgetFor(options, guided), every(tuning.progress)];
+  let limit: Limit | null = null;
   try {
     while (goesOn(walks)) {
       const ended = simulation.walk(options.length);
       if (ended === "no initial state") {
+        if (errors.length > 0) break;
         const isEmpty = coverage().generated === 0;
         warnings.push(noStates(problem, isEmpty ? "initial" : "expanded"));
-        return report(restricted({ kind: "holds", depth: isEmpty ? -1 : 0, complete: true }, constraintsOf(problem)));
+        return report([restricted({ kind: "holds", depth: isEmpty ? -1 : 0, complete: true }, constraintsOf(problem))]);
       }
-      if (ended !== null) return report(await ended);
+      if (ended !== null) {
+        const verdict = await ended;
+        if (!isCounterexample(verdict)) return report([verdict]);
+        known.add(causeOf(verdict));
+        if (errors.push(verdict) >= maxErrors) return report([]);
+        options.onFound?.(report([]));
+      }
       walks++;
       if (isProgressDue()) reporter.step(walksProgress(coverage(), tools.facts.duration()));
       if (limits.due) await limits.pause(0);
     }
   } catch (error) {
-    if (error instanceof LimitReached) return missReport(problem, error.limit, coverage(), warnings);
-    throw error;
+    if (!(error instanceof LimitReached)) throw error;
+    limit = error.limit;
   }
-  return missReport(problem, null, coverage(), warnings);
+  return errors.length > 0 ? { ...report([], walks), isMiss: true } : missReport(problem, limit, coverage(), warnings);
+}
+
+function toolsFor(
+  problem: Problem,
+  { seed, now, profiler, mode = "generate" }: SimulateOptions,
+  reporter: Reporter,
+  warnings: Diagnostic[],
+  salt: () => number,
+): SearchTools {
+  return searchTools(problem, {
+    mode,
+    shared: new SharedSearch(1),
+    seed,
+    now,
+    profiler,
+    salt,
+    print: mode === "bfs" ? undefined : (text) => reporter.note(text), // beside a search, that search prints
+    warn: (warning) => {
+      if (!warnings.some(({ code, span }) => code === warning.code && span === warning.span)) warnings.push(warning);
+    },
+  });
 }
 
 /** Returns the progress report of walks with this coverage. */

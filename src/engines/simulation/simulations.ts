@@ -5,19 +5,20 @@ import { isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
 import { tuning } from "../../runtime/index.ts";
 import type { SearchTools } from "../../search/search-tools.ts";
 import { untakenBy } from "../../search/vacuity-of.ts";
+import { type Cause, causeOf } from "./cause-of.ts";
 import { GuidedWalker } from "./guided-walk.ts";
 import { Minimizer } from "./minimize.ts";
 import { minimizeVerdict } from "./minimize-verdict.ts";
-import type { Violation } from "./path.ts";
+import { prefixesOf, type Violation } from "./path.ts";
 import { RandomWalker } from "./random-walk.ts";
-import { Stepper } from "./stepper.ts";
+import { type Stepped, Stepper } from "./stepper.ts";
 
 /** A way to take walks. */
 export interface Simulation {
-  /** Takes one walk. Returns null if it met no error, else the verdict with a minimized trace. */
+  /** Takes one walk. Returns null if it met no new error, else the verdict with a minimized trace. */
   readonly walk: (length: number) => Promise<Verdict> | "no initial state" | null;
   readonly isGrowing: () => boolean;
-  /** Describes the walks up to the first error, without the work of minimization. */
+  /** Describes the walks so far, without the work of minimization. */
   readonly coverage: () => Omit<Coverage, "walks">;
 }
 
@@ -28,14 +29,17 @@ export interface SimulationSettings {
   readonly tools: SearchTools;
   readonly limits: Limits;
   readonly minimize: Minimization;
+  /** The causes of the errors so far; the caller adds to it. */
+  readonly known: ReadonlySet<Cause>;
   /** Takes a counterexample that may still get shorter. */
   readonly onFound: (verdict: Verdict) => void;
 }
 
 /** Walks that begin in an initial state and choose uniformly among all successors. */
-export function uniformSimulation({ tools, limits, minimize, onFound }: SimulationSettings): Simulation {
+export function uniformSimulation({ tools, limits, minimize, known, onFound }: SimulationSettings): Simulation {
   const { problem, facts } = tools;
   const walker = new RandomWalker(tools, randomFrom(facts.seed), () => limits.look(0));
+  walker.known = known;
   let longest = 0;
   return {
     walk: (length) => {
@@ -44,9 +48,10 @@ export function uniformSimulation({ tools, limits, minimize, onFound }: Simulati
       if (verdict === null) return walker.starts === 0 ? "no initial state" : null;
       if (!isCounterexample(verdict)) return Promise.resolve(verdict);
       longest = Math.max(longest, verdict.trace.states.length - 1);
+      if (known.has(causeOf(verdict))) return null;
       if (minimize === "none") return Promise.resolve(verdict);
       onFound(verdict);
-      return minimizeVerdict(problem, verdict, limits, facts, minimize);
+      return minimizeVerdict(problem, verdict, limits, facts, minimize, known);
     },
     isGrowing: () => false,
     coverage: () => {
@@ -57,33 +62,34 @@ export function uniformSimulation({ tools, limits, minimize, onFound }: Simulati
 }
 
 /** Guided search; null if sampling finds no initial state, so that Init must be enumerated. */
-export function guidedSimulation({ tools, limits, minimize, onFound }: SimulationSettings): Simulation | null {
+export function guidedSimulation({ tools, limits, minimize, known, onFound }: SimulationSettings): Simulation | null {
   const stepper = new Stepper(tools, tools.facts.seed);
   // a breadth-first search in parallel checks all initial states itself
   const bad = tools.facts.mode === "bfs" ? null : stepper.badInitialState();
-  const start = bad ?? stepper.random(null, 0, tuning.guided.maxChoices);
+  const sample = (): Stepped => stepper.random(null, 0, tuning.guided.maxChoices);
+  let start = bad ?? sample();
   if (start === null) return null;
   // a walk says nothing about other behaviours of its length
   const verdictOf = (found: Violation): Verdict => {
     const verdict = stepper.replayer.verdictOf(found);
     return verdict.kind === "unknown" ? { ...verdict, depth: -1 } : verdict;
   };
-  if (start.kind === "violation") {
-    const coverage = { generated: stepper.generated, longest: 0, untaken: stepper.untaken() };
-    return { walk: async () => verdictOf(start), isGrowing: () => false, coverage: () => coverage };
-  }
-  const walker = new GuidedWalker(stepper, start, () => limits.look(0));
+  const walkerFrom = (from: Stepped): GuidedWalker | null =>
+    from?.kind === "path" ? new GuidedWalker(stepper, from, () => limits.look(0)) : null;
+  let walker = walkerFrom(start); // null until an initial state has no error
   let atError: Omit<Coverage, "walks"> | undefined;
   const coverage: Simulation["coverage"] = () =>
     atError ?? {
       generated: stepper.generated,
-      longest: walker.longest,
+      longest: walker?.longest ?? 0,
       untaken: stepper.untaken(),
-      guided: { cells: walker.archive.discovered, isGrowing: walker.isGrowing },
+      ...(walker === null ? {} : { guided: { cells: walker.archive.discovered, isGrowing: walker.isGrowing } }),
     };
   const conclude = async (found: Violation): Promise<Verdict> => {
     atError = coverage();
-    const minimizer = new Minimizer(stepper, limits, found);
+    if (walker === null) return verdictOf(found);
+    if (found.path !== null) walker.close(found.path);
+    const minimizer = new Minimizer(stepper, limits, found, known);
     if (minimize !== "none") await minimizer.reduce();
     const verdict = verdictOf(minimizer.best);
     if (minimize !== "full" || !isCounterexample(verdict)) return verdict;
@@ -92,9 +98,17 @@ export function guidedSimulation({ tools, limits, minimize, onFound }: Simulatio
     const last = verdictOf(minimizer.best);
     return last.kind === verdict.kind ? last : verdict;
   };
-  const walk: Simulation["walk"] = (length) => {
-    const found = walker.walk(length);
-    return found && conclude(found);
+  const isKnown = (found: Violation): boolean => {
+    const verdict = verdictOf(found); // its trace is shorter than the path if Next fails on the way
+    if (!isCounterexample(verdict) || !known.has(causeOf(verdict))) return false;
+    walker?.close(prefixesOf(found.path)[verdict.trace.states.length - 1]);
+    return true;
   };
-  return { walk, isGrowing: () => walker.isGrowing, coverage };
+  const walk: Simulation["walk"] = (length) => {
+    if (atError !== undefined) [stepper.generated, atError] = [atError.generated, undefined];
+    if (walker === null && known.size > 0) walker = walkerFrom((start = sample()));
+    const found = walker === null ? start : walker.walk(length);
+    return found?.kind !== "violation" || (known.size > 0 && isKnown(found)) ? null : conclude(found);
+  };
+  return { walk, isGrowing: () => walker?.isGrowing ?? false, coverage };
 }

@@ -1,6 +1,7 @@
 import { InternalError, invariant } from "../../base/invariant.ts";
 import type { Problem } from "../../core/ir/ir.ts";
-import { missReport, reportOf, type SimulateReport } from "../../engines/simulation/report.ts";
+import { errorsReport, missReport, type SimulateReport } from "../../engines/simulation/report.ts";
+import { MergedErrors } from "../../engines/simulation/merged-errors.ts";
 import { type SimulateOptions, simulate, walksProgress } from "../../engines/simulation/simulate.ts";
 import { type Coverage, joinCoverage, noCoverage } from "../../eval/verdict/coverage.ts";
 import type { Reporter } from "../../eval/verdict/report.ts";
@@ -25,8 +26,8 @@ interface Threads {
 /** Jobs count their seeds up by one, so those of threads lie far apart. */
 const seedDistance = 1_000_003;
 
-/** Runs independent searches with different seeds: the first in this thread, the others in workers. The first error in
- *  counted work wins, so load does not change it. Without a number of walks, all end with the first search. */
+/** Runs independent searches with different seeds: the first in this thread, the others in workers. The first errors in
+ *  counted work win, so load does not change them. Without a number of walks, all end with the first search. */
 export async function simulateInParallel(
   problem: Problem,
   options: SimulateOptions,
@@ -39,7 +40,11 @@ export async function simulateInParallel(
   const isDivided = Number.isFinite(walks);
   const coverages = new Map<number, Coverage>([[0, noCoverage]]);
   const coverage = (): Coverage => joinCoverage([...coverages.values()]);
-  const known: { own?: SimulateReport; found?: Verdict; failure?: Failure; isOver?: boolean } = {};
+  const { maxErrors = 1 } = options;
+  const errors = new MergedErrors(maxErrors);
+  const report = (verdicts: readonly Verdict[], warnings: SimulateReport["warnings"]): SimulateReport =>
+    errorsReport(verdicts, coverage(), warnings, maxErrors > 1 ? errors.verdicts.length : undefined);
+  const known: { own?: SimulateReport; failure?: Failure; isSpent?: boolean; isOver?: boolean } = {};
   const receive = (thread: number, event: StrategyEvent): void => {
     if (event.kind === "note") return reporter.note(event.text);
     if (event.kind === "failure") return void (known.failure ??= event);
@@ -47,11 +52,13 @@ export async function simulateInParallel(
     if (latest !== undefined) coverages.set(thread, latest);
     if (event.kind === "progress")
       return thread === 0 ? reporter.step(walksProgress(coverage(), elapsed())) : undefined;
-    if (isCounterexample(event.answer.verdict)) {
-      known.found = event.answer.verdict;
-      for (const cancel of cancels.toSpliced(thread, 1)) cancel();
-      if (event.kind === "bound") options.onFound?.(reportOf(known.found, coverage(), []));
-    } else if (thread === 0) known.isOver = !isDivided || known.own?.isMiss !== true;
+    const { verdict, others, stats } = event.answer;
+    const found = [verdict, ...others].filter(isCounterexample);
+    errors.update(thread, found, event.kind === "bound" && found.length > (stats.violations ?? 0));
+    if (errors.isFull) for (const [other, cancel] of cancels.entries()) if (!errors.minimizing.has(other)) cancel();
+    if (event.kind === "bound") options.onFound?.(report(errors.verdicts, []));
+    else if (thread === 0) known.isSpent = !isDivided || known.own?.isMiss !== true;
+    known.isOver ||= known.isSpent && errors.minimizing.size === 0;
   };
   const cancels: readonly (() => void)[] = Array.from({ length: threads.threads }, (_, thread) => {
     const share = walks === undefined ? undefined : Math.ceil((walks - thread) / threads.threads);
@@ -67,17 +74,20 @@ export async function simulateInParallel(
     });
   });
   await scheduler.run(() => (known.isOver === true || known.failure !== undefined ? 0 : Infinity));
-  const { own, found, failure } = known;
+  const { own, failure } = known;
   const warnings = own?.warnings.filter(({ code }) => code !== "W608") ?? [];
-  if (found !== undefined) return reportOf(found, coverage(), warnings);
+  const ending = own?.isMiss === false ? own.verdicts.filter((verdict) => !isCounterexample(verdict)) : [];
+  if (errors.verdicts.length > 0) return report([...errors.verdicts, ...ending].slice(0, maxErrors), warnings);
   if (failure !== undefined && failure.failure !== "memory") throw failure.error ?? new InternalError(failure.message);
   if (own !== undefined && !own.isMiss) return own;
   const cut = options.signal.aborted ? "interrupted" : deadline.expired() ? "timeout" : null;
   return missReport(problem, failure === undefined ? cut : "memory", coverage(), warnings);
 }
 
-const resultOf = ({ verdicts, coverage }: SimulateReport): Result => ({
+const resultOf = ({ verdicts, stats, coverage }: SimulateReport): Result => ({
   ...bareResult(verdicts[0]),
+  others: verdicts.slice(1),
+  stats,
   details: { coverage },
 });
 
@@ -98,12 +108,13 @@ function startHere(
 }
 
 function startWorker(
-  { walks = Infinity, length, seed, uniform, minimize, mode }: SimulateOptions,
+  { walks = Infinity, length, seed, uniform, minimize, maxErrors, mode }: SimulateOptions,
   { copy, threads, megabytes }: Threads,
   listener: Listener<StrategyEvent>,
 ): Running {
   const strategy = checkStrategies.find(({ name }) => name === "walks");
   invariant(strategy !== undefined, "walks are a strategy of the table");
-  const options = { walks, walkLength: length, seed, uniform, minimize, besideSearch: mode === "bfs", workers: 1 };
+  const besideSearch = mode === "bfs";
+  const options = { walks, walkLength: length, seed, uniform, minimize, maxErrors, besideSearch, workers: 1 };
   return workerExecutor(copy, heapOfWorker(megabytes, threads))({ strategy, options }, listener);
 }

@@ -28,7 +28,10 @@ export interface SimulateOptions extends RunOptions, ProfileOptions {
   readonly memoryMegabytes?: number;
   /** "quick" cuts the loops and needless steps of a counterexample; "full", the default, also searches for a shorter one. */
   readonly minimize?: "none" | "quick" | "full";
-  /** Takes the counterexample before that search. */
+  /** Go on until this many errors of different causes are found: another violated check, another location of an
+   *  evaluation error or assertion, or deadlock. `others` has the later ones. Default 1. */
+  readonly maxErrors?: number;
+  /** Takes the counterexamples so far: before each search for a shorter one, and before the walks go on. */
   readonly onFound?: (answer: Checked) => void;
   /** Whether the walks run beside a breadth-first search: then `TLCGet("config").mode` is "bfs", as there. Default
    *  false. */
@@ -42,6 +45,7 @@ export async function simulate(model: Model, options: SimulateOptions = {}): Pro
   const { problem, diagnostics } = pose(model);
   if (problem === null) return refused("simulate", model, diagnostics, run);
   const { walks, length = tuning.simulate.length, seed = 1, uniform, minimize, besideSearch = false } = options;
+  const maxErrors = Math.max(1, options.maxErrors ?? 1);
   const refusals = refusalsOf({ ...problem, postcondition: null });
   // the depth of walks is not one up to which all behaviours were seen
   const judged = (report: CheckReport): CheckReport => ({
@@ -58,7 +62,7 @@ export async function simulate(model: Model, options: SimulateOptions = {}): Pro
   const threads = isResumable(problem) ? threadsFor(options) : 1;
   const copy = threads > 1 ? copyOf(model) : null;
   const report = await run.engine(problem.program, async (common) => {
-    const own = { ...common, walks, length, seed, mode, uniform, minimize, onFound } as const;
+    const own = { ...common, walks, length, seed, mode, uniform, minimize, maxErrors, onFound } as const;
     if (copy === null) return simulateProblem(problem, own, run.reporter);
     const { simulateInParallel } = await import("./simulate-in-parallel.ts");
     return simulateInParallel(problem, own, run.reporter, { copy, threads, megabytes: options.memoryMegabytes });

@@ -58,8 +58,11 @@ export const searchOptions = {
     value: "N",
     text: "find up to N distinct counterexamples",
     default: "1",
-    commands: ["check", "induct", "explore"],
-    byCommand: { explore: { text: "with --continue, print up to N traces", default: "100" } },
+    commands: ["check", "induct", "explore", "simulate"],
+    byCommand: {
+      explore: { text: "with --continue, print up to N traces", default: "100" },
+      simulate: { text: "find up to N errors of different causes" },
+    },
   },
   view: {
     value: "EXPR",
