@@ -3,6 +3,7 @@ import type { Model, ModelCopy } from "../frontend/model/index.ts";
 import { withholdEnvironment } from "../core/outside/index.ts";
 import type { Run } from "./run/options.ts";
 import type { Executor } from "../runtime/executor.ts";
+import { uncounted } from "../runtime/index.ts";
 import { runInWorker } from "../runtime/run-in-worker.node.ts";
 import { type Body, runInline } from "../runtime/run-inline.ts";
 import { revived } from "./result.ts";
@@ -55,8 +56,10 @@ export function workerExecutor(model: ModelCopy, megabytes: number): StrategyExe
   return ({ strategy: { name }, options }, listener) => {
     const data: WorkerRequest = { name, model, options };
     const emit = (event: StrategyEvent, at?: number): void => {
-      if ("answer" in event && model.environment !== undefined) withholdEnvironment(model.environment);
-      listener.emit("answer" in event ? { kind: event.kind, answer: revived(event.answer) } : event, at);
+      if (!("answer" in event)) return listener.emit(event, at);
+      if (model.environment !== undefined) withholdEnvironment(model.environment);
+      // load decides which inline task has the thread when a message arrives
+      listener.emit({ kind: event.kind, answer: uncounted(() => revived(event.answer)) }, at);
     };
     return runInWorker({ entry: "strategy-worker", data, megabytes, onDeath: deathEvent }, { ...listener, emit });
   };

@@ -5,4 +5,4 @@
 export { type Budget, budgetOf, checkpoint, every, linkedSignal, workwatch } from "./budget.ts";
 export { type Deadline, deadlineIn, epochSeconds, repeatEvery, stopwatch, timeoutSignal } from "./clock.ts";
 export { ticks, tuning } from "./tuning.ts";
-export { metered, muteWork, spend, spendSeconds, ticksPerSecond, ticksSpent } from "./work.ts";
+export { metered, muteWork, spend, spendSeconds, ticksPerSecond, ticksSpent, uncounted } from "./work.ts";

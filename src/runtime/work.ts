@@ -79,6 +79,19 @@ export function muteWork(): () => void {
   };
 }
 
+/** Runs a synchronous computation that belongs to no task, such as decoding a message. Unlike `muteWork`, it moves
+ *  neither `every` nor the next settlement of the task that has the thread. */
+export function uncounted<T>(run: () => T): T {
+  const [outer, left] = [current, meter.left];
+  current = new Account(null);
+  try {
+    return run();
+  } finally {
+    current = outer;
+    meter.left = left;
+  }
+}
+
 /** Thrown through a computation to abandon it. Code that catches errors must pass it on. */
 export class OutOfWork extends Error {}
 
