@@ -1,6 +1,7 @@
 // Garbage collection: removes dead clauses and those true at level 0, shortens clauses by literals false at level 0,
 // and compacts the arena. May run at any decision level after complete propagation.
 import { growInt32 } from "../../base/grow.ts";
+import { invariant } from "../../base/invariant.ts";
 import { spend, ticks } from "../../runtime/index.ts";
 import { reasonOffset, variableShift } from "./assignment.ts";
 import { attachBinary } from "./attach.ts";
@@ -143,6 +144,7 @@ function compact(state: State): void {
       end = moveWatched(arena.words, to, end, watches.data, watches.heads[head], watches.heads[head + 1]);
     }
   }
+  invariant(end <= to.length, "the living clauses fit into the scratch buffer");
   renewWatches(state);
   renewReasons(state);
   renewLearnedClauses(state);
