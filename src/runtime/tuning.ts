@@ -304,6 +304,8 @@ export const tuning = {
     smallRadius: 7,
     /** A target with more cases is one query: each costs a call of Z3's thread. */
     maxCases: 256,
+    /** The query of a whole target before those of its cases: most end within it. */
+    beforeCases: 0.3,
     /** An arithmetic query is postponed after this long: a deeper violation is often easier than this "unsat". */
     firstAttempt: 3,
     /** Linear queries that may be postponed: one at each of the later steps of the default bound. They are decidable, so

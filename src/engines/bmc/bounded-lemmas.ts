@@ -33,9 +33,9 @@ export function withLemmas(
     if (machine.m.terms.integers.variables === 0) return check(assumptions, subject, workSeconds);
     let left = workSeconds ?? Infinity;
     for (let turn: number = tuning.integerProofs.lemmas.turn; left > 0; left -= turn, turn *= 2) {
-      // in the last step, only a hard query can repay the search
-      const isWanted =
-        (knowsIntegers(solver.name) && steps.length <= length) || turn > tuning.integerProofs.lemmas.turn;
+      // in the last step, only a hard query can repay the search; an external solver has no second turn
+      const startsAtOnce = knowsIntegers(solver.name) && (steps.length <= length || isProgram(chosen));
+      const isWanted = startsAtOnce || turn > tuning.integerProofs.lemmas.turn;
       if (isWanted) lemmas = await findLemmas();
       if (lemmas != null && asserted < steps.length) assert(lemmas);
       // an external solver cannot pause

@@ -11,6 +11,7 @@ import { tuning } from "../../runtime/index.ts";
 import { type Answer, budgetSpent } from "../../solver/solver.ts";
 import { instantiate } from "../../solver/term/instantiate.ts";
 import { FALSE, not, type Term } from "../../solver/term/term-table.ts";
+import { excludeCases } from "./exclude-cases.ts";
 import type { OpenChecks } from "./open-checks.ts";
 import { counterexample, errorAt, type Subject, subjectOf } from "./subject.ts";
 import { boundedReplay } from "./bounded-replay.ts";
@@ -80,17 +81,19 @@ export class TargetSearch {
   async #exclude(): Promise<Answer | null> {
     const { machine, assertions } = this.#unrolling;
     for (const target of this.#targets) {
+      const violation = await excludeCases(this.#unrolling, target);
+      if (violation !== null) return violation;
       const { claim, term, parts = [] } = target;
       const queries = [
         ...parts.map((f) => ({ bad: f.guard, subject: errorAt(f.span) })),
-        ...[...this.#casesOf(target), term].map((bad) => ({ bad, subject: subjectOf(claim) })),
+        { bad: term, subject: subjectOf(claim) },
       ];
       for (const { bad, subject } of queries) {
         if (assertions.refutesLocally(bad, `${subject.about} ${subject.span?.start}`)) {
           if (bad === term) this.#settle(target);
           continue;
         }
-        const answer = await this.#query([bad], subject, term);
+        const answer = await this.#query([bad], subject);
         if (answer.kind === "unknown" && this.#skip(target, answer)) break;
         if (answer.kind === "sat" && machine.m.terms.integers.variables > 0) return answer;
         if (answer.kind !== "unsat" || !answer.core.includes(bad)) return null;
@@ -100,16 +103,6 @@ export class TargetSearch {
     return null;
   }
 
-  /** Z3 refutes the cases of a linear target faster one by one; the SAT solver does not. Before the last step, a hard
-   *  target is better postponed. */
-  #casesOf({ cases }: Target): readonly Term[] {
-    const { machine, steps, length } = this.#unrolling;
-    const { width, isNonlinear } = machine.m.terms.integers;
-    if (steps.length <= length || width <= tuning.integers.maxBlastedBits || isNonlinear) return [];
-    const all = cases?.() ?? [];
-    return all.length > 1 && all.length <= tuning.integers.maxCases ? all : [];
-  }
-
   /** Drops a target that the last steps exclude. Only an invariant is worth its clauses in the solver: it helps with others. */
   #settle(target: Target): void {
     const { claim, term } = target;
@@ -117,10 +110,9 @@ export class TargetSearch {
     if (claim.kind === "violated" && claim.check.about === "state") this.#unrolling.assertions.addLemma(not(term));
   }
 
-  /** `whole`: the term of the target that the query is a case of. */
-  #query(assumptions: readonly Term[], subject: Subject, whole: Term = assumptions[0]): Promise<Answer> {
+  #query(assumptions: readonly Term[], subject: Subject): Promise<Answer> {
     const { machine, check, open, steps, length } = this.#unrolling;
-    const isLast = steps.length > length && open.isEmpty && whole === this.#targets.at(-1)?.term;
+    const isLast = steps.length > length && open.isEmpty && assumptions[0] === this.#targets.at(-1)?.term;
     return check(assumptions, subject, isLast ? undefined : open.budget(machine.m.terms.integers));
   }
 

@@ -99,6 +99,10 @@ test.each([
   [2, "violated"],
   [3, "violated"],
 ])("the bounded search decides each instance of an invariant, with a bound of %i: %s", async (length, kind) => {
+  // the whole invariant is too easy to be split
+  const { beforeCases } = tuning.integers;
+  onTestFinished(() => void Object.assign(tuning.integers, { beforeCases }));
+  Object.assign(tuning.integers, { beforeCases: 0 });
   const model = modelOf(
     "[i \\in 1..4 |-> 0]",
     "n' = n + 1 /\\ \\E i \\in 1..4 : x' = [x EXCEPT ![i] = 2 * d]",
@@ -106,6 +110,13 @@ test.each([
   );
   const { verdict } = await check(model, { ...alone, engines: ["bounded"], length });
   expect(verdict).toMatchObject(kind === "holds" ? { kind } : { kind, trace: { states: { length: 3 } } });
+});
+
+test("a hard conjunct does not hide the violation of an easy one", async () => {
+  const pigeons = "(\\A i \\in 1..13 : x[i] \\in 1..12) => \\E i, j \\in 1..13 : i < j /\\ x[i] = x[j]";
+  const model = modelOf("[i \\in 1..13 |-> 0]", "n' = d /\\ x' \\in [1..13 -> Int]", `(${pigeons}) /\\ n # 10`);
+  const { verdict } = await check(model, { ...alone, engines: ["bounded"], length: 1, timeoutSeconds: 60 });
+  expect(verdict.kind).toBe("violated");
 });
 
 test("exported Horn clauses are satisfiable only if the invariant holds", async () => {
