@@ -100,6 +100,7 @@ test.each<[string, string]>([
   ["check X.tla --lenght 3", "unknown option --lenght | did you mean --length?"],
   ["check X.tla --frobnicate", "unknown option --frobnicate | talus <command> --help lists the options"],
   ["check X.tla -z", "unknown option -z | talus <command> --help lists the options"],
+  ["check X.tla --constructor", "unknown option --constructor | talus <command> --help lists the options"],
   [
     "check X.tla --tuning-options=a=b",
     "unknown option --tuning-options | there are no tuning options; --timeout SECONDS limits the search",

@@ -131,7 +131,7 @@ type Parsed = { readonly _: readonly (string | number)[] } & { readonly [name: s
 function plainWords(argv: readonly string[]): readonly string[] {
   return argv.flatMap((word) => {
     const [, dashes = "", name = "", value] = /^(--?)([A-Za-z][A-Za-z-]*)(?:=(.*))?$/.exec(word) ?? [];
-    if (dashes === "-" && name.length > 1 && (isOption(name) || foreignOptions[name] !== undefined))
+    if (dashes === "-" && name.length > 1 && (isOption(name) || Object.hasOwn(foreignOptions, name)))
       throw unknownOption(name, "-");
     if (dashes !== "--" || value === undefined || !isOption(name) || options[name].value !== null) return [word];
     if (value === "1" || value === "true") return [`--${name}`];
@@ -202,7 +202,7 @@ function checkOptions(command: CommandName, given: GivenOptions): void {
 function unknownOption(name: string, dashes = name.length === 1 ? "-" : "--"): UsageError {
   const meant = isOption(name) ? name : isOption(`no-${name}`) ? `no-${name}` : nearest(name, Object.keys(options))[0];
   const hint =
-    foreignOptions[name] ??
+    hintIn(foreignOptions, name) ??
     (meant === undefined ? "talus <command> --help lists the options" : `did you mean --${meant}?`);
   return new UsageError(`unknown option ${dashes}${name}`, hint);
 }
@@ -213,7 +213,11 @@ function unknownCommand(word: string, names: readonly string[]): UsageError {
   const [meant] = nearest(word, names);
   return new UsageError(
     `unknown command '${word}'`,
-    foreignCommands[word] ??
+    hintIn(foreignCommands, word) ??
       (meant === undefined ? `the commands are ${names.join(", ")}` : `did you mean talus ${meant}?`),
   );
+}
+
+function hintIn(hints: Readonly<Record<string, string>>, word: string): string | undefined {
+  return Object.hasOwn(hints, word) ? hints[word] : undefined;
 }
