@@ -1,7 +1,7 @@
 import type { Target } from "../../eval/symbolic/index.ts";
 import { tuning } from "../../runtime/index.ts";
 import type { Answer } from "../../solver/solver.ts";
-import { not } from "../../solver/term/term-table.ts";
+import { not, type Term } from "../../solver/term/term-table.ts";
 import { subjectOf } from "./subject.ts";
 import type { Unrolling } from "./target-search.ts";
 
@@ -17,13 +17,19 @@ export async function excludeCases(
   if (steps.length <= length || width <= maxBlastedBits || isNonlinear) return null;
   const all = cases?.() ?? [];
   if (all.length < 2 || all.length > maxCases) return null;
-  for (const bad of [term, ...all]) {
-    const isWhole = bad === term;
-    const answer = await check([bad], subjectOf(claim), isWhole ? beforeCases : firstAttempt);
-    if (answer.kind === "sat") return answer;
-    const isRefuted = answer.kind === "unsat" && answer.core.includes(bad);
-    if (isRefuted) assertions.addLemma(not(bad));
-    if (isWhole ? answer.kind === "unsat" : !isRefuted) break;
+  const exclude = async (bad: Term, workSeconds: number): Promise<Answer> => {
+    const answer = await check([bad], subjectOf(claim), workSeconds);
+    if (refutes(answer, bad)) assertions.addLemma(not(bad));
+    return answer;
+  };
+  const whole = await exclude(term, beforeCases);
+  if (whole.kind !== "unknown") return whole.kind === "sat" ? whole : null;
+  for (const bad of all) {
+    const answer = await exclude(bad, firstAttempt);
+    if (!refutes(answer, bad)) return answer.kind === "sat" ? answer : null;
   }
   return null;
 }
+
+/** False for an "unsat" without `bad` in its core: then no behaviour is this long. */
+const refutes = (answer: Answer, bad: Term): boolean => answer.kind === "unsat" && answer.core.includes(bad);
