@@ -1,5 +1,5 @@
 import { InternalError } from "../base/invariant.ts";
-import type { ProveReport } from "./proof/prove-options.ts";
+import type { ProveReport } from "../engines/prover/prove-options.ts";
 import type { Verdict } from "../eval/verdict/verdict.ts";
 import { copyOf } from "../frontend/model/index.ts";
 import { heapForHelper } from "../runtime/memory.node.ts";

@@ -1,5 +1,5 @@
 import type { ProofEngineName } from "../answer/engine-names.ts";
-import type { ProveReport } from "./proof/prove-options.ts";
+import type { ProveReport } from "../engines/prover/prove-options.ts";
 import { silentReporter } from "../eval/verdict/report.ts";
 import { proveByStated } from "./proof/prove-by-stated.ts";
 import { engineOptions, proveOneWay, proveWithGuards, quietly } from "./proof/prove-one-way.ts";

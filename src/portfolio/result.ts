@@ -1,5 +1,5 @@
 import type { Checked, Induction } from "../answer/index.ts";
-import type { ProveReport } from "./proof/prove-options.ts";
+import type { ProveReport } from "../engines/prover/prove-options.ts";
 import type { Verdict } from "../eval/verdict/verdict.ts";
 import { reviveTrace } from "../core/trace/index.ts";
 import { modelValue } from "../core/value/index.ts";

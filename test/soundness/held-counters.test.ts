@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { holdCounters, mayHideDeadlock } from "../../src/core/ir/hold-counters.ts";
 import { silentReporter } from "../../src/eval/verdict/report.ts";
-import { prove } from "../../src/portfolio/proof/prove.ts";
+import { prove } from "../../src/engines/prover/prove.ts";
 import { pose } from "../../src/frontend/model/index.ts";
 import { crossChecked } from "../../src/portfolio/proof/cross-checked.ts";
 import { begin } from "../../src/portfolio/run/options.ts";

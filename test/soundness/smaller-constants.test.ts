@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { ProveReport } from "../../src/portfolio/proof/prove-options.ts";
+import type { ProveReport } from "../../src/engines/prover/prove-options.ts";
 import { pose } from "../../src/frontend/model/index.ts";
 import { begin } from "../../src/portfolio/run/options.ts";
 import { proveSmaller } from "../../src/portfolio/proof/prove-smaller.ts";

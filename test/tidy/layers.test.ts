@@ -50,6 +50,7 @@ const layers: readonly (string | readonly string[])[] = [
   "src/certificate/tlaps",
   "src/search",
   "src/engines",
+  "src/engines/prover", // drives k-induction, IC3 and the bounded search
   "src/analysis/profile",
   "src/analysis/export",
   "src/analysis/tlc",
@@ -109,11 +110,11 @@ test("imports go down", () => {
   expect(wrong.map(({ from, to }) => `${from} imports ${to}`)).toEqual([]);
 });
 
-test("no engine imports another", () => {
+test("no engine but the prover imports another", () => {
   const engineOf = (path: string): string | undefined => /^src\/engines\/([^/]+)/.exec(path)?.[1];
   const inside = imports.filter(({ from, to }) => engineOf(from) !== undefined && engineOf(to) !== undefined);
   expect(inside).not.toEqual([]);
-  const wrong = inside.filter(({ from, to }) => engineOf(from) !== engineOf(to));
+  const wrong = inside.filter(({ from, to }) => engineOf(from) !== engineOf(to) && engineOf(from) !== "prover");
   expect(wrong.map(({ from, to }) => `${from} imports ${to}`)).toEqual([]);
 });
 

@@ -6,7 +6,7 @@ import { theoremOfCertificate } from "../proof/theorem-of.ts";
 import { checked } from "../run/checked.ts";
 import { crossChecked } from "../proof/cross-checked.ts";
 import type { Certificate } from "../../certificate/invariant/certificate-module.ts";
-import type { ProveReport } from "../proof/prove-options.ts";
+import type { ProveReport } from "../../engines/prover/prove-options.ts";
 import { judge, type Refusals, refusalsOf } from "../run/judge.ts";
 import { begin, type ProfileOptions, type RunOptions } from "../run/options.ts";
 import { withBehaviours, type WithBehaviours } from "../proof/prove-behaviours.ts";

@@ -1,6 +1,6 @@
 import type { Details } from "../../answer/index.ts";
 import type { Span } from "../../base/span.ts";
-import type { ProveReport } from "./prove-options.ts";
+import type { ProveReport } from "../../engines/prover/prove-options.ts";
 import { constraintsOf, restricted } from "../../eval/verdict/restriction.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 import type { Problem } from "../../core/ir/ir.ts";

@@ -1,4 +1,4 @@
-import type { ProveReport } from "./prove-options.ts";
+import type { ProveReport } from "../../engines/prover/prove-options.ts";
 import { silentReporter } from "../../eval/verdict/report.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { printValue } from "../../core/value/index.ts";

@@ -1,5 +1,5 @@
-import type { ProveReport, ProveOptions as EngineProveOptions } from "./prove-options.ts";
-import { prove } from "./prove.ts";
+import type { ProveReport, ProveOptions as EngineProveOptions } from "../../engines/prover/prove-options.ts";
+import { prove } from "../../engines/prover/prove.ts";
 import { type Reporter, silentReporter } from "../../eval/verdict/report.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { type Model, writtenExpressions } from "../../frontend/model/index.ts";

@@ -1,7 +1,7 @@
 import { type FreeSet, haveCommonMembers, listedQuorums } from "../../eval/first-order/free-sets.ts";
 import { checkAssumptions } from "../../eval/verdict/check-assumptions.ts";
-import type { ProveReport } from "./prove-options.ts";
-import { settledAtFirst } from "./settled-at-first.ts";
+import type { ProveReport } from "../../engines/prover/prove-options.ts";
+import { settledAtFirst } from "../../engines/prover/settled-at-first.ts";
 import { silentReporter } from "../../eval/verdict/report.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";

@@ -9,9 +9,9 @@ import { constraintsOf, restricted } from "../../eval/verdict/restriction.ts";
 import { splitConjuncts } from "../../eval/problem/split-conjuncts.ts";
 import { untakenFindings } from "../../eval/verdict/untaken.ts";
 import { type Certificate, statedCertificate } from "../../certificate/invariant/certificate-module.ts";
-import type { ProveOptions, ProveReport } from "./prove-options.ts";
+import type { ProveOptions, ProveReport } from "../../engines/prover/prove-options.ts";
 import { provedNames } from "../../certificate/invariant/proved-names.ts";
-import { settledAtFirst } from "./settled-at-first.ts";
+import { settledAtFirst } from "../../engines/prover/settled-at-first.ts";
 
 /** What is known from the predicates that a spec states: a proof, or at least an invariant. */
 export interface StatedResult {

@@ -1,5 +1,5 @@
 import type { Certificate } from "../../certificate/invariant/certificate-module.ts";
-import type { ProveReport } from "./prove-options.ts";
+import type { ProveReport } from "../../engines/prover/prove-options.ts";
 import { type TheoremModule, theoremModule } from "../../certificate/tlaps/theorem-module.ts";
 import type { AnySize } from "../../eval/verdict/verdict.ts";
 import { createEvaluator } from "../../eval/explicit/index.ts";

@@ -4,8 +4,8 @@ import { certificateConfig } from "../../../src/certificate/validate/certificate
 import { recheckCertificate } from "../../../src/certificate/validate/recheck-certificate.ts";
 import type { InductReport } from "../../../src/certificate/induction/check-inductive.ts";
 import type { Certificate } from "../../../src/certificate/invariant/certificate-module.ts";
-import type { ProveReport, Turn } from "../../../src/portfolio/proof/prove-options.ts";
-import { prove } from "../../../src/portfolio/proof/prove.ts";
+import type { ProveReport, Turn } from "../../../src/engines/prover/prove-options.ts";
+import { prove } from "../../../src/engines/prover/prove.ts";
 import { silentReporter } from "../../../src/eval/verdict/report.ts";
 import type { Problem } from "../../../src/core/ir/ir.ts";
 import { lower } from "../../../src/frontend/lower/lower.ts";

@@ -7,9 +7,9 @@ import { silentReporter } from "../../../eval/verdict/report.ts";
 import type { Model } from "../../../frontend/model/index.ts";
 import { budgetOf, stopwatch, tuning } from "../../../runtime/index.ts";
 import { SolverUnavailable } from "../../../solver/index.ts";
-import type { ProveOptions, ProveReport } from "../prove-options.ts";
+import type { ProveOptions, ProveReport } from "../../../engines/prover/prove-options.ts";
 import { reportOf } from "../prove-stated.ts";
-import { settledAtFirst } from "../settled-at-first.ts";
+import { settledAtFirst } from "../../../engines/prover/settled-at-first.ts";
 import { type Inductive, InvariantSearch, type Templates } from "./invariant-search.ts";
 import { type ProofModule, proofModule } from "./proof-module.ts";
 

@@ -1,5 +1,5 @@
 import type { Problem } from "../../core/ir/ir.ts";
-import { checkBounded } from "../../engines/bmc/check-bounded.ts";
+import { checkBounded } from "../bmc/check-bounded.ts";
 import { sampleOf, testClaim } from "../../certificate/cross-check/index.ts";
 import { type CheckOptions, type CheckReport, type Reporter, silentReporter } from "../../eval/verdict/report.ts";
 

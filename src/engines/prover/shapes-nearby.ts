@@ -39,7 +39,7 @@ export async function shapesNearby(
 ): Promise<Nearby> {
   const asGiven = { shapes, isComplete: false };
   if (states === 0) return { ...asGiven, found: null };
-  const { explore } = await import("../../engines/bfs/explore.ts"); // few proofs need it
+  const { explore } = await import("../bfs/explore.ts"); // few proofs need it
   const enough = new AbortController();
   const values = shapes.map(() => new Map<Ground, number>()); // with the number of the first state that has it
   let count = 0;
