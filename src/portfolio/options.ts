@@ -1,0 +1,179 @@
+import type { CoverGoal } from "../analysis/test-generation/goal.ts";
+import type { Profile } from "../analysis/profile/index.ts";
+import type { StatedActors } from "../analysis/trace-validation/index.ts";
+import type { ExportFormat } from "../answer/answer.ts";
+import type { EngineName, ProofEngineName } from "../answer/engine-names.ts";
+import type { Checked } from "../answer/index.ts";
+import type { FieldRole } from "../core/log/index.ts";
+import type { CheckpointEvent } from "../engines/bfs/disk/storage.ts";
+import type { StepProgress } from "../eval/verdict/report.ts";
+import type { StartEngine } from "./remote-executor.ts";
+
+/** Everything that a caller can ask of a command. It is passed whole from the client to the code that honours an option,
+ *  which also applies the default. A command ignores the options of other commands. */
+export interface Options extends PlainOptions {
+  /** Cancels the run, which then returns its partial result. */
+  readonly signal?: AbortSignal;
+  /** Called where an engine computes for long without a pause: a chance to abort `signal`. */
+  readonly poll?: () => void;
+  /** Called after each step, and periodically during a long one. */
+  readonly onProgress?: (progress: StepProgress) => void;
+  /** Called with a one-time status message. */
+  readonly onNote?: (text: string) => void;
+  /** With `profile`: called with the measurements so far, about once a second. */
+  readonly onProfile?: (profile: Profile) => void;
+  /** Called with the partial result, in case the run is stopped, and with the milliseconds that the run may still take. */
+  readonly onDraft?: (answer: Checked, milliseconds: number) => void;
+  /** Called once there is no error within `length` steps; the search continues. `explore` does not call it with a VIEW or
+   *  temporal properties. */
+  readonly onBound?: (answer: Checked) => void;
+  /** Called by `simulate` with the counterexamples so far: before each is minimized, and before the walks continue. */
+  readonly onFound?: (answer: Checked) => void;
+  /** Called by `explore` with the number of distinct initial states, once all are known. */
+  readonly onInitialStates?: (count: number) => void;
+  /** Called after a checkpoint is saved or restored. Default: a sentence for `onNote`. */
+  readonly onCheckpoint?: (event: CheckpointEvent) => void;
+  /** Also starts each engine of `check` elsewhere, such as on other machines; the stronger result counts. */
+  readonly elsewhere?: StartEngine;
+  /** Resolves when this machine has time for the engines. Default: at once. */
+  readonly turn?: Promise<void>;
+}
+
+/** The options that are plain data, and so can be sent to a worker or stored in a job. */
+export interface PlainOptions {
+  /** The time limit; undecided checks are `unknown`. Default: no limit. */
+  readonly timeoutSeconds?: number;
+  /** Threads to use. Default: up to one for each processor. */
+  readonly workers?: number;
+  /** Memory for states and formulas, shared by all threads. Default: 60 % of the machine's. */
+  readonly memoryMegabytes?: number;
+  /** Disk limit for spilled states and checkpoints; 0 disables spilling. Default: half of the free space. */
+  readonly diskMegabytes?: number;
+  /** Parent of the temporary folder for spilled states. Default: the system's. Unused with `checkpointFolder`. */
+  readonly spillFolder?: string;
+  /** Save the search here periodically, and when the signal, the time limit or `depth` ends it. Spilled states go here
+   *  too. A search that finishes removes its files. */
+  readonly checkpointFolder?: string;
+  /** Time between checkpoints. Default 600. */
+  readonly checkpointSeconds?: number;
+  /** True: a checkpoint must exist. False: discard it. Default: resume if there is one. */
+  readonly resume?: boolean;
+
+  /** The maximum number of steps; 0 checks only the initial states. Default 10, and 100 for `simulate` and `dfs`. For
+   *  `induct`, the k of k-induction; default 1. */
+  readonly length?: number;
+  /** Report a violation beyond `length` as the verdict, as without a `length`, instead of as a warning (W731) with its
+   *  trace in `details.beyond`. Default false. */
+  readonly beyondLength?: boolean;
+  /** False: the searches of `check` stop at `length`, and do not try for a complete answer. Default true. */
+  readonly looksBeyond?: boolean;
+  /** The maximum number of steps of `explore` and `tests`: states at that depth are checked but not expanded. Default: no
+   *  limit. */
+  readonly depth?: number;
+  /** Engines that `check` runs in parallel. Default: all. A single engine answers as its own command does. */
+  readonly engines?: readonly EngineName[];
+  /** Proof strategies to run in parallel. Default: all that apply. */
+  readonly strategies?: readonly ProofEngineName[];
+  /** Distinct counterexamples to look for; for `simulate`, errors of different causes. Default 1. For `explore` with
+   *  `continue`, the number of traces; default 100, and the first violation of each property always gets one. */
+  readonly maxErrors?: number;
+  /** The name or expression that distinguishes counterexamples. Default: the VIEW of the configuration, or else the whole
+   *  state. */
+  readonly view?: string;
+  /** Continue after violated invariants and action properties, like TLC's -continue: `others` has the later ones. A
+   *  deadlock or an evaluation error still ends the search. Default false. */
+  readonly continue?: boolean;
+  /** One of `solverNames`. Default "auto": the embedded solvers. */
+  readonly solver?: string;
+  /** The integer encoding: "auto", "mixed", "bits" or "integers". Default "auto". */
+  readonly encoding?: string;
+  /** The random seed. Default 1. */
+  readonly seed?: number;
+  /** Test each symbolic "no error" against a sample of real behaviours; a disagreement throws. Default true. */
+  readonly crossCheck?: boolean;
+  /** Warn if the check is vacuous. Default true. */
+  readonly findVacuous?: boolean;
+  /** Also explain the first counterexample. Default false. */
+  readonly explain?: boolean;
+  /** Measure every expression; the answer then has a profile. The run takes several times as long. */
+  readonly profile?: boolean;
+  /** Collect the state graph of `explore`, for a drawing. Default false. */
+  readonly graph?: boolean;
+
+  /** Walks to take, in all threads together. Default: 1000 uniform walks; guided ones while coverage grows, up to the time
+   *  limit or else about a minute's work. */
+  readonly walks?: number;
+  /** Uniform random walks instead of guided search. Specs that use registers, statistics or random values always get them.
+   *  Default false. */
+  readonly uniform?: boolean;
+  /** "quick" cuts the loops and needless steps of a walk's counterexample; "full", the default, also searches for a
+   *  shorter one. */
+  readonly minimize?: "none" | "quick" | "full";
+
+  /** The conjuncts of the candidate invariant of `induct`, as names or expressions. */
+  readonly candidate?: readonly string[];
+  /** The properties that the candidate must imply. Default: the invariants of the model. */
+  readonly safety?: readonly string[];
+  /** Path of a trace to replay or explain, in the Informal Trace Format or in TLC's JSON. */
+  readonly trace?: string;
+  /** Paths of the logs to validate: JSON lines, a JSON array, or a trace in the Informal Trace Format. The disk host also
+   *  reads gzip, and standard input for "-". */
+  readonly logs?: readonly string[];
+  /** Steps that a log may leave out before each line. Default 0. */
+  readonly unlogged?: number;
+  /** The roles of a log's fields: `{ msg: "action", time: "clock", clock: "variable" }`. */
+  readonly fields?: Readonly<Record<string, FieldRole>>;
+  /** The argument of an action that `process` names: `{ Send: ["from"], Receive: ["m.dest"], Tick: [] }`. */
+  readonly actors?: StatedActors;
+  /** The parts of the spec that the behaviours of `tests` must cover. Default "actions". */
+  readonly goal?: CoverGoal;
+  /** The maximum number of states that `tests` explores. Default 200,000. */
+  readonly states?: number;
+  /** Check only the mutant with this number, and answer as `check` does. */
+  readonly mutant?: number;
+  /** The mutation score that exit code 0 requires, in percent. */
+  readonly threshold?: number;
+  /** The export format: AIGER as text and binary, or SMT-LIB. Default "aiger". */
+  readonly format?: ExportFormat;
+  /** tla2tools.jar, or a Java class path with TLC, for `compare`. Default: TLC is not run. */
+  readonly tlc?: string;
+  /** Overwrite an existing configuration, or a translation that has been edited. Default false. */
+  readonly force?: boolean;
+
+  /** Set by a portfolio: only an error within this many steps is the verdict. Default: an error at any depth is. */
+  readonly bound?: number;
+  /** Set by a portfolio: the maximum number of steps of a walk. Default 100. */
+  readonly walkLength?: number;
+  /** Set by a portfolio: another engine checks the POSTCONDITION. Default false. */
+  readonly besideOthers?: boolean;
+  /** Set by a portfolio: the walks run in parallel with a breadth-first search, so `TLCGet("config").mode` is "bfs".
+   *  Default false. */
+  readonly besideSearch?: boolean;
+  /** Set by a portfolio: run this proof strategy without first estimating whether it can help. */
+  readonly isChosen?: boolean;
+}
+
+const liveOptions: Readonly<Record<Exclude<keyof Options, keyof PlainOptions>, true>> = {
+  signal: true,
+  poll: true,
+  onProgress: true,
+  onNote: true,
+  onProfile: true,
+  onDraft: true,
+  onBound: true,
+  onFound: true,
+  onInitialStates: true,
+  onCheckpoint: true,
+  elsewhere: true,
+  turn: true,
+};
+
+/** Returns the options without callbacks, signals and undefined values. Any function is dropped, since a caller in
+ *  JavaScript may pass an object with further members. */
+export function plainOptions(options: Options): PlainOptions {
+  return Object.fromEntries(
+    Object.entries(options).filter(
+      ([name, value]) => !Object.hasOwn(liveOptions, name) && value !== undefined && typeof value !== "function",
+    ),
+  );
+}
