@@ -1,4 +1,5 @@
-// Files that a release wrote still open. `fixtures/RELEASE` holds its unedited output for `fixtures/Lock.tla`.
+// Files that a release wrote still open. `fixtures/RELEASE` holds its unedited output for `fixtures/Lock.tla`
+// and for the specs in that folder.
 import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -29,7 +30,7 @@ const violated = { code: 12, verdict: "violated", property: "Even", depth: 2 };
 const complete = { code: 0, verdict: "holds", complete: true };
 
 test.each<Row>([
-  ...["19d6b5e", "d76f9f1"].flatMap((release): Row[] => [
+  ...["19d6b5e", "d76f9f1", "dd2316c"].flatMap((release): Row[] => [
     [release, "replay Lock_Trace1.itf.json Lock.tla", { code: 0, verdict: "accepted", depth: 2 }],
     [release, "explore Lock_Trace1.tla", violated],
     [release, "induct Lock_proof.tla --inv InductiveInvariant --safety Mutex", { code: 0, verdict: "proved" }],
@@ -37,6 +38,21 @@ test.each<Row>([
   ["d76f9f1", "test Lock.cfg Lock_Bug.cfg", { code: 0, models: [{ states: 9 }, { verdict: "violated" }] }],
   ["d76f9f1", "merge jobs", complete],
   ["d76f9f1", "merge jobs-violated", violated],
+  ["dd2316c", "test Lock.cfg Lock_Bug.cfg Table.cfg", { code: 0, models: [{ states: 9 }, {}, { states: 3 }] }],
+  ["dd2316c", "merge jobs", { verdict: "unknown", warnings: [{ code: "W753" }] }],
+  ["dd2316c", "merge jobs --accept-other-builds", complete],
+  ["dd2316c", "merge jobs-violated", violated],
+  ["dd2316c", "explore Ring.tla --checkpoint checkpoint", { ...complete, stats: { resumedStates: 31, distinct: 163 } }],
+  [
+    "dd2316c",
+    "explore Ring.tla --config Ring_Sym.cfg --checkpoint checkpoint-symmetry",
+    { ...complete, stats: { resumedStates: 8, distinct: 37 } },
+  ],
+  [
+    "dd2316c",
+    "explore Ring.tla --config Ring_Random.cfg --checkpoint checkpoint-random --continue --max-error 2",
+    { code: 12, stats: { resumedStates: 33, distinct: 199, violations: 62 } },
+  ],
 ])("files of %s: talus %s", async (release, line, report) => {
   expect(await reportOf(line, folderOf(release))).toMatchObject(report);
 });
@@ -47,6 +63,27 @@ test("a job folder that d76f9f1 answered in part can be finished", async () => {
   expect(await reportOf("merge jobs", directory)).toMatchObject({ verdict: "holds", complete: false, depth: 10 });
   await talus.run(["run-job", "jobs/job-2.json"], {}, { directory });
   expect(await reportOf("merge jobs", directory)).toMatchObject(complete);
+});
+
+test("the jobs of dd2316c can be run again", async () => {
+  const directory = folderOf("dd2316c");
+  for (const job of ["job-1.json", "job-2.json"]) {
+    rmSync(join(directory, `jobs/answer-of-${job}`));
+    await talus.run(["run-job", `jobs/${job}`], {}, { directory });
+  }
+  expect(await reportOf("merge jobs", directory)).toMatchObject(complete);
+});
+
+// Talus does not read mutation reports; Stryker's viewer does, and users pass their ids to `--mutant`.
+test("a mutation report keeps the fields and the mutant ids of dd2316c", async () => {
+  const directory = folderOf("dd2316c");
+  await talus.run(["mutate", "Lock.tla", "--out", "new", "--workers", "1"], {}, { directory });
+  const [released, current] = ["Lock_mutation.json", "new/Lock_mutation.json"].map((name) =>
+    JSON.parse(readFileSync(join(directory, name), "utf8"), (key, value) =>
+      key === "version" || key === "statusReason" ? typeof value : value,
+    ),
+  );
+  expect(current).toMatchObject(released);
 });
 
 test.runIf(hasBrowser)("a playground link of d76f9f1 opens", async () => {
