@@ -1,7 +1,7 @@
 import { stopwatch } from "../runtime/index.ts";
 import { type Registers, searchConfig } from "../eval/explicit/index.ts";
 import { makeFunction, makeRecord, makeTuple } from "../core/value/construct.ts";
-import { behaviourName, builtin } from "../core/ir/builtins.ts";
+import { behaviourName } from "../core/ir/builtins.ts";
 import type { Argument, Problem } from "../core/ir/ir.ts";
 import { reaches } from "../core/ir/reaches.ts";
 import { searchedExpressions } from "./aspect.ts";
@@ -97,13 +97,6 @@ export function behaviourValue(variables: readonly string[], states: readonly (r
 }
 
 const namesBehaviour = reaches((e) => e.kind === "literal" && e.value === behaviourName);
-const namesThreads = reaches(
-  (e) => asks(e, ["config", "queue"]) || (e.kind === "builtin" && e.operator === "WriteFile"),
-);
-const namesEffect = reaches(
-  (e) =>
-    e.kind === "builtin" && e.operator !== "Assert" && !asks(e, ["level"]) && builtin(e.operator).effect !== undefined,
-);
 const namesQueue = reaches((e) => asks(e, ["queue"]));
 
 function asks(e: Argument, names: readonly string[]): boolean {
@@ -115,22 +108,6 @@ function asks(e: Argument, names: readonly string[]): boolean {
 /** May checking the problem ask for the behaviour so far? */
 export function asksForBehaviour(problem: Problem): boolean {
   return searchedExpressions(problem).some((e) => namesBehaviour(problem.program, e));
-}
-
-/** May the problem ask for what only a search by one thread knows, or for the number of threads? Those who ask want to
- *  hear that there is one. Only the first thread writes files. */
-export function asksForOneThread(problem: Problem): boolean {
-  const { program, liveness } = problem;
-  const others = [...program.assumptions, ...liveness].map(({ expr }) => expr);
-  return (
-    asksForBehaviour(problem) || [...searchedExpressions(problem), ...others].some((e) => namesThreads(program, e))
-  );
-}
-
-/** May the answer depend on the order in which states are found? A VIEW keeps the first of several, and what is printed,
- *  drawn at random or kept in registers comes in that order. */
-export function dependsOnOrder(problem: Problem): boolean {
-  return problem.view !== null || searchedExpressions(problem).some((e) => namesEffect(problem.program, e));
 }
 
 /** Does a property of whole behaviours ask how many states wait? Then it is about the search, not about the spec. */

@@ -14,7 +14,8 @@ import type { Verdict } from "../../eval/verdict/verdict.ts";
 import type { SearchStatistics } from "../../search/counters.ts";
 import type { ExploreOptions, ExploreReport } from "./explore-options.ts";
 import { type Aspect, aspectOf } from "../../search/aspect.ts";
-import { asksForOneThread, asksForQueue } from "../../search/facts.ts";
+import { asksForQueue } from "../../search/facts.ts";
+import { needsOneThread } from "../../search/needs-one-thread.ts";
 import { asymmetricConstant } from "../../transforms/symmetry/asymmetric-constant.ts";
 import { afterViolations } from "./violations.ts";
 import { afterSearch } from "./after-search.ts";
@@ -30,7 +31,7 @@ import { hiddenInput } from "../../search/hidden-input.ts";
  *  judged along the way, and at the end. SYMMETRY is used for as long as everything that is evaluated treats exchanged
  *  values alike; where something does not, the search begins anew without it. */
 export async function explore(problem: Problem, wanted: ExploreOptions, reporter: Reporter): Promise<ExploreReport> {
-  const options = wanted.workers > 1 && asksForOneThread(problem) ? { ...wanted, workers: 1 } : wanted;
+  const options = withSafeWorkers(problem, wanted);
   const limits = new Limits(options);
   const { aspect = "all", warnings = [] } = options.checkpoints?.saved ?? {};
   try {
@@ -46,6 +47,10 @@ export async function explore(problem: Problem, wanted: ExploreOptions, reporter
     const checkpoints = options.checkpoints && { ...options.checkpoints, saved: null };
     return searchStates(problem, "without symmetry", { ...options, checkpoints }, limits, reporter, [warning]);
   }
+}
+
+function withSafeWorkers(problem: Problem, options: ExploreOptions): ExploreOptions {
+  return options.workers > 1 && needsOneThread(problem) ? { ...options, workers: 1 } : options;
 }
 
 /** `the CHOOSE in 'Priority'`; a constant is named already. */
@@ -219,12 +224,13 @@ export async function checkLiveness(
   limits = new Limits(options),
   most = Infinity,
 ): Promise<readonly Verdict[]> {
-  const { workers, seed, now } = options;
+  const { workers, seed, now } = withSafeWorkers(problem, options);
   const aspect = "behaviours";
   const tools = searchTools(aspectOf(problem, aspect), { mode: "bfs", shared: new SharedSearch(workers), seed, now });
   tools.evaluator.assumption(); // its registers
   const settings = {
     ...options,
+    workers,
     onState: undefined,
     onInitialStates: undefined,
     limits,

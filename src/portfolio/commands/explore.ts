@@ -8,7 +8,6 @@ import type { ExploreReport } from "../../engines/bfs/explore-options.ts";
 import { type Diagnostic, hasErrors } from "../../core/diagnostic/index.ts";
 import { Limits } from "../../eval/verdict/limits.ts";
 import type { CheckReport } from "../../eval/verdict/report.ts";
-import { dependsOnOrder } from "../../search/facts.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { type Model, pose } from "../../frontend/model/index.ts";
@@ -25,7 +24,7 @@ export interface ExploreOptions extends RunOptions, ProfileOptions, StorageOptio
   /** The maximum number of steps: states at that depth are checked but not expanded. Default: no limit. */
   readonly depth?: number;
   /** Threads that search. With one, the search has always the same order. Default: one at first, then one for each
-   *  processor; only one where the answer depends on the order. */
+   *  processor. A spec that can observe the order, as with VIEW or TLCSet, always gets one. */
   readonly workers?: number;
   /** The random seed. Default 1. */
   readonly seed?: number;
@@ -82,7 +81,7 @@ async function searchIn(
   run: Run,
 ): Promise<Checked> {
   const { memoryMegabytes = defaultMegabytes() } = options;
-  const workers = workersFor(options.workers ?? (dependsOnOrder(problem) ? 1 : undefined), memoryMegabytes);
+  const workers = workersFor(options.workers, memoryMegabytes);
   const startHelper = startExploreHelper(model, Math.max(tuning.memory.minHeap, memoryMegabytes / workers));
   const { onBound, length: steps = defaultLength } = options;
   const refusals = refusalsOf({

@@ -1,10 +1,10 @@
 import type { Checked } from "../../answer/index.ts";
-import { isResumable } from "../../engines/simulation/is-resumable.ts";
 import type { SimulateReport } from "../../engines/simulation/report.ts";
 import { simulate as simulateProblem } from "../../engines/simulation/simulate.ts";
 import type { CheckReport } from "../../eval/verdict/report.ts";
 import { copyOf, type Model, pose } from "../../frontend/model/index.ts";
 import { tuning } from "../../runtime/index.ts";
+import { needsOneThread } from "../../search/needs-one-thread.ts";
 import { checked } from "../run/checked.ts";
 import { judge, refusalsOf } from "../run/judge.ts";
 import { begin, type ProfileOptions, type RunOptions } from "../run/options.ts";
@@ -59,7 +59,8 @@ export async function simulate(model: Model, options: SimulateOptions = {}): Pro
     });
   const mode = besideSearch ? "bfs" : "generate";
   const onFound = (report: SimulateReport): void => options.onFound?.(answerOf(report));
-  const threads = isResumable(problem) ? threadsFor(options) : 1;
+  // walks use neither the VIEW nor the POSTCONDITION
+  const threads = needsOneThread({ ...problem, view: null, postcondition: null }) ? 1 : threadsFor(options);
   const copy = threads > 1 ? copyOf(model) : null;
   const report = await run.engine(problem.program, async (common) => {
     const own = { ...common, walks, length, seed, mode, uniform, minimize, maxErrors, onFound } as const;

@@ -1,0 +1,35 @@
+import { builtin, compositionProperty } from "../core/ir/builtins.ts";
+import type { Argument, Problem } from "../core/ir/ir.ts";
+import { reaches } from "../core/ir/reaches.ts";
+import { searchedExpressions } from "./aspect.ts";
+
+/** Whether the result of an explicit search or a simulation may depend on the order of the states or on the number of
+ *  threads. Such a search gets one thread, whatever was requested. A VIEW keeps the first of several states; each thread
+ *  has its own registers, statistics and random values; and only the first thread writes files. An operator with an
+ *  effect counts unless it is allowed here. */
+export function needsOneThread(problem: Problem): boolean {
+  const { program, view, fairness, liveness, postcondition } = problem;
+  const ofStates = [...searchedExpressions(problem), ...fairness, ...liveness.map(({ expr }) => expr)];
+  const evaluatedOnce = [...program.assumptions, ...(postcondition === null ? [] : [postcondition])];
+  return (
+    view !== null ||
+    ofStates.some((e) => writesRegister(program, e) || observesSearch(program, e)) ||
+    // every thread evaluates the assumptions, so a register that only they write is a constant
+    evaluatedOnce.some(({ expr }) => observesSearch(program, expr))
+  );
+}
+
+const writesRegister = reaches((e) => e.kind === "builtin" && e.operator === "TLCSet");
+
+const observesSearch = reaches((e) => {
+  if (e.kind !== "builtin" || builtin(e.operator).effect === undefined) return false;
+  if (e.operator === "TLCGet" || e.operator === "TLCGetOrDefault") return !isSameInAllThreads(e.arguments[0]);
+  return !["Print", "PrintT", "Assert", "TLCSet"].includes(e.operator);
+});
+
+/** Holds for the key of a register, and for the level: all threads finish one level before they start the next. */
+function isSameInAllThreads(key: Argument): boolean {
+  if (key.kind !== "literal") return false;
+  const { value } = key;
+  return typeof value !== "string" || value.startsWith("s:") || value === "level" || value === compositionProperty;
+}
