@@ -15,6 +15,8 @@ export interface Attempt<Name extends string = EngineName> {
   readonly answer: Result | null;
   /** An error that it has met beyond the bound. */
   readonly beyond?: Counterexample;
+  /** It knows that an error is reachable, perhaps without a trace; see `vetoProofs`. */
+  readonly isErrorReachable?: boolean;
   readonly failure: Failure | null;
   /** The latest that it has told. */
   readonly progress: StepProgress | null;
@@ -53,7 +55,8 @@ export function afterEvent<Name extends string>(
 ): Attempt<Name> {
   switch (event.kind) {
     case "progress": {
-      const { done, depth, unit } = event.progress;
+      const { done, depth, unit, isErrorReachable } = event.progress;
+      if (isErrorReachable !== undefined) return { ...state, progress: event.progress, isErrorReachable };
       const isStep = done === true && unit !== "frame";
       if (!isStep || depth <= state.depth) return { ...state, progress: event.progress };
       const finished = [...state.finished, ...Array.from({ length: depth - state.depth }, () => spent)];

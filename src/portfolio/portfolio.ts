@@ -5,6 +5,7 @@ import { Scheduler } from "../runtime/scheduler.ts";
 import { afterEvent, type Attempt, newAttempt } from "./attempt.ts";
 import type { Request, StrategyExecutor } from "./executors.ts";
 import { isLast, type Strategy, type StrategyEvent } from "./strategy.ts";
+import { vetoProofs } from "./veto-proofs.ts";
 
 /** The decisions of a portfolio. They may read the attempts and the time of the schedule, and never a clock. */
 export interface Policy<Name extends string> {
@@ -35,9 +36,9 @@ export class Portfolio<Name extends string> {
     this.#policy = policy;
   }
 
-  /** In the order in which the strategies were added. */
+  /** In the order in which the strategies were added, after `vetoProofs`. */
   get attempts(): readonly Attempt<Name>[] {
-    return [...this.#attempts.values()];
+    return vetoProofs([...this.#attempts.values()]);
   }
 
   get seconds(): number {

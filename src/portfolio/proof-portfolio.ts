@@ -35,8 +35,15 @@ export async function runProofPortfolio(subject: Subject, options: ProofPortfoli
     weight: ({ attempts }, strategy) => weightOf(strategy, attempts),
     react: (portfolio, attempt, event) => {
       if (event.kind === "note") return run.reporter.note(event.text);
-      if (event.kind === "progress") return run.reporter.step(event.progress);
-      if ("answer" in event && strengthOf(event.answer.verdict) === "complete") onKnown?.(proofOfResult(event.answer));
+      const isErrorReachable = portfolio.attempts.some((a) => a.isErrorReachable === true);
+      if (event.kind === "progress") {
+        if (event.progress.isErrorReachable === undefined) return run.reporter.step(event.progress);
+        // the veto also replaces a success that was passed on before it
+        if (isErrorReachable) onKnown?.(proofOfResult(bareResult(unfinished("incomplete"))));
+        return run.reporter.step({ ...event.progress, isErrorReachable });
+      }
+      if ("answer" in event && strengthOf(event.answer.verdict) === "complete" && !isErrorReachable)
+        onKnown?.(proofOfResult(event.answer));
       if (attempt.isRunning || attempt.engine !== "ic3") return;
       const mining = requests.find(({ strategy }) => strategy.name === "mining");
       if (mining !== undefined && isUnbounded(attempt) && !hasWideIntegers(subject.problem)) {
@@ -88,6 +95,10 @@ function endOfProof(attempts: readonly Attempt<string>[]): number {
   return clauses <= readableClauses ? 0 : since + Math.min(maxWait, Math.max(minWait, 2 * since));
 }
 
+function unfinished(reason: "interrupted" | "timeout" | "incomplete"): Verdict {
+  return { kind: "unknown", depth: 0, reason, detail: "the proof was not finished" };
+}
+
 function bestProof(attempts: readonly Attempt<string>[], { run }: Subject): ProveReport {
   const [main] = attempts;
   const best = ranked(attempts).find(({ answer }) => answer !== null && strengthOf(answer.verdict) !== "unknown");
@@ -95,10 +106,9 @@ function bestProof(attempts: readonly Attempt<string>[], { run }: Subject): Prov
     main.failure ?? (best === undefined ? attempts.find((a) => a.failure?.failure === "bug")?.failure : null);
   if (failure != null) throw failure.error ?? new InternalError(failure.message);
   const reason = run.signal.aborted ? "interrupted" : "timeout";
-  const cut: Verdict = { kind: "unknown", depth: 0, reason, detail: "the proof was not finished" };
   // where it has run, its reason is better than that IC3 has no finite domains
   const mined = attempts.find((a) => a.engine === "mining" && a.answer?.engine != null && !main.isRunning);
-  const result = best?.answer ?? mined?.answer ?? main.answer ?? bareResult(cut);
+  const result = best?.answer ?? mined?.answer ?? main.answer ?? bareResult(unfinished(reason));
   // the scheduler stops a strategy by its signal, whatever the cause
   const verdict: Verdict =
     result.verdict.kind === "unknown" && result.verdict.reason === "interrupted"

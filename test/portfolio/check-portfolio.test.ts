@@ -62,6 +62,8 @@ function eventOf(text: string): StrategyEvent {
   const [what, number] = text.split(" ");
   if (what === "step")
     return { kind: "progress", progress: { depth: Number(number), done: true, seconds: 0, terms: 0 } };
+  if (what === "reachable")
+    return { kind: "progress", progress: { depth: 0, seconds: 0, terms: 0, isErrorReachable: true } };
   if (what === "growing" || what === "levelled") {
     const coverage = { ...noCoverage, guided: { cells: 1, isGrowing: what === "growing" } };
     return { kind: "progress", progress: { depth: 0, seconds: 0, terms: 0, coverage } };
@@ -467,4 +469,18 @@ test.each<{
   },
 ])("$what", async ({ script, limit = null, interrupt, verdict, seconds }) => {
   expect(await run({ ...slow, ...script }, limit, interrupt)).toEqual({ verdict, seconds, asked: [] });
+});
+
+test("an error that is known to be reachable vetoes a complete search, with or without its trace", async () => {
+  const ending = (last: string): Script => ({
+    bounded: [[1, "unknown"]],
+    walks: [[1, "unknown"]],
+    explore: [[3, "all 12"]],
+    proof: [
+      [2, "reachable"],
+      [5, last],
+    ],
+  });
+  expect((await run(ending("wrong 20"))).verdict).toMatch(/^violated 20/);
+  expect((await run(ending("memory"))).verdict).toMatch(/^unknown/);
 });

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import type { ProveReport } from "../../src/engines/prover/prove-options.ts";
 import { pose } from "../../src/frontend/model/index.ts";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
@@ -28,13 +29,31 @@ function requestOf([name, seconds, clauses]: Script): Request {
   return { strategy: { name, delay: 0, weight: 1, run }, options: {} };
 }
 
-async function winnerOf(...scripts: readonly Script[]): Promise<string> {
+async function reportOf(requests: readonly Request[]): Promise<ProveReport> {
   const text = "---- MODULE Spec ----\nVARIABLE x\nInit == x = 0\nNext == x' = x\n====\n";
   const model = readModel({ spec: "Spec.tla" }, memoryHost({ "Spec.tla": text }));
   const { problem } = pose(model);
   if (problem === null) return expect.unreachable();
-  return (await runProofPortfolio({ model, problem, run: begin({}) }, { requests: scripts.map(requestOf) })).engine;
+  return runProofPortfolio({ model, problem, run: begin({}) }, { requests });
 }
+
+const winnerOf = async (...scripts: readonly Script[]): Promise<string> =>
+  (await reportOf(scripts.map(requestOf))).engine;
+
+test.each([
+  [[], "proved"],
+  [[true], "unknown"],
+  [[true, false], "proved"],
+])("a proof after the claims %j that an error is reachable is %s", async (claims, expected) => {
+  const run: Strategy["run"] = async ({ run: { reporter } }) => {
+    for (const isErrorReachable of claims) reporter.step({ depth: 0, seconds: 0, terms: 0, isErrorReachable });
+    reporter.step({ depth: 1, seconds: 0, terms: 0 });
+    return bareResult({ kind: "unknown", depth: 0, reason: "memory", detail: "" });
+  };
+  const claimant: Request = { strategy: { name: "ic3", delay: 0, weight: 1, run }, options: {} };
+  const { verdicts, certificate } = await reportOf([claimant, requestOf(["smaller", 1, 2])]);
+  expect([verdicts[0].kind, certificate !== null]).toEqual([expected, expected === "proved"]);
+});
 
 test.each(["ic3", "guards", "houdini"])("a long proof by %s waits for one of any size", async (first) => {
   const others = ["ic3", "guards", "houdini"].map((name): Script => [name, name === first ? 1 : 100, 11]);

@@ -18,7 +18,7 @@ import { sameShape } from "../../transforms/finite-domains/shape.ts";
 import type { TransitionSystem } from "../../transforms/finite-domains/transition-system.ts";
 import { TRUE, type Term, not } from "../../solver/term/term-table.ts";
 import { checkBounded } from "../bmc/check-bounded.ts";
-import type { Reporter } from "../../eval/verdict/report.ts";
+import type { Reporter, StepProgress } from "../../eval/verdict/report.ts";
 import { constraintsOf, restricted } from "../../eval/verdict/restriction.ts";
 import { type Untaken, untakenFindings } from "../../eval/verdict/untaken.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
@@ -258,7 +258,7 @@ class Proof {
         const { wrong } = result.bad;
         if (wrong === "escape" || wrong === "impossible") return { kind: "escape", excluded: result.excluded };
         if (wrong === "endless") return decided(this.#unknown(endless));
-        return decided(await this.#counterexample(result.depth));
+        return decided(await this.#counterexample(result.depth, wrong.kind !== "deadlock" || wrong.doubtful !== true));
       }
       const symmetric = result.isSymmetric ? attempt : { ...attempt, images: noSymmetry.images };
       const report = await this.#write(system, result.cubes, symmetric);
@@ -417,8 +417,9 @@ class Proof {
   }
 
   /** IC3 says that something bad is near: bounded search finds a shortest behaviour and has it replayed. */
-  async #counterexample(depth: number): Promise<ProveReport> {
+  async #counterexample(depth: number, isErrorReachable = true): Promise<ProveReport> {
     this.#reporter.note(`An error is reachable within ${plural(depth + 1, "step")}: looking for a shortest trace.`);
+    this.#step(depth, "looking for a trace", { isErrorReachable });
     const report = await checkBounded(
       this.#given,
       {
@@ -430,9 +431,10 @@ class Proof {
       },
       this.#reporter,
     );
-    if (report.verdicts[0].kind === "holds")
-      return this.#contradicted(`bounded search finds what IC3 says is reachable in up to ${depth + 1} steps`);
-    return { ...report, certificate: null };
+    if (report.verdicts[0].kind !== "holds") return { ...report, certificate: null };
+    const spurious = this.#contradicted(`bounded search finds what IC3 says is reachable in up to ${depth + 1} steps`);
+    this.#step(depth, "the error is spurious", { isErrorReachable: false });
+    return spurious;
   }
 
   /** The spec contradicts the system. Only counters that do not count can give that more behaviours: where a
@@ -446,8 +448,9 @@ class Proof {
     return this.#options.signal.aborted || this.#clocks.deadline.expired();
   }
 
-  #step(depth: number, phase: string): void {
+  #step(depth: number, phase: string, finding: Pick<StepProgress, "isErrorReachable"> = {}): void {
     this.#reporter.step({
+      ...finding,
       depth,
       unit: "frame",
       seconds: this.#clocks.elapsed(),

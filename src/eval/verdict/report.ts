@@ -65,6 +65,8 @@ export interface StepProgress {
   readonly done?: boolean;
   /** Of a proof: Next alone has not bounded the variables so far. */
   readonly hasOpenDomains?: boolean;
+  /** True: an error is reachable, and its trace is being sought. This vetoes all proofs until false withdraws it. */
+  readonly isErrorReachable?: boolean;
   /** In a portfolio: the engine that reports. */
   readonly engine?: string;
   /** In a portfolio: this engine has stopped, and reports no more. */

@@ -10,7 +10,7 @@ import type { ProveOptions as EngineOptions, ProveReport } from "../../engines/p
 import { prove } from "../../engines/prover/prove.ts";
 import { proveStated } from "./prove-stated.ts";
 import { statedPredicates } from "../../transforms/predicates/stated-predicates.ts";
-import { silentReporter } from "../../eval/verdict/report.ts";
+import { type Reporter, silentReporter } from "../../eval/verdict/report.ts";
 import { type Counterexample, isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
 import { createEvaluator, EvaluationError } from "../../eval/explicit/index.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
@@ -90,7 +90,12 @@ function proveWatched(watched: WatchedModel, property: NamedExpr, task: Liveness
     return { strategy: { name, ...tuning.strategies[name], run }, options: {} };
   });
   const { left, expired } = deadlineIn(task.seconds);
-  return runProofPortfolio({ model: task.model, problem, run: { ...task.run, left, expired } }, { requests });
+  const { reporter: outer } = task.run;
+  // an error of an inexact monitor need not be one of the spec
+  const reporter: Reporter = watched.monitor.isExact
+    ? outer
+    : { ...outer, step: ({ isErrorReachable: _, ...progress }) => outer.step(progress) };
+  return runProofPortfolio({ model: task.model, problem, run: { ...task.run, left, expired, reporter } }, { requests });
 }
 
 /** Null: the spec has no action property that helps, or it does not say what finite sets its variables are in. Without

@@ -1,5 +1,6 @@
 import type { ProveReport } from "../../engines/prover/prove-options.ts";
 import { silentReporter } from "../../eval/verdict/report.ts";
+import { isCounterexample } from "../../eval/verdict/verdict.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { printValue } from "../../core/value/index.ts";
 import { freeSets } from "../../eval/first-order/free-sets.ts";
@@ -97,6 +98,7 @@ async function forAnySize(
   if (first !== null) return first;
   const other = sizes.isOpen ? await again() : null;
   if (other === null) return known;
+  if (isCounterexample(other.verdicts[0])) return other;
   return (await ifBetter(other)) ?? (named.length > 0 ? await general(other) : null) ?? known;
 }
 

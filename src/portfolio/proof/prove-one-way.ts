@@ -17,9 +17,13 @@ export interface OneWayOptions extends EngineOptions {
   readonly onSeen?: EngineProveOptions["onSeen"];
 }
 
-/** Returns the options of a search that reports no progress and is not profiled. */
-export function quietly({ signal, now, left }: Run, workers = 1): OneWayOptions {
-  return { signal, now, timeoutSeconds: left(), poll: () => {}, reporter: silentReporter, searching: workers, workers };
+/** Returns the options of a search that is not profiled, and reports only whether an error is reachable. */
+export function quietly({ signal, now, left, reporter: { step } }: Run, workers = 1): OneWayOptions {
+  const reporter: Reporter = {
+    ...silentReporter,
+    step: (progress) => (progress.isErrorReachable === undefined ? undefined : step(progress)),
+  };
+  return { signal, now, timeoutSeconds: left(), poll: () => {}, reporter, searching: workers, workers };
 }
 
 /** One search for a proof of the model as it is. `guarded`: what its clauses may speak of besides the variables. */
