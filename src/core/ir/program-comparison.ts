@@ -1,0 +1,89 @@
+import type { Argument, DefId, Definition, LocalId, Program, UnknownId } from "./ir.ts";
+import { sameNode } from "./same-node.ts";
+
+/** Where two expressions differ. */
+export interface Difference {
+  /** The definition of the first program in whose body they do; null: in the expression itself. */
+  readonly definition: string | null;
+}
+
+/** Two expressions that must be equal. */
+interface Pair extends Difference {
+  readonly a: Argument;
+  readonly b: Argument;
+  readonly locals: Map<LocalId, LocalId>;
+}
+
+/** Compares expressions of two programs structurally, with every definition and constant that they reach. Variables
+ *  correspond by name. Ids, spans and the names of definitions and bound variables do not matter, and a definition without
+ *  parameters equals its body. Equal expressions have the same meaning; the converse does not hold. Each pair of
+ *  definitions is compared once, so the cost is linear for programs that are equal. */
+export class ProgramComparison {
+  readonly #first: Program;
+  readonly #second: Program;
+  readonly #exempt: ReadonlySet<DefId>;
+  /** Bodies that are equal if all pending pairs are, which also ends recursion. */
+  readonly #assumed = new Map<Argument, Set<Argument>>();
+  readonly #pending: Pair[] = [];
+  /** The unknowns of ENABLED must correspond one to one. */
+  readonly #unknowns = new Map<UnknownId, UnknownId>();
+
+  /** `exempt`: definitions of the first program that equal those of the same name in the second, whatever their bodies. */
+  constructor(first: Program, second: Program, exempt: ReadonlySet<DefId> = new Set()) {
+    this.#first = first;
+    this.#second = second;
+    this.#exempt = exempt;
+  }
+
+  /** Returns null if `a` of the first program equals `b` of the second. `locals` maps the free locals of `a` to those
+   *  of `b`. */
+  difference(a: Argument, b: Argument, locals: ReadonlyMap<LocalId, LocalId> = new Map()): Difference | null {
+    this.#pending.push({ a, b, locals: new Map(locals), definition: null });
+    for (let pair = this.#pending.pop(); pair !== undefined; pair = this.#pending.pop()) {
+      if (this.#same(pair.a, pair.b, pair)) continue;
+      this.#pending.length = 0;
+      this.#assumed.clear();
+      this.#unknowns.clear();
+      return { definition: pair.definition };
+    }
+    return null;
+  }
+
+  #same(a: Argument, b: Argument, within: Pair): boolean {
+    const left = a.kind === "apply" ? this.#first.definitions[a.definition] : null;
+    const right = b.kind === "apply" ? this.#second.definitions[b.definition] : null;
+    if (left !== null && this.#exempt.has(left.id)) {
+      if (left.name !== right?.name) return false;
+    } else if (left !== null && right !== null && signatureOf(left) === signatureOf(right)) {
+      const locals = new Map(left.parameters.map(({ id }, i) => [id, right.parameters[i].id]));
+      this.#require({ a: left.body, b: right.body, locals, definition: left.name });
+    } else if (left !== null && isAbbreviation(left)) {
+      return this.#require({ a: left.body, b, locals: new Map(), definition: left.name });
+    } else if (right !== null && isAbbreviation(right)) {
+      return this.#require({ a, b: right.body, locals: new Map(), definition: within.definition });
+    } else if (left !== null || !this.#sameVariable(a, b)) return false;
+    return sameNode(a, b, within.locals, (x, y) => this.#same(x, y, within));
+  }
+
+  #sameVariable(a: Argument, b: Argument): boolean {
+    if (a.kind === "variable" && b.kind === "variable")
+      return this.#first.variables[a.variable].name === this.#second.variables[b.variable].name;
+    if (a.kind !== "replaced" || b.kind !== "replaced") return true;
+    if (!this.#unknowns.has(a.unknown) && ![...this.#unknowns.values()].includes(b.unknown))
+      this.#unknowns.set(a.unknown, b.unknown);
+    return this.#unknowns.get(a.unknown) === b.unknown;
+  }
+
+  /** Postpones a pair, so that a long chain of definitions needs no deep stack. */
+  #require(pair: Pair): true {
+    const partners = this.#assumed.get(pair.a) ?? new Set();
+    if (!partners.has(pair.b)) this.#pending.push(pair);
+    this.#assumed.set(pair.a, partners.add(pair.b));
+    return true;
+  }
+}
+
+const signatureOf = ({ parameters }: Definition): string => parameters.map(({ arity }) => arity).join();
+
+/** Unfolding a recursive definition on one side only would never reach the other side. */
+const isAbbreviation = ({ parameters, recursive }: Definition): boolean => parameters.length === 0 && !recursive;
