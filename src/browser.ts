@@ -6,17 +6,24 @@ import { readModel as readFrom } from "./frontend/model/read-model.ts";
 import type { Checked, Replayed } from "./answer/index.ts";
 import { bounded } from "./portfolio/commands/bounded.ts";
 import { type ExplainOptions, explainWith } from "./api/explain-with.ts";
+import type { BoundedOptionName, OptionsOf } from "./api/options.ts";
 
 export { type Answer, type Checked, exitCodeOf, headline } from "./answer/index.ts";
 export { toJson, toText, version } from "./api/report/index.ts";
 export { memoryHost } from "./frontend/model/memory-host.ts";
-export { bounded as check, type BoundedOptions as CheckOptions } from "./portfolio/commands/bounded.ts";
 export type { ExplainOptions };
 export { parse } from "./api/parse.ts";
 
 /** Reads a spec with its configuration from a `host`, such as `memoryHost`. */
 export async function readModel(request: ModelRequest, host: FileHost): Promise<Model> {
   return readFrom(request, host);
+}
+
+export type CheckOptions = OptionsOf<BoundedOptionName>;
+
+/** Looks for a violation within `length` steps, by bounded model checking. */
+export function check(model: Model, options: CheckOptions = {}): Promise<Checked> {
+  return bounded(model, options);
 }
 
 /** Explains a saved trace, or the counterexample that `check` finds. */

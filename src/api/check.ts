@@ -1,14 +1,13 @@
 import { processors } from "../portfolio/run/machine.node.ts";
 import { type Checked, type EngineName, engineNames } from "../answer/index.ts";
 import { copyOf, type Model, type ModelCopy, pose } from "../frontend/model/index.ts";
-import type { BoundedOptions } from "../portfolio/commands/bounded.ts";
 import { engines } from "../portfolio/commands/engines.ts";
 import { begin } from "../portfolio/run/options.ts";
 import { checkAbilities, conclude, hidesStates } from "../portfolio/conclude.ts";
-import type { PlainOptions, StrategyEvent } from "../portfolio/strategy.ts";
+import type { StrategyEvent } from "../portfolio/strategy.ts";
 import { type Attempt, violationsIn } from "../portfolio/attempt.ts";
 import { type Strength, strengthOf } from "../portfolio/rank.ts";
-import { afterTurn, alsoRemote, type StartEngine } from "../portfolio/remote-executor.ts";
+import { afterTurn, alsoRemote } from "../portfolio/remote-executor.ts";
 import { runCheckPortfolio } from "../portfolio/check-portfolio.ts";
 import { bodyOf, type Request, type StrategyExecutor, type Subject, workerExecutor } from "../portfolio/executors.ts";
 import { checkStrategies } from "../portfolio/strategies.ts";
@@ -17,25 +16,12 @@ import { defaultMegabytes, heapOfWorker } from "../runtime/memory.node.ts";
 import { trial } from "../runtime/trial.ts";
 import { refused } from "../portfolio/run/refused.ts";
 import { reportBound } from "../portfolio/commands/length-bound.ts";
+import type { Options, PlainOptions } from "../portfolio/options.ts";
+import type { OptionsOf, BoundedOptionName } from "./options.ts";
 
-export interface CheckOptions extends BoundedOptions {
-  /** Engines to run in parallel. Default: all, or only "bounded" if one of its own options is given (`maxErrors`,
-   *  `view`, `solver`, `profile`). A single engine answers as its own command does. */
-  readonly engines?: readonly EngineName[];
-  /** A `length` bounds every engine: a longer violation is a warning (W731) with its trace in `details.beyond`. True: it
-   *  is the verdict, as it is without a `length`. Default false. */
-  readonly beyondLength?: boolean;
-  /** False: the searches stop at `length`, and do not try for a complete answer. Default true. */
-  readonly looksBeyond?: boolean;
-  /** Threads to use. Default: one for each processor. */
-  readonly workers?: number;
-  /** Memory for states and formulas, shared by the engines. Default: most of the machine's. */
-  readonly memoryMegabytes?: number;
-  /** Starts each engine in another place, too, such as on other machines; the stronger answer counts. */
-  readonly elsewhere?: StartEngine;
-  /** When this machine has time for the engines; absent: at once. */
-  readonly turn?: Promise<void>;
-}
+export type CheckOptions = OptionsOf<
+  BoundedOptionName | "engines" | "beyondLength" | "looksBeyond" | "workers" | "memoryMegabytes" | "elsewhere" | "turn"
+>;
 
 /** Runs a portfolio of engines and returns the strongest result: a violation with a shortest trace, no error in any
  *  reachable state, or no error up to `length` steps. `details.engines` has the result of each engine. `endOfRun`
@@ -95,7 +81,7 @@ async function executorFor(
   subject: Subject,
   copy: ModelCopy,
   requests: readonly Request<EngineName>[],
-  { memoryMegabytes, elsewhere, turn }: CheckOptions,
+  { memoryMegabytes, elsewhere, turn }: Options,
 ): Promise<StrategyExecutor<EngineName>> {
   const workers = workerExecutor(copy, heapOfWorker(memoryMegabytes, requests.length));
   const local = turn === undefined ? workers : afterTurn(workers, turn);
@@ -108,7 +94,7 @@ async function executorFor(
 }
 
 /** Returns the options of each engine. Walks go on for as long as the run. */
-export function ordersFor(options: CheckOptions): Readonly<Record<EngineName, PlainOptions>> {
+export function ordersFor(options: Options): Readonly<Record<EngineName, PlainOptions>> {
   const { length, view, solver, encoding, seed, findVacuous, workers = processors() } = options;
   const bound = boundOf(options);
   // without the bounded search, nothing else would end the run at the bound
@@ -133,6 +119,6 @@ export function ordersFor(options: CheckOptions): Readonly<Record<EngineName, Pl
   };
 }
 
-function boundOf({ length, beyondLength = false }: CheckOptions): number | undefined {
+function boundOf({ length, beyondLength = false }: Options): number | undefined {
   return beyondLength ? undefined : length;
 }

@@ -16,21 +16,11 @@ import { type Model, pose } from "../frontend/model/index.ts";
 import { unusableSolver } from "../portfolio/run/catalogue.ts";
 import { compareWithTlc, type TlcPart, withoutTlc } from "./compare-with-tlc.ts";
 import { refusalsOf } from "../portfolio/run/judge.ts";
-import { begin, type Run, type RunOptions } from "../portfolio/run/options.ts";
+import { begin, type Run } from "../portfolio/run/options.ts";
 import { refused } from "../portfolio/run/refused.ts";
+import type { OptionsOf } from "./options.ts";
 
-export interface CompareOptions extends RunOptions {
-  /** Steps up to which the checkers are compared. Default 10. */
-  readonly length?: number;
-  /** One of `solverNames`. Default "auto". */
-  readonly solver?: string;
-  /** The integer encoding. Default "auto". */
-  readonly encoding?: string;
-  /** The random seed. Default 1. */
-  readonly seed?: number;
-  /** tla2tools.jar, or a Java class path with TLC. Absent: TLC is not run. */
-  readonly tlc?: string;
-}
+export type CompareOptions = OptionsOf<"length" | "solver" | "encoding" | "seed" | "tlc">;
 
 /** States that the enumeration keeps at most; more than that is what `explore` is for. */
 const enumeratedStates = 300_000;

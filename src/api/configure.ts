@@ -18,12 +18,10 @@ import { runDiagnostic } from "../portfolio/run/catalogue.ts";
 import { bounded } from "../portfolio/commands/bounded.ts";
 import { chooseSamples } from "./choose-samples.ts";
 import { type Constant, draftConfig, type Draft } from "./draft-config.ts";
-import { begin, type Run, type RunOptions } from "../portfolio/run/options.ts";
+import { begin, type Run } from "../portfolio/run/options.ts";
+import type { OptionsOf } from "./options.ts";
 
-export interface ConfigureOptions extends RunOptions {
-  /** Overwrite an existing configuration. Default false. */
-  readonly force?: boolean;
-}
+export interface ConfigureOptions extends OptionsOf<"force"> {}
 
 /** Generates a configuration: sample CONSTANTS that satisfy the ASSUMEs where possible, the behaviour spec and
  *  candidate properties. The answer has its text, and `filesOf` returns it as a file. */

@@ -5,13 +5,11 @@ import { Limits } from "../eval/verdict/limits.ts";
 import { type Model, pose } from "../frontend/model/index.ts";
 import { checked } from "../portfolio/run/checked.ts";
 import { judge, refusalsOf } from "../portfolio/run/judge.ts";
-import { begin, type RunOptions } from "../portfolio/run/options.ts";
+import { begin } from "../portfolio/run/options.ts";
 import { refused } from "../portfolio/run/refused.ts";
+import type { OptionsOf } from "./options.ts";
 
-export interface DfsOptions extends RunOptions {
-  /** The maximum number of steps. Default 100. */
-  readonly length?: number;
-}
+export type DfsOptions = OptionsOf<"length">;
 
 /** Searches depth first. Traces are minimized, but not always shortest. */
 export async function dfs(model: Model, options: DfsOptions = {}): Promise<Checked> {

@@ -6,7 +6,8 @@ import type { Model } from "../frontend/model/index.ts";
 import { givenFor, including } from "../frontend/model/read-model.ts";
 import type { Value } from "../core/value/value.ts";
 import { runDiagnostic } from "../portfolio/run/catalogue.ts";
-import { begin, type RunOptions } from "../portfolio/run/options.ts";
+import { begin } from "../portfolio/run/options.ts";
+import type { RunOptions } from "./options.ts";
 
 /** The value of a constant expression in the scope of the root module, with the constants of the configuration. For a
  *  model without a spec (`spec: ""`) the standard modules are in scope. Its errors are the warnings of the answer. */

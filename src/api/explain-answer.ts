@@ -1,13 +1,14 @@
 import type { Checked, Details } from "../answer/index.ts";
 import { isCounterexample } from "../eval/verdict/verdict.ts";
-import { type BoundedOptions, withExplanation } from "../portfolio/commands/bounded.ts";
+import { withExplanation } from "../portfolio/commands/bounded.ts";
 import { begin } from "../portfolio/run/options.ts";
 import { explainCounterexample } from "../analysis/explain/index.ts";
 import type { Check } from "../core/ir/ir.ts";
+import type { Options } from "./options.ts";
 
 /** Returns the answer of any command with an explanation of its counterexample, if it has one. Nothing is searched
  *  again. The answer goes to `onDraft` first, so that it survives whatever the explanation costs. */
-export async function explainAnswer(answer: Checked, options: BoundedOptions): Promise<Checked> {
+export async function explainAnswer(answer: Checked, options: Options): Promise<Checked> {
   const { problem, verdict } = answer;
   if (problem === null || !isCounterexample(verdict)) return answer;
   const run = begin(options);

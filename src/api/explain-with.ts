@@ -9,11 +9,9 @@ import { begin } from "../portfolio/run/options.ts";
 import { refused } from "../portfolio/run/refused.ts";
 import { readFittingTrace, replayed } from "./replay.ts";
 import type { CheckOptions } from "./check.ts";
+import type { Options } from "./options.ts";
 
-export interface ExplainOptions extends Omit<CheckOptions, "explain" | "profile"> {
-  /** Path of a trace in the Informal Trace Format to explain. Absent: a counterexample is looked for, as by `check`. */
-  readonly trace?: string;
-}
+export type ExplainOptions = Pick<Options, Exclude<keyof CheckOptions, "explain" | "profile"> | "trace">;
 
 /** Explains a saved trace, or the counterexample that `search` finds. */
 export async function explainWith(

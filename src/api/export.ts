@@ -1,5 +1,5 @@
 import { stopwatch } from "../runtime/index.ts";
-import type { Checked, Details, ExportFormat } from "../answer/index.ts";
+import type { Checked, Details } from "../answer/index.ts";
 import { noSpan } from "../base/span.ts";
 import type { Problem } from "../core/ir/ir.ts";
 import { hasWideIntegers } from "../portfolio/proof/integers/has-wide-integers.ts";
@@ -11,13 +11,11 @@ import { createMachine } from "../eval/unrolling/create-machine.ts";
 import { buildSystem } from "../transforms/finite-domains/build-system.ts";
 import { runDiagnostic } from "../portfolio/run/catalogue.ts";
 import { checked } from "../portfolio/run/checked.ts";
-import { begin, type Run, type RunOptions } from "../portfolio/run/options.ts";
+import { begin, type Run } from "../portfolio/run/options.ts";
 import { refused } from "../portfolio/run/refused.ts";
+import type { OptionsOf } from "./options.ts";
 
-export interface ExportOptions extends RunOptions {
-  /** AIGER as text and binary, or SMT-LIB. Default "aiger". */
-  readonly format?: ExportFormat;
-}
+export type ExportOptions = OptionsOf<"format">;
 
 /** The finite transition system that `prove` works on, for other checkers: as a circuit in `details.exported`, as text
  *  in the files of the answer. In SMT-LIB, a system whose integers are too wide for a circuit is in `details.horn` instead. */

@@ -22,36 +22,32 @@ import { runDiagnostic, unusableSolver } from "../portfolio/run/catalogue.ts";
 import { checked } from "../portfolio/run/checked.ts";
 import { crossChecked } from "../portfolio/proof/cross-checked.ts";
 import { givenFor, including } from "../frontend/model/read-model.ts";
-import { begin, type ProfileOptions, type Run, type RunOptions } from "../portfolio/run/options.ts";
+import { begin, type Run } from "../portfolio/run/options.ts";
 import { provedSizes } from "../portfolio/proof/proved-sizes.ts";
 import { refused } from "../portfolio/run/refused.ts";
 import { theoremOf } from "../portfolio/proof/theorem-of.ts";
 import { solversFor } from "../portfolio/run/workers.ts";
+import type { OptionsOf } from "./options.ts";
 
-export interface InductOptions extends RunOptions, ProfileOptions {
-  /** The conjuncts of the candidate invariant, as names or expressions. */
+export interface InductOptions
+  extends OptionsOf<
+    | "candidate"
+    | "safety"
+    | "length"
+    | "maxErrors"
+    | "view"
+    | "solver"
+    | "encoding"
+    | "workers"
+    | "profile"
+    | "onProfile"
+    | "onDraft"
+  > {
   readonly candidate: readonly string[];
-  /** The properties that the candidate must imply. Default: the invariants of the model. */
-  readonly safety?: readonly string[];
-  /** The k of k-induction: the number of consecutive states in which the candidate is assumed. Default 1. */
-  readonly length?: number;
-  /** Counterexamples to look for, for each obligation. Default 1. */
-  readonly maxErrors?: number;
-  /** The name or expression that distinguishes counterexamples. Default: the whole state. */
-  readonly view?: string;
-  /** One of `solverNames`. Default "auto". */
-  readonly solver?: string;
-  /** The integer encoding. Default "auto". */
-  readonly encoding?: string;
-  /** Threads that decide obligations. The answer does not depend on it. Default: one at first, then one for each
-   *  processor where there are more than two. */
-  readonly workers?: number;
   /** Obligations to decide; absent: all. */
   readonly share?: Share;
   /** Obligations that jobs have decided. No query is run, and the answer combines their results. */
   readonly decided?: Decided;
-  /** Takes an answer with the first obligation that fails, while the others are still open. */
-  readonly onDraft?: (answer: Checked, milliseconds: number) => void;
 }
 
 /** Obligations that were decided, and what is known besides. */

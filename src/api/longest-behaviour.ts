@@ -3,7 +3,8 @@ import type { Trace } from "../core/trace/index.ts";
 import type { Verdict } from "../eval/verdict/verdict.ts";
 import { type Model, pose } from "../frontend/model/index.ts";
 import { readModel } from "../frontend/model/read-model.ts";
-import { bounded, type SearchOptions } from "../portfolio/commands/bounded.ts";
+import { bounded } from "../portfolio/commands/bounded.ts";
+import type { Options } from "./options.ts";
 
 /** `TLCGet("level")` in the scope of any module. */
 export const levelText = '(LET Talus_TLC == INSTANCE TLC IN Talus_TLC!TLCGet("level"))';
@@ -11,7 +12,7 @@ export const levelText = '(LET Talus_TLC == INSTANCE TLC IN Talus_TLC!TLCGet("le
 /** Returns a behaviour of `length` steps or, if there is none, a longest one: no states if Init is unsatisfiable. Returns
  *  a verdict if that cannot be decided, or an error is in the way. A random walk usually settles it; otherwise bounded
  *  searches bisect the length. Precondition: the model has no errors, and `request.invariants` names its invariants. */
-export async function longestBehaviour(model: Model, length: number, options: SearchOptions): Promise<Trace | Verdict> {
+export async function longestBehaviour(model: Model, length: number, options: Options): Promise<Trace | Verdict> {
   const { generated } = pose(model, { generators: true, traceInvariants: true });
   const request = { ...model.request, invariants: [], properties: [], deadlock: false };
   const { problem } = pose({ ...model, request });

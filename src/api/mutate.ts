@@ -12,20 +12,14 @@ import { keyOf } from "../frontend/mutation/operators.ts";
 import { checkAbilities } from "../portfolio/conclude.ts";
 import { skipsStates, strengthOf } from "../portfolio/rank.ts";
 import type { Result } from "../portfolio/result.ts";
-import { begin, type RunOptions } from "../portfolio/run/options.ts";
+import { begin } from "../portfolio/run/options.ts";
 import { refused } from "../portfolio/run/refused.ts";
 import { timeoutSignal } from "../runtime/clock.ts";
 import { checkpoint, linkedSignal, stopwatch, tuning } from "../runtime/index.ts";
-import { check, type CheckOptions } from "./check.ts";
+import { check } from "./check.ts";
+import type { OptionsOf } from "./options.ts";
 
-export interface MutateOptions
-  extends RunOptions,
-    Pick<CheckOptions, "seed" | "workers" | "memoryMegabytes" | "onDraft"> {
-  /** Checks only the mutant with this number, and answers as `check` does. */
-  readonly mutant?: number;
-  /** The mutation score that exit code 0 requires, in percent. */
-  readonly threshold?: number;
-}
+export type MutateOptions = OptionsOf<"seed" | "workers" | "memoryMegabytes" | "onDraft" | "mutant" | "threshold">;
 
 /** Checks one mutant at a time, see `checkMutant`. Never rejects: without an answer, the verdict is `unknown`. */
 export type MutantChecker = (

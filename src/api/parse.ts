@@ -3,7 +3,8 @@ import { assemble } from "../frontend/config/assemble.ts";
 import { positionOf, hasErrors } from "../core/diagnostic/index.ts";
 import type { Definition } from "../core/ir/ir.ts";
 import { type Model, overridesOf } from "../frontend/model/index.ts";
-import { begin, type RunOptions } from "../portfolio/run/options.ts";
+import { begin } from "../portfolio/run/options.ts";
+import type { RunOptions } from "./options.ts";
 
 /** Lists the declarations and definitions of a spec; its errors are the `warnings` of the answer. Nothing is evaluated,
  *  and constants need no values. */

@@ -8,13 +8,13 @@ import { annotatedTypes } from "../frontend/model/annotated-types.ts";
 import { withoutTypes } from "../core/trace/typed-itf.ts";
 import { fromItf, type Trace } from "../core/trace/index.ts";
 import { runDiagnostic } from "../portfolio/run/catalogue.ts";
-import { begin, type Run, type RunOptions } from "../portfolio/run/options.ts";
+import { begin, type Run } from "../portfolio/run/options.ts";
 import { refused } from "../portfolio/run/refused.ts";
 import { isJsonObject } from "../core/trace/from-tlc-json.ts";
 import { readTlcTrace } from "./read-tlc-trace.ts";
+import type { OptionsOf } from "./options.ts";
 
-export interface ReplayOptions extends RunOptions {
-  /** Path of a trace in the Informal Trace Format or in TLC's JSON. */
+export interface ReplayOptions extends OptionsOf<"trace"> {
   readonly trace: string;
 }
 

@@ -1,10 +1,11 @@
 import type { Checked } from "../answer/index.ts";
 import type { Model, ModelRequest } from "../frontend/model/index.ts";
 import { readModel } from "../frontend/model/read-model.ts";
-import { begin, type RunOptions } from "../portfolio/run/options.ts";
+import { begin } from "../portfolio/run/options.ts";
 import { type Strength, strengthOf } from "../portfolio/rank.ts";
 import { allUnchecked, mergeObligations } from "../answer/obligation.ts";
 import { requireObligations } from "../portfolio/obligations/require-obligations.ts";
+import type { Options } from "./options.ts";
 
 /** Values of constants, as in `ModelRequest`. */
 export type Combination = readonly string[];
@@ -24,13 +25,8 @@ export function withConstants(request: ModelRequest, constants: Combination): Mo
   return all.length === 0 ? request : { ...request, constants: all };
 }
 
-export interface SweepOptions extends RunOptions {
-  /** Takes the answer of the whole sweep so far, whenever more is known of a combination. */
-  readonly onDraft?: (answer: Checked, milliseconds: number) => void;
-}
-
 /** Asks the same of a model with each combination of constants, `atOnce` at a time. They share the time limit equally. */
-export async function sweep<O extends SweepOptions>(
+export async function sweep<O extends Options>(
   model: Model,
   combinations: readonly Combination[],
   options: O,

@@ -1,21 +1,15 @@
 import type { Checked, Covered } from "../answer/index.ts";
 import { noSpan } from "../base/span.ts";
-import { cover, type CoverGoal } from "../analysis/test-generation/index.ts";
+import { cover } from "../analysis/test-generation/index.ts";
 import { EvaluationError } from "../eval/explicit/index.ts";
 import { type Model, pose } from "../frontend/model/index.ts";
 import { runDiagnostic } from "../portfolio/run/catalogue.ts";
-import { begin, type RunOptions } from "../portfolio/run/options.ts";
+import { begin } from "../portfolio/run/options.ts";
 import { refused } from "../portfolio/run/refused.ts";
 import { hiddenInput } from "../search/hidden-input.ts";
+import type { OptionsOf } from "./options.ts";
 
-export interface TestsOptions extends RunOptions {
-  /** The parts of the spec that the behaviours must cover. Default "actions". */
-  readonly goal?: CoverGoal;
-  /** The maximum number of steps in a test. Default: no limit. */
-  readonly depth?: number;
-  /** The maximum number of states to explore. Default 200,000. */
-  readonly states?: number;
-}
+export type TestsOptions = OptionsOf<"goal" | "depth" | "states">;
 
 /** Generates model-based tests: a small set of behaviours that cover each action, pair of actions or branch. The answer
  *  also lists the uncovered goals. */

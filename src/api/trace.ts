@@ -4,16 +4,15 @@ import type { Diagnostic } from "../core/diagnostic/index.ts";
 import { checkAssumptions } from "../eval/verdict/check-assumptions.ts";
 import { type Model, pose } from "../frontend/model/index.ts";
 import { runDiagnostic } from "../portfolio/run/catalogue.ts";
-import { begin, type RunOptions } from "../portfolio/run/options.ts";
+import { begin } from "../portfolio/run/options.ts";
 import { refused } from "../portfolio/run/refused.ts";
 import { logFile } from "./logs/log-file.ts";
-import { checkLogOptions, type LogOptions } from "./logs/log-options.ts";
+import { checkLogOptions } from "./logs/log-options.ts";
 import { type LogTask, validateLogs } from "./logs/validate-logs.ts";
 import { refusalSentence } from "./report/index.ts";
+import type { Options, OptionsOf } from "./options.ts";
 
-export interface TraceOptions extends RunOptions, LogOptions {
-  /** Paths of the logs: JSON lines, a JSON array, or a trace in the Informal Trace Format. The disk host also reads gzip,
-   *  and standard input for "-". */
+export interface TraceOptions extends OptionsOf<"logs" | "unlogged" | "fields" | "actors"> {
   readonly logs: readonly string[];
 }
 
@@ -46,7 +45,7 @@ export async function trace(model: Model, options: TraceOptions): Promise<Follow
  *  meaning, and W771 gives the result of each. */
 async function tryBothMeanings(
   task: LogTask,
-  options: LogOptions,
+  options: Options,
 ): Promise<{ readonly answer: TraceAnswer; readonly clashes: readonly Diagnostic[] }> {
   const reserved = await validateLogs(task, options);
   const asVariables = async (names: readonly string[]): Promise<TraceAnswer> => {

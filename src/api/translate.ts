@@ -4,12 +4,10 @@ import { type Diagnostic, hasErrors } from "../core/diagnostic/index.ts";
 import type { Model } from "../frontend/model/index.ts";
 import { findAlgorithm, translate as translateAlgorithm, withTranslation } from "../frontend/pluscal/index.ts";
 import { runDiagnostic } from "../portfolio/run/catalogue.ts";
-import { begin, type RunOptions } from "../portfolio/run/options.ts";
+import { begin } from "../portfolio/run/options.ts";
+import type { OptionsOf } from "./options.ts";
 
-export interface TranslateOptions extends RunOptions {
-  /** Overwrite a translation that has been edited. Default false. */
-  readonly force?: boolean;
-}
+export interface TranslateOptions extends OptionsOf<"force"> {}
 
 /** Translates the PlusCal algorithm of the root module. `filesOf` returns the updated file. */
 export async function translate(model: Model, options: TranslateOptions = {}): Promise<Written> {

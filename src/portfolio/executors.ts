@@ -7,7 +7,8 @@ import { uncounted } from "../runtime/index.ts";
 import { runInWorker } from "../runtime/run-in-worker.node.ts";
 import { type Body, runInline } from "../runtime/run-inline.ts";
 import { revived } from "./result.ts";
-import { emitEvents, type PlainOptions, type Strategy, type StrategyEvent } from "./strategy.ts";
+import { emitEvents, type Strategy, type StrategyEvent } from "./strategy.ts";
+import type { PlainOptions } from "./options.ts";
 
 /** One start of a strategy. */
 export interface Request<Name extends string = string> {

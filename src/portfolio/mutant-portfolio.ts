@@ -7,12 +7,12 @@ import { endOfRun } from "./end-of-run.ts";
 import { inlineExecutor } from "./executors.ts";
 import { type Policy, Portfolio } from "./portfolio.ts";
 import { skipsStates, strengthOf } from "./rank.ts";
-import { begin, defaultLength, type RunOptions } from "./run/options.ts";
+import { begin, defaultLength } from "./run/options.ts";
 import { refused } from "./run/refused.ts";
 import { checkStrategies } from "./strategies.ts";
-import type { PlainOptions } from "./strategy.ts";
+import type { Options, PlainOptions } from "./options.ts";
 
-export interface MutantOptions extends RunOptions, Pick<PlainOptions, "seed" | "memoryMegabytes"> {
+export interface MutantOptions extends Options {
   /** The engine that decided the original. It is the most likely to decide a survivor. */
   readonly lead: EngineName;
   readonly workSeconds: number;

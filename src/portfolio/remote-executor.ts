@@ -1,7 +1,8 @@
 import type { EngineName } from "../answer/index.ts";
 import type { StrategyExecutor } from "./executors.ts";
 import { compareResults, strengthOf } from "./rank.ts";
-import { isLast, type LastEvent, type PlainOptions, type StrategyEvent } from "./strategy.ts";
+import { isLast, type LastEvent, type StrategyEvent } from "./strategy.ts";
+import type { PlainOptions } from "./options.ts";
 
 /** Starts an engine outside this process, such as on a queue; returns a function that ends it. */
 export type StartEngine = (

@@ -1,16 +1,10 @@
 import type { Reporter, StepProgress } from "../eval/verdict/report.ts";
 import type { Problem } from "../core/ir/ir.ts";
 import type { Model } from "../frontend/model/index.ts";
-import type { EngineOptions } from "./commands/engines.ts";
 import type { Run } from "./run/options.ts";
 import type { Result } from "./result.ts";
 import { isOutOfMemory } from "../runtime/is-out-of-memory.ts";
-
-/** The options of a strategy, as plain data for a worker or a job. */
-export type PlainOptions = Omit<
-  EngineOptions,
-  "signal" | "onProgress" | "onNote" | "onProfile" | "onDraft" | "onBound" | "poll"
->;
+import type { PlainOptions } from "./options.ts";
 
 /** The input of a strategy. `run` has its own signal and reporter. */
 export interface Task {

@@ -3,15 +3,16 @@ import { type Checked, exitCodeOf } from "../../src/answer/index.ts";
 import { toText } from "../../src/api/report/index.ts";
 import { check } from "../../src/api/check.ts";
 import { induct } from "../../src/api/induct.ts";
-import { type SweepOptions, sweep } from "../../src/api/sweep.ts";
+import { sweep } from "../../src/api/sweep.ts";
 import { counterModel } from "./counter-model.ts";
+import type { Options } from "../../src/api/options.ts";
 
 const model = counterModel(
   "CONSTANT N\nNext == x' = (x + 1) % 4\nSafe == x \\in 0..N",
   "INIT Init NEXT Next INVARIANT Safe CONSTANT N = 1",
 );
 
-async function draftsOf(run: (options: SweepOptions) => Promise<Checked>): Promise<readonly number[]> {
+async function draftsOf(run: (options: Options) => Promise<Checked>): Promise<readonly number[]> {
   const codes: number[] = [];
   await run({
     onDraft: (draft) => {

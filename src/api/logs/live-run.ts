@@ -9,8 +9,9 @@ import { type Model, pose } from "../../frontend/model/index.ts";
 import { runDiagnostic } from "../../portfolio/run/catalogue.ts";
 import { refusalSentence } from "../report/index.ts";
 import { unknownProcess } from "../unknown-process.ts";
-import { checkLogOptions, type LogOptions } from "./log-options.ts";
+import { checkLogOptions } from "./log-options.ts";
 import { StepReader } from "./step-reader.ts";
+import type { Options } from "../options.ts";
 
 /** Whether the spec allows a step after those before it. `reason`: a sentence; `refusal`: the same as values. Each warning
  *  comes once, with the first step that causes it. */
@@ -23,7 +24,7 @@ export type Accepted =
       readonly warnings?: readonly string[];
     };
 
-export type LiveOptions = FollowOptions & LogOptions;
+export type LiveOptions = FollowOptions & Pick<Options, "fields">;
 
 export const rejected = (reason: string): Accepted => ({ accepted: false, reason, refusal: null });
 

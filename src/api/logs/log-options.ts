@@ -1,23 +1,13 @@
-import { isNamed, type StatedActors } from "../../analysis/trace-validation/index.ts";
+import { isNamed } from "../../analysis/trace-validation/index.ts";
 import { noSpan } from "../../base/span.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import type { Definition, Program } from "../../core/ir/ir.ts";
 import { reachable } from "../../core/ir/reachable.ts";
-import type { FieldRole } from "../../core/log/index.ts";
 import { runDiagnostic } from "../../portfolio/run/catalogue.ts";
-
-/** How the lines of a log relate to the spec. */
-export interface LogOptions {
-  /** Steps that the log may leave out before each line. Default 0. */
-  readonly unlogged?: number;
-  /** The roles of fields: `{ msg: "action", time: "clock", clock: "variable" }`. */
-  readonly fields?: Readonly<Record<string, FieldRole>>;
-  /** The argument of an action that `process` names: `{ Send: ["from"], Receive: ["m.dest"], Tick: [] }`. */
-  readonly actors?: StatedActors;
-}
+import type { Options } from "../options.ts";
 
 /** E770 for each name in the options that the spec lacks. */
-export function checkLogOptions(program: Program, { fields = {}, actors = {} }: LogOptions): readonly Diagnostic[] {
+export function checkLogOptions(program: Program, { fields = {}, actors = {} }: Options): readonly Diagnostic[] {
   const ofFields = Object.entries(fields)
     .filter(([field, role]) => role === "variable" && !program.variables.some(({ name }) => name === field))
     .map(([field]) => ({ option: "--field", problem: `the spec has no variable '${field}'` }));

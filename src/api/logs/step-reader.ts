@@ -6,7 +6,7 @@ import { isCheckable, isList, isObject, type Json, LineReader } from "../../core
 import type { Model } from "../../frontend/model/index.ts";
 import { runDiagnostic } from "../../portfolio/run/catalogue.ts";
 import { FromLog } from "./from-log.ts";
-import type { LogOptions } from "./log-options.ts";
+import type { Options } from "../options.ts";
 
 /** Turns the records of a logger into lines: applies the spec's `FromLog`, if any, then the roles of the fields. */
 export class StepReader {
@@ -16,7 +16,7 @@ export class StepReader {
   /** False if steps may precede the first line: unlogged ones, or those of another log. */
   readonly #startsAtInit: boolean;
 
-  constructor(model: Model, program: Program, { fields = {}, unlogged = 0 }: LogOptions, needsClock = false) {
+  constructor(model: Model, program: Program, { fields = {}, unlogged = 0 }: Options, needsClock = false) {
     this.#startsAtInit = unlogged === 0 && !needsClock;
     this.fields = new LineReader(
       program.variables.map(({ name }) => name),

@@ -17,9 +17,9 @@ import { refused } from "../../portfolio/run/refused.ts";
 import { checkpoint, tuning } from "../../runtime/index.ts";
 import { unknownProcess } from "../unknown-process.ts";
 import { LogError, type LogFile } from "./log-file.ts";
-import type { LogOptions } from "./log-options.ts";
 import { LogPass } from "./log-pass.ts";
 import { StepReader } from "./step-reader.ts";
+import type { Options } from "../options.ts";
 
 export interface LogTask {
   readonly model: Model;
@@ -35,7 +35,7 @@ export interface Validation {
 }
 
 /** Validates the logs under one assignment of roles to their fields. */
-export async function validateLogs(task: LogTask, options: LogOptions): Promise<Validation> {
+export async function validateLogs(task: LogTask, options: Options): Promise<Validation> {
   // most logs fit, and where they say little, some of the states are enough to show it
   const limits: readonly FollowOptions[] = options.unlogged ? [{ width: 300 }] : [{ most: 5_000 }, { width: 1_000 }];
   for (const limit of limits) {
@@ -48,7 +48,7 @@ export async function validateLogs(task: LogTask, options: LogOptions): Promise<
 
 async function validateOnce(
   task: LogTask,
-  options: LogOptions & FollowOptions,
+  options: Options & FollowOptions,
   order: SearchOrder = { window: tuning.logs.backtrackLines },
 ): Promise<Validation> {
   const { model, problem, files, run } = task;

@@ -7,10 +7,10 @@ import { isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
 import { type Model, pose } from "../../frontend/model/index.ts";
 import { check } from "../../api/check.ts";
 import { sampleWalks } from "../../portfolio/commands/sample-walks.ts";
-import { simulate } from "../../portfolio/commands/simulate.ts";
-import type { RunOptions } from "../../portfolio/run/options.ts";
+import { simulate } from "../../api/simulate.ts";
 import type { ApalacheRequest } from "./arguments.ts";
 import { filtered } from "./read-apalache-model.ts";
+import type { RunOptions } from "../../api/options.ts";
 
 /** The result of `check` or `simulate`. */
 export interface Outcome {

@@ -2,10 +2,10 @@ import type { Answer, Checked, CommandName } from "../../answer/index.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import type { CheckOptions } from "../../api/check.ts";
 import type { InductOptions } from "../../api/induct.ts";
-import type { ProfileOptions, RunOptions } from "../../portfolio/run/options.ts";
 import type { Settings } from "./settings.ts";
 import type { Signals } from "./signals.ts";
 import type { Terminal } from "./terminal.ts";
+import type { Options } from "../../api/options.ts";
 
 /** The implementation of a command. Its code is loaded when it is called. */
 export type Command = Question | Task;
@@ -23,7 +23,7 @@ interface Task {
 }
 
 /** What every command is told: limits, listeners, and who takes an answer before the last. */
-export interface Common extends RunOptions, Pick<ProfileOptions, "onProfile"> {
+export interface Common extends Options {
   readonly memoryMegabytes?: number;
   readonly onDraft: (answer: Answer) => void;
 }
@@ -31,7 +31,7 @@ export interface Common extends RunOptions, Pick<ProfileOptions, "onProfile"> {
 const askSimulate: Question["ask"] = async (model, settings, common) => {
   const { walks, walkLength: length, seed, profile, uniform, maxErrors, workers } = settings;
   const options = { ...common, walks, length, seed, profile, uniform, maxErrors, workers: workers ?? undefined };
-  return (await import("../../portfolio/commands/simulate.ts")).simulate(model, {
+  return (await import("../../api/simulate.ts")).simulate(model, {
     ...options,
     onFound: common.onDraft,
   });
@@ -54,7 +54,7 @@ export const commands: Readonly<Record<CommandName, Command>> = {
   },
   prove: {
     ask: async (model, { seed, encoding, profile, workers, strategies }, common) => {
-      const { prove } = await import("../../portfolio/commands/prove.ts");
+      const { prove } = await import("../../api/prove.ts");
       return prove(model, {
         ...common,
         strategies: strategies ?? undefined,
@@ -94,7 +94,7 @@ export const commands: Readonly<Record<CommandName, Command>> = {
     ask: async (model, settings, common) => {
       const { depth, workers, seed, profile, graph, walkLength, coverage } = settings;
       if (settings.simulate) return askSimulate(model, { ...settings, walkLength: depth ?? walkLength }, common);
-      const { explore } = await import("../../portfolio/commands/explore.ts");
+      const { explore } = await import("../../api/explore.ts");
       // which action finds a state first is chance where several threads search
       return explore(model, {
         ...common,

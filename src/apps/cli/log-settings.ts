@@ -1,9 +1,9 @@
-import type { LogOptions } from "../../api/logs/log-options.ts";
 import { type FieldRole, fieldRoles } from "../../core/log/log-line.ts";
 import { count } from "./option-values.ts";
 import { options } from "./options.ts";
 import type { Settings } from "./settings.ts";
 import { UsageError } from "./usage-error.ts";
+import type { Options } from "../../api/options.ts";
 
 /** Reads the options that relate a log to the spec. `text` and `list` return the values of an option. */
 export function readLogSettings(
@@ -18,7 +18,7 @@ export function readLogSettings(
 }
 
 /** Parses the values of `--field NAME=ROLE`. */
-function readFields(words: readonly string[]): LogOptions["fields"] {
+function readFields(words: readonly string[]): Options["fields"] {
   const fields = new Map<string, FieldRole>();
   for (const word of words) {
     const [, name, text] = /^(.+)=(\w+)$/.exec(word) ?? [];
@@ -32,7 +32,7 @@ function readFields(words: readonly string[]): LogOptions["fields"] {
 }
 
 /** Parses the values of `--actor ACTION=PARAMETER`. */
-function readActors(words: readonly string[]): LogOptions["actors"] {
+function readActors(words: readonly string[]): Options["actors"] {
   const actors = new Map<string, readonly string[]>();
   for (const word of words) {
     const [, action, path] = /^([\w!]+)=([\w.]+)$/.exec(word) ?? [];

@@ -1,4 +1,4 @@
-import type { ExploreOptions } from "../../portfolio/commands/explore.ts";
+import type { ExploreOptions } from "../../api/explore.ts";
 import { count, seconds } from "./option-values.ts";
 import type { GivenOptions, OptionName } from "./options.ts";
 import { UsageError } from "./usage-error.ts";

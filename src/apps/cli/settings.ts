@@ -1,16 +1,16 @@
-import type { LogOptions } from "../../api/logs/log-options.ts";
 import type { EngineName, ProofEngineName } from "../../answer/engine-names.ts";
 import type { CoverGoal } from "../../analysis/test-generation/goal.ts";
 import type { LongSearchOptions } from "./long-search-options.ts";
 import type { Operands } from "./operands.ts";
+import type { Options } from "../../api/options.ts";
 
 /** The command line of a run, checked and with defaults. `Infinity` never occurs; absent limits are null. */
 export interface Settings extends Operands {
   readonly spec: string;
   /** Of `trace`: steps that the log may leave out before each line. */
   readonly unlogged: number;
-  readonly fields: LogOptions["fields"];
-  readonly actors: LogOptions["actors"];
+  readonly fields: Options["fields"];
+  readonly actors: Options["actors"];
   /** Of `trace`: the log comes line by line. */
   readonly stdin: boolean;
   readonly config: string | null;

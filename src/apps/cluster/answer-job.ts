@@ -2,16 +2,16 @@ import type { Checked } from "../../answer/index.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import { readModel } from "../../frontend/model/read-model.ts";
 import { engines } from "../../portfolio/commands/engines.ts";
-import type { RunOptions } from "../../portfolio/run/options.ts";
 import { type Bundle, bundleHost } from "./bundle.ts";
 import { inductionOf, type Job } from "./job.ts";
+import type { Options } from "../../api/options.ts";
 
 /** Reads the model of a job from its texts, and asks the engine. `unknown` where the spec reads more than these: without it,
  *  any answer may be wrong. */
 export async function answerJob(
   job: Job,
   bundle: Bundle,
-  listeners: Pick<RunOptions, "onProgress" | "onNote"> = {},
+  listeners: Pick<Options, "onProgress" | "onNote"> = {},
 ): Promise<Checked> {
   const { host, missing } = bundleHost(bundle);
   const answer = await askEngine(job, readModel(job.request, host), listeners);
@@ -28,7 +28,7 @@ export async function answerJob(
 }
 
 /** Asks about a model what the job does. */
-export async function askEngine({ engine, options }: Job, model: Model, listeners: RunOptions = {}): Promise<Checked> {
+export async function askEngine({ engine, options }: Job, model: Model, listeners: Options = {}): Promise<Checked> {
   const common = { ...options, ...listeners, workers: 1 }; // other jobs have the other processors
   const { workSeconds } = options;
   if (engine !== "induction" && workSeconds !== undefined) {

@@ -1,14 +1,14 @@
 import type { Checked } from "../../answer/index.ts";
 import type { Model } from "../../frontend/model/index.ts";
-import type { RunOptions } from "../../portfolio/run/options.ts";
 import { inductionOf } from "./job.ts";
 import { type Answered, joinAnswers } from "./join-answers.ts";
+import type { Options } from "../../api/options.ts";
 
 /** What follows from the obligations that these jobs have decided, as `induct` says it; null where none has an answer. */
 export async function concludeInduction(
   model: Model,
   jobs: readonly Answered[],
-  options: RunOptions = {},
+  options: Options = {},
 ): Promise<Checked | null> {
   const [{ job }] = jobs;
   const { solver, stats, details } = joinAnswers(jobs);

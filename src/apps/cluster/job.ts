@@ -3,10 +3,10 @@ import { version } from "../../api/report/index.ts";
 import type { Share } from "../../certificate/induction/obligation.ts";
 import type { ModelRequest } from "../../frontend/model/index.ts";
 import type { InductOptions } from "../../api/induct.ts";
-import type { PlainOptions } from "../../portfolio/strategy.ts";
 import { hashOf } from "../suite/inputs.ts";
 import { isObject } from "../suite/read-expectations.ts";
 import { buildId } from "../../base/build-id.ts";
+import type { PlainOptions } from "../../portfolio/options.ts";
 
 /** A question that can be answered anywhere: one engine of `check` or obligations of `induct`, a part of the model, and a
  *  limit. Plain data that JSON can hold. */

@@ -6,7 +6,7 @@ import { noSpan } from "../../base/span.ts";
 import { type Model, pose } from "../../frontend/model/index.ts";
 import { readModel } from "../../frontend/model/read-model.ts";
 import { unreadModel } from "../../frontend/model/unread-model.ts";
-import { begin, type Run, type RunOptions } from "../../portfolio/run/options.ts";
+import { begin, type Run } from "../../portfolio/run/options.ts";
 import { checkAbilities, conclude, hidesStates } from "../../portfolio/conclude.ts";
 import type { Result } from "../../portfolio/result.ts";
 import { afterEvent, newAttempt } from "../../portfolio/attempt.ts";
@@ -25,6 +25,7 @@ import { markSampled } from "../../portfolio/run/mark-sampled.ts";
 import { decideObligations } from "../../portfolio/obligations/decide-obligations.ts";
 import { listObligations } from "../../portfolio/obligations/list-obligations.ts";
 import { admitAnswer } from "./admit-answer.ts";
+import type { Options } from "../../api/options.ts";
 
 /** The model that the jobs of a folder are about, read from their texts; with E750 where there are none. */
 export function modelOfRun(read: ReadFile): Model {
@@ -34,7 +35,7 @@ export function modelOfRun(read: ReadFile): Model {
   return "code" in bundle ? unreadModel(run.request, [bundle]) : readModel(run.request, bundleHost(bundle).host);
 }
 
-export interface MergeOptions extends RunOptions {
+export interface MergeOptions extends Options {
   /** Trust answers from other builds; see `admitAnswer`. Default false. */
   readonly acceptOtherBuilds?: boolean;
 }

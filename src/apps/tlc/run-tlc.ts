@@ -8,10 +8,9 @@ import { hasErrors } from "../../core/diagnostic/index.ts";
 import { finishedMessage, timeText, type TlcMessage, tlcText } from "../../core/trace/tlc-message.ts";
 import { isCounterexample } from "../../eval/verdict/verdict.ts";
 import type { Model } from "../../frontend/model/index.ts";
-import { explore, type ExploreOptions } from "../../portfolio/commands/explore.ts";
+import { explore } from "../../api/explore.ts";
 import { type Sampled, sampleWalks } from "../../portfolio/commands/sample-walks.ts";
 import { processors } from "../../portfolio/run/machine.node.ts";
-import type { RunOptions } from "../../portfolio/run/options.ts";
 import { tuning } from "../../runtime/index.ts";
 import type { Session } from "../cli/drop-ins.ts";
 import { OutputError, prepareOutput, writeOutput } from "../cli/write-output.ts";
@@ -21,6 +20,7 @@ import { dumpText } from "./dump.ts";
 import { readTlcModel } from "./read-tlc-model.ts";
 import { traceText, walkText } from "./trace-formats.ts";
 import { framed, verdictMessages } from "./verdict-messages.ts";
+import type { Options } from "../../api/options.ts";
 
 /** TLC's exit code for a failure that has none of its own, such as a missing file. */
 const generalError = 255;
@@ -83,7 +83,7 @@ function start(run: Run): Model {
 
 const inFolder = (path: string, { folder }: Run): string => path.replace(/^\$\{metadir\}/, () => folder);
 
-function runOptions({ request: { timeoutSeconds, userFile, simulation }, signal, poll, emit, say }: Run): RunOptions {
+function runOptions({ request: { timeoutSeconds, userFile, simulation }, signal, poll, emit, say }: Run): Options {
   let due: number = tuning.tlcProgress.first;
   return {
     timeoutSeconds,
@@ -111,7 +111,7 @@ async function search(model: Model, run: Run): Promise<Sampled> {
   return { answer, isClean: false, actions: answer.details.search?.actions ?? [] };
 }
 
-function checkpointOptions({ request, folder, say }: Run): ExploreOptions {
+function checkpointOptions({ request, folder, say }: Run): Options {
   const { metadir, recover, checkpointMinutes } = request;
   const minutes = checkpointMinutes ?? ((metadir ?? recover) === undefined ? 0 : 30);
   if (metadir !== undefined && recover === undefined) prepareOutput(folder);

@@ -14,42 +14,14 @@ import { unusableSolver } from "../run/catalogue.ts";
 import { checked } from "../run/checked.ts";
 import { explainVerdict } from "./explain-verdict.ts";
 import { judge, refusalsOf } from "../run/judge.ts";
-import { begin, defaultLength, type ProfileOptions, type Run, type RunOptions } from "../run/options.ts";
+import { begin, defaultLength, type Run } from "../run/options.ts";
 import { refused } from "../run/refused.ts";
 import { withinRanges } from "./within-ranges.ts";
-
-/** How a model is searched up to a bound. */
-export interface SearchOptions extends RunOptions {
-  /** The maximum number of steps; 0 checks only the initial states. Default 10. */
-  readonly length?: number;
-  /** Counterexamples to look for, each different from the others. Default 1. */
-  readonly maxErrors?: number;
-  /** The name or expression that distinguishes counterexamples, in some state. Default: the VIEW of the configuration,
-   *  or else the whole state. */
-  readonly view?: string;
-  /** One of `solverNames`. Default "auto": the embedded ones. */
-  readonly solver?: string;
-  /** The integer encoding: "auto", "mixed", "bits" or "integers". Default "auto". */
-  readonly encoding?: string;
-  /** The random seed. Default 1. */
-  readonly seed?: number;
-}
-
-export interface BoundedOptions extends SearchOptions, ProfileOptions {
-  /** Warn if the check is vacuous. Default true. */
-  readonly findVacuous?: boolean;
-  /** This run is part of a portfolio, in which another engine checks the POSTCONDITION. Default false. */
-  readonly besideOthers?: boolean;
-  /** Explain the first counterexample, too. Default false. */
-  readonly explain?: boolean;
-  /** Takes the answer as it is before something that may take long and is only good to have; the run ends after so many
-   *  milliseconds more. */
-  readonly onDraft?: (answer: Checked, milliseconds: number) => void;
-}
+import type { Options } from "../options.ts";
 
 /** The engine of `check` that goes step by step: looks for a violation in all behaviours of up to `length` steps: an invariant or a property that fails, a deadlock, a
  *  failing Assert, an expression without a value. A counterexample is a shortest one unless `details` denies it. */
-export async function bounded(given: Model, options: BoundedOptions = {}): Promise<Checked> {
+export async function bounded(given: Model, options: Options = {}): Promise<Checked> {
   const model = await withView(given, options);
   const run = begin(options);
   const posed = pose(model, { traceInvariants: true, generators: true, checks: ["_POSSIBLE"] });
@@ -63,12 +35,7 @@ export async function bounded(given: Model, options: BoundedOptions = {}): Promi
 }
 
 /** The answer, with an explanation where it has a counterexample. */
-export async function withExplanation(
-  answer: Checked,
-  problem: Problem,
-  options: BoundedOptions,
-  run: Run,
-): Promise<Checked> {
+export async function withExplanation(answer: Checked, problem: Problem, options: Options, run: Run): Promise<Checked> {
   const { verdict, details } = answer;
   if (!isCounterexample(verdict)) return answer;
   const explainedBy = (explanation: Details["explanation"]): Checked => ({
@@ -82,7 +49,7 @@ export async function withExplanation(
 }
 
 /** The model, in which the `view` of the options can be resolved. The parser is loaded only for one. */
-export async function withView(model: Model, { view }: SearchOptions): Promise<Model> {
+export async function withView(model: Model, { view }: Options): Promise<Model> {
   if (view === undefined) return model;
   const { givenFor, including } = await import("../../frontend/model/read-model.ts");
   return including(model, [givenFor("--view", [view])]);
@@ -94,7 +61,7 @@ export async function search(
   model: Model,
   posed: Posed,
   problem: Problem,
-  options: BoundedOptions,
+  options: Options,
   run: Run,
 ): Promise<CheckReport | Diagnostic> {
   const { solver = "auto", view } = options;
@@ -148,7 +115,7 @@ export async function search(
 }
 
 /** Houdini and Spacer, on a share of the bounded search's work. */
-function lemmaTask(model: Model, problem: Problem, options: BoundedOptions, run: Run): SideTask<Lemmas | null> | null {
+function lemmaTask(model: Model, problem: Problem, options: Options, run: Run): SideTask<Lemmas | null> | null {
   if (options.profile === true || (model.request.first ?? []).length > 0) return null;
   const find = async (signal: AbortSignal): Promise<Lemmas | null> =>
     (await import("../proof/integers/search-lemmas.ts")).searchLemmas(model, problem, { ...run, signal });

@@ -8,8 +8,8 @@ import type { Problem } from "../../core/ir/ir.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import { isSolverName, SolverUnavailable } from "../../solver/index.ts";
 import { timeLimitOf } from "../../solver/solver.ts";
-import type { BoundedOptions } from "./bounded.ts";
 import type { Run } from "../run/options.ts";
+import type { Options } from "../options.ts";
 
 /** The answer with an explanation of its counterexample. The choices that force it may take long to find, so
  *  `options.onDraft` is told the rest before. */
@@ -17,7 +17,7 @@ export async function explainVerdict(
   problem: Problem,
   verdict: Counterexample,
   model: Model,
-  options: BoundedOptions & { readonly trace?: string },
+  options: Options,
   run: Run,
   answer: (explanation: NonNullable<Details["explanation"]>) => Checked,
 ): Promise<Checked> {

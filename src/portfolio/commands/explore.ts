@@ -3,7 +3,7 @@ import { withoutChecks } from "../../core/ir/checks-of.ts";
 import type { Checked, Details, StateGraph } from "../../answer/index.ts";
 import { explore as exploreProblem } from "../../engines/bfs/explore.ts";
 import { openStorage } from "../run/open-storage.node.ts";
-import type { Storage, StorageOptions } from "../../engines/bfs/disk/storage.ts";
+import type { Storage } from "../../engines/bfs/disk/storage.ts";
 import type { ExploreReport } from "../../engines/bfs/explore-options.ts";
 import { type Diagnostic, hasErrors } from "../../core/diagnostic/index.ts";
 import { Limits } from "../../eval/verdict/limits.ts";
@@ -16,40 +16,13 @@ import { runDiagnostic } from "../run/catalogue.ts";
 import { checked } from "../run/checked.ts";
 import { judge, refusalsOf } from "../run/judge.ts";
 import { defaultMegabytes, startExploreHelper } from "../run/machine.node.ts";
-import { begin, defaultLength, type ProfileOptions, type Run, type RunOptions } from "../run/options.ts";
+import { begin, defaultLength, type Run } from "../run/options.ts";
 import { refused } from "../run/refused.ts";
 import { workersFor } from "../run/workers.ts";
-
-export interface ExploreOptions extends RunOptions, ProfileOptions, StorageOptions {
-  /** The maximum number of steps: states at that depth are checked but not expanded. Default: no limit. */
-  readonly depth?: number;
-  /** Threads that search. With one, the search has always the same order. Default: one at first, then one for each
-   *  processor. A spec that can observe the order, as with VIEW or TLCSet, always gets one. */
-  readonly workers?: number;
-  /** The random seed. Default 1. */
-  readonly seed?: number;
-  /** Memory for the states; beyond it they spill to disk. Default: 60 % of the machine's. */
-  readonly memoryMegabytes?: number;
-  /** Collect the states with the steps between them, for a drawing. Default false. */
-  readonly graph?: boolean;
-  /** Called once there is no error within `length` steps; the search continues. Not called with a VIEW or temporal
-   *  properties. */
-  readonly onBound?: (answer: Checked) => void;
-  /** Called with the number of distinct initial states, once all are known. */
-  readonly onInitialStates?: (count: number) => void;
-  /** Default 10. */
-  readonly length?: number;
-  /** Continue after violated invariants and action properties, like TLC's -continue: `others` has the later ones. A
-   *  deadlock or an evaluation error still ends the search. Default false. */
-  readonly continue?: boolean;
-  /** With `continue`: the number of traces; the first violation of each property gets one in any case. Default 100. */
-  readonly maxErrors?: number;
-  /** With `continue`: takes the violations so far, now and then, and the milliseconds until the time limit. */
-  readonly onDraft?: (answer: Checked, milliseconds: number) => void;
-}
+import type { Options } from "../options.ts";
 
 /** Runs an explicit-state breadth-first search, as TLC does. `details.search` has TLC's counts. */
-export async function explore(model: Model, options: ExploreOptions = {}): Promise<Checked> {
+export async function explore(model: Model, options: Options = {}): Promise<Checked> {
   const run = begin(options);
   const { problem, diagnostics } = pose(model, { checks: ["POSTCONDITION", "_POSSIBLE"] });
   if (problem === null) return refused("explore", model, diagnostics, run);
@@ -77,7 +50,7 @@ async function searchIn(
   { problem, disk, checkpoints }: Storage,
   model: Model,
   diagnostics: readonly Diagnostic[],
-  options: ExploreOptions,
+  options: Options,
   run: Run,
 ): Promise<Checked> {
   const { memoryMegabytes = defaultMegabytes() } = options;
@@ -126,7 +99,7 @@ async function searchIn(
 async function withShorterLasso(
   problem: Problem,
   report: CheckReport,
-  { seed = 1, poll }: ExploreOptions,
+  { seed = 1, poll }: Options,
   run: Run,
 ): Promise<CheckReport> {
   const at = report.verdicts.findIndex((v) => v.kind === "violated" && v.of === "liveness");

@@ -4,16 +4,16 @@ import { noSpan } from "../../base/span.ts";
 import { type Counterexample, isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
 import { isUnlistable } from "../../eval/explicit/index.ts";
 import { runDiagnostic } from "../run/catalogue.ts";
-import type { EngineOptions } from "./engines.ts";
 import { requireObligations } from "../obligations/require-obligations.ts";
 import { begin } from "../run/options.ts";
+import type { Options } from "../options.ts";
 
-type Ask = (options: EngineOptions) => Promise<Checked>;
+type Ask = (options: Options) => Promise<Checked>;
 
 /** Runs an engine so that its verdict is about behaviours of up to `options.bound` steps. `limited` stops at the bound.
  *  `unlimited` runs first if the engine `looksBeyond`, since it may find a complete answer. A longer violation says
  *  nothing about the bound: it goes to `details.beyond`, and `limited` decides. */
-export async function withinBound(options: EngineOptions, unlimited: Ask, limited: Ask): Promise<Checked> {
+export async function withinBound(options: Options, unlimited: Ask, limited: Ask): Promise<Checked> {
   const { bound, looksBeyond = false } = options;
   if (bound === undefined) return unlimited(options);
   // a graph of limited depth can still have a longer lasso

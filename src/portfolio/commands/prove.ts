@@ -8,32 +8,16 @@ import { crossChecked } from "../proof/cross-checked.ts";
 import type { Certificate } from "../../certificate/invariant/certificate-module.ts";
 import type { ProveReport } from "../../engines/prover/prove-options.ts";
 import { judge, type Refusals, refusalsOf } from "../run/judge.ts";
-import { begin, type ProfileOptions, type RunOptions } from "../run/options.ts";
+import { begin } from "../run/options.ts";
 import { withBehaviours, type WithBehaviours } from "../proof/prove-behaviours.ts";
 import { proveModel } from "../proof/prove-model.ts";
 import { refused } from "../run/refused.ts";
 import { workersFor } from "../run/workers.ts";
-import type { ProofEngineName } from "../../answer/engine-names.ts";
-
-export interface ProveOptions extends RunOptions, ProfileOptions {
-  /** Strategies to run in parallel. Default: all that apply. */
-  readonly strategies?: readonly ProofEngineName[];
-  /** The integer encoding. Default "auto". */
-  readonly encoding?: string;
-  /** The random seed. Default 1. */
-  readonly seed?: number;
-  /** Threads that look for a proof. Default: one at first, then one for each processor. */
-  readonly workers?: number;
-  /** This run is part of a portfolio, in which another engine checks the POSTCONDITION. Default false. */
-  readonly besideOthers?: boolean;
-  /** Called before each temporal property with the partial result and the milliseconds left, in case the run is stopped
-   *  there. */
-  readonly onDraft?: (answer: Checked, milliseconds: number) => void;
-}
+import type { Options } from "../options.ts";
 
 /** Proves the properties by inferring an inductive invariant, or finds a counterexample. `details.certificate` has the
  *  invariant, which is parsed again and validated before the proof is reported. */
-export async function prove(model: Model, options: ProveOptions = {}): Promise<Checked> {
+export async function prove(model: Model, options: Options = {}): Promise<Checked> {
   const run = begin(options);
   const { problem: posed, diagnostics } = pose(model);
   if (posed === null || model.lowered === null) return refused("prove", model, diagnostics, run);

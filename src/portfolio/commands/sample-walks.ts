@@ -18,12 +18,13 @@ import { type SearchTools, searchTools } from "../../search/search-tools.ts";
 import { SharedSearch } from "../../search/shared-search.ts";
 import { checked } from "../run/checked.ts";
 import { refusalsOf } from "../run/judge.ts";
-import { begin, type RunOptions } from "../run/options.ts";
+import { begin } from "../run/options.ts";
 import { refused } from "../run/refused.ts";
 import { runDiagnostic } from "../run/catalogue.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
+import type { Options } from "../options.ts";
 
-export interface SampleOptions extends RunOptions {
+export interface SampleOptions extends Options {
   /** Both may be infinite. */
   readonly walks: number;
   readonly length: number;

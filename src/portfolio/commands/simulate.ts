@@ -7,40 +7,14 @@ import { tuning } from "../../runtime/index.ts";
 import { needsOneThread } from "../../search/needs-one-thread.ts";
 import { checked } from "../run/checked.ts";
 import { judge, refusalsOf } from "../run/judge.ts";
-import { begin, type ProfileOptions, type RunOptions } from "../run/options.ts";
+import { begin } from "../run/options.ts";
 import { refused } from "../run/refused.ts";
 import { workersFor } from "../run/workers.ts";
-
-export interface SimulateOptions extends RunOptions, ProfileOptions {
-  /** Walks to take, in all threads together. Default: 1000 uniform walks; guided ones while coverage grows, up to the time
-   *  limit or else about a minute's work. */
-  readonly walks?: number;
-  /** The maximum number of steps from an initial state. Default 100. */
-  readonly length?: number;
-  /** The same seed and number of workers take the same walks. Default 1. */
-  readonly seed?: number;
-  /** Plain random walks instead of guided search. Specs that use registers, statistics or random values always get them.
-   *  Default false. */
-  readonly uniform?: boolean;
-  /** Threads, each with its own seed. Default: one at first, then one for each processor. */
-  readonly workers?: number;
-  /** Memory for all threads. Default: most of the machine's. */
-  readonly memoryMegabytes?: number;
-  /** "quick" cuts the loops and needless steps of a counterexample; "full", the default, also searches for a shorter one. */
-  readonly minimize?: "none" | "quick" | "full";
-  /** Go on until this many errors of different causes are found: another violated check, another location of an
-   *  evaluation error or assertion, or deadlock. `others` has the later ones. Default 1. */
-  readonly maxErrors?: number;
-  /** Takes the counterexamples so far: before each search for a shorter one, and before the walks go on. */
-  readonly onFound?: (answer: Checked) => void;
-  /** Whether the walks run beside a breadth-first search: then `TLCGet("config").mode` is "bfs", as there. Default
-   *  false. */
-  readonly besideSearch?: boolean;
-}
+import type { Options } from "../options.ts";
 
 /** Looks for a violation by guided search, and minimizes its trace. Without one the verdict is `unknown`, since walks are
  *  not a proof, and `details.coverage` says how much they have seen. */
-export async function simulate(model: Model, options: SimulateOptions = {}): Promise<Checked> {
+export async function simulate(model: Model, options: Options = {}): Promise<Checked> {
   const run = begin(options);
   const { problem, diagnostics } = pose(model);
   if (problem === null) return refused("simulate", model, diagnostics, run);
@@ -71,7 +45,7 @@ export async function simulate(model: Model, options: SimulateOptions = {}): Pro
   return answerOf(report);
 }
 
-function threadsFor({ workers, memoryMegabytes, walks, uniform, profile }: SimulateOptions): number {
+function threadsFor({ workers, memoryMegabytes, walks, uniform, profile }: Options): number {
   const total = walks ?? (uniform === true ? tuning.simulate.uniformWalks : Infinity);
   const useful = workers === undefined ? Math.ceil(total / tuning.simulate.walksPerThread) : total;
   return profile === true ? 1 : Math.min(workersFor(workers, memoryMegabytes), useful);

@@ -1,12 +1,13 @@
 import type { Certificate } from "../../certificate/invariant/certificate-module.ts";
 import { type Model, pose } from "../../frontend/model/index.ts";
-import { begin, type RunOptions } from "../run/options.ts";
+import { begin } from "../run/options.ts";
 import { recheckInModel } from "../../certificate/validate/recheck-in-model.ts";
 import { sampleOf, testClaim } from "../../certificate/cross-check/index.ts";
+import type { Options } from "../options.ts";
 
 /** Whether the certificate of an earlier proof still proves the same model: its text is checked, and nothing is
  *  searched for. False also where a limit comes first. */
-export async function proveAgain(model: Model, certificate: Certificate, options: RunOptions = {}): Promise<boolean> {
+export async function proveAgain(model: Model, certificate: Certificate, options: Options = {}): Promise<boolean> {
   const run = begin(options);
   const { problem } = pose(model);
   if (problem === null) return false;

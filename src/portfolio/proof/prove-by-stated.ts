@@ -6,15 +6,15 @@ import type { Expr, Problem } from "../../core/ir/ir.ts";
 import { sameExpression } from "../../core/ir/same-expression.ts";
 import type { Lowered } from "../../frontend/lower/lowered.ts";
 import type { Model } from "../../frontend/model/index.ts";
-import type { ProveOptions } from "../commands/prove.ts";
 import { engineOptions, type OneWayOptions } from "./prove-one-way.ts";
 import { withTexts } from "../../transforms/text/with-texts.ts";
+import type { Options } from "../options.ts";
 
 /** What the spec says of single states, as a proof, or as lemmas for one. */
 export function proveByStated(
   model: Model,
   problem: Problem,
-  options: ProveOptions,
+  options: Options,
   own: OneWayOptions,
 ): Promise<StatedResult> {
   const stated = model.lowered === null ? [] : statedPredicates(model.lowered);

@@ -17,7 +17,6 @@ import { checksOf } from "../../core/ir/checks-of.ts";
 import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import type { Run } from "../run/options.ts";
-import type { ProveOptions } from "../commands/prove.ts";
 import { type WatchedModel, watchedModels } from "./watched-model.ts";
 import type { Request } from "../executors.ts";
 import { runProofPortfolio } from "../proof-portfolio.ts";
@@ -25,6 +24,7 @@ import { resultOfProof } from "../result.ts";
 import type { Strategy } from "../strategy.ts";
 import { deadlineIn, tuning } from "../../runtime/index.ts";
 import { sampleOf } from "../../certificate/cross-check/index.ts";
+import type { Options } from "../options.ts";
 
 /** The proof of one property about whole behaviours, or of a part of it. */
 type LivenessCertificate = NonNullable<Details["liveness"]>[number];
@@ -41,7 +41,7 @@ const unknown = (detail: string): LivenessResult => ({ kind: "unknown", reason: 
 export interface LivenessTask {
   readonly model: Model;
   readonly problem: Problem;
-  readonly options: ProveOptions;
+  readonly options: Options;
   readonly run: Run;
   /** Threads that it may use. */
   readonly workers: number;

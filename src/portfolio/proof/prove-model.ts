@@ -7,7 +7,6 @@ import { freeSets } from "../../eval/first-order/free-sets.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import { certificateText } from "../../certificate/validate/certificate-text.ts";
 import type { Run } from "../run/options.ts";
-import type { ProveOptions } from "../commands/prove.ts";
 import { generalCertificate } from "./general-certificate.ts";
 import { proveWithGuards, quietly } from "./prove-one-way.ts";
 import { type ProvedSizes, provedSizes } from "./proved-sizes.ts";
@@ -18,6 +17,7 @@ import { proofStrategies } from "../strategies.ts";
 import { budgetOf, tuning, workwatch } from "../../runtime/index.ts";
 import { startsWide } from "./integers/has-wide-integers.ts";
 import { largeConstants } from "./large-constants.ts";
+import type { Options } from "../options.ts";
 
 interface ProveModelOptions {
   /** Threads that it may use. */
@@ -32,7 +32,7 @@ interface ProveModelOptions {
 export async function proveModel(
   model: Model,
   problem: Problem,
-  options: ProveOptions,
+  options: Options,
   run: Run,
   { workers, isForAll = false, onKnown }: ProveModelOptions,
 ): Promise<ProveReport> {
@@ -50,7 +50,7 @@ export async function proveModel(
 
 /** The strategies that apply, with the threads of each. A second thread goes to the smaller model if there is one, and
  *  otherwise to IC3; a third to the guards. */
-function planOf(problem: Problem, options: ProveOptions, workers: number): ProofPortfolioOptions {
+function planOf(problem: Problem, options: Options, workers: number): ProofPortfolioOptions {
   const { encoding, seed, crossCheck, besideOthers, profile = false } = options;
   const hasSmaller = !profile && largeConstants(problem.program).length > 0;
   const names = options.strategies ?? proofEngineNames.filter((name) => name !== "smaller" || hasSmaller);

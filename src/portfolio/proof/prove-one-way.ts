@@ -5,8 +5,8 @@ import type { Problem } from "../../core/ir/ir.ts";
 import { type Model, writtenExpressions } from "../../frontend/model/index.ts";
 import { type Guarded, guardPredicates } from "../../transforms/predicates/guard-predicates.ts";
 import type { EngineOptions, Run } from "../run/options.ts";
-import type { ProveOptions } from "../commands/prove.ts";
 import { recheckInModel } from "../../certificate/validate/recheck-in-model.ts";
+import type { Options } from "../options.ts";
 
 export interface OneWayOptions extends EngineOptions {
   readonly reporter: Reporter;
@@ -30,7 +30,7 @@ export function quietly({ signal, now, left, reporter: { step } }: Run, workers 
 export function proveOneWay(
   model: Model,
   problem: Problem,
-  options: ProveOptions,
+  options: Options,
   guarded: Guarded | null,
   own: OneWayOptions,
 ): Promise<ProveReport> {
@@ -45,7 +45,7 @@ export function proveOneWay(
 export function engineOptions(
   model: Model,
   problem: Problem,
-  options: ProveOptions,
+  options: Options,
   { reporter, searching, workers, ...common }: OneWayOptions,
 ): EngineProveOptions {
   return {
@@ -67,7 +67,7 @@ export function engineOptions(
 export async function proveWithGuards(
   model: Model,
   problem: Problem,
-  options: ProveOptions,
+  options: Options,
   own: OneWayOptions,
   lemmas: readonly string[] = [],
 ): Promise<ProveReport | null> {

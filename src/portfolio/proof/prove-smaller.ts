@@ -8,12 +8,12 @@ import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Problem, Program } from "../../core/ir/ir.ts";
 import { type Model, pose } from "../../frontend/model/index.ts";
 import type { Run } from "../run/options.ts";
-import type { ProveOptions } from "../commands/prove.ts";
 import { proveModel, sizesOf, withSize } from "./prove-model.ts";
 import { printValue } from "../../core/value/index.ts";
 import { recheckInModel } from "../../certificate/validate/recheck-in-model.ts";
 import { tuning } from "../../runtime/index.ts";
 import { largeConstants } from "./large-constants.ts";
+import type { Options } from "../options.ts";
 
 /** Numbers of elements that are tried, in this order. */
 const smallSizes = [3, 4];
@@ -26,7 +26,7 @@ const smallSizes = [3, 4];
 export async function proveSmaller(
   model: Model,
   problem: Problem,
-  options: ProveOptions,
+  options: Options,
   run: Run,
   workers: number,
 ): Promise<ProveReport | null> {

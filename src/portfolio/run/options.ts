@@ -1,35 +1,12 @@
 import { deadlineIn, epochSeconds, repeatEvery, stopwatch, workwatch } from "../../runtime/index.ts";
 import { type Profile, summarize } from "../../analysis/profile/index.ts";
-import type { Reporter, StepProgress } from "../../eval/verdict/report.ts";
+import type { Reporter } from "../../eval/verdict/report.ts";
 import type { Program } from "../../core/ir/ir.ts";
 import { Profiler } from "../../core/profile/index.ts";
+import type { Options } from "../options.ts";
 
 /** The default bound of `check`, in steps. */
 export const defaultLength = 10;
-
-/** The options of every command. */
-export interface RunOptions {
-  /** The time limit; undecided checks are `unknown`. Default: no limit. */
-  readonly timeoutSeconds?: number;
-  /** Cancels the run, which then returns its partial result. */
-  readonly signal?: AbortSignal;
-  /** Called after each step, and periodically during a long one. */
-  readonly onProgress?: (progress: StepProgress) => void;
-  /** Called with a one-time status message. */
-  readonly onNote?: (text: string) => void;
-  /** Called where an engine computes for long without a pause: a chance to abort `signal`. */
-  readonly poll?: () => void;
-  /** Test each symbolic "no error" against a sample of real behaviours; a disagreement throws. Default true. */
-  readonly crossCheck?: boolean;
-}
-
-/** Options of the commands that can say where the cost sits. */
-export interface ProfileOptions {
-  /** Measure every expression; the answer then has a profile. The run takes several times as long. */
-  readonly profile?: boolean;
-  /** Takes what was measured so far, about once a second. */
-  readonly onProfile?: (profile: Profile) => void;
-}
 
 /** The options that all engines take. */
 export interface EngineOptions {
@@ -65,7 +42,7 @@ export interface Run {
 }
 
 /** Starts the clock of a command. */
-export function begin(options: RunOptions & ProfileOptions & { readonly besideOthers?: boolean }): Run {
+export function begin(options: Options): Run {
   const spent = stopwatch();
   const worked = workwatch();
   const { left, expired } = deadlineIn(options.timeoutSeconds ?? null);
@@ -107,10 +84,7 @@ const draftMilliseconds = 1000;
 const leastRest = 20;
 
 /** A profiler that tells now and then, until `end`, what it has measured, and does not count the time for that. */
-function draftingProfiler(
-  program: Program,
-  tell: ProfileOptions["onProfile"],
-): { readonly profiler: Profiler; end(): void } {
+function draftingProfiler(program: Program, tell: Options["onProfile"]): { readonly profiler: Profiler; end(): void } {
   const elapsed = stopwatch();
   const milliseconds = (): number => elapsed() * 1000;
   if (tell === undefined) return { profiler: new Profiler(milliseconds), end: () => {} };

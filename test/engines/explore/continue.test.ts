@@ -1,9 +1,10 @@
 import { expect, test } from "vitest";
 import { type Checked, exitCodeOf, headline } from "../../../src/answer/index.ts";
 import { toJson } from "../../../src/api/report/index.ts";
-import { explore, type ExploreOptions } from "../../../src/portfolio/commands/explore.ts";
+import { explore } from "../../../src/portfolio/commands/explore.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";
 import { shift } from "./stored-search.ts";
+import type { ExploreOptions } from "../../../src/api/explore.ts";
 
 const lines = [
   "VARIABLE x",

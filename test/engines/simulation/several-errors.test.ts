@@ -4,8 +4,9 @@ import { toJson } from "../../../src/api/report/index.ts";
 import { Archive } from "../../../src/engines/simulation/archive.ts";
 import { MergedErrors } from "../../../src/engines/simulation/merged-errors.ts";
 import { isCounterexample, type Verdict } from "../../../src/eval/verdict/verdict.ts";
-import { type SimulateOptions, simulate } from "../../../src/portfolio/commands/simulate.ts";
+import { simulate } from "../../../src/portfolio/commands/simulate.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";
+import type { SimulateOptions } from "../../../src/api/simulate.ts";
 
 /** `Up` counts `x` to 9 and stays there; negative values are dead ends for the shallow errors. */
 function search(text: string, config: string, options: SimulateOptions): Promise<Checked> {

@@ -1,0 +1,32 @@
+import type { Checked } from "../answer/index.ts";
+import type { Model } from "../frontend/model/index.ts";
+import { explore as run } from "../portfolio/commands/explore.ts";
+import type { OptionsOf } from "./options.ts";
+
+export type ExploreOptions = OptionsOf<
+  | "depth"
+  | "length"
+  | "workers"
+  | "seed"
+  | "memoryMegabytes"
+  | "diskMegabytes"
+  | "spillFolder"
+  | "checkpointFolder"
+  | "checkpointSeconds"
+  | "resume"
+  | "continue"
+  | "maxErrors"
+  | "graph"
+  | "profile"
+  | "onProfile"
+  | "onCheckpoint"
+  | "onBound"
+  | "onInitialStates"
+  | "onDraft"
+>;
+
+/** Runs an explicit-state breadth-first search, as TLC does. `details.search` has TLC's counts. With one worker, the order
+ *  of the search is always the same. */
+export function explore(model: Model, options: ExploreOptions = {}): Promise<Checked> {
+  return run(model, options);
+}

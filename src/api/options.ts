@@ -1,0 +1,24 @@
+import type { Options } from "../portfolio/options.ts";
+
+export type { Options, PlainOptions } from "../portfolio/options.ts";
+
+/** The options of every command. */
+export type RunOptions = Pick<Options, "timeoutSeconds" | "signal" | "onProgress" | "onNote" | "poll" | "crossCheck">;
+
+/** The library's type for the options of one command: these, and those of every command. */
+export type OptionsOf<Name extends keyof Options> = Pick<Options, keyof RunOptions | Name>;
+
+/** The options of the bounded search, which is all that `check` runs in a browser. */
+export type BoundedOptionName =
+  | "length"
+  | "maxErrors"
+  | "view"
+  | "solver"
+  | "encoding"
+  | "seed"
+  | "findVacuous"
+  | "besideOthers"
+  | "explain"
+  | "profile"
+  | "onProfile"
+  | "onDraft";
