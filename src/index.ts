@@ -57,6 +57,8 @@ export {
   type Following,
   induct,
   type InductOptions,
+  mutate,
+  type MutateOptions,
   parse,
   prove,
   type ProveOptions,
@@ -84,10 +86,8 @@ export {
   type Tested,
   testModels,
   type TestOptions,
-} from "./apps/suite/index.ts";
+} from "./api/suite/index.ts";
 export type { Mutant, MutationReport } from "./answer/mutation.ts";
-export type { MutateOptions } from "./api/mutate.ts";
-export { mutate } from "./apps/cluster/mutant-jobs.ts";
 export type { Trace, TraceState } from "./core/trace/index.ts";
 export type { Value } from "./core/value/value.ts";
 

@@ -1,7 +1,7 @@
-import { type Bundle, newJob, unanswered } from "../../src/apps/cluster/index.ts";
-import { joinQueue } from "../../src/apps/cluster/queue/join-queue.ts";
-import { work } from "../../src/apps/cluster/queue/work.ts";
-import { hashOf } from "../../src/apps/suite/inputs.ts";
+import { type Bundle, newJob, unanswered } from "../../src/api/jobs/index.ts";
+import { joinQueue } from "../../src/api/cluster/join-queue.ts";
+import { work } from "../../src/api/cluster/work.ts";
+import { hashOf } from "../../src/api/suite/inputs.ts";
 import { startRedis } from "../../test/jobs/redis.ts";
 
 const jobs = 20;

@@ -10,6 +10,7 @@ export { explore, type ExploreOptions } from "./explore.ts";
 export { exportModel, type ExportOptions } from "./export.ts";
 export { type Accepted, follow, type Following, type Step } from "./follow.ts";
 export { induct, type InductOptions } from "./induct.ts";
+export { mutate, type MutateOptions } from "./mutate.ts";
 export type { Options, RunOptions } from "./options.ts";
 export { parse } from "./parse.ts";
 export { prove, type ProveOptions } from "./prove.ts";

@@ -6,7 +6,7 @@ import { noSpan } from "../base/span.ts";
 import { renderPlace } from "../core/diagnostic/index.ts";
 import type { Problem } from "../core/ir/ir.ts";
 import { modelDiagnostic } from "../frontend/model/catalogue.ts";
-import { type Model, type ModelRequest, pose } from "../frontend/model/index.ts";
+import { type Model, pose } from "../frontend/model/index.ts";
 import { listMutations } from "../frontend/mutation/list-mutations.ts";
 import { keyOf } from "../frontend/mutation/operators.ts";
 import { checkAbilities } from "../portfolio/conclude.ts";
@@ -18,14 +18,15 @@ import { timeoutSignal } from "../runtime/clock.ts";
 import { checkpoint, linkedSignal, stopwatch, tuning } from "../runtime/index.ts";
 import { check } from "./check.ts";
 import type { OptionsOf } from "./options.ts";
+import { type MutantChecker, mutantCheckers } from "./jobs/mutant-checkers.ts";
 
 export type MutateOptions = OptionsOf<"seed" | "workers" | "memoryMegabytes" | "onDraft" | "mutant" | "threshold">;
 
-/** Checks one mutant at a time, see `checkMutant`. Never rejects: without an answer, the verdict is `unknown`. */
-export type MutantChecker = (
-  mutant: { readonly request: ModelRequest; readonly lead: EngineName; readonly workSeconds: number },
-  signal: AbortSignal,
-) => Promise<Result>;
+/** Mutation testing: checks the model, then changes one place of its behaviour at a time and checks whether a property
+ *  notices. `details.mutation` has the mutants, unless the original fails. */
+export function mutate(model: Model, options: MutateOptions = {}): Promise<Checked> {
+  return mutateWith(model, options, mutantCheckers(model, options, null));
+}
 
 /** Checks the model, and then its mutants on all `checkers`. The answer is that of the original, with the mutants in
  *  `details.mutation` if it passes. */

@@ -1,5 +1,6 @@
 import type { Options } from "../portfolio/options.ts";
 
+export type { Reporter, StateProgress, StepProgress } from "../eval/verdict/report.ts";
 export type { Options, PlainOptions } from "../portfolio/options.ts";
 
 /** The options of every command. */

@@ -2,6 +2,7 @@ import type { Checked } from "../answer/index.ts";
 import type { Model } from "../frontend/model/index.ts";
 import { simulate as run } from "../portfolio/commands/simulate.ts";
 import type { OptionsOf } from "./options.ts";
+import { isUnlistable } from "../eval/explicit/index.ts";
 
 export type SimulateOptions = OptionsOf<
   | "walks"
@@ -22,4 +23,10 @@ export type SimulateOptions = OptionsOf<
  *  `details.coverage` says how much the walks have seen. The same seed and number of workers take the same walks. */
 export function simulate(model: Model, options: SimulateOptions = {}): Promise<Checked> {
   return run(model, options);
+}
+
+/** Whether walks gave up on a model that a symbolic search may decide, such as one with a set that cannot be enumerated. */
+export function isUnsupportedByWalks({ verdict }: Checked): boolean {
+  if (verdict.kind === "evaluation-error") return isUnlistable(verdict.diagnostic);
+  return verdict.kind === "unknown" && verdict.reason === "incomplete";
 }

@@ -1,5 +1,5 @@
-import { type Job, idOf } from "../../src/apps/cluster/job.ts";
-import { unanswered } from "../../src/apps/cluster/run-job.ts";
+import { type Job, idOf } from "../../src/api/jobs/job.ts";
+import { unanswered } from "../../src/api/jobs/run-job.ts";
 import type { Result } from "../../src/portfolio/result.ts";
 
 /** The answer of a worker that loads no checker: it follows from the job, and tells which one it is for. */

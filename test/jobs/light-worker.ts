@@ -1,4 +1,4 @@
-import { work } from "../../src/apps/cluster/queue/work.ts";
+import { work } from "../../src/api/cluster/work.ts";
 import { lightAnswer } from "./light-answer.ts";
 
 // A process like `talus worker` that takes little time and memory, for tests with many of them.

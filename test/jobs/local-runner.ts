@@ -1,5 +1,5 @@
 import { Slots } from "../../src/base/slots.ts";
-import { type Bundle, runJob, type Runner, unanswered } from "../../src/apps/cluster/index.ts";
+import { type Bundle, runJob, type Runner, unanswered } from "../../src/api/jobs/index.ts";
 
 /** Answers jobs about one bundle in threads of this machine, so many at a time and in their order. */
 export function localRunner(bundle: Bundle, places: number): Runner {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { bundleOf, jobStarter, newJob, runJob } from "../../src/apps/cluster/index.ts";
+import { bundleOf, jobStarter, newJob, runJob } from "../../src/api/jobs/index.ts";
 import { localRunner } from "./local-runner.ts";
 import { diskHost } from "../../src/frontend/model/disk-host.ts";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { work } from "../../src/apps/cluster/queue/work.ts";
-import { runJob } from "../../src/apps/cluster/run-job.ts";
-import { mutateOnCluster } from "../../src/apps/cluster/queue/mutate-on-cluster.ts";
+import { work } from "../../src/api/cluster/work.ts";
+import { runJob } from "../../src/api/jobs/run-job.ts";
+import { mutateOnCluster } from "../../src/api/cluster/mutate-on-cluster.ts";
 import { memoryHost, readModel, toJson } from "../../src/index.ts";
 import { hasRedis, startRedis } from "./redis.ts";
 

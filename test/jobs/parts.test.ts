@@ -16,8 +16,8 @@ import {
   newJob,
   splitterOf,
   spread,
-} from "../../src/apps/cluster/index.ts";
-import { askEngine } from "../../src/apps/cluster/answer-job.ts";
+} from "../../src/api/jobs/index.ts";
+import { askEngine } from "../../src/api/jobs/answer-job.ts";
 import { engines } from "../../src/portfolio/commands/engines.ts";
 import { strengthOf } from "../../src/portfolio/rank.ts";
 

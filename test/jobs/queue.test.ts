@@ -1,10 +1,10 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { type Bundle, bundleOf, type Job, jobStarter, newJob, unanswered } from "../../src/apps/cluster/index.ts";
-import { connect, keys, NoQueue } from "../../src/apps/cluster/queue/connect.ts";
-import { joinQueue } from "../../src/apps/cluster/queue/join-queue.ts";
-import { work, type WorkOptions } from "../../src/apps/cluster/queue/work.ts";
+import { type Bundle, bundleOf, type Job, jobStarter, newJob, unanswered } from "../../src/api/jobs/index.ts";
+import { connect, keys, NoQueue } from "../../src/api/cluster/connect.ts";
+import { joinQueue } from "../../src/api/cluster/join-queue.ts";
+import { work, type WorkOptions } from "../../src/api/cluster/work.ts";
 import { diskHost } from "../../src/frontend/model/disk-host.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
 import type { Result } from "../../src/portfolio/result.ts";

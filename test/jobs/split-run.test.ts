@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { Checked } from "../../src/answer/index.ts";
 import type { OutFile } from "../../src/api/report/index.ts";
-import { continueRun } from "../../src/apps/cluster/continue-run.ts";
+import { continueRun } from "../../src/api/jobs/continue-run.ts";
 import {
   fileOfAnswer,
   mergeRun,
@@ -11,7 +11,7 @@ import {
   splitRun,
   type SplitOptions,
   unanswered,
-} from "../../src/apps/cluster/index.ts";
+} from "../../src/api/jobs/index.ts";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import type { ModelRequest } from "../../src/frontend/model/index.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { answerJob } from "../../src/apps/cluster/answer-job.ts";
+import { answerJob } from "../../src/api/jobs/answer-job.ts";
 import {
   fileOfAnswer,
   mergeRun,
@@ -8,9 +8,9 @@ import {
   splitRun,
   type SplitOptions,
   stopFileOf,
-} from "../../src/apps/cluster/index.ts";
-import { isStopped, obsoleteFiles, type ReadFile } from "../../src/apps/cluster/job-files.ts";
-import { readExpectations } from "../../src/apps/suite/read-expectations.ts";
+} from "../../src/api/jobs/index.ts";
+import { isStopped, obsoleteFiles, type ReadFile } from "../../src/api/jobs/job-files.ts";
+import { readExpectations } from "../../src/api/suite/read-expectations.ts";
 import { buildId } from "../../src/base/build-id.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
 import { type Checked, memoryHost, type OutFile } from "../../src/index.ts";

@@ -2,11 +2,12 @@ import { createRequire } from "node:module";
 import { Ajv } from "ajv";
 import { describe, expect, test } from "vitest";
 import { compareEngines, refutes } from "../../bench/mutate/agreement.ts";
-import { type MutantChecker, type MutateOptions, mutantModel, mutantsOf, mutateWith } from "../../src/api/mutate.ts";
+import { type MutateOptions, mutantModel, mutantsOf, mutateWith } from "../../src/api/mutate.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
 import { diskHost, exitCodeOf, explore, filesOf, memoryHost, type Model, prove, toText } from "../../src/index.ts";
 import { checkMutant } from "../../src/portfolio/mutant-portfolio.ts";
 import { bareResult } from "../../src/portfolio/result.ts";
+import type { MutantChecker } from "../../src/api/jobs/mutant-checkers.ts";
 
 function modelOf(body: string, config: string, head = "VARIABLE x\nInit == x = 0") {
   const files = { "M.tla": `---- MODULE M ----\nEXTENDS Integers, TLC\n${head}\n${body}\n====`, "M.cfg": config };

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { readExpectations } from "../../src/apps/suite/read-expectations.ts";
+import { readExpectations } from "../../src/api/suite/read-expectations.ts";
 import { check } from "../../src/index.ts";
 import { behaviour, modelOf, run } from "./project.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { bundleHost, bundleOf } from "../../src/apps/cluster/bundle.ts";
+import { bundleHost, bundleOf } from "../../src/api/jobs/bundle.ts";
 import { readModel } from "../../src/index.ts";
 import { behaviour, modelOf, type Project, run } from "./project.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { bundleHost, bundleOf } from "../../src/apps/cluster/bundle.ts";
+import { bundleHost, bundleOf } from "../../src/api/jobs/bundle.ts";
 import { explore, filesOf, prove, readModel } from "../../src/index.ts";
 import { modelOf, type Project, run } from "./project.ts";
 

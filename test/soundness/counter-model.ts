@@ -1,13 +1,6 @@
 import type { Checked } from "../../src/answer/index.ts";
-import { answerJob } from "../../src/apps/cluster/answer-job.ts";
-import {
-  fileOfAnswer,
-  mergeRun,
-  modelOfRun,
-  readJob,
-  type SplitOptions,
-  splitRun,
-} from "../../src/apps/cluster/index.ts";
+import { answerJob } from "../../src/api/jobs/answer-job.ts";
+import { fileOfAnswer, mergeRun, modelOfRun, readJob, type SplitOptions, splitRun } from "../../src/api/jobs/index.ts";
 import type { Model, ModelRequest } from "../../src/frontend/model/index.ts";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";

@@ -15,7 +15,7 @@ import {
   readModel,
   simulate,
 } from "../../src/index.ts";
-import { bundleHost, bundleOf } from "../../src/apps/cluster/bundle.ts";
+import { bundleHost, bundleOf } from "../../src/api/jobs/bundle.ts";
 
 type Files = Readonly<Record<string, string>>;
 

@@ -3,13 +3,13 @@ import { type Checked, exitCodeOf } from "../../src/answer/index.ts";
 import { toJson, toText } from "../../src/api/report/index.ts";
 import { outcomeOfCutShort } from "../../src/apps/cli/cut-short.ts";
 import { readOptions } from "../../src/apps/cli/read-options.ts";
-import { scopeOf } from "../../src/apps/cli/scope-of.ts";
 import type { Model, ModelRequest } from "../../src/frontend/model/index.ts";
 import { check, explore, induct, prove } from "../../src/api/index.ts";
 import { sweep } from "../../src/api/sweep.ts";
 import { counterModel, splitAndMerge } from "./counter-model.ts";
 import { Disagreement } from "../../src/certificate/cross-check/disagreement.ts";
-import { unanswered } from "../../src/apps/cluster/index.ts";
+import { unanswered } from "../../src/api/jobs/index.ts";
+import { scopeOf } from "../../src/api/scope.ts";
 
 const definitions = `CONSTANT N
 Next == x' = (x + 1) % N
@@ -143,7 +143,7 @@ test("a run that is cut short keeps its list and its constraints", () => {
     width: 100,
     startedAt: 0,
   } as const;
-  const scope = scopeOf(model("INVARIANT Type PROPERTY Live CONSTRAINT Low"), order);
+  const scope = scopeOf("check", model("INVARIANT Type PROPERTY Live CONSTRAINT Low"), {});
   const { text } = outcomeOfCutShort(
     "memory",
     { depth: 4, terms: 0, states: null, solver: null, profile: null, scope },

@@ -3,13 +3,13 @@ import { describe, expect, test } from "vitest";
 import type { EngineName } from "../../src/answer/index.ts";
 import { check, explore, memoryHost, type Model, readModel } from "../../src/index.ts";
 import { engines } from "../../src/portfolio/commands/engines.ts";
-import { checkedLines } from "../../src/apps/suite/checked-lines.ts";
-import { differences } from "../../src/apps/suite/differences.ts";
-import type { Expectation } from "../../src/apps/suite/expectation.ts";
-import type { Found } from "../../src/apps/suite/found.ts";
-import { foundOf, withSize } from "../../src/apps/suite/found-of.ts";
-import { expectationOf } from "../../src/apps/suite/record.ts";
-import { warningsOf } from "../../src/apps/suite/warnings-of.ts";
+import { checkedLines } from "../../src/api/suite/checked-lines.ts";
+import { differences } from "../../src/api/suite/differences.ts";
+import type { Expectation } from "../../src/api/suite/expectation.ts";
+import type { Found } from "../../src/api/suite/found.ts";
+import { foundOf, withSize } from "../../src/api/suite/found-of.ts";
+import { expectationOf } from "../../src/api/suite/record.ts";
+import { warningsOf } from "../../src/api/suite/warnings-of.ts";
 
 const small = String.raw`---- MODULE M ----
 EXTENDS Naturals, TLC

@@ -4,7 +4,7 @@ import { dirname, join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { positionOf } from "../../src/core/diagnostic/index.ts";
 import { diskHost } from "../../src/frontend/model/disk-host.ts";
-import { findCases } from "../../src/apps/suite/find-cases.ts";
+import { findCases } from "../../src/api/suite/find-cases.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "talus-cases-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));

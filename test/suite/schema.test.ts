@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import Ajv2020 from "ajv/dist/2020.js";
 import { expect, test } from "vitest";
-import { fields } from "../../src/apps/suite/expectation.ts";
-import { readExpectations } from "../../src/apps/suite/read-expectations.ts";
+import { fields } from "../../src/api/suite/expectation.ts";
+import { readExpectations } from "../../src/api/suite/read-expectations.ts";
 
 const schema: object = JSON.parse(readFileSync(new URL("../../docs/talus.schema.json", import.meta.url), "utf8"));
 const conforms = new Ajv2020({ allowUnionTypes: true }).compile(schema);

@@ -3,10 +3,10 @@ import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
 import { bounded } from "../../src/portfolio/commands/bounded.ts";
 import { explore } from "../../src/portfolio/commands/explore.ts";
-import { differences } from "../../src/apps/suite/differences.ts";
-import type { Found } from "../../src/apps/suite/found.ts";
-import { foundOf } from "../../src/apps/suite/found-of.ts";
-import { expectationOf } from "../../src/apps/suite/record.ts";
+import { differences } from "../../src/api/suite/differences.ts";
+import type { Found } from "../../src/api/suite/found.ts";
+import { foundOf } from "../../src/api/suite/found-of.ts";
+import { expectationOf } from "../../src/api/suite/record.ts";
 
 const spec = `---- MODULE Lock ----
 EXTENDS Naturals

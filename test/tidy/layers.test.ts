@@ -63,10 +63,9 @@ const layers: readonly (string | readonly string[])[] = [
   "src/portfolio",
   "src/api/report",
   "src/api",
-  "src/apps/suite",
-  "src/apps/language",
-  "src/apps/cluster",
+  "src/api/cluster",
   ["src/index.ts", "src/browser.ts"],
+  "src/apps/language",
   "src/apps/web",
   ["src/apps/cli", "src/apps/lsp", "src/apps/mcp", "src/apps/tlc", "src/apps/apalache"],
 ];
@@ -107,6 +106,16 @@ test("every file belongs to a layer", () => {
 
 test("imports go down", () => {
   const wrong = imports.filter(({ from, to }) => to !== "package.json" && layerOf(to) > layerOf(from));
+  expect(wrong.map(({ from, to }) => `${from} imports ${to}`)).toEqual([]);
+});
+
+/** Besides each other and the API, clients may use utilities, the runtime, data types, the front end and answers. */
+const forClients = /^src\/(apps|api|browser\.ts|base|runtime|core|frontend|answer)(\/|$)/;
+
+test("clients reach the checker only through the API", () => {
+  const ofClients = imports.filter(({ from }) => from.startsWith("src/apps/"));
+  expect(ofClients.filter(({ to }) => to.startsWith("src/api/"))).not.toEqual([]);
+  const wrong = ofClients.filter(({ to }) => !forClients.test(to));
   expect(wrong.map(({ from, to }) => `${from} imports ${to}`)).toEqual([]);
 });
 

@@ -1,13 +1,11 @@
-import type { Checked } from "../../answer/index.ts";
+import { type Checked, isCounterexample, type Verdict } from "../../answer/index.ts";
 import { longestBehaviour } from "../../api/longest-behaviour.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import type { Trace } from "../../core/trace/index.ts";
-import { isUnlistable } from "../../eval/explicit/index.ts";
-import { isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
 import { type Model, pose } from "../../frontend/model/index.ts";
 import { check } from "../../api/check.ts";
-import { sampleWalks } from "../../portfolio/commands/sample-walks.ts";
-import { simulate } from "../../api/simulate.ts";
+import { sampleWalks } from "../../api/sample-walks.ts";
+import { isUnsupportedByWalks, simulate } from "../../api/simulate.ts";
 import type { ApalacheRequest } from "./arguments.ts";
 import { filtered } from "./read-apalache-model.ts";
 import type { RunOptions } from "../../api/options.ts";
@@ -67,11 +65,6 @@ async function search(model: Model, { length, maxErrors, view }: ApalacheRequest
   return { failures: [], warnings, caveat: left === undefined ? "" : ` (not checked: ${left})`, examples: [] };
 }
 
-function isUnsupported({ verdict }: Checked): boolean {
-  if (verdict.kind === "evaluation-error") return isUnlistable(verdict.diagnostic);
-  return verdict.kind === "unknown" && verdict.reason === "incomplete";
-}
-
 /** Null where concrete walks cannot answer the request; the bounded search then covers every run. */
 async function walk(model: Model, request: ApalacheRequest, options: Options): Promise<Outcome | null> {
   const { length, maxRuns: walks, maxErrors, outputTraces, properties = model.config?.properties ?? [] } = request;
@@ -92,7 +85,7 @@ async function walk(model: Model, request: ApalacheRequest, options: Options): P
       ...(details.walks?.longest === length ? { isTooShort: false } : {}),
     };
   }
-  return isUnsupported(answer) || verdict.kind === "holds"
+  return isUnsupportedByWalks(answer) || verdict.kind === "holds"
     ? null
     : { failures: [verdict], warnings, caveat: "", examples };
 }

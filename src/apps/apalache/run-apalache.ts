@@ -1,12 +1,11 @@
 import { randomInt } from "node:crypto";
 import { basename, join, resolve } from "node:path";
 import { exitCodeOfVerdict, exitCodes } from "../../answer/exit-code.ts";
-import { headline } from "../../answer/index.ts";
+import { type Counterexample, headline, type Verdict } from "../../answer/index.ts";
 import { version } from "../../api/report/version.ts";
 import { type Diagnostic, hasErrors, renderDiagnostics } from "../../core/diagnostic/index.ts";
 import { printTrace, type Trace } from "../../core/trace/index.ts";
 import { timeText } from "../../core/trace/tlc-message.ts";
-import type { Counterexample, Verdict } from "../../eval/verdict/verdict.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import { stopwatch } from "../../runtime/index.ts";
 import type { Session } from "../cli/drop-ins.ts";

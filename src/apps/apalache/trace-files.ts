@@ -1,9 +1,8 @@
-import { headline } from "../../answer/index.ts";
+import { type Counterexample, headline } from "../../answer/index.ts";
 import type { OutFile } from "../../api/report/index.ts";
 import { tlcMessage } from "../../api/report/trace-files.ts";
 import { toItf, toTlcTool, type Trace } from "../../core/trace/index.ts";
 import { domainList, makeTuple, printValue, rangeList, shownRecord, type Value } from "../../core/value/index.ts";
-import type { Counterexample } from "../../eval/verdict/verdict.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import type { Type } from "../../core/trace/type.ts";
 import { elementType, modelValuePrefix } from "../../core/trace/typed-itf.ts";

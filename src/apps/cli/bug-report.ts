@@ -6,7 +6,7 @@ import { describePlace, visible } from "../../core/diagnostic/index.ts";
 import { version } from "../../api/report/version.ts";
 import { diskHost } from "../../frontend/model/disk-host.ts";
 import { epochMilliseconds } from "../../runtime/clock.ts";
-import { addressRedactor } from "../cluster/queue/address.ts";
+import { addressRedactor } from "../../api/cluster/address.ts";
 import { buildId } from "../../base/build-id.ts";
 
 /** What is said about a bug of Talus. */

@@ -45,9 +45,9 @@ export const commands: Readonly<Record<CommandName, Command>> = {
       const { profile, cluster, sweep } = settings;
       const options: CheckOptions = { ...common, ...searchOf(settings), profile };
       if (cluster !== null && sweep.length > 0)
-        return (await import("../cluster/queue/sweep-on-cluster.ts")).sweepOnCluster(model, sweep, options, cluster);
+        return (await import("../../api/cluster/sweep-on-cluster.ts")).sweepOnCluster(model, sweep, options, cluster);
       if (cluster !== null)
-        return (await import("../cluster/queue/check-on-cluster.ts")).checkOnCluster(model, options, cluster);
+        return (await import("../../api/cluster/check-on-cluster.ts")).checkOnCluster(model, options, cluster);
       if (sweep.length > 0) return (await import("../../api/sweep.ts")).sweep(model, sweep, options, check);
       return check(model, options);
     },
@@ -85,7 +85,7 @@ export const commands: Readonly<Record<CommandName, Command>> = {
       const ask = async (one: Model, own: InductOptions): Promise<Checked> =>
         cluster === null
           ? induct(one, own)
-          : (await import("../cluster/queue/induct-on-cluster.ts")).inductOnCluster(one, own, cluster);
+          : (await import("../../api/cluster/induct-on-cluster.ts")).inductOnCluster(one, own, cluster);
       if (sweep.length === 0) return ask(model, options);
       return (await import("../../api/sweep.ts")).sweep(model, sweep, options, ask);
     },
@@ -125,8 +125,8 @@ export const commands: Readonly<Record<CommandName, Command>> = {
     ask: async (model, { seed, workers, mutant, threshold, cluster }, common) => {
       const options = { ...common, seed, workers: workers ?? undefined, mutant, threshold };
       return cluster === null
-        ? (await import("../cluster/mutant-jobs.ts")).mutate(model, options)
-        : (await import("../cluster/queue/mutate-on-cluster.ts")).mutateOnCluster(model, options, cluster);
+        ? (await import("../../api/mutate.ts")).mutate(model, options)
+        : (await import("../../api/cluster/mutate-on-cluster.ts")).mutateOnCluster(model, options, cluster);
     },
   },
   test: {
@@ -188,14 +188,14 @@ export const commands: Readonly<Record<CommandName, Command>> = {
   merge: {
     read: async ({ paths }) => {
       const [{ modelOfRun }, { folderReader }] = await Promise.all([
-        import("../cluster/merge-run.ts"),
+        import("../../api/jobs/merge-run.ts"),
         import("./jobs/folder-reader.ts"),
       ]);
       return modelOfRun(folderReader(paths[0]));
     },
     ask: async (model, { paths, acceptOtherBuilds }, common) => {
       const [{ mergeRun }, { folderReader }] = await Promise.all([
-        import("../cluster/merge-run.ts"),
+        import("../../api/jobs/merge-run.ts"),
         import("./jobs/folder-reader.ts"),
       ]);
       return mergeRun(model, folderReader(paths[0]), { ...common, acceptOtherBuilds });

@@ -1,19 +1,16 @@
-import type { CommandName } from "../../answer/index.ts";
-import type { StateProgress } from "../../eval/verdict/report.ts";
-import type { Verdict } from "../../eval/verdict/verdict.ts";
+import type { CommandName, Verdict } from "../../answer/index.ts";
 import type { Outcome } from "./outcome.ts";
 import type { ProfileForms } from "./profile-forms.ts";
 import type { RunOrder } from "./run-messages.ts";
 import { unanswered } from "./unanswered.ts";
-import { restricted } from "../../eval/verdict/restriction.ts";
-import { decideObligations } from "../../portfolio/obligations/decide-obligations.ts";
-import type { Scope } from "./scope-of.ts";
 import { diagnosticToJson, renderDiagnostics } from "../../core/diagnostic/index.ts";
 import { cliDiagnostic } from "./catalogue.ts";
 import { epochMilliseconds } from "../../runtime/clock.ts";
 import { noSpan } from "../../base/span.ts";
 import { exitCodes } from "../../answer/exit-code.ts";
 import { memoryAdvice } from "./unknown-advice.ts";
+import type { StateProgress } from "../../api/options.ts";
+import { killedWithin, type Scope } from "../../api/scope.ts";
 
 export type LimitReason = Extract<Verdict, { kind: "unknown" }>["reason"];
 
@@ -39,16 +36,17 @@ export function outcomeOfCutShort(reason: LimitReason, known: KnownSoFar, order:
     incomplete: causes.incomplete,
   }[reason];
   const { command, options } = order;
-  const { obligations, within = [], sampled = null } = known.scope ?? {};
   // the steps of an induction, or of one model in a sweep, are not a depth of the whole run
   const depth = command === "induct" || options.sweep.length > 0 ? -1 : known.depth;
-  const verdict = restricted(
-    { kind: "unknown", depth, reason, detail, ...(sampled === null ? {} : { sampled }) },
-    within,
-  );
+  const { verdict, obligations } = killedWithin(command, known.scope ?? null, {
+    kind: "unknown",
+    depth,
+    reason,
+    detail,
+  });
   const outcome = unanswered(order, verdict, {
     depth,
-    obligations: obligations && decideObligations(obligations, { command, verdict, others: [], details: {} }),
+    obligations,
     engine: engines[order.command] ?? order.command,
     solver: known.solver ?? order.options.solver,
     stats: { solverSeconds: 0, terms: known.terms, ...known.states },

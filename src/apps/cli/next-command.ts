@@ -1,13 +1,12 @@
-import type { Answer, Checked, CommandName } from "../../answer/index.ts";
+import { type Answer, type Checked, type CommandName, isCounterexample } from "../../answer/index.ts";
 import { commandLine, type GivenOption, optionsOfRequest } from "../../api/report/index.ts";
 import { inDirectory } from "../../base/path.ts";
-import { isCounterexample } from "../../eval/verdict/verdict.ts";
-import { refusalsOf } from "../../portfolio/run/judge.ts";
 import { tuning } from "../../runtime/index.ts";
 import { codeExamples } from "./codes/code-examples.ts";
 import { takesOption } from "./options.ts";
 import type { Settings } from "./settings.ts";
 import { longerTimeout, unknownAdvice } from "./unknown-advice.ts";
+import { isProvable } from "../../api/is-provable.ts";
 
 type Asked = Pick<Settings, "out" | "engines">;
 
@@ -73,7 +72,7 @@ function afterBound(answer: Checked, given: readonly GivenOption[]): string {
   // no other command knows more than `check` with all its engines
   if (details.engines !== undefined)
     return `To search deeper: ${commandLine("check", files, [...given, ["timeout", longerTimeout(answer)]])}`;
-  return refusalsOf({ ...problem, liveness: [] }).names.length === 0
+  return isProvable(problem)
     ? `To check behaviours of any length: ${commandLine("prove", files, given)}`
     : `To check every reachable state: ${commandLine("explore", files, given)}`;
 }

@@ -1,7 +1,7 @@
 import { type OutFile, profileFiles, profileJson, profileText } from "../../api/report/index.ts";
-import type { Profile } from "../../analysis/profile/index.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import type { RunOrder } from "./run-messages.ts";
+import type { Profile } from "../../answer/index.ts";
 
 /** What `--profile` has measured so far, in all the forms in which it is shown. */
 export interface ProfileForms {

@@ -1,8 +1,8 @@
 import { paintFor } from "../../core/diagnostic/index.ts";
-import type { Reporter, StateProgress, StepProgress } from "../../eval/verdict/report.ts";
 import { epochMilliseconds } from "../../runtime/clock.ts";
 import { repeatEvery } from "../../runtime/timers.node.ts";
 import { formatCount } from "../../base/format-count.ts";
+import type { Reporter, StateProgress, StepProgress } from "../../api/options.ts";
 
 /** A reporter that writes to a person; `end` leaves the terminal clean and must be called before anything else is
  *  printed. Steps that are reported afterwards are not shown. */

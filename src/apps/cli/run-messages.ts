@@ -1,10 +1,10 @@
 import type { CommandName } from "../../answer/index.ts";
-import type { StepProgress } from "../../eval/verdict/report.ts";
 import type { Settings } from "./settings.ts";
 import type { Outcome } from "./outcome.ts";
 import type { ProfileForms } from "./profile-forms.ts";
-import type { Scope } from "./scope-of.ts";
 import type { DataAccess } from "../../frontend/model/data-access.ts";
+import type { StepProgress } from "../../api/options.ts";
+import type { Scope } from "../../api/scope.ts";
 
 /** The input of the supervised worker. */
 export interface RunOrder {

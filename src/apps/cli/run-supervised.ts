@@ -1,10 +1,10 @@
-import type { Reporter } from "../../eval/verdict/report.ts";
 import { supervise } from "../../runtime/supervise.node.ts";
 import { tuning } from "../../runtime/tuning.ts";
 import type { KnownSoFar } from "./cut-short.ts";
 import type { Outcome } from "./outcome.ts";
 import type { RunMessage, RunOrder } from "./run-messages.ts";
 import type { Signals } from "./signals.ts";
+import type { Reporter } from "../../api/options.ts";
 
 /** Runs a command in a supervised child process. If a limit or Ctrl-C kills it, the outcome is its last partial result,
  *  else `unknown` up to the last step that it finished. Throws `InternalError` for a bug of Talus. */

@@ -21,7 +21,7 @@ import {
   suiteText,
   testModels,
   type Tested,
-} from "../suite/index.ts";
+} from "../../api/suite/index.ts";
 import type { Settings } from "./settings.ts";
 import type { Signals } from "./signals.ts";
 import type { Terminal } from "./terminal.ts";

@@ -10,9 +10,9 @@ import { type Outcome, outcomeOf } from "./outcome.ts";
 import { profileForms } from "./profile-forms.ts";
 import { requestOf } from "./request-of.ts";
 import type { RunMessage, RunOrder } from "./run-messages.ts";
-import { scopeOf } from "./scope-of.ts";
 import { restrictDataAccess } from "../../frontend/model/data-access.ts";
 import { writingHost } from "../../frontend/model/writing-host.ts";
+import { scopeOf } from "../../api/scope.ts";
 
 // Entry of the supervised worker: reads the model, runs the command, and sends the answer in the forms that are shown.
 serveSupervisor<RunOrder, RunMessage, Outcome>(async (order, { emit, signal, poll }) => {
@@ -24,7 +24,14 @@ serveSupervisor<RunOrder, RunMessage, Outcome>(async (order, { emit, signal, pol
   const model =
     (await row.read?.(options)) ??
     readModel(requestOf(command, options), texts === undefined ? disk : memoryHost(texts, disk));
-  emit({ kind: "scope", scope: scopeOf(model, order) });
+  emit({
+    kind: "scope",
+    scope: scopeOf(command, model, {
+      candidate: options.invariants ?? undefined,
+      safety: options.safety ?? undefined,
+      engines: options.engines ?? undefined,
+    }),
+  });
   const shown = (answer: Answer): Outcome => outcomeOf(answer, order, epochMilliseconds());
   const common = (): Common => ({
     ...timeLeft(order),

@@ -1,5 +1,4 @@
 import type { EngineName, ProofEngineName } from "../../answer/engine-names.ts";
-import type { CoverGoal } from "../../analysis/test-generation/goal.ts";
 import type { LongSearchOptions } from "./long-search-options.ts";
 import type { Operands } from "./operands.ts";
 import type { Options } from "../../api/options.ts";
@@ -72,7 +71,7 @@ export interface Settings extends Operands {
   readonly parts: number;
   readonly continue: boolean;
   /** Of `tests`. */
-  readonly cover: CoverGoal;
+  readonly cover: Options["goal"];
   readonly format: string;
   /** All variables in every state of a trace. */
   readonly full: boolean;

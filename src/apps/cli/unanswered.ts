@@ -1,6 +1,5 @@
-import type { Checked } from "../../answer/index.ts";
+import type { Checked, Verdict } from "../../answer/index.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
-import type { Verdict } from "../../eval/verdict/verdict.ts";
 import { unreadModel } from "../../frontend/model/index.ts";
 import { requestOf } from "./request-of.ts";
 import { type Outcome, outcomeOf } from "./outcome.ts";

@@ -1,8 +1,7 @@
-import type { Checked, CommandName, EngineSummary } from "../../answer/index.ts";
+import type { Checked, CommandName, EngineSummary, Verdict } from "../../answer/index.ts";
 import { engineNames } from "../../answer/engine-names.ts";
 import { unmet } from "../../answer/obligation.ts";
 import { commandLine, optionsOfRequest } from "../../api/report/index.ts";
-import type { Verdict } from "../../eval/verdict/verdict.ts";
 import { takesOption } from "./options.ts";
 import type { Settings } from "./settings.ts";
 

@@ -1,6 +1,6 @@
 import { statSync } from "node:fs";
 import { dirname } from "node:path";
-import { filesBelow, kindOf } from "../suite/index.ts";
+import { filesBelow, kindOf } from "../../api/suite/index.ts";
 import { callAfter } from "../../runtime/timers.node.ts";
 
 /** Files that a model may depend on. */

@@ -1,4 +1,3 @@
-import { constantValues } from "../../eval/problem/constant-values.ts";
 import { levelName } from "../../frontend/lower/level-catalogue.ts";
 import { innermost, type DefinedSymbol, type NamedInstanceSymbol } from "../../frontend/lower/symbol.ts";
 import type { Model } from "../../frontend/model/model.ts";
@@ -8,6 +7,7 @@ import { docOf } from "./builtin-docs.ts";
 import { commentAt } from "./comment-at.ts";
 import type { Local, Meaning } from "./occurrence.ts";
 import type { View } from "./view.ts";
+import { definitionValue } from "../../api/definition-value.ts";
 
 /** What an editor shows about a name. */
 export interface Description {
@@ -81,8 +81,8 @@ function factsOf({ file, start }: Span, model: Model | null): readonly string[] 
   const lowered = model?.lowered ?? null;
   const definition = lowered?.program.definitions.find(({ span }) => span.file === file && span.start === start);
   if (lowered === null || definition === undefined) return [];
-  const { level, parameters, body } = definition;
-  const value = level > 0 || parameters.length > 0 ? null : constantValues(lowered.program, evaluations)(body);
+  const { level } = definition;
+  const value = definitionValue(lowered.program, definition, evaluations);
   const text = value === null ? "" : printValue(value);
   return text === "" || text.length > most.characters ? [levelName(level)] : [levelName(level), `value: ${text}`];
 }

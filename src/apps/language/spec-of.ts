@@ -1,6 +1,6 @@
 import { directoryOf, inDirectory } from "../../base/path.ts";
 import type { FileHost } from "../../frontend/module/loaded.ts";
-import { moduleOf } from "../suite/find-cases.ts";
+import { moduleOf } from "../../api/suite/find-cases.ts";
 
 /** The path of the module that a configuration is named after, see `moduleOf`; null where there is none beside it. */
 export function specOf(config: string, host: FileHost): string | null {

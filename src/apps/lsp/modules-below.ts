@@ -1,4 +1,4 @@
-import { entriesOf, isToolFolder } from "../suite/find-files.ts";
+import { entriesOf, isToolFolder } from "../../api/suite/find-files.ts";
 
 /** Folders that are looked at; an editor may have been opened in one with a whole disk below it. */
 const most = 1_000;

@@ -1,4 +1,3 @@
-import type { Reporter } from "../../eval/verdict/report.ts";
 import { terminalText } from "../../core/diagnostic/terminal-text.ts";
 import { reportBug } from "../cli/bug-report.ts";
 import { readOptions } from "../cli/read-options.ts";
@@ -7,6 +6,7 @@ import { runSupervised } from "../cli/run-supervised.ts";
 import type { Settings } from "../cli/settings.ts";
 import { systemRefusal } from "../cli/system-refusal.ts";
 import { epochMilliseconds } from "../../runtime/clock.ts";
+import type { Reporter } from "../../api/options.ts";
 
 /** What a code lens asks: a command about one invariant or property of a file, or about all (`name` is null). */
 export interface RunRequest {

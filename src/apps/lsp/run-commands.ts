@@ -4,13 +4,13 @@ import {
   MessageType,
   ShowMessageNotification,
 } from "vscode-languageserver/node";
-import type { Reporter } from "../../eval/verdict/report.ts";
 import { type Claim, claimsOf } from "../language/index.ts";
 import { options } from "../cli/options.ts";
 import { toldProgress } from "../cli/progress.ts";
 import type { Settings } from "../cli/settings.ts";
 import { type Ran, runClaim, type RunAnswer, type RunRequest } from "./run-claim.ts";
 import { isFile, pathOf, type Workspace } from "./workspace.ts";
+import type { Reporter } from "../../api/options.ts";
 
 /** What code lenses offer. */
 export interface RunCommands {

@@ -1,7 +1,6 @@
 import { basename, dirname } from "node:path";
 import { terminalText } from "../../core/diagnostic/terminal-text.ts";
-import type { Reporter } from "../../eval/verdict/report.ts";
-import { hashOf } from "../suite/inputs.ts";
+import { hashOf } from "../../api/suite/inputs.ts";
 import { noOperands } from "../cli/operands.ts";
 import { type GivenOptions, optionsOf } from "../cli/options.ts";
 import { readOptions } from "../cli/read-options.ts";
@@ -12,6 +11,7 @@ import { resultsFolder, writeInto, wroteText } from "../cli/write-files.ts";
 import { type Operand, tools } from "./tools.ts";
 import { defaultMegabytes } from "../../runtime/memory.node.ts";
 import { epochMilliseconds } from "../../runtime/clock.ts";
+import type { Reporter } from "../../api/options.ts";
 
 /** Instructions that an agent reads first. */
 export interface ToolAnswer {

@@ -1,7 +1,7 @@
 import { fileURLToPath } from "node:url";
 import type * as Protocol from "@modelcontextprotocol/server";
 import { tuning } from "../../runtime/tuning.ts";
-import { isObject } from "../suite/read-expectations.ts";
+import { isObject } from "../../api/suite/read-expectations.ts";
 
 /** Returns the folders that the client names as its roots. Since revision 2026-07-28 of the protocol a server asks for
  *  them with a result, and the client repeats the call; then this returns that result. */

@@ -2,9 +2,8 @@ import type { Checked } from "../../answer/index.ts";
 import { formatCount } from "../../base/format-count.ts";
 import { actionPlace } from "../../core/trace/index.ts";
 import { timeText, type TlcMessage } from "../../core/trace/tlc-message.ts";
-import { namedActions } from "../../eval/problem/named-actions.ts";
-import type { StateProgress } from "../../eval/verdict/report.ts";
-import { type ActionCount, outDegree } from "../../search/counters.ts";
+import type { StateProgress } from "../../api/options.ts";
+import { type ActionCount, outDegree, withUntakenActions } from "../../api/search-counts.ts";
 
 /** Reports the number of distinct initial states. */
 export function initialMessage(count: number): TlcMessage {
@@ -54,11 +53,8 @@ export function closingMessages(
 /** `-coverage`: the distinct and the generated states of Init and of each action. */
 export function coverageMessages({ problem, model }: Checked, counted: readonly ActionCount[]): readonly TlcMessage[] {
   if (problem?.next == null) return [];
-  const { program, next } = problem;
-  const untaken = namedActions(program, next)
-    .filter(({ name }) => !counted.some((action) => action.name === name))
-    .map(({ name, defined }) => ({ name, span: defined, found: 0, taken: 0 }));
-  const rows = [...counted, ...untaken].map((action): TlcMessage => {
+  const { program } = problem;
+  const rows = withUntakenActions(problem, counted).map((action): TlcMessage => {
     const isInit = (program.definitions.find(({ name }) => name === action.name)?.level ?? 2) < 2;
     const title = `<${action.name.replace(/^.*!/, "")} ${actionPlace(action, model.sources)}>`;
     return { code: isInit ? 2773 : 2772, text: `${title}: ${action.found}:${action.taken}` };

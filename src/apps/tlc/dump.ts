@@ -1,7 +1,7 @@
 import { actionText } from "../../core/trace/index.ts";
 import { tlcState } from "../../core/trace/to-tlc.ts";
 import type { Checked } from "../../answer/index.ts";
-import { type Arrival, traverseGraph } from "../../search/traverse-graph.ts";
+import { type Arrival, searchedGraph } from "../../api/searched-graph.ts";
 
 /** Returns a string literal of the DOT language. */
 export const dotString = (text: string): string => `"${text.trim().replace(/[\\"]/g, "\\$&").replaceAll("\n", "\\n")}"`;
@@ -11,19 +11,6 @@ export function dumpText(answer: Checked, dot: readonly string[] | null, seed: n
   const variables = answer.problem?.program.variables.map(({ name }) => name) ?? [];
   const graph = searchedGraph(answer, seed);
   return dot === null ? stateDump(variables, graph) : dotDump(variables, graph, dot);
-}
-
-/** Precondition: a second traversal finds the same states. Throws if their number differs after a complete search. */
-function* searchedGraph({ problem, warnings, details: { search } }: Checked, seed: number): Generator<Arrival> {
-  if (problem === null || search === undefined) return;
-  const symmetry = warnings.some(({ code }) => code === "W607") ? null : problem.symmetry;
-  let count = 0;
-  for (const arrival of traverseGraph({ ...problem, symmetry }, seed, search.distinct + (search.whole ? 1 : 0))) {
-    if (arrival.status === "new") count++;
-    yield arrival;
-  }
-  if (search.whole && count !== search.distinct)
-    throw new Error("the states depend on the search itself, so a second pass cannot enumerate them");
 }
 
 /** Yields the text of `-dump FILE`. */

@@ -1,16 +1,15 @@
 import { randomInt } from "node:crypto";
 import { appendFileSync } from "node:fs";
+import { availableParallelism } from "node:os";
 import { join, resolve } from "node:path";
 import { exitCodes } from "../../answer/exit-code.ts";
-import { type Checked, exitCodeOf } from "../../answer/index.ts";
+import { type Checked, exitCodeOf, isCounterexample } from "../../answer/index.ts";
 import { version } from "../../api/report/version.ts";
 import { hasErrors } from "../../core/diagnostic/index.ts";
 import { finishedMessage, timeText, type TlcMessage, tlcText } from "../../core/trace/tlc-message.ts";
-import { isCounterexample } from "../../eval/verdict/verdict.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import { explore } from "../../api/explore.ts";
-import { type Sampled, sampleWalks } from "../../portfolio/commands/sample-walks.ts";
-import { processors } from "../../portfolio/run/machine.node.ts";
+import { type Sampled, sampleWalks } from "../../api/sample-walks.ts";
 import { tuning } from "../../runtime/index.ts";
 import type { Session } from "../cli/drop-ins.ts";
 import { OutputError, prepareOutput, writeOutput } from "../cli/write-output.ts";
@@ -131,7 +130,7 @@ function checkpointOptions({ request, folder, say }: Run): Options {
 
 /** One thread takes the walks of all of TLC's workers. */
 function walk(model: Model, { mode, walksPerWorker, length, prefix }: Simulation, run: Run): Promise<Sampled> {
-  const walks = walksPerWorker * (run.request.workers ?? processors());
+  const walks = walksPerWorker * (run.request.workers ?? availableParallelism());
   const options = {
     ...runOptions(run),
     mode,

@@ -1,11 +1,10 @@
-import { type Checked, exitCodeOf, headline } from "../../answer/index.ts";
+import { type Checked, type Counterexample, exitCodeOf, headline, type Verdict } from "../../answer/index.ts";
 import { exitCodes } from "../../answer/exit-code.ts";
 import { tlcMessage } from "../../api/report/trace-files.ts";
 import { type Diagnostic, renderDiagnostics } from "../../core/diagnostic/index.ts";
 import { actionPlace } from "../../core/trace/index.ts";
 import type { TlcMessage } from "../../core/trace/tlc-message.ts";
 import { tlcState, traceMessages } from "../../core/trace/to-tlc.ts";
-import type { Counterexample, Verdict } from "../../eval/verdict/verdict.ts";
 
 /** Returns TLC's messages for one verdict of the answer. */
 export function verdictMessages(verdict: Verdict, answer: Checked, isDiff: boolean): readonly TlcMessage[] {

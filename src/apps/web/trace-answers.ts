@@ -1,6 +1,5 @@
-import { headline } from "../../answer/index.ts";
+import { headline, isCounterexample } from "../../answer/index.ts";
 import { pageOfCounterexample } from "../../api/report/index.ts";
-import { isCounterexample } from "../../eval/verdict/verdict.ts";
 import { memoryHost } from "../../frontend/model/memory-host.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import { readModel } from "../../frontend/model/read-model.ts";

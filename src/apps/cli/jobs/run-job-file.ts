@@ -2,13 +2,12 @@ import { basename, dirname } from "node:path";
 import { exitCodes } from "../../../answer/exit-code.ts";
 import { buildId } from "../../../base/build-id.ts";
 import { renderDiagnostic } from "../../../core/diagnostic/index.ts";
-import { fileOfAnswer, isStopped, readJob, stopFileOf } from "../../cluster/job-files.ts";
-import { runJob } from "../../cluster/run-job.ts";
-import { strengthOf } from "../../../portfolio/rank.ts";
+import { fileOfAnswer, isStopped, readJob, stopFileOf, stopsOthers } from "../../../api/jobs/job-files.ts";
+import { runJob } from "../../../api/jobs/run-job.ts";
 import type { Settings } from "../settings.ts";
 import type { Signals } from "../signals.ts";
 import type { Terminal } from "../terminal.ts";
-import { sentenceOf } from "./sentence-of.ts";
+import { sentenceOf } from "../../../api/jobs/sentence-of.ts";
 import { writeInto } from "../write-files.ts";
 import { folderReader } from "./folder-reader.ts";
 import { repeatEvery } from "../../../runtime/timers.node.ts";
@@ -45,9 +44,10 @@ export async function runJobFile({ paths, json }: Settings, terminal: Terminal, 
     tell(signals.soon.aborted ? "Interrupted." : "Cancelled: another job found an error.");
     return signals.soon.aborted ? exitCodes.unknown.code : exitCodes.ok.code;
   }
-  // whoever looks for an inductive invariant wants to see all obligations that fail
-  const isError = strengthOf(answer.verdict) === "violated" && job.engine !== "induction";
-  const files = [fileOfAnswer(name, job, answer), ...(isError ? [{ name: stopFile, text: `${name}\n` }] : [])];
+  const files = [
+    fileOfAnswer(name, job, answer),
+    ...(stopsOthers(job, answer) ? [{ name: stopFile, text: `${name}\n` }] : []),
+  ];
   const unwritten = writeInto(folder, files);
   if (unwritten !== null) terminal.tell(`${renderDiagnostic(unwritten, new Map(), { color: terminal.errorColor })}\n`);
   tell(sentenceOf(answer));

@@ -3,29 +3,27 @@ import { join } from "node:path";
 import { exitCodeOfErrors, exitCodes } from "../../../answer/exit-code.ts";
 import { type Diagnostic, hasErrors, renderDiagnostics, type Sources } from "../../../core/diagnostic/index.ts";
 import type { OutFile } from "../../../api/report/index.ts";
-import { continueRun } from "../../cluster/continue-run.ts";
-import type { Induction } from "../../cluster/job.ts";
-import { splitRun } from "../../cluster/split-run.ts";
+import { continueRun } from "../../../api/jobs/continue-run.ts";
+import type { Induction } from "../../../api/jobs/job.ts";
+import { splitRun } from "../../../api/jobs/split-run.ts";
 import { diskHost } from "../../../frontend/model/disk-host.ts";
-import { pose } from "../../../frontend/model/index.ts";
 import { readModel } from "../../../frontend/model/read-model.ts";
 import { findingsOfInduction } from "../../../api/induct.ts";
-import { checkAbilities } from "../../../portfolio/conclude.ts";
 import { folderReader } from "./folder-reader.ts";
 import { requestOf } from "../request-of.ts";
 import type { Settings } from "../settings.ts";
 import type { Terminal } from "../terminal.ts";
 import { writeInto } from "../write-files.ts";
-import { packedFiles } from "../../cluster/bundle.ts";
-import { obsoleteFiles } from "../../cluster/job-files.ts";
+import { packedFiles } from "../../../api/jobs/bundle.ts";
+import { obsoleteFiles } from "../../../api/jobs/job-files.ts";
+import { diagnose } from "../../../api/diagnose.ts";
 
 /** `talus split`: writes the jobs of a check, and comes back with the exit code. */
 export async function split(settings: Settings, terminal: Terminal): Promise<number> {
   if (settings.continue) return splitFurther(settings, terminal);
   const model = readModel(requestOf("split", settings), diskHost());
   const induction = inductionOf(settings);
-  const diagnostics =
-    induction === null ? pose(model, checkAbilities).diagnostics : findingsOfInduction(model, induction);
+  const diagnostics = induction === null ? diagnose(model) : findingsOfInduction(model, induction);
   tell(terminal, diagnostics, model.sources);
   if (hasErrors(diagnostics)) return exitCodeOfErrors(diagnostics);
   const { engines, length, encoding, seed, parts, sweep, timeoutSeconds, memoryMegabytes } = settings;

@@ -1,32 +1,31 @@
 // The engine of the playground, which runs in a web worker. The workers of the portfolio run this script too.
-import { exitCodeOf, headline } from "../../../answer/index.ts";
+import { exitCodeOf, headline, isCounterexample } from "../../../answer/index.ts";
 import { pageOfCounterexample, pageOfTrace, toText } from "../../../api/report/index.ts";
 import { diagnosticToJson, renderDiagnostics, sortDiagnostics } from "../../../core/diagnostic/index.ts";
-import { isCounterexample } from "../../../eval/verdict/verdict.ts";
 import { pose } from "../../../frontend/model/index.ts";
 import { memoryHost } from "../../../frontend/model/memory-host.ts";
 import { readModel } from "../../../frontend/model/read-model.ts";
-import { serveStrategy } from "../../../portfolio/serve-strategy.ts";
 import { check } from "../../../api/check.ts";
 import { explain } from "../../../api/explain.ts";
 import { explore } from "../../../api/explore.ts";
-import { checkAbilities } from "../../../portfolio/conclude.ts";
 import { prove } from "../../../api/prove.ts";
 import { whatIf } from "../../../api/what-if.ts";
 import type { PageModel } from "../questions.ts";
 import { serve } from "../serve.ts";
 import { traceAnswers } from "../trace-answers.ts";
 import type { PlaygroundQuestions } from "./questions.ts";
+import { diagnose } from "../../../api/diagnose.ts";
+import { serveEngines } from "../../../api/serve-engines.ts";
 
 const read = ({ request, files }: PageModel) => readModel(request, memoryHost(files));
 const runs = { check, explore, prove, explain };
 
-serveStrategy(null);
+serveEngines();
 serve<PlaygroundQuestions>({
   ...traceAnswers,
   findings: async (given) => {
     const model = read(given);
-    return sortDiagnostics(pose(model, checkAbilities).diagnostics).map((d) => diagnosticToJson(d, model.sources));
+    return sortDiagnostics(diagnose(model)).map((d) => diagnosticToJson(d, model.sources));
   },
   run: async ({ command, model, length }) => {
     const isBounded = length !== undefined && (command === "check" || command === "explain");

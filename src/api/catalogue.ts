@@ -1,0 +1,31 @@
+import { catalogue as configCatalogue } from "../frontend/config/catalogue.ts";
+import type { Catalogue } from "../core/diagnostic/diagnostic.ts";
+import { engineCatalogue } from "../eval/verdict/catalogue.ts";
+import { evaluationCatalogue } from "../eval/explicit/catalogue.ts";
+import { generateCatalogue } from "../frontend/generate/catalogue.ts";
+import { jobCatalogue } from "./jobs/catalogue.ts";
+import { lowerCatalogue } from "../frontend/lower/catalogue.ts";
+import { levelCatalogue } from "../frontend/lower/level-catalogue.ts";
+import { modelCatalogue } from "../frontend/model/catalogue.ts";
+import { moduleCatalogue } from "../frontend/module/catalogue.ts";
+import { plusCalCatalogue } from "../frontend/pluscal/catalogue.ts";
+import { runCatalogue } from "../portfolio/run/catalogue.ts";
+import { syntaxCatalogue } from "../frontend/syntax/catalogue.ts";
+import { suiteCatalogue } from "./suite/catalogue.ts";
+
+/** Every diagnostic that a command can report, by its code. */
+export const apiCatalogue: Catalogue = {
+  ...syntaxCatalogue,
+  ...plusCalCatalogue,
+  ...moduleCatalogue,
+  ...lowerCatalogue,
+  ...configCatalogue,
+  ...generateCatalogue,
+  ...levelCatalogue,
+  ...evaluationCatalogue,
+  ...engineCatalogue,
+  ...modelCatalogue,
+  ...runCatalogue,
+  ...suiteCatalogue,
+  ...jobCatalogue,
+};

@@ -1,0 +1,25 @@
+import type { Checked } from "../../answer/index.ts";
+import type { Model } from "../../frontend/model/index.ts";
+import { check, type CheckOptions, isForBounded } from "../check.ts";
+import { whenReady } from "./when-ready.ts";
+import { bundleOf } from "../jobs/bundle.ts";
+import { jobStarter } from "../jobs/start-jobs.ts";
+import { alone, forThisMachine } from "./alone.ts";
+import { NoQueue } from "./connect.ts";
+import { joinOrReason } from "./join-queue.ts";
+import { deadlineIn } from "../../runtime/clock.ts";
+import { leaveQueue } from "./leave-queue.ts";
+
+/** Checks a model here and on the workers of a queue; the strongest answer counts. Without the queue, the check is the same
+ *  as without `url`, with a warning (W751). */
+export async function checkOnCluster(model: Model, options: CheckOptions, url: string): Promise<Checked> {
+  if (model.lowered === null) return check(model, options);
+  if (isForBounded(options)) return alone(await check(model, options), url, forThisMachine);
+  const deadline = deadlineIn(options.timeoutSeconds ?? null);
+  const bundle = bundleOf(model);
+  const joining = joinOrReason(url, bundle, (text) => options.onNote?.(text));
+  const starting = joining.then((queue) =>
+    queue instanceof NoQueue ? null : jobStarter(model, bundle.hash, queue, deadline.left),
+  );
+  return leaveQueue(check(model, { ...options, elsewhere: whenReady(starting) }), joining, url, deadline);
+}

@@ -1,0 +1,53 @@
+import type { Checked } from "../../answer/index.ts";
+import type { Model } from "../../frontend/model/index.ts";
+import { isForBounded } from "../check.ts";
+import { induct, type InductOptions } from "../induct.ts";
+import type { Result } from "../../portfolio/result.ts";
+import { bundleOf } from "../jobs/bundle.ts";
+import { concludeInduction } from "../jobs/conclude-induction.ts";
+import { inductionOf, type Job, newJob } from "../jobs/job.ts";
+import { splitterOf, spread } from "../jobs/split-job.ts";
+import { patience, settle, type TimeLeft, together } from "../jobs/start-jobs.ts";
+import { alone, forThisMachine } from "./alone.ts";
+import { NoQueue } from "./connect.ts";
+import { joinOrReason, type Queued } from "./join-queue.ts";
+import { deadlineIn } from "../../runtime/clock.ts";
+import { leaveQueue } from "./leave-queue.ts";
+
+/** Checks an induction here and, obligation by obligation, on the workers of a queue; who is done first answers. Without the
+ *  queue, the answer is the same as without `url`, with a warning (W751). */
+export async function inductOnCluster(model: Model, options: InductOptions, url: string): Promise<Checked> {
+  if (isForBounded(options)) return alone(await induct(model, options), url, forThisMachine);
+  const deadline = deadlineIn(options.timeoutSeconds ?? null);
+  const bundle = bundleOf(model, [], options);
+  const joining = joinOrReason(url, bundle, (text) => options.onNote?.(text));
+  const ended = new AbortController();
+  const signal = AbortSignal.any([ended.signal, ...(options.signal === undefined ? [] : [options.signal])]);
+  const here = induct(model, { ...options, signal });
+  const there = joining.then((queue) =>
+    queue instanceof NoQueue || signal.aborted
+      ? null
+      : byJobs(model, options, bundle.hash, queue, signal, deadline.left),
+  );
+  const first = Promise.race([here, there.then((answer) => answer ?? here)]).finally(() => ended.abort());
+  return leaveQueue(first, joining, url, deadline);
+}
+
+/** What follows from the obligations as the workers decide them; null where that is not known. */
+async function byJobs(
+  model: Model,
+  options: InductOptions,
+  bundle: string,
+  queued: Queued,
+  signal: AbortSignal,
+  left: TimeLeft,
+): Promise<Checked | null> {
+  const { encoding } = options;
+  const told = { ...inductionOf(options), timeoutSeconds: patience, ...(encoding === undefined ? {} : { encoding }) };
+  const job = newJob({ bundle, request: model.request, engine: "induction", options: told });
+  const split = splitterOf(model);
+  const ask = (part: Job): Promise<Result> => queued.run(part, signal);
+  const answer = await together(spread(job, split, queued.places), (part) => settle(part, ask, split, signal, left));
+  const concluded = await concludeInduction(model, [{ job, answer }], options);
+  return concluded?.verdict.kind === "unknown" ? null : concluded;
+}

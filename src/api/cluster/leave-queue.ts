@@ -1,0 +1,27 @@
+import type { Checked } from "../../answer/index.ts";
+import { noSpan } from "../../base/span.ts";
+import type { Deadline } from "../../runtime/clock.ts";
+import { timerMilliseconds } from "../../runtime/timer-milliseconds.ts";
+import { within } from "../../runtime/within.ts";
+import { jobDiagnostic } from "../jobs/catalogue.ts";
+import { shownUrl } from "./address.ts";
+import { alone } from "./alone.ts";
+import { NoQueue, noReply } from "./connect.ts";
+import type { Queued } from "./join-queue.ts";
+
+/** Waits for the answer, leaves the queue, and adds a warning if the queue was never joined (W751) or was lost (W756). */
+export async function leaveQueue(
+  answering: Promise<Checked>,
+  joining: Promise<Queued | NoQueue>,
+  url: string,
+  { left }: Pick<Deadline, "left">,
+): Promise<Checked> {
+  await Promise.allSettled([answering]);
+  const queue = await within(timerMilliseconds((left() ?? Infinity) * 1000), joining, new NoQueue(noReply));
+  if (queue instanceof NoQueue) return alone(await answering, url, queue.message);
+  const reason = queue.outage();
+  await queue.end();
+  const answer = await answering;
+  if (reason === null) return answer;
+  return { ...answer, warnings: [...answer.warnings, jobDiagnostic("W756", { url: shownUrl(url), reason }, noSpan)] };
+}

@@ -1,0 +1,16 @@
+import type { Checked } from "../../answer/index.ts";
+import { mutate, type MutateOptions, mutateWith } from "../mutate.ts";
+import type { Model } from "../../frontend/model/index.ts";
+import { bundleOf } from "../jobs/bundle.ts";
+import { alone, forThisMachine } from "./alone.ts";
+import { NoQueue } from "./connect.ts";
+import { joinOrReason } from "./join-queue.ts";
+import { mutantCheckers } from "../jobs/mutant-checkers.ts";
+
+/** Shares the mutants between this machine and the workers of a queue. Without the queue, it warns (W751) and goes on. */
+export async function mutateOnCluster(model: Model, options: MutateOptions, url: string): Promise<Checked> {
+  if (options.mutant !== undefined) return alone(await mutate(model, options), url, forThisMachine);
+  const queue = await joinOrReason(url, bundleOf(model), (text) => options.onNote?.(text));
+  if (queue instanceof NoQueue) return alone(await mutate(model, options), url, queue.message);
+  return mutateWith(model, options, mutantCheckers(model, options, queue)).finally(queue.end);
+}

@@ -1,0 +1,45 @@
+import type { Checked } from "../../answer/index.ts";
+import { Slots } from "../../base/slots.ts";
+import type { Model } from "../../frontend/model/index.ts";
+import { check, type CheckOptions, isForBounded } from "../check.ts";
+import { begin } from "../../portfolio/run/options.ts";
+import { type Combination, sweep } from "../sweep.ts";
+import { bundleOf } from "../jobs/bundle.ts";
+import { jobStarter, type Runner } from "../jobs/start-jobs.ts";
+import { NoQueue } from "./connect.ts";
+import { alone, forThisMachine } from "./alone.ts";
+import { joinOrReason } from "./join-queue.ts";
+import { deadlineIn } from "../../runtime/clock.ts";
+import { leaveQueue } from "./leave-queue.ts";
+
+/** Places that the engines of one check can use well. */
+const leastPlaces = 4;
+
+/** Checks a model with each combination of constants. The workers of a queue share them; this machine works on one after the
+ *  other. They share the time limit. Without the queue, the sweep is the same as without `url`, with a warning (W751). */
+export async function sweepOnCluster(
+  model: Model,
+  combinations: readonly Combination[],
+  options: CheckOptions,
+  url: string,
+): Promise<Checked> {
+  if (isForBounded(options)) return alone(await sweep(model, combinations, options, check), url, forThisMachine);
+  const run = begin(options);
+  const bundle = bundleOf(model, combinations);
+  const joined = await joinOrReason(url, bundle, (text) => options.onNote?.(text));
+  const rest = { ...options, timeoutSeconds: run.left() ?? undefined };
+  if (joined instanceof NoQueue) return alone(await sweep(model, combinations, rest, check), url, joined.message);
+  const atOnce = Math.min(combinations.length, Math.max(1, Math.floor(joined.places / leastPlaces)));
+  const runner: Runner = { ...joined, places: Math.ceil(joined.places / atOnce) };
+  const here = new Slots(1);
+  const ask = async (one: Model, own: CheckOptions): Promise<Checked> => {
+    const { left } = deadlineIn(own.timeoutSeconds ?? null);
+    const turn = here.take();
+    try {
+      return await check(one, { ...own, elsewhere: jobStarter(one, bundle.hash, runner, left), turn });
+    } finally {
+      void turn.then(() => here.release());
+    }
+  };
+  return leaveQueue(sweep(model, combinations, rest, ask, atOnce), Promise.resolve(joined), url, run);
+}

@@ -1,0 +1,18 @@
+import type { StartEngine } from "../../portfolio/remote-executor.ts";
+
+/** Starts engines as soon as there is a place for them; null: there never is one. */
+export function whenReady(starting: Promise<StartEngine | null>): StartEngine {
+  return (engine, options, tell, awaited) => {
+    let isOver = false;
+    let end = async (): Promise<void> => {};
+    void starting.then((start) => {
+      if (isOver) return;
+      if (start === null) tell({ kind: "failure", failure: "memory", message: "" });
+      else end = start(engine, options, tell, awaited);
+    });
+    return async () => {
+      isOver = true;
+      await end();
+    };
+  };
+}

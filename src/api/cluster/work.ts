@@ -1,0 +1,164 @@
+import { randomUUID } from "node:crypto";
+import { once } from "node:events";
+import { hostname } from "node:os";
+import type { Job as QueuedJob, Worker } from "bullmq";
+import type { Result } from "../../portfolio/result.ts";
+import { jsonIn } from "../suite/read-expectations.ts";
+import { answerToText } from "../jobs/answer-text.ts";
+import { type Bundle, bundleWith } from "../jobs/bundle.ts";
+import { type Job, jobOf } from "../jobs/job.ts";
+import {
+  connect,
+  type Connection,
+  isDenial,
+  keys,
+  leave,
+  lifetime,
+  NoQueue,
+  noReply,
+  prefix,
+  queueName,
+  reasonOf,
+  replyTo,
+  serverTime,
+} from "./connect.ts";
+import { repeatEvery } from "../../runtime/timers.node.ts";
+import { buildId } from "../../base/build-id.ts";
+import { tuning } from "../../runtime/tuning.ts";
+import { Availability } from "./availability.ts";
+import { renewExpiry } from "./renew-expiry.ts";
+
+export interface WorkOptions {
+  /** Jobs to answer at a time. */
+  readonly places: number;
+  readonly answer: (job: Job, bundle: Bundle, signal: AbortSignal) => Promise<Result>;
+  /** Ends the work; jobs under way go back to the queue. */
+  readonly signal: AbortSignal;
+  /** Told when the worker waits for jobs, and of each answer that somebody wants. */
+  readonly onReady?: () => void;
+  readonly onAnswered?: (job: Job, answer: Result) => void;
+  /** Told when the server becomes unavailable, and when it is back. */
+  readonly onNote?: (text: string) => void;
+  /** Milliseconds after which the jobs of a worker that says nothing go to others. Default 15,000. */
+  readonly lockMilliseconds?: number;
+}
+
+/** Answers jobs of a queue until the signal. Throws `NoQueue` where there is no server, or it refuses the user.
+ *  A job is plain data about texts that the queue has; nothing else is read, and nothing from
+ *  the queue is executed but the spec. */
+export async function work(url: string, options: WorkOptions): Promise<void> {
+  const denied = new AbortController();
+  const signal = AbortSignal.any([options.signal, denied.signal]);
+  const stopped = signal.aborted ? Promise.resolve(null) : once(signal, "abort").then(() => null);
+  const connection = await Promise.race([connect(url), stopped]);
+  if (connection === null) return;
+  const { redis } = connection;
+  const active: Active = new Map();
+  const worker = consumerOf(connection, active, { ...options, signal });
+  const listener = redis.duplicate();
+  // after other errors the connection comes back by itself, or the job is another worker's
+  const onError = (error: unknown): void => {
+    if (isDenial(error)) denied.abort(error);
+  };
+  worker.on("error", onError);
+  for (const event of ["completed", "failed"] as const)
+    worker.on(event, () => void renewExpiry(connection, []).catch(onError));
+  listener.on("error", onError);
+  listener.on("message", (_, name: string) => {
+    for (const [id, ended] of active) if (id.startsWith(name)) ended.abort();
+  });
+  const self = `${hostname()} ${buildId} ${options.places} ${randomUUID()}`;
+  const start = async (): Promise<void> => {
+    await Promise.all([listener.subscribe(keys.ended), worker.waitUntilReady()]);
+    await heartbeat(connection, self, active);
+    if (signal.aborted) return;
+    worker.run().catch((error: unknown) => denied.abort(error));
+    options.onReady?.();
+  };
+  replyTo(start()).catch((error: unknown) => denied.abort(error));
+  const availability = new Availability((text) => options.onNote?.(text));
+  const stopHeartbeat = repeatEvery((lifetime * 1000) / 4, () => {
+    replyTo(heartbeat(connection, self, active))
+      .then(() => availability.succeed())
+      .catch((error: unknown) => (isDenial(error) ? denied.abort(error) : availability.fail(reasonOf(error))));
+  });
+  await stopped;
+  stopHeartbeat();
+  await leave(async () => {
+    const paused = worker.pause(true); // it must not take again what it gives back
+    for (const ended of active.values()) ended.abort();
+    await Promise.allSettled([paused, redis.zrem(keys.workers, self)]);
+    await worker.close();
+    await renewExpiry(connection);
+  });
+  listener.disconnect();
+  redis.disconnect();
+  if (!options.signal.aborted) throw new NoQueue(reasonOf(denied.signal.reason));
+}
+
+/** The running jobs by id, each with the controller that ends it. */
+type Active = Map<string, AbortController>;
+
+/** Announces the worker `self`, and ends the jobs of runs that are gone. */
+async function heartbeat(connection: Connection, self: string, active: Active): Promise<void> {
+  const { redis } = connection;
+  if (redis.status !== "ready") throw new NoQueue(noReply);
+  const now = await serverTime(redis);
+  await Promise.all([
+    redis.zadd(keys.workers, now, self),
+    redis.expire(keys.workers, tuning.queue.keptSeconds),
+    redis.zremrangebyscore(keys.workers, "-inf", now - tuning.queue.keptSeconds),
+    renewExpiry(connection),
+  ]);
+  for (const [id, ended] of active) if ((await redis.exists(keys.run(runOf(id)))) === 0) ended.abort();
+}
+
+/** Returns BullMQ's consumer of the queue, not yet running. */
+function consumerOf(connection: Connection, active: Active, options: WorkOptions): Worker<string, string> {
+  const { places, signal, lockMilliseconds = 15_000 } = options;
+  const { redis, Worker: QueueConsumer, WaitingError } = connection;
+  const bundles = new Map<string, Bundle>();
+  const bundleOf = async (hash: string): Promise<Bundle> => {
+    const known = bundles.get(hash) ?? bundleWith((await redis.get(keys.texts(hash))) ?? "", hash);
+    if (known === null) throw new Error("the server no longer has the model's source files");
+    if (bundles.size > 8) bundles.clear();
+    bundles.set(hash, known);
+    return known;
+  };
+  const giveBack = async (queued: QueuedJob, token: string | undefined): Promise<never> => {
+    await queued.moveToWait(token);
+    throw new WaitingError();
+  };
+  return new QueueConsumer<string, string>(
+    queueName,
+    async (queued, token) => {
+      if (signal.aborted) return giveBack(queued, token);
+      const id = queued.id ?? "";
+      if ((await redis.exists(keys.run(runOf(id)))) === 0) throw new Error("no client is waiting for this job");
+      const job = jobOf(jsonIn(queued.data));
+      if (job === null || job.build !== buildId) throw new Error(`this is not a job for Talus ${buildId}`);
+      const ended = new AbortController();
+      active.set(id, ended);
+      try {
+        const answer = await options.answer(job, await bundleOf(job.bundle), ended.signal);
+        if (signal.aborted) return await giveBack(queued, token);
+        if (!ended.signal.aborted) options.onAnswered?.(job, answer);
+        return answerToText(answer);
+      } finally {
+        active.delete(id);
+      }
+    },
+    {
+      connection: redis,
+      prefix,
+      autorun: false,
+      concurrency: places,
+      lockDuration: lockMilliseconds,
+      stalledInterval: lockMilliseconds / 2,
+      maxStalledCount: 20, // a job outlives many workers, but may not end all of them
+    },
+  );
+}
+
+/** The run of a job, by the name of the job in the queue. */
+const runOf = (id: string): string => id.slice(0, id.indexOf("-"));

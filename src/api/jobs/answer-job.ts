@@ -1,0 +1,45 @@
+import type { Checked } from "../../answer/index.ts";
+import type { Model } from "../../frontend/model/index.ts";
+import { readModel } from "../../frontend/model/read-model.ts";
+import { engines } from "../../portfolio/commands/engines.ts";
+import { type Bundle, bundleHost } from "./bundle.ts";
+import { inductionOf, type Job } from "./job.ts";
+import type { Options } from "../options.ts";
+
+/** Reads the model of a job from its texts, and asks the engine. `unknown` where the spec reads more than these: without it,
+ *  any answer may be wrong. */
+export async function answerJob(
+  job: Job,
+  bundle: Bundle,
+  listeners: Pick<Options, "onProgress" | "onNote"> = {},
+): Promise<Checked> {
+  const { host, missing } = bundleHost(bundle);
+  const answer = await askEngine(job, readModel(job.request, host), listeners);
+  const lacking = missing();
+  if (lacking === null) return answer;
+  const detail = `the spec reads ${lacking}, which jobs cannot access`;
+  return {
+    ...answer,
+    verdict: { kind: "unknown", depth: -1, reason: "incomplete", detail },
+    others: [],
+    obligations: undefined,
+    details: {},
+  };
+}
+
+/** Asks about a model what the job does. */
+export async function askEngine({ engine, options }: Job, model: Model, listeners: Options = {}): Promise<Checked> {
+  const common = { ...options, ...listeners, workers: 1 }; // other jobs have the other processors
+  const { workSeconds } = options;
+  if (engine !== "induction" && workSeconds !== undefined) {
+    const { checkMutant } = await import("../../portfolio/mutant-portfolio.ts");
+    return checkMutant(model, { ...common, lead: engine, workSeconds });
+  }
+  if (engine !== "induction") return engines[engine](model, common);
+  const { rest = 0, of = 1 } = options;
+  return (await import("../induct.ts")).induct(model, {
+    ...common,
+    ...inductionOf(options),
+    share: { rest, of },
+  });
+}

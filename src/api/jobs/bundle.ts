@@ -1,0 +1,73 @@
+import { type Model, pose } from "../../frontend/model/index.ts";
+import { directoryOf, fileName } from "../../base/path.ts";
+import { isJavaFile } from "../../frontend/module/java-overrides.ts";
+import type { FileHost } from "../../frontend/module/loaded.ts";
+import { hashOf, WatchedEnvironment } from "../suite/inputs.ts";
+import { isObject, jsonIn } from "../suite/read-expectations.ts";
+import { plainJson } from "./plain-json.ts";
+import { isAlwaysBuiltIn } from "../../frontend/module/standard-modules.ts";
+import { type Combination, withConstants } from "../sweep.ts";
+import { readModel } from "../../frontend/model/read-model.ts";
+import { checkAbilities } from "../../portfolio/conclude.ts";
+import type { Induction } from "./job.ts";
+import { readDataFiles } from "./read-data-files.ts";
+
+/** All texts that a model is read from, so that it can be read where its files are not. */
+export interface Bundle {
+  readonly hash: string;
+  /** The texts by path, as one JSON object; null for files that were looked for and are not there. */
+  readonly text: string;
+}
+
+/** The texts that a model was read from, with the data files that the check reads for any of the combinations, or for
+ *  the induction. Variables of the environment are not among them: they hold secrets. */
+export function bundleOf(model: Model, combinations: readonly Combination[] = [], induction?: Induction): Bundle {
+  const requests = combinations.map((constants) => withConstants(model.request, constants));
+  const invariants = induction && [...induction.candidate, ...(induction.safety ?? [])];
+  if (invariants !== undefined) requests.push(...[model.request, ...requests].map((one) => ({ ...one, invariants })));
+  // all of them read through the model's host, which keeps the texts
+  for (const one of [model, ...requests.map((request) => readModel(request, model.host))]) {
+    const { problem } = pose(one, checkAbilities);
+    if (problem !== null) readDataFiles(problem);
+  }
+  // absent Java overrides are left out, so that they do not change the hash
+  const texts = [...model.texts]
+    .filter(([path, text]) => text !== null || !isJavaFile(path))
+    .sort(([a], [b]) => (a < b ? -1 : 1));
+  const text = plainJson(Object.fromEntries(texts));
+  return { hash: hashOf(text), text };
+}
+
+/** Returns the paths of the files that `bundleOf` has packed for this model. */
+export function packedFiles({ texts }: Model): readonly string[] {
+  return [...texts].flatMap(([path, text]) => (text === null ? [] : [path])).sort();
+}
+
+/** The bundle with this text; null where it is not the one that `hash` names. */
+export function bundleWith(text: string, hash: string): Bundle | null {
+  return hashOf(text) === hash && isObject(jsonIn(text)) ? { hash, text } : null;
+}
+
+/** A host of the texts of a bundle, and of nothing else: no disk, no environment. `missing`: a spec that asked for more,
+ *  in words; null as long as none has. */
+export function bundleHost({ text }: Bundle): { readonly host: FileHost; readonly missing: () => string | null } {
+  const read = jsonIn(text);
+  const texts = new Map(isObject(read) ? Object.entries(read) : []);
+  const environment = new WatchedEnvironment();
+  let unknown: string | null = null;
+  return {
+    host: {
+      environment,
+      list: (directory) =>
+        [...texts.keys()].filter((path) => texts.get(path) !== null && directoryOf(path) === directory).map(fileName),
+      read: (path) => {
+        // a certificate may extend a standard module that the spec does not; no file can replace one
+        const isStandard = isAlwaysBuiltIn(/(\w+)\.tla$/.exec(path)?.[1] ?? "");
+        if (!texts.has(path) && !isStandard && !isJavaFile(path)) unknown ??= `the file "${path}"`;
+        const found = texts.get(path);
+        return typeof found === "string" ? found : null;
+      },
+    },
+    missing: () => (environment.wasRead ? "environment variables" : unknown),
+  };
+}

@@ -1,0 +1,24 @@
+import type { Checked } from "../../answer/index.ts";
+import type { Model } from "../../frontend/model/index.ts";
+import { inductionOf } from "./job.ts";
+import { type Answered, joinAnswers } from "./join-answers.ts";
+import type { Options } from "../options.ts";
+
+/** What follows from the obligations that these jobs have decided, as `induct` says it; null where none has an answer. */
+export async function concludeInduction(
+  model: Model,
+  jobs: readonly Answered[],
+  options: Options = {},
+): Promise<Checked | null> {
+  const [{ job }] = jobs;
+  const { solver, stats, details } = joinAnswers(jobs);
+  if (details.induction === undefined) return null;
+  const { obligations, empty } = details.induction;
+  const counts = { solverSeconds: stats.solverSeconds, terms: stats.terms };
+  const { induct } = await import("../induct.ts");
+  return induct(model, {
+    ...options,
+    ...inductionOf(job.options),
+    decided: { obligations, empty, stats: counts, solver: solver ?? "none" },
+  });
+}

@@ -1,0 +1,44 @@
+import type { OutFile } from "../report/index.ts";
+import type { Diagnostic } from "../../core/diagnostic/index.ts";
+import { readModel } from "../../frontend/model/read-model.ts";
+import { withConstants } from "../sweep.ts";
+import { bundleHost } from "./bundle.ts";
+import type { Job } from "./job.ts";
+import {
+  fileOfJob,
+  fileOfRun,
+  type ListedJob,
+  type ReadFile,
+  readAnswer,
+  readBundle,
+  readRun,
+  jobFile,
+} from "./job-files.ts";
+import { hasReachedItsLimit } from "./join-answers.ts";
+import { smallerJobs, splitterOf, withTwiceTheTime } from "./split-job.ts";
+
+/** Smaller jobs for those of a folder that have reached their limit, as files beside them, with the new list; one that cannot
+ *  be split gets more time. No file where none has. */
+export function continueRun(read: ReadFile): readonly OutFile[] | Diagnostic {
+  const run = readRun(read);
+  if ("code" in run) return run;
+  const bundle = readBundle(run.bundle, read);
+  if ("code" in bundle) return bundle;
+  const splitters = run.combinations.map((constants) => {
+    let split: ((job: Job) => readonly Job[]) | undefined;
+    return (job: Job): readonly Job[] =>
+      (split ??= splitterOf(readModel(withConstants(run.request, constants), bundleHost(bundle).host)))(job);
+  });
+  const taken = new Set(run.jobs.map(({ of }) => of));
+  const added = run.jobs.flatMap(({ job, combination }, i): readonly ListedJob[] => {
+    const stored = taken.has(i) ? null : readAnswer(jobFile(i + 1), job, read);
+    if (stored === null || !hasReachedItsLimit(stored.answer)) return [];
+    const parts = smallerJobs(job, splitters[combination]);
+    return (parts.length === 0 ? [withTwiceTheTime(job)] : parts).map((part) => ({ job: part, combination, of: i }));
+  });
+  if (added.length === 0) return [];
+  return [
+    ...added.map(({ job }, i) => fileOfJob(run.jobs.length + i + 1, job)),
+    fileOfRun({ ...run, jobs: [...run.jobs, ...added] }),
+  ];
+}

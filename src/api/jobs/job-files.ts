@@ -1,0 +1,167 @@
+import type { OutFile } from "../report/index.ts";
+import type { Diagnostic } from "../../core/diagnostic/index.ts";
+import { noSpan } from "../../base/span.ts";
+import type { ModelRequest } from "../../frontend/model/index.ts";
+import type { Result } from "../../portfolio/result.ts";
+import type { Combination } from "../sweep.ts";
+import { hashOf } from "../suite/inputs.ts";
+import { isObject, jsonIn } from "../suite/read-expectations.ts";
+import { answerIn, answerToText } from "./answer-text.ts";
+import { type Bundle, bundleWith } from "./bundle.ts";
+import { jobDiagnostic } from "./catalogue.ts";
+import { idOf, type Job, jobOf, requestOf } from "./job.ts";
+import { plainJson } from "./plain-json.ts";
+import { buildId } from "../../base/build-id.ts";
+import { formatVersions, unsupportedFormat } from "../../base/stored-formats.ts";
+import { strengthOf } from "../../portfolio/rank.ts";
+import { unanswered } from "./run-job.ts";
+
+/** Gives the text of a file in the folder of the jobs; null where there is none. */
+export type ReadFile = (name: string) => string | null;
+
+const numbered = (content: object): string => plainJson({ formatVersion: formatVersions.jobs, ...content });
+
+/** The list of a folder with jobs. */
+export const runFile = "run.json";
+export const jobFile = (number: number): string => `job-${number}.json`;
+export const fileOfJob = (number: number, job: Job): OutFile => ({ name: jobFile(number), text: numbered(job) });
+const answerFile = (job: string): string => `answer-of-${job}`;
+
+/** There when a job has found an error: then no other one about the same constants has to be answered. */
+export const stopFileOf = ({ request }: Job): string => `error-found-${hashOf(plainJson(request.constants ?? []))}`;
+
+const textsFile = (bundle: string): string => `texts-${bundle}.json`;
+
+/** The texts that jobs are about, as a file named by its content. */
+export function fileOfBundle({ hash, text }: Bundle): OutFile {
+  return { name: textsFile(hash), text };
+}
+
+/** What `runFile` says: the whole question, and the jobs that answer it together, in the order of their files. */
+export interface SplitRun {
+  readonly request: ModelRequest;
+  readonly bundle: string;
+  /** Constants that the question is asked for one after the other; without a sweep one, which is empty. */
+  readonly combinations: readonly Combination[];
+  readonly jobs: readonly ListedJob[];
+}
+
+export interface ListedJob {
+  readonly job: Job;
+  /** Index in `combinations`. */
+  readonly combination: number;
+  /** The job that this one is a part of, by its index; null: of the whole question. */
+  readonly of: number | null;
+}
+
+/** The list of the jobs in a folder, or E750. */
+export function readRun(read: ReadFile): SplitRun | Diagnostic {
+  const text = read(runFile);
+  if (text === null) return wrong(runFile, "cannot be read");
+  const run = jsonIn(text);
+  const unsupported = unsupportedFormat("jobs", run);
+  if (unsupported !== null) return wrong(runFile, unsupported);
+  const request = isObject(run) ? requestOf(run["request"]) : null;
+  const combinations = isObject(run) ? combinationsIn(run["combinations"]) : null;
+  const listed = isObject(run) && Array.isArray(run["jobs"]) ? run["jobs"] : [];
+  const jobs = listed.flatMap((one, i) => listedJob(one, i, combinations?.length ?? 0) ?? []);
+  if (!isObject(run) || request === null || combinations === null || typeof run["bundle"] !== "string")
+    return wrong(runFile, "is not a list of jobs");
+  if (jobs.length < listed.length) return wrong(runFile, "is not a list of jobs for this version of Talus");
+  return { request, bundle: run["bundle"], combinations, jobs };
+}
+
+function combinationsIn(value: unknown): readonly Combination[] | null {
+  const isText = (one: unknown): one is string => typeof one === "string";
+  const isCombination = (one: unknown): one is Combination => Array.isArray(one) && one.every(isText);
+  return Array.isArray(value) && value.length > 0 && value.every(isCombination) ? value : null;
+}
+
+/** A part comes after the job that it is a part of. */
+function listedJob(value: unknown, index: number, combinations: number): ListedJob | null {
+  if (!isObject(value)) return null;
+  const { combination, of = null } = value;
+  const job = jobOf(value["job"]);
+  const isIndex = (n: unknown, end: number): n is number => Number.isInteger(n) && Number(n) >= 0 && Number(n) < end;
+  if (job === null || !isIndex(combination, combinations) || !(of === null || isIndex(of, index))) return null;
+  return { job, combination, of };
+}
+
+/** The list as a file. */
+export function fileOfRun(run: SplitRun): OutFile {
+  return { name: runFile, text: numbered(run) };
+}
+
+/** A job with its texts, or a finding that says what is wrong with the files (E750). */
+export function readJob(name: string, read: ReadFile): { readonly job: Job; readonly bundle: Bundle } | Diagnostic {
+  const text = read(name);
+  if (text === null) return wrong(name, "cannot be read");
+  const unsupported = unsupportedFormat("jobs", jsonIn(text));
+  if (unsupported !== null) return wrong(name, unsupported);
+  const job = jobOf(jsonIn(text));
+  if (job === null) return wrong(name, "is not a job");
+  const bundle = readBundle(job.bundle, read);
+  return "code" in bundle ? bundle : { job, bundle };
+}
+
+/** The texts with this hash, or E750. */
+export function readBundle(hash: string, read: ReadFile): Bundle | Diagnostic {
+  const texts = read(textsFile(hash));
+  if (texts === null) return wrong(textsFile(hash), "cannot be read: it must be in the same folder as the jobs");
+  return bundleWith(texts, hash) ?? wrong(textsFile(hash), "has been changed");
+}
+
+function wrong(path: string, reason: string): Diagnostic {
+  return jobDiagnostic("E750", { path, reason }, noSpan);
+}
+
+/** The answer to a job as a file beside it. */
+export function fileOfAnswer(name: string, job: Job, answer: Result): OutFile {
+  const text = numbered({ job: idOf(job), build: buildId, answer: jsonIn(answerToText(answer)) });
+  return { name: answerFile(name), text };
+}
+
+/** An answer with the build that gave it; null in format 1. */
+export interface StoredAnswer {
+  readonly answer: Result;
+  readonly build: string | null;
+}
+
+/** The answer to the job in this file; null where there is none, or one to another job. */
+export function readAnswer(name: string, job: Job, read: ReadFile): StoredAnswer | null {
+  const stored = jsonIn(read(answerFile(name)) ?? "");
+  if (!isObject(stored) || stored["job"] !== idOf(job)) return null;
+  const unsupported = unsupportedFormat("jobs", stored);
+  const answer =
+    unsupported === null
+      ? answerIn(plainJson(stored["answer"] ?? null))
+      : unanswered("incomplete", `${answerFile(name)} ${unsupported}`);
+  return answer && { answer, build: typeof stored["build"] === "string" ? stored["build"] : null };
+}
+
+/** Whether this build has found an error in another job of the folder. The stop file alone may be of an earlier run. */
+export function isStopped(name: string, job: Job, read: ReadFile): boolean {
+  const finder = read(stopFileOf(job))?.trim();
+  if (finder === undefined || finder === name) return false;
+  const other = jobOf(jsonIn(read(finder) ?? ""));
+  const stored = other?.bundle === job.bundle ? readAnswer(finder, other, read) : null;
+  return stored?.build === buildId && strengthOf(stored.answer.verdict) === "violated";
+}
+
+/** Returns the files of the folder's run that are obsolete once `files` replace it. An unchanged job keeps its answer. */
+export function obsoleteFiles(read: ReadFile, files: readonly OutFile[]): readonly string[] {
+  const run = readRun(read);
+  if ("code" in run) return [];
+  const texts = new Map(files.map(({ name, text }) => [name, text]));
+  const ofJobs = run.jobs.flatMap(({ job }, i) => {
+    const { name, text } = fileOfJob(i + 1, job);
+    return texts.get(name) === text ? [] : [name, answerFile(name), stopFileOf(job)];
+  });
+  const isHash = /^[0-9a-f]+$/.test(run.bundle); // anything else could name a file outside the folder
+  return [...ofJobs, ...(isHash ? [textsFile(run.bundle)] : [])].filter((name) => !texts.has(name));
+}
+
+/** Whether the answer of a job makes the other jobs needless. An induction reports all obligations that fail. */
+export function stopsOthers(job: Job, answer: Result): boolean {
+  return strengthOf(answer.verdict) === "violated" && job.engine !== "induction";
+}

@@ -1,0 +1,145 @@
+import { type EngineName, engineNames } from "../../answer/index.ts";
+import { version } from "../report/index.ts";
+import type { Share } from "../../certificate/induction/obligation.ts";
+import type { ModelRequest } from "../../frontend/model/index.ts";
+import type { InductOptions } from "../induct.ts";
+import { hashOf } from "../suite/inputs.ts";
+import { isObject } from "../suite/read-expectations.ts";
+import { buildId } from "../../base/build-id.ts";
+import type { PlainOptions } from "../../portfolio/options.ts";
+
+/** A question that can be answered anywhere: one engine of `check` or obligations of `induct`, a part of the model, and a
+ *  limit. Plain data that JSON can hold. */
+export interface Job {
+  /** The version of Talus that made the job, and its build; format 1 has no build. */
+  readonly talus: string;
+  readonly build?: string;
+  /** Hash of the texts that the model is read from, see `Bundle`. */
+  readonly bundle: string;
+  /** The part: its invariants, constants and first actions. */
+  readonly request: ModelRequest;
+  readonly engine: EngineName | "induction";
+  readonly options: JobOptions;
+}
+
+/** The options that a job can have. None names a program or a file. */
+export type JobOptions = Pick<
+  PlainOptions,
+  | "length"
+  | "bound"
+  | "walks"
+  | "walkLength"
+  | "seed"
+  | "encoding"
+  | "besideSearch"
+  | "besideOthers"
+  | "findVacuous"
+  | "crossCheck"
+  | "memoryMegabytes"
+> &
+  Partial<Induction & Share> & {
+    readonly timeoutSeconds: number;
+    /** The budget of a mutant. All engines share it, led by that of the job. */
+    readonly workSeconds?: number;
+  };
+
+/** What `induct` is asked. */
+export type Induction = Pick<InductOptions, "candidate" | "safety" | "length">;
+
+/** The name of a job: a hash of all that its answer depends on. */
+export function idOf(job: Job): string {
+  return hashOf(JSON.stringify(job));
+}
+
+/** A job of this version of Talus with this text. */
+export function newJob(job: Omit<Job, "talus">): Job {
+  return { talus: version, build: buildId, ...job };
+}
+
+/** What an engine is told, as far as a job can have it; walks without an end are many. */
+export function optionsFor(options: PlainOptions, timeoutSeconds: number): JobOptions {
+  const { length, bound, walks, walkLength, seed, encoding, besideSearch, besideOthers, crossCheck } = options;
+  const known = { length, bound, walkLength, seed, encoding, besideSearch, besideOthers, crossCheck };
+  return {
+    ...Object.fromEntries(Object.entries(known).filter(([, value]) => value !== undefined)),
+    ...(walks === undefined ? {} : { walks: Math.min(walks, Number.MAX_SAFE_INTEGER) }),
+    findVacuous: false,
+    timeoutSeconds,
+  };
+}
+
+/** The induction that a job has a part of. */
+export function inductionOf({ candidate = [], safety, length }: Partial<Induction>): Induction {
+  return { candidate, ...(safety === undefined ? {} : { safety }), ...(length === undefined ? {} : { length }) };
+}
+
+type Kind = "string" | "number" | "boolean" | "strings";
+
+const requestFields: Readonly<Record<keyof ModelRequest, Kind>> = {
+  spec: "string",
+  config: "string",
+  libraries: "strings",
+  constants: "strings",
+  init: "string",
+  next: "string",
+  invariants: "strings",
+  properties: "strings",
+  constantInit: "string",
+  deadlock: "boolean",
+  first: "strings",
+  typedItf: "boolean",
+  unrestricted: "boolean",
+  mutation: "string",
+  comparesSteps: "boolean",
+};
+
+const optionFields: Readonly<Record<keyof JobOptions, Kind>> = {
+  length: "number",
+  bound: "number",
+  walks: "number",
+  walkLength: "number",
+  seed: "number",
+  encoding: "string",
+  besideSearch: "boolean",
+  besideOthers: "boolean",
+  findVacuous: "boolean",
+  crossCheck: "boolean",
+  memoryMegabytes: "number",
+  candidate: "strings",
+  safety: "strings",
+  rest: "number",
+  of: "number",
+  timeoutSeconds: "number",
+  workSeconds: "number",
+};
+
+/** A value as a job; null where it is not one. It may come from anywhere, so only what a job can have is taken. */
+export function jobOf(value: unknown): Job | null {
+  if (!isObject(value)) return null;
+  const { talus, build, bundle, options } = value;
+  const engine = [...engineNames, "induction" as const].find((name) => name === value["engine"]);
+  const request = requestOf(value["request"]);
+  if (typeof talus !== "string" || typeof bundle !== "string" || engine === undefined || request === null) return null;
+  if (!hasOnly(options, optionFields) || options.timeoutSeconds === undefined) return null;
+  const maker = typeof build === "string" ? { talus, build } : { talus };
+  return { ...maker, bundle, request, engine, options: { ...options, timeoutSeconds: options.timeoutSeconds } };
+}
+
+/** A value as a request for a model; null where it is not one. */
+export function requestOf(value: unknown): ModelRequest | null {
+  return hasOnly(value, requestFields) && value.spec !== undefined ? { ...value, spec: value.spec } : null;
+}
+
+/** Whether a value is an object with no other fields than these, each of its kind. */
+function hasOnly(value: unknown, fields: Readonly<Record<string, Kind>>): value is Partial<ModelRequest & JobOptions> {
+  return (
+    isObject(value) &&
+    Object.entries(value).every(([name, field]) => {
+      if (!Object.hasOwn(fields, name)) return false;
+      const kind = fields[name];
+      return kind === "strings"
+        ? Array.isArray(field) && field.every((item) => typeof item === "string")
+        : typeof field === kind;
+    })
+  );
+}

@@ -1,0 +1,117 @@
+import { type Checked, engineNames } from "../../answer/index.ts";
+import type { Diagnostic } from "../../core/diagnostic/index.ts";
+import { InternalError } from "../../base/invariant.ts";
+import { isCounterexample } from "../../eval/verdict/verdict.ts";
+import { noSpan } from "../../base/span.ts";
+import { type Model, pose } from "../../frontend/model/index.ts";
+import { readModel } from "../../frontend/model/read-model.ts";
+import { unreadModel } from "../../frontend/model/unread-model.ts";
+import { begin, type Run } from "../../portfolio/run/options.ts";
+import { checkAbilities, conclude, hidesStates } from "../../portfolio/conclude.ts";
+import type { Result } from "../../portfolio/result.ts";
+import { afterEvent, newAttempt } from "../../portfolio/attempt.ts";
+import { strengthOf } from "../../portfolio/rank.ts";
+import { joinSweep, type Swept, withConstants } from "../sweep.ts";
+import { bundleHost } from "./bundle.ts";
+import { jobDiagnostic } from "./catalogue.ts";
+import { jobFile, type ListedJob, type ReadFile, readAnswer, readBundle, readRun, runFile } from "./job-files.ts";
+import { concludeInduction } from "./conclude-induction.ts";
+import { type Answered, hasReachedItsLimit, joinAnswers, strongerOf } from "./join-answers.ts";
+import { disagreementIn } from "./disagreement-in.ts";
+import { unanswered } from "./run-job.ts";
+import type { Job } from "./job.ts";
+import { reportBound } from "../../portfolio/commands/length-bound.ts";
+import { markSampled } from "../../portfolio/run/mark-sampled.ts";
+import { decideObligations } from "../../portfolio/obligations/decide-obligations.ts";
+import { listObligations } from "../../portfolio/obligations/list-obligations.ts";
+import { admitAnswer } from "./admit-answer.ts";
+import type { Options } from "../options.ts";
+
+/** The model that the jobs of a folder are about, read from their texts; with E750 where there are none. */
+export function modelOfRun(read: ReadFile): Model {
+  const run = readRun(read);
+  if ("code" in run) return unreadModel({ spec: runFile }, [run]);
+  const bundle = readBundle(run.bundle, read);
+  return "code" in bundle ? unreadModel(run.request, [bundle]) : readModel(run.request, bundleHost(bundle).host);
+}
+
+export interface MergeOptions extends Options {
+  /** Trust answers from other builds; see `admitAnswer`. Default false. */
+  readonly acceptOtherBuilds?: boolean;
+}
+
+/** The strongest answer that the jobs of a folder give together, for each combination of constants. A job without an answer
+ *  counts as `unknown` (W750). Throws `InternalError` if the cross-check refuted a job and no job has a counterexample. */
+export async function mergeRun(model: Model, read: ReadFile, options: MergeOptions = {}): Promise<Checked> {
+  const run = begin(options);
+  const listed = readRun(read);
+  if ("code" in listed) return mergeJobs(model, [], run);
+  const none = unanswered("incomplete", "a job has no result");
+  const models = listed.combinations.map((constants) =>
+    constants.length === 0 ? model : readModel(withConstants(model.request, constants), model.host),
+  );
+  const admitted = listed.jobs.map(({ job, combination }, i) => {
+    const name = jobFile(i + 1);
+    const stored = readAnswer(name, job, read);
+    return stored && admitAnswer(models[combination], { name, job }, stored, options.acceptOtherBuilds ?? false);
+  });
+  const answers = admitted.map((one) => one?.answer ?? null);
+  const whole = (i: number, about: Model): Result => {
+    const own = withObligations(answers[i] ?? none, listed.jobs[i].job, about);
+    const parts = listed.jobs.flatMap(({ job, of }, part) => (of === i ? [{ job, answer: whole(part, about) }] : []));
+    return parts.length === 0 ? own : strongerOf(own, joinAnswers(parts));
+  };
+  const merging = listed.combinations.map(async (constants, combination): Promise<Swept> => {
+    const own = models[combination];
+    const jobs = listed.jobs.flatMap((one, i) =>
+      one.combination === combination && one.of === null ? [{ job: one.job, answer: whole(i, own) }] : [],
+    );
+    return { constants, answer: await mergeJobs(own, jobs, run) };
+  });
+  const merged = await Promise.all(merging);
+  const answer = merged.length === 1 && merged[0].constants.length === 0 ? merged[0].answer : joinSweep(merged);
+  const refuted = answers.flatMap((one) => disagreementIn(one ?? none) ?? []).at(0);
+  if (refuted !== undefined && !isCounterexample(answer.verdict)) throw new InternalError(refuted);
+  const isOpen = merged.some(({ answer: { verdict } }) => ["bounded", "unknown"].includes(strengthOf(verdict)));
+  const doubts = new Map(admitted.flatMap((one) => one?.warning ?? []).map((warning) => [warning.message, warning]));
+  const open = isOpen ? openJobs(listed.jobs, answers) : [];
+  return { ...answer, warnings: [...answer.warnings, ...doubts.values(), ...open] };
+}
+
+/** The answer with the obligations of its job. They are derived here and not read from the file, so a missing answer and
+ *  one from an earlier release have them, too. */
+function withObligations(answer: Result, { engine, request }: Job, model: Model): Result {
+  const part = { ...model, request };
+  const problem = engine === "induction" ? null : pose(part, { traceInvariants: true }).problem;
+  if (problem === null) return { ...answer, obligations: undefined };
+  const marked = markSampled(answer, problem);
+  return { ...marked, obligations: decideObligations(listObligations("check", part, problem), marked) };
+}
+
+/** One answer of the jobs about one model. */
+async function mergeJobs(model: Model, jobs: readonly Answered[], run: Run): Promise<Checked> {
+  const induction = jobs.filter(({ job }) => job.engine === "induction");
+  const decided = induction.length === 0 ? null : await concludeInduction(model, induction);
+  if (decided !== null) return decided;
+  const posed = pose(model, checkAbilities);
+  const states = engineNames.flatMap((engine) => {
+    const own = jobs.filter(({ job }) => job.engine === engine);
+    if (own.length === 0) return [];
+    const event = { kind: "answer", answer: joinAnswers(own) } as const;
+    return [afterEvent(newAttempt(engine, posed.problem !== null && hidesStates(posed.problem)), event, 0)];
+  });
+  return reportBound(conclude(model, posed, states, run), jobs.at(0)?.job.options.bound);
+}
+
+/** Jobs that more can be known of: without an answer, or at their limit. */
+function openJobs(jobs: readonly ListedJob[], answers: readonly (Result | null)[]): readonly Diagnostic[] {
+  const split = new Set(jobs.map(({ of }) => of));
+  const find = (code: "W750" | "W752", isOpen: (answer: Result | null) => boolean): readonly Diagnostic[] => {
+    const names = answers.flatMap((answer, i) => (!split.has(i) && isOpen(answer) ? [jobFile(i + 1)] : []));
+    return names.length === 0 ? [] : [jobDiagnostic(code, { names: names.slice(0, 5), count: names.length }, noSpan)];
+  };
+  return [
+    ...find("W750", (answer) => answer === null),
+    ...find("W752", (answer) => answer !== null && hasReachedItsLimit(answer)),
+  ];
+}

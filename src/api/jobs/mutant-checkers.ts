@@ -1,0 +1,34 @@
+import type { EngineName } from "../../answer/index.ts";
+import type { Model, ModelRequest } from "../../frontend/model/index.ts";
+import { type Result, revived } from "../../portfolio/result.ts";
+import { processors } from "../../portfolio/run/machine.node.ts";
+import { tuning } from "../../runtime/index.ts";
+import { defaultMegabytes, processesWithin } from "../../runtime/memory.node.ts";
+import type { Options } from "../options.ts";
+import { bundleOf } from "./bundle.ts";
+import { type JobOptions, newJob } from "./job.ts";
+import { runJob } from "./run-job.ts";
+import type { Runner } from "./start-jobs.ts";
+
+/** Checks one mutant at a time, see `checkMutant`. Never rejects: without an answer, the verdict is `unknown`. */
+export type MutantChecker = (
+  mutant: { readonly request: ModelRequest; readonly lead: EngineName; readonly workSeconds: number },
+  signal: AbortSignal,
+) => Promise<Result>;
+
+/** Returns a checker for each process of this machine and each worker slot of `remote`. Each runs a mutant as a job. */
+export function mutantCheckers(model: Model, options: Options, remote: Runner | null): readonly MutantChecker[] {
+  const { seed = 1, crossCheck = true, workers = processors(), memoryMegabytes = defaultMegabytes() } = options;
+  const bundle = bundleOf(model);
+  const checkersOf = ({ places, run }: Runner, more: Partial<JobOptions>): readonly MutantChecker[] =>
+    Array.from({ length: places }, () => ({ request, lead, workSeconds }, signal) => {
+      const own = { seed, crossCheck, workSeconds, timeoutSeconds: tuning.queue.unlimitedSeconds, ...more };
+      return run(newJob({ bundle: bundle.hash, request, engine: lead, options: own }), signal);
+    });
+  const places = Math.min(workers, processesWithin(memoryMegabytes));
+  const local: Runner = { places, run: (job, signal) => runJob(job, bundle, signal).then(revived) };
+  return [
+    ...checkersOf(local, { memoryMegabytes: Math.floor(memoryMegabytes / places) }),
+    ...(remote === null ? [] : checkersOf(remote, {})),
+  ];
+}

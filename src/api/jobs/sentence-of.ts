@@ -1,0 +1,13 @@
+import { headline } from "../../answer/headline.ts";
+import { leftToOthers, type Obligation } from "../../certificate/induction/obligation.ts";
+import type { Result } from "../../portfolio/result.ts";
+
+/** What a job has found out, in one sentence. */
+export function sentenceOf({ verdict, details: { induction } }: Result): string {
+  if (induction === undefined) return headline(verdict);
+  const own = induction.obligations.filter(({ reason }) => reason !== leftToOthers);
+  const count = (answer: Obligation["answer"]): number => own.filter((o) => o.answer === answer).length;
+  const [fails, open] = [count("fails"), count("unknown")];
+  const failing = fails === 0 ? "" : `, ${fails} ${fails === 1 ? "fails" : "fail"}`;
+  return `${count("holds")} of ${own.length} obligations hold${failing}${open === 0 ? "" : `, ${open} undecided`}.`;
+}

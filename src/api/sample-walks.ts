@@ -1,0 +1,151 @@
+import type { Checked } from "../answer/index.ts";
+import type { Diagnostic } from "../core/diagnostic/index.ts";
+import type { Trace } from "../core/trace/index.ts";
+import { afterSearch } from "../engines/bfs/after-search.ts";
+import { minimizeVerdict } from "../engines/simulation/minimize-verdict.ts";
+import { RandomWalker } from "../engines/simulation/random-walk.ts";
+import { lassoTest } from "../engines/simulation/walk-lassos.ts";
+import { EvaluationError } from "../eval/explicit/index.ts";
+import { randomFrom } from "../eval/explicit/runtime/random.ts";
+import { checkAssumptions } from "../eval/verdict/check-assumptions.ts";
+import { limitOrError } from "../eval/verdict/limit-verdict.ts";
+import { LimitReached, Limits } from "../eval/verdict/limits.ts";
+import type { Verdict } from "../eval/verdict/verdict.ts";
+import { type Model, pose } from "../frontend/model/index.ts";
+import type { ActionCount } from "../search/counters.ts";
+import { labelPath } from "../search/rebuild-trace.ts";
+import { type SearchTools, searchTools } from "../search/search-tools.ts";
+import { SharedSearch } from "../search/shared-search.ts";
+import { checked } from "../portfolio/run/checked.ts";
+import { refusalsOf } from "../portfolio/run/judge.ts";
+import { begin } from "../portfolio/run/options.ts";
+import { refused } from "../portfolio/run/refused.ts";
+import { runDiagnostic } from "../portfolio/run/catalogue.ts";
+import { checksOf } from "../core/ir/checks-of.ts";
+import type { Options } from "../portfolio/options.ts";
+
+export interface SampleOptions extends Options {
+  /** Both may be infinite. */
+  readonly walks: number;
+  readonly length: number;
+  readonly seed: number;
+  /** TLCGet("config").mode. */
+  readonly mode: "simulate" | "generate";
+  /** Go on with the next walk after a violation. Default false. */
+  readonly continue?: boolean;
+  /** Takes each walk without an error, numbered from 0. */
+  readonly onWalk?: (trace: Trace, index: number) => void;
+}
+
+export interface Sampled {
+  readonly answer: Checked;
+  /** Whether the walks found no error until their number, the time limit or TLCSet("exit", TRUE) ended them. The verdict
+   *  is `unknown` then, since walks are not a proof. */
+  readonly isClean: boolean;
+  readonly actions: readonly ActionCount[];
+}
+
+/** Takes independent random walks, as TLC's simulation mode does. `simulate` only hunts for an error; here the walks are
+ *  a result themselves, temporal properties are tested on them, and the POSTCONDITION is evaluated after them. */
+export async function sampleWalks(model: Model, options: SampleOptions): Promise<Sampled> {
+  const run = begin(options);
+  const { problem: posed, diagnostics } = pose(model, { checks: ["POSTCONDITION"] });
+  if (posed === null) return { answer: refused("simulate", model, diagnostics, run), isClean: false, actions: [] };
+  const { seed, mode } = options;
+  // smoke tests start in arbitrary states, and rely on TLC's simulation mode to skip these
+  const skipped = checksOf(posed, "required", "initial state");
+  const problem = { ...posed, checks: posed.checks.filter((check) => !skipped.includes(check)) };
+  const spans = new Map(skipped.map(({ name, span }) => [name, span]));
+  const warnings: Diagnostic[] = [...spans].map(([name, span]) => runDiagnostic("W762", { name }, span));
+  const counts: WalkCounts = { walks: 0, longest: 0, violations: [] };
+  const tools = searchTools(problem, {
+    mode: "generate",
+    shared: new SharedSearch(1),
+    seed,
+    now: run.now,
+    salt: () => counts.walks,
+    print: run.reporter.note,
+    warn: (warning) => warnings.push(warning),
+  });
+  const [depth, traces] = [options.length, options.walks].map((n) => (Number.isSafeInteger(n) ? n : -1));
+  tools.facts.simulation = { mode, depth, traces, taken: () => counts.walks };
+  const limits = new Limits({ timeoutSeconds: run.left(), signal: run.signal, poll: options.poll });
+  const walker = new RandomWalker(tools, randomFrom(seed), () => limits.look(0), true);
+  const { names } = refusalsOf({ ...problem, liveness: [], postcondition: null });
+  const found =
+    checkAssumptions(problem, tools.evaluator) ??
+    (await takeWalks(walker, tools, limits, counts, options)) ??
+    (names.length > 0 ? unknown(`random walks do not check ${names.join(", ")}`) : postcondition(tools));
+  const { generated, actions } = walker.expander.counts;
+  const { violations, ...totals } = counts;
+  const failures = found === null ? violations : [...violations, found];
+  const isClean = failures.length === 0;
+  const miss = unknown(`no error in ${counts.walks} random walks (this is not a proof)`);
+  const verdicts: readonly Verdict[] = isClean ? [{ ...miss, cause: "walks" }] : failures;
+  const stats = { solverSeconds: 0, terms: 0, generated, walks: counts.walks };
+  const report = { verdicts, warnings, depth: counts.longest, engine: "random-walks", solver: "none", stats };
+  const answer = checked("simulate", model, problem, report, diagnostics, run, {
+    walks: { ...totals, generated, seed },
+  });
+  return { answer, isClean, actions };
+}
+
+interface WalkCounts {
+  walks: number;
+  longest: number;
+  readonly violations: Verdict[];
+}
+
+const unknown = (detail: string): Extract<Verdict, { kind: "unknown" }> => ({
+  kind: "unknown",
+  depth: -1,
+  reason: "incomplete",
+  detail,
+});
+
+/** A walk says nothing about other behaviours of its length. */
+const withoutDepth = (verdict: Verdict): Verdict => (verdict.kind === "unknown" ? { ...verdict, depth: -1 } : verdict);
+
+async function takeWalks(
+  walker: RandomWalker,
+  tools: SearchTools,
+  limits: Limits,
+  counts: WalkCounts,
+  options: SampleOptions,
+): Promise<Verdict | null> {
+  const { problem, evaluator, facts } = tools;
+  if (problem.init === null) return null;
+  const testLassos = lassoTest(problem, options.seed);
+  const labelled = (): Trace => ({ variables: facts.variables, states: labelPath(walker.way(), tools) });
+  try {
+    while (counts.walks < options.walks && !evaluator.registers.has('"exit"')) {
+      const found = walker.walk(options.length);
+      if (walker.starts === 0) return unknown("no initial state satisfies the constraints");
+      const verdict = found ?? testLassos(walker.way(), labelled);
+      if (verdict === null) options.onWalk?.(labelled(), counts.walks);
+      else if (options.continue === true && verdict.kind === "violated" && walker.starts !== null)
+        counts.violations.push(verdict);
+      else return withoutDepth(await minimizeVerdict(problem, verdict, limits, facts, "quick"));
+      counts.walks++;
+      counts.longest = Math.max(counts.longest, walker.steps);
+      if (!limits.due) continue;
+      await limits.pause(0);
+      const states = { generated: walker.expander.generated, distinct: 0, queue: 0 };
+      options.onProgress?.({ depth: counts.longest, seconds: facts.duration(), terms: 0, states });
+    }
+    return null;
+  } catch (error) {
+    if (!(error instanceof LimitReached)) throw error;
+    return error.limit === "timeout" && counts.walks + walker.steps > 0 ? null : error.verdict(-1);
+  }
+}
+
+function postcondition(tools: SearchTools): Verdict | null {
+  try {
+    const verdict = afterSearch({ ...tools, possible: [], complete: true }).at(0) ?? null;
+    return verdict && withoutDepth(verdict);
+  } catch (error) {
+    if (!(error instanceof EvaluationError)) throw error;
+    return limitOrError(error.diagnostic, -1);
+  }
+}

@@ -1,0 +1,130 @@
+import { type Checked, headline } from "../../answer/index.ts";
+import { toJson, toText } from "../report/index.ts";
+import type { Span } from "../../base/span.ts";
+import { type Diagnostic, positionOf, renderDiagnostics } from "../../core/diagnostic/index.ts";
+import { namedActions } from "../../eval/problem/named-actions.ts";
+import { boundLines } from "./bound-lines.ts";
+import { checkedLines } from "./checked-lines.ts";
+import { countReachable } from "./count-reachable.ts";
+import { type Found, foundVerdicts, type Place, vacuities } from "./found.ts";
+
+/** An answer in the form that expectations are compared with. */
+export function foundOf(answer: Checked): Found {
+  const { model, verdict, details } = answer;
+  const report = toJson(answer);
+  const known = foundVerdicts.find((one) => one === report.verdict) ?? "holds"; // also "proved"
+  const isHolding = known === "holds";
+  const lines = checkedLines(model);
+  const actions = actionsOf(answer);
+  const places = new Map<string, Place>();
+  const note = (key: string, span: Span | null): void => {
+    const text = span === null ? undefined : model.sources.get(span.file);
+    if (span !== null && text !== undefined)
+      places.set(key, { file: span.file, line: positionOf(text, span.start).line });
+  };
+  for (const { name, span } of actions ?? []) note(name, span);
+  for (const { text, span } of lines) note(text, span);
+  note("", placeOf(answer));
+  return {
+    verdict: known,
+    property: report.property,
+    steps:
+      isHolding && (report.complete || details.search?.whole === true)
+        ? "all"
+        : isHolding || "trace" in verdict
+          ? report.depth
+          : null,
+    states: isHolding && details.search?.whole === true ? details.search.distinct : null,
+    actions:
+      actions === null || !isHolding
+        ? null
+        : [...new Set(actions.filter(({ isTaken }) => isTaken).map(({ name }) => name))].sort(),
+    checked: lines.map(({ text }) => text),
+    vacuous: vacuitiesIn(answer.warnings),
+    headline: headline(verdict),
+    text: textOf(answer),
+    isCut: verdict.kind === "unknown" && (verdict.reason !== "incomplete" || details.walks !== undefined),
+    places: Object.fromEntries(places),
+  };
+}
+
+/** Adds the size of the model to `foundOf(answer)` where the engine found no error and did not count the states. */
+export async function withSize(found: Found, { model, problem, warnings }: Checked): Promise<Found> {
+  if (problem === null || found.states !== null || !(found.verdict === "holds" || found.isCut)) return found;
+  const { warnings: more, ...reachable } = await countReachable(problem);
+  return { ...found, reachable, bounds: boundLines(model, problem), vacuous: vacuitiesIn([...warnings, ...more]) };
+}
+
+/** Only the first reason: without states there is no fair behaviour either. */
+function vacuitiesIn(warnings: readonly Diagnostic[]): readonly string[] {
+  return Object.entries(vacuities)
+    .flatMap(([code, reason]) => (warnings.some((d) => d.code === code) ? [reason] : []))
+    .slice(0, 1);
+}
+
+/** The actions of Next, and which of them were taken; null where that is not known. The explicit search has counted all
+ *  of them, also those that `namedActions` cannot name before they are taken. */
+function actionsOf({
+  problem,
+  warnings,
+  details: { search, untaken },
+}: Checked): readonly { readonly name: string; readonly span: Span; readonly isTaken: boolean }[] | null {
+  if (problem === null || problem.next === null) return null;
+  const { program, init, next } = problem;
+  const isUntaken = (name: string): boolean => untaken?.some((action) => action.name === name) === true;
+  const named = namedActions(program, next).map(({ name, span }) => ({ name, span, isTaken: !isUntaken(name) }));
+  if (warnings.some(({ code }) => code === "W601" || code === "W602"))
+    return named.map((action) => ({ ...action, isTaken: false }));
+  if (search === undefined) return untaken === undefined ? null : named;
+  const initial = new Set(["Init", ...(init === null ? [] : namedActions(program, init)).map(({ name }) => name)]);
+  const counted = search.actions.filter(({ name }) => !initial.has(name));
+  return [
+    ...named.map((action) => ({ ...action, isTaken: false })), // for their places
+    ...counted.map(({ name, span, taken }) => ({ name, span, isTaken: taken > 0 })),
+  ];
+}
+
+/** Where the error is. */
+function placeOf({ verdict, problem, model }: Checked): Span | null {
+  const named = (name: string | null): Span | null =>
+    (name === null ? null : model.lowered?.find(name)?.span) ?? problem?.next?.span ?? null;
+  switch (verdict.kind) {
+    case "violated":
+      return named(verdict.property);
+    case "assumption":
+    case "assert":
+    case "evaluation-error":
+      return verdict.diagnostic.span;
+    case "error":
+      return verdict.diagnostics.find((d) => d.severity === "error")?.span ?? null;
+    case "unknown":
+      return verdict.span ?? null;
+    default:
+      return named(null);
+  }
+}
+
+const plain = { color: false, width: 100 };
+
+/** The counterexample, or the errors of the model. */
+function textOf(answer: Checked): string {
+  const { verdict, model } = answer;
+  switch (verdict.kind) {
+    case "holds":
+      return answer.details.beyond === undefined ? "" : `Warning, beyond the bound: ${headline(answer.details.beyond)}`;
+    case "proved":
+    case "unknown":
+      return "";
+    case "error":
+      return renderDiagnostics(
+        verdict.diagnostics.filter((d) => d.severity === "error"),
+        model.sources,
+        plain,
+      );
+    default: {
+      const text = toText({ ...answer, details: {} }, { ...plain, brief: true });
+      const first = headline(verdict, { brief: true }); // is said already
+      return (text.startsWith(first) ? text.slice(first.length) : text).trim();
+    }
+  }
+}

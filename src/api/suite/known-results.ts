@@ -1,0 +1,79 @@
+import type { EngineName } from "../../answer/index.ts";
+import { version } from "../report/index.ts";
+import type { FileHost } from "../../frontend/module/loaded.ts";
+import type { CaseOrder } from "./case-messages.ts";
+import { areSame, hashOf } from "./inputs.ts";
+import { isObject, jsonIn } from "./read-expectations.ts";
+import type { CaseRun } from "./run-case.ts";
+import { formatVersions, unsupportedFormat } from "../../base/stored-formats.ts";
+
+/** The last run of a model. */
+interface Known {
+  readonly seconds: number;
+  /** The question, its limit in seconds, and the answer; null where the same question may have another one. */
+  readonly answered: { readonly question: string; readonly limit: number; readonly run: CaseRun } | null;
+}
+
+/** Results of earlier runs, by the path of the configuration. */
+export class KnownResults {
+  readonly #known: Map<string, Known>;
+  readonly #talus: string;
+
+  /** `text`: what `toText` gave, null for none. Of what another Talus or a person has written, only the times are of use;
+   *  what is not such a text counts as none. `code`: of the thread that checks a model, which tells one Talus from another. */
+  constructor(text: string | null, code: string) {
+    this.#talus = `${version} ${hashOf(code)}`;
+    const stored = text === null ? null : jsonIn(text);
+    const read = unsupportedFormat("results", stored) === null ? stored : null;
+    const results = isObject(read) && isObject(read["results"]) ? Object.entries(read["results"]) : [];
+    const isOwn =
+      isObject(read) && read["talus"] === this.#talus && read["hash"] === hashOf(json(read["results"] ?? null));
+    this.#known = new Map(
+      results.flatMap(([config, known]) => {
+        if (!isObject(known) || typeof known["seconds"] !== "number") return [];
+        const { seconds } = known;
+        const answered = isOwn ? (known["answered"] as Known["answered"]) : null; // this class has written it
+        return [[config, { seconds, answered }] as const];
+      }),
+    );
+  }
+
+  /** Seconds of the last run of a model; null for a new one. */
+  secondsOf(config: string): number | null {
+    return this.#known.get(config)?.seconds ?? null;
+  }
+
+  /** The answer to the same question about the same files; that of a proof has a certificate to check again. One that was
+   *  found within some limits is found within others, but for an "unknown". */
+  find(config: string, order: CaseOrder, host: FileHost): CaseRun | null {
+    const answered = this.#known.get(config)?.answered ?? null;
+    if (answered === null) return null;
+    const { run, question, limit } = answered;
+    if (run.found.verdict === "unknown" && order.timeoutSeconds > limit) return null;
+    const chosen = run.engine === "bounded" ? "bounded" : "explore"; // where the order leaves it open
+    if (question !== questionOf(order, order.engine ?? chosen)) return null;
+    return run.inputs !== null && areSame(run.inputs, host) ? run : null;
+  }
+
+  /** Takes a new result. Only the time is kept where `isEnough` is false: the answer does not meet the
+   *  expectation, and another run may find a better one. */
+  add(config: string, order: CaseOrder, run: CaseRun, seconds: number, isEnough: boolean): void {
+    const isFinal = isEnough && run.inputs !== null;
+    this.#known.set(config, {
+      seconds: Math.round(seconds * 1000) / 1000,
+      answered: isFinal ? { question: questionOf(order, run.engine), limit: order.timeoutSeconds, run } : null,
+    });
+  }
+
+  /** All results as one JSON object. */
+  toText(): string {
+    const results = Object.fromEntries([...this.#known].sort(([a], [b]) => (a < b ? -1 : 1)));
+    return `${json({ formatVersion: formatVersions.results, talus: this.#talus, hash: hashOf(json(results)), results })}\n`;
+  }
+}
+
+function questionOf({ request, length, walks }: CaseOrder, engine: EngineName): string {
+  return JSON.stringify([request, engine, length, walks]);
+}
+
+const json = (value: unknown): string => JSON.stringify(value);

@@ -1,0 +1,104 @@
+import { plural } from "../../base/format-count.ts";
+import { commandLine, type GivenOption } from "../report/index.ts";
+import { type Paint, paintFor } from "../../core/diagnostic/index.ts";
+import type { Found } from "./found.ts";
+import type { Suite, Tested } from "./suite.ts";
+
+/** How results are shown; `brief`: only what is not as expected. */
+export interface SuiteTextOptions {
+  readonly color: boolean;
+  readonly brief: boolean;
+}
+
+/** A table of all models, then what is not as expected, and a last line with the numbers; ends with a line break. */
+export function suiteText({ models }: Suite, { color, brief }: SuiteTextOptions): string {
+  const paint = paintFor(color);
+  const shown = brief ? models.filter(isRed) : models;
+  const width = (of: (model: Tested) => string): number => Math.max(0, ...shown.map((model) => of(model).length));
+  const [names, results] = [width(({ config }) => config), width(({ found }) => resultWords(found))];
+  const rows = shown.map((model) => {
+    const { status, config, found, seconds, isKnown } = model;
+    const time = status === "skipped" ? "" : isKnown ? "known" : `${seconds.toFixed(1)} s`;
+    const row = `${config.padEnd(names)}  ${resultWords(found).padEnd(results)}  ${time.padStart(7)}`;
+    return `${marks(paint)[status](status.padEnd(7))}  ${row}`.trimEnd();
+  });
+  const details = models.filter(isRed).map((model) => detailsOf(model, paint));
+  const parts = [rows.join("\n"), ...details, countsText(models)].filter((part) => part !== "");
+  return `${parts.join("\n\n")}\n`;
+}
+
+/** Whether a model makes the run red. */
+export const isRed = ({ status }: Tested): boolean => status === "failed" || status === "unknown";
+
+const marks = (paint: Paint): Readonly<Record<Tested["status"], (text: string) => string>> => ({
+  passed: paint.good,
+  failed: paint.error,
+  unknown: paint.warning,
+  skipped: paint.faint,
+});
+
+/** The result in a few words. */
+export function resultWords({ verdict, property, steps, states, headline, text }: Found): string {
+  const after = steps === 0 ? "in the initial state" : `after ${steps} ${steps === 1 ? "step" : "steps"}`;
+  switch (verdict) {
+    case "holds":
+      if (states !== null) return `no error in ${states.toLocaleString("en")} ${states === 1 ? "state" : "states"}`;
+      return steps === "all"
+        ? "no error"
+        : `no error up to ${plural(steps ?? 0, "step")}${text === "" ? "" : `. ${text}`}`;
+    case "violated":
+      return `${property ?? "an Assert"} violated ${after}`;
+    case "deadlock":
+      return `deadlock ${after}`;
+    case "assumption":
+      return "an assumption is false";
+    case "evaluation-error":
+      return `evaluation error ${after}`;
+    case "error":
+      return "the model is invalid";
+    case "unknown":
+      return headline.length > 60 ? `${headline.slice(0, 57)}...` : headline;
+  }
+}
+
+function detailsOf(model: Tested, paint: Paint): string {
+  const { status, config, differences, found } = model;
+  const lines = differences.map(({ message, place }) => {
+    const where = place === null ? "" : `${place.file}:${place.line}: `;
+    return `  ${paint.note(where)}${message}`;
+  });
+  const isVerdict = found.verdict !== (model.expected?.verdict ?? "holds");
+  const text = isVerdict && found.text !== "" ? [found.text.replace(/^(?=.)/gm, "    ")] : [];
+  return [`${marks(paint)[status](status)} ${paint.strong(config)}`, ...lines, ...text, ...hintsFor(model)].join("\n");
+}
+
+/** The commands that go on from here. */
+function hintsFor({ config, spec, engine, expected, found, status }: Tested): readonly string[] {
+  if (spec === null) return [];
+  const length: readonly GivenOption[] =
+    expected?.length === undefined || engine === "explore" ? [] : [["length", String(expected.length)]];
+  const options: readonly GivenOption[] = [["config", config], ...length];
+  const again = {
+    explore: commandLine("explore", [spec], options),
+    bounded: commandLine("check", [spec], [...options, ["engine", "bounded"]]),
+    walks: commandLine("simulate", [spec], options),
+    proof: commandLine("prove", [spec], options),
+  }[engine];
+  return [
+    `  To run it alone: ${again}`,
+    ...(status === "failed" && found.verdict !== "error"
+      ? [`  To accept this result: ${commandLine("test", [config], [["update", null]])}`]
+      : []),
+  ];
+}
+
+/** `12 models: 10 passed, 1 failed, 1 unknown; 8 known from earlier runs` */
+export function countsText(models: readonly Tested[]): string {
+  const count = (status: Tested["status"]): number => models.filter((model) => model.status === status).length;
+  const parts = (["passed", "failed", "unknown", "skipped"] as const).flatMap((status) =>
+    count(status) === 0 ? [] : [`${count(status)} ${status}`],
+  );
+  const known = models.filter(({ isKnown }) => isKnown).length;
+  const total = `${models.length} ${models.length === 1 ? "model" : "models"}`;
+  return `${total}: ${parts.join(", ")}${known === 0 ? "" : `; ${known} cached`}`;
+}
