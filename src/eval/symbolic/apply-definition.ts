@@ -35,13 +35,15 @@ const isShareable = ({ machine, state }: Context, definition: Definition): boole
   !machine.unshared.has(definition) &&
   !readsRegisters(machine.program, definition.body);
 
-/** The values of the arguments; null if one is not known yet, or if reading it can fail. */
+/** The values of the arguments; null if one is not known yet, or if reading it can fail. Under a limit, it may
+ *  not recurse either: evaluated per use, it would start at another depth. See NOTE(recursion limit). */
 function valuesOf(cx: Context, args: readonly Argument[]): readonly Sym[] | null {
   const values: Sym[] = [];
+  const unfoldings = cx.machine.limits.unfoldings === Infinity ? cx.unfoldings : 0;
   for (const a of args) {
     if (a.kind === "lambda" || !isRead(cx, a)) return null;
     const failures: Failure[] = [];
-    values.push(evaluate({ ...cx, failures }, a));
+    values.push(evaluate({ ...cx, failures, unfoldings }, a));
     if (failures.length > 0) return null;
   }
   return values;
@@ -72,9 +74,6 @@ function shared(cx: Context, definition: Definition, values: readonly Sym[], spa
   const known = state === null ? machine.constants : machine.knownIn(state);
   const key = [definition.id, ...values.map((v) => v.id)].join(" ");
   const all = known.get(key) ?? [];
-  const before = all.find((c) => serves(cx, c));
-  if (before !== undefined) return before;
-
   const nested = definition.recursive ? 1 : 0;
   if (cx.unfoldings < nested) return null;
   const isNamed = values.length === 0;
@@ -88,6 +87,8 @@ function shared(cx: Context, definition: Definition, values: readonly Sym[], spa
     caller: null,
     unfoldings: isNamed ? unfoldingsIn(machine, state) : Math.min(cx.unfoldings, fewUnfoldings) - nested,
   };
+  const before = all.find((c) => serves(inside, c));
+  if (before !== undefined) return before;
   const computed = compute(inside, definition.body, span);
   if (isNamed || computed.failures.every((f) => f.kind !== "endless")) known.set(key, [...all, computed]);
   else if (cx.unfoldings >= fewUnfoldings) {

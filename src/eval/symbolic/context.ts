@@ -47,10 +47,20 @@ export interface Computed {
   /** Whether it would be the same in a context that differs in `applied`. */
   readonly anywhere: boolean;
   readonly applied: boolean;
+  /** The `Context.unfoldings` with which it was computed. */
+  readonly unfoldings: number;
 }
 
 /** May what was computed be used in `cx`? */
-export const serves = (cx: Context, { anywhere, applied }: Computed): boolean => anywhere || applied === cx.applied;
+export const serves = (cx: Context, computed: Computed): boolean =>
+  (computed.anywhere || computed.applied === cx.applied) && cutsAlike(cx, computed);
+
+/** Whether recursion was cut where `cx` would cut it. NOTE(recursion limit): an induction assumes that its hypothesis stays
+ *  within `Limits.unfoldings`, and proves that of its conclusion. That is sound only if the depth depends on the state
+ *  alone, so a memo may neither hide a level nor add one. Without a limit, any value that was not cut will do. */
+export const cutsAlike = (cx: Context, { unfoldings, failures }: Computed): boolean =>
+  unfoldings === cx.unfoldings ||
+  (cx.machine.limits.unfoldings === Infinity && failures.every((f) => f.kind !== "endless"));
 
 /** Values of operators. A key has the numbers of the definition and of its arguments. */
 export type Known = Map<string, readonly Computed[]>;

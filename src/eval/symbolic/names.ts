@@ -6,6 +6,7 @@ import {
   type Computed,
   type Context,
   type Failure,
+  cutsAlike,
   fail,
   joinFailures,
   onlyWhere,
@@ -71,6 +72,7 @@ function force(cx: Context, thunk: Thunk, span: Span): Sym {
   let first: ThunkMemo | null = null;
   for (const memo of thunk.memo) {
     if (memo.state !== cx.state || memo.next !== cx.next || (recursive && memo.path !== path)) continue;
+    if (!cutsAlike(cx, memo.computed)) continue;
     if (serves(cx, memo.computed)) known = memo;
     else if (!cx.applied) first = memo;
   }
@@ -97,12 +99,13 @@ function conditionOf(cx: Context): Term {
 }
 
 export function compute(cx: Context, e: Expr, span: Span): Computed {
-  const { applied } = cx;
-  if (!deepens(cx, span)) return { value: cx.m.ground(false), failures: [], anywhere: true, applied };
+  const { applied, unfoldings } = cx;
+  if (!deepens(cx, span)) return { value: cx.m.ground(false), failures: [], anywhere: true, applied, unfoldings };
   const failures: Failure[] = [];
   const { unmade } = cx.m;
   const value = evaluate({ ...cx, failures }, e);
-  return { value, failures: joinFailures(cx.m.terms, failures), anywhere: cx.m.unmade === unmade, applied };
+  const anywhere = cx.m.unmade === unmade;
+  return { value, failures: joinFailures(cx.m.terms, failures), anywhere, applied, unfoldings };
 }
 
 /** Takes over what may fail in computing the value, where it is used. */

@@ -1,0 +1,44 @@
+import { expect, test } from "vitest";
+import { checkInductive } from "../../src/certificate/induction/check-inductive.ts";
+import { endless } from "../../src/eval/symbolic/index.ts";
+import { silentReporter } from "../../src/eval/verdict/report.ts";
+import { problemOf } from "../fuzz/problem-of.ts";
+
+const r = String.raw;
+
+/** Validates a candidate whose type also allows a cycle, so that recursion has to be cut. Returns the open obligations. */
+async function validate(length: number, rooted: string, broken: string): Promise<readonly string[]> {
+  const spec = r`---- MODULE Tree ----
+EXTENDS Naturals
+VARIABLES up, broken
+Nodes == 1..${length}
+RECURSIVE Rooted(_), Wrapped(_), Through(_, _), Along(_, _)
+Rooted(n) == IF n = 0 THEN TRUE ELSE Rooted(up[n])
+Call(n) == Wrapped(n)
+Wrapped(n) == IF n = 0 THEN TRUE ELSE Call(up[n])
+Through(n, rest) == IF n = 0 THEN rest ELSE Through(up[n], rest)
+Along(f, n) == IF n = 0 THEN TRUE ELSE Along(f, f[n])
+Chain == [n \in Nodes |-> n - 1]
+Init == up = Chain /\ broken = FALSE
+Next == broken' = (${broken}) /\ UNCHANGED up
+Cand == up \in {Chain, [n \in Nodes |-> n]} /\ broken \in BOOLEAN /\ (${rooted}) /\ ~broken
+====`;
+  const problem = problemOf(spec, "INIT Init NEXT Next INVARIANT Cand");
+  const task = { candidate: problem.checks[0], safety: [], complete: true, perAction: true, length: 1, maxErrors: 1 };
+  const means = { view: null, solver: "auto", encoding: "auto", timeoutSeconds: null, unfolds: true, size: 3 };
+  const { signal } = new AbortController();
+  const { obligations } = await checkInductive(problem, { ...task, ...means, signal }, silentReporter);
+  return obligations.filter((o) => o.answer !== "holds").map((o) => o.reason ?? o.answer);
+}
+
+test.each([
+  r`\A n \in Nodes : Rooted(n)`,
+  r`\A n \in Nodes : Wrapped(n)`,
+  r`\A n \in Nodes : Along(up, n)`,
+  r`\A n \in Nodes : Through(n, TRUE)`,
+  r`\A n \in Nodes : LET ok == Rooted(n) IN ok /\ Through(n, ok)`,
+])("a memo does not hide the depth of %s", async (rooted) => {
+  expect(await validate(10, rooted, "up = Chain")).toContain(endless);
+  expect(await validate(3, rooted, "up = Chain")).toEqual(["fails"]);
+  expect(await validate(3, rooted, "up # Chain")).toEqual([]);
+});
