@@ -144,8 +144,12 @@ function valueAt(cx: Context, f: LazyFunction, key: Ground, span: Span): Sym {
   const active = f.active.get(key);
   if (active !== undefined) return activeValue(inside, f, active, span);
   f.active.set(key, { f: null });
-  const computed: Computed = compute(inside, f.expr.body, span);
-  f.active.delete(key);
+  let computed: Computed;
+  try {
+    computed = compute(inside, f.expr.body, span);
+  } finally {
+    f.active.delete(key); // callers catch `Unsupported` and evaluate in another way
+  }
   f.memo.set(key, [...(f.memo.get(key) ?? []), computed]);
   return used(cx, computed);
 }
