@@ -16,6 +16,15 @@ const functionSets = ["[1..j -> Nat]", "[t -> 0..j]"];
 const sequenceSets = ["Seq(1..j)", "Nat \\X t", "Nat \\X Nat \\X (1..j)"];
 const recordSets = ["[a : 1..j]", "[a : Nat, c : {b}]", "[a : t] \\union [d : Nat]"];
 
+// Comparing these is an error only where the sizes agree and no difference comes first.
+const mixedSets = [
+  "t",
+  "IF b THEN {<<1, 1>>, <<2, 1>>} ELSE {<<1, 1>>}",
+  '{<<1, 1>>, <<2, "x">>}',
+  '{<<0, 1>>, <<2, "x">>}',
+];
+const mixedDomains = ["q", "u", "[id |-> j] :> 1", "b :> 1", "[x \\in t |-> 1] @@ (N :> 1)", "{j} :> 1", '{"x"} :> 1'];
+
 const pairs = (template: string, lefts: readonly string[], rights: readonly string[]): readonly string[] =>
   lefts.flatMap((left) => rights.map((right) => template.replace("$L", `(${left})`).replace("$R", `(${right})`)));
 
@@ -27,6 +36,8 @@ test.each([
   ...pairs("$L \\in $R", records, recordSets),
   ...pairs("$L \\subseteq $R", sets, integerSets),
   ...[sets, functions, records].flatMap((operands) => pairs("$L = $R", operands, operands)),
+  ...[mixedDomains, mixedSets].flatMap((operands) => pairs("$L = $R", operands, operands)),
+  ...pairs("$L \\in $R", mixedDomains, ["[1..j -> Nat]"]),
   ...pairs("$L[$R]", functions, integers),
 ])("both evaluators agree on %s", async (text) => {
   expect(await disagreement(text)).toBe(null);

@@ -7,12 +7,10 @@ import { expand } from "./expand.ts";
 import { incomparableIn, isInfinite, unlistedIn } from "./infinite.ts";
 import { integerOf } from "./integer-of.ts";
 import { member, subset } from "./member.ts";
-import { countTrue } from "./cardinality.ts";
 import { scalarsOf, select } from "./merge.ts";
-import { requireAlikeSets } from "./mixed.ts";
+import { requireAlikeSets, sameSize } from "./mixed.ts";
 import { comparable, isFunction, isInteger, isScalar, isSet, keyValue, partsOf, sortOf, sortOfPart } from "./parts.ts";
 import { listed, listedInside } from "./pointwise.ts";
-import type { Value } from "../../core/value/value.ts";
 import type { FunctionCell, PlainSym, Sym } from "./sym.ts";
 import { isHuge } from "./intervals.ts";
 
@@ -156,15 +154,8 @@ function equalCells(cx: Context, a: PlainSym, b: PlainSym, span: Span): Term {
   const sides = [cellsOfSet(m, a), cellsOfSet(m, b)] as const;
   const before = cx.failures.length;
   const same = m.terms.and(within(cx, sides[0], b, span), within(cx, sides[1], a, span));
-  if (cx.failures.length > before && sides.some((cells) => cells.some((c) => unlistedIn(m, c.value) !== FALSE))) {
-    const [left, right] = sides.map((cells) =>
-      countTrue(
-        cx,
-        cells.map((c) => c.guard),
-      ),
-    );
-    onlyWhere(cx, before, equal(cx, left, right, span));
-  }
+  if (cx.failures.length > before && sides.some((cells) => cells.some((c) => unlistedIn(m, c.value) !== FALSE)))
+    onlyWhere(cx, before, sameSize(cx, ...sides, span));
   return same;
 }
 
@@ -186,32 +177,21 @@ export function within(
   );
 }
 
-/** A record, which has only string keys, cannot be compared with a function that has a key of another sort. The other
- *  way round, sizes are compared first. Untyped model values are comparable with strings. Mirrors `value/strict.ts`. */
+/** A record, which has only string keys, cannot be compared with a function that has a key of another sort, whatever
+ *  their sizes are. Untyped model values are comparable with strings. Mirrors `value/strict.ts`. */
 function refuseRecords(cx: Context, a: PlainSym, b: PlainSym, span: Span): void {
-  const present = (f: PlainSym, is: (key: Value | undefined) => boolean): Term =>
+  const present = (f: PlainSym, is: (key: Sym) => boolean): Term =>
     cx.m.terms.any(
       cellsOfFunction(cx.m, f)
-        .filter((c) => is(keyValue(c)))
+        .filter((c) => is(c.key))
         .map((c) => c.guard),
     );
-  const isField = (key: Value | undefined): boolean => typeof key === "string";
-  const isOther = (key: Value | undefined): boolean => key !== undefined && !comparable(sortOf(key), "string");
+  const isField = (key: Sym): boolean => key.kind === "ground" && typeof key.value === "string";
+  // a key that is not ground is an integer or composite
+  const isOther = (key: Sym): boolean => key.kind !== "ground" || !comparable(sortOf(key.value), "string");
   const foreign = present(b, isOther);
   if (foreign !== FALSE)
     fail(cx, cx.m.terms.all([foreign, present(a, isField), not(present(a, (key) => !isField(key)))]), "compare", span);
-  const reversed = cx.m.terms.or(
-    cx.m.terms.and(present(a, isOther), present(b, isField)),
-    foreign === FALSE ? FALSE : cx.m.terms.and(foreign, present(a, isField)),
-  );
-  if (reversed === FALSE) return;
-  const sizes = [a, b].map((f) =>
-    countTrue(
-      cx,
-      cellsOfFunction(cx.m, f).map((c) => c.guard),
-    ),
-  );
-  fail(cx, cx.m.terms.and(reversed, equal(cx, sizes[0], sizes[1], span)), "compare", span);
 }
 
 /** Records whose fields are always present are compared without an index. Null for any other functions. */
@@ -226,11 +206,13 @@ function equalRecords(cx: Context, a: PlainSym, b: PlainSym, span: Span): Term |
 const isSureField = (c: FunctionCell): boolean => c.guard === TRUE && typeof keyValue(c) === "string";
 
 function equalFunctions(cx: Context, a: PlainSym, b: PlainSym, span: Span): Term {
+  refuseRecords(cx, a, b, span);
   if ([a, b].some((f) => cellsOfFunction(cx.m, f).some((c) => c.key.kind !== "ground")))
     return equalByKeys(cx, a, b, span);
   const right = new Map<Sym, FunctionCell>(cellsOfFunction(cx.m, b).map((c) => [c.key, c]));
   const terms = cx.m.terms;
-  refuseRecords(cx, a, b, span);
+  const [ours, theirs] = [a, b].map((f) => cellsOfFunction(cx.m, f).map((c) => ({ guard: c.guard, value: c.key })));
+  requireAlikeSets(cx, ours, theirs, span);
   const domains: Term[] = [];
   const common: [FunctionCell, FunctionCell][] = [];
   for (const c of cellsOfFunction(cx.m, a)) {
@@ -263,6 +245,7 @@ function equalByKeys(cx: Context, a: PlainSym, b: PlainSym, span: Span): Term {
   const { terms } = cx.m;
   const left = cellsOfFunction(cx.m, a);
   const right = cellsOfFunction(cx.m, b);
+  const before = cx.failures.length;
   const met = left.map((c) =>
     right.map((d) => {
       const both = terms.and(c.guard, d.guard);
@@ -270,6 +253,7 @@ function equalByKeys(cx: Context, a: PlainSym, b: PlainSym, span: Span): Term {
       return inside === null ? FALSE : terms.and(both, equal(inside, c.key, d.key, span));
     }),
   );
+  if (cx.failures.length > before) onlyWhere(cx, before, sameSize(cx, left, right, span)); // sizes come first
   const all = [
     ...left.map((c, i) => terms.implies(c.guard, terms.any(met[i]))),
     ...right.map((d, j) => terms.implies(d.guard, terms.any(met.map((row) => row[j])))),

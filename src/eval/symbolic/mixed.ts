@@ -1,5 +1,6 @@
-import type { Term } from "../../solver/term/term-table.ts";
-import { KindMismatch, strictCompare } from "../../core/value/strict.ts";
+import { FALSE, TRUE, type Term, not } from "../../solver/term/term-table.ts";
+import { compareValues } from "../../core/value/compare.ts";
+import { KindMismatch, strictCompare, strictEqual } from "../../core/value/strict.ts";
 import type { Value } from "../../core/value/value.ts";
 import { countTrue } from "./cardinality.ts";
 import { type Context, fail } from "./context.ts";
@@ -29,8 +30,8 @@ export function requireAlike(cx: Context, cells: readonly Guarded<Sym>[], span: 
   );
 }
 
-/** Fails where TLC, which compares two sets of one size element by element, meets elements that it cannot compare.
- *  Looks at elements that are ground. */
+/** Fails where TLC, which compares two sets or domains of one size in ascending order, meets elements that it cannot
+ *  compare before it meets a difference. Precondition: all cells are ground. Cost: linear, unless kinds are mixed. */
 export function requireAlikeSets(
   cx: Context,
   left: readonly Guarded<Sym>[],
@@ -41,18 +42,56 @@ export function requireAlikeSets(
   const [a, b] = [left.filter(isGround), right.filter(isGround)];
   if (a.length === 0 || b.length === 0 || !areMixed([...a, ...b])) return;
   const { terms } = cx.m;
-  const met: Term[] = a.flatMap((c) =>
-    b
-      .filter((d) => c.value !== d.value && refuses(c.value.value, d.value.value))
-      .map((d) => terms.and(c.guard, d.guard)),
-  );
+  const all = [...new Set([...a, ...b].map((c) => c.value))].sort((x, y) => compareValues(x.value, y.value));
+  const [inLeft, inRight] = [a, b].map((cells) => {
+    const guards = new Map(cells.map((c) => [c.value, c.guard]));
+    return all.map((element) => guards.get(element) ?? FALSE);
+  });
+  const met: Term[] = [];
+  let same: Term = TRUE;
+  for (const [i, element] of all.entries()) {
+    for (const [own, other] of [
+      [inLeft, inRight],
+      [inRight, inLeft],
+    ]) {
+      // the least element that only one side has meets the next element of the other side
+      let waiting = terms.all([same, own[i], not(other[i])]);
+      for (let j = i + 1; j < all.length && waiting !== FALSE; j++) {
+        if (other[j] === FALSE) continue;
+        const [x, y] = own === inLeft ? [element, all[j]] : [all[j], element];
+        if (refuses(x.value, y.value, strictEqual)) met.push(terms.and(waiting, other[j]));
+        waiting = terms.and(waiting, not(other[j]));
+      }
+    }
+    same = terms.and(same, terms.iff(inLeft[i], inRight[i]));
+  }
+  if (met.length > 0) fail(cx, terms.and(terms.any(met), sameSize(cx, left, right, span)), "compare", span);
+}
+
+/** When equally many cells are present on both sides. Precondition: the present cells of a side are distinct. */
+export function sameSize(
+  cx: Context,
+  left: readonly { readonly guard: Term }[],
+  right: readonly { readonly guard: Term }[],
+  span: Span,
+): Term {
   const [m, n] = [left, right].map((cells) =>
     countTrue(
       cx,
       cells.map((c) => c.guard),
     ),
   );
-  fail(cx, terms.and(terms.any(met), equal(cx, m, n, span)), "compare", span);
+  return equal(cx, m, n, span);
+}
+
+/** Returns two of the values that cannot be elements of one set; null if all can. */
+export function incomparablePair(values: readonly Ground[]): readonly [Ground, Ground] | null {
+  if (!areMixed(values.map((value) => ({ guard: TRUE, value })))) return null;
+  for (const [i, a] of values.entries()) {
+    const b = values.slice(i + 1).find(({ value }) => refuses(a.value, value));
+    if (b !== undefined) return [a, b];
+  }
+  return null;
 }
 
 /** Could it be that two of the values cannot be compared? */
@@ -128,9 +167,9 @@ function adds(shape: SortTree, value: Value): boolean {
   }
 }
 
-function refuses(a: Value, b: Value): boolean {
+function refuses(a: Value, b: Value, compare: (a: Value, b: Value) => unknown = strictCompare): boolean {
   try {
-    strictCompare(a, b);
+    compare(a, b);
     return false;
   } catch (error) {
     if (error instanceof KindMismatch) return true;
