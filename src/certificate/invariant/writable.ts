@@ -1,6 +1,8 @@
 import type { Program } from "../../core/ir/ir.ts";
 import type { FunctionShape, Shape } from "../../transforms/finite-domains/shape.ts";
 import type { TransitionSystem } from "../../transforms/finite-domains/transition-system.ts";
+import { incomparablePair } from "../../eval/symbolic/mixed.ts";
+import type { Ground } from "../../eval/symbolic/sym.ts";
 import { comparable, sortOf } from "../../eval/symbolic/parts.ts";
 import { printValue } from "../../core/value/print.ts";
 import { joinAll } from "./join-shapes.ts";
@@ -36,21 +38,26 @@ function hasOwnTexts(f: FunctionShape): boolean {
 }
 
 function mixtureIn(shape: Shape): string | null {
-  const mixed = mixtureOf(shape);
+  const elements = shape.set?.elements.map((e) => e.element) ?? [];
+  const mixed = mixtureOf(shape) ?? mixtureAmong(elements, "a set with");
   if (mixed !== null) return mixed;
   for (const c of shape.function?.cells ?? []) {
     const inner = mixtureIn(c.value);
     if (inner !== null) return inner;
   }
   if (shape.function === null) return null;
-  const keys = firstMixed(
-    shape.function.cells.map(({ key }) => ({
-      text: `a function of ${printValue(key.value)}`,
-      sort: sortOf(key.value),
-    })),
+  const keys = mixtureAmong(
+    shape.function.cells.map((c) => c.key),
+    "a function of",
   );
   if (keys !== null || hasOwnTexts(shape.function)) return keys;
   return mixtureIn(joinAll(shape.function.cells.map((c) => c.value)));
+}
+
+/** A type lists all possible elements or keys in one set, even those that never occur together. */
+function mixtureAmong(values: readonly Ground[], container: string): string | null {
+  const pair = incomparablePair(values);
+  return pair === null ? null : pair.map(({ value }) => `${container} ${printValue(value)}`).join(" and ");
 }
 
 function mixtureOf(shape: Shape): string | null {
