@@ -9,6 +9,9 @@ export const ticks = {
   /** A state that a search generates or expands, and each of its variables. */
   state: 30,
   variable: 3,
+  /** Symmetry: hashing one entry of a value under one permutation, and one model value of a permutation that is built. */
+  permutedEntry: 1,
+  permutedPoint: 8,
   /** One lookup of a memoized expression. */
   memo: 6,
   /** One level of a breadth-first search, apart from its states. */

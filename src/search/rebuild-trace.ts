@@ -1,7 +1,6 @@
 import { EvaluationError, type Evaluator, truthOf } from "../eval/explicit/index.ts";
 import type { Check, Expr, Problem } from "../core/ir/ir.ts";
 import type { Trace, TraceState } from "../core/trace/trace.ts";
-import { fingerprint } from "../core/value/hash.ts";
 import { printValue } from "../core/value/print.ts";
 import { equalValues } from "../core/value/compare.ts";
 import type { Value } from "../core/value/value.ts";
@@ -19,13 +18,6 @@ import type { SearchTools } from "./search-tools.ts";
  *  same twice. `hash`: of the state that violates the claim's check, if not just any will do. */
 export function rebuildTrace(path: readonly number[], claim: Claim, tools: SearchTools, hash?: number): Verdict | null {
   return rebuild(path, tools, (states) => concluded(states, claim, tools, hash));
-}
-
-/** Returns 53 bits of the fingerprint of a state, without VIEW and SYMMETRY. */
-export function hashOfState(values: readonly Value[]): number {
-  const words = new Uint32Array(2);
-  fingerprint(values, words, 0);
-  return words[0] + (words[1] >>> 11) * 2 ** 32;
 }
 
 /** What `conclude` makes of the states along a path, if anything. */
@@ -163,7 +155,9 @@ function concluded(states: readonly TraceState[], claim: Claim, tools: SearchToo
       if (claim.check === null) return failing(states, null, tools, () => runOn(states, tools));
       const check = tools.problem.checks[claim.check];
       return atFollower(states, tools, (all) =>
-        hash === undefined || hash === hashOfState(valuesOf(all)) ? judged(all, claim.kind, check, tools) : null,
+        hash === undefined || hash === tools.identity.hashOfState(valuesOf(all))
+          ? judged(all, claim.kind, check, tools)
+          : null,
       );
     }
   }

@@ -24,10 +24,12 @@ export interface ToolSettings extends Pick<EvaluatorOptions, "print" | "warn" | 
   readonly shared: SharedSearch;
   /** Permutations that states are the same up to, without the identity. */
   readonly symmetry?: readonly Permutation[];
+  /** See `Checkpoint`. */
+  readonly hasLegacyFingerprints?: boolean;
 }
 
 export function searchTools(problem: Problem, settings: ToolSettings): SearchTools {
-  const { mode, shared, symmetry = [], ...surroundings } = settings;
+  const { mode, shared, symmetry = [], hasLegacyFingerprints, ...surroundings } = settings;
   const facts = newFacts(problem, { mode, shared, seed: settings.seed });
   let mutes = 0;
   const muted = <T>(evaluate: () => T): T => {
@@ -56,6 +58,6 @@ export function searchTools(problem: Problem, settings: ToolSettings): SearchToo
     evaluatorFor,
     facts,
     muted,
-    identity: new StateIdentity(evaluator, problem.view, symmetry),
+    identity: new StateIdentity(evaluator, problem.view, symmetry, hasLegacyFingerprints),
   };
 }

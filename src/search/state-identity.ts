@@ -1,31 +1,49 @@
 import type { Evaluator } from "../eval/explicit/index.ts";
 import type { NamedExpr } from "../core/ir/ir.ts";
 import { fingerprint } from "../core/value/hash.ts";
+import { legacyFingerprint } from "../core/value/legacy-hash.ts";
 import type { Value } from "../core/value/value.ts";
+import { LegacySymmetricHash } from "../transforms/symmetry/legacy-symmetric-hash.ts";
 import { SymmetricHash } from "../transforms/symmetry/symmetric-hash.ts";
 import type { Permutation } from "../transforms/symmetry/symmetry.ts";
 
-/** Says which states count as the same: those with one fingerprint, of all variables or of the VIEW, after the
- *  permutation of SYMMETRY that makes it smallest. The chance that two different states have one fingerprint is that of
- *  64 random bits. */
+/** Says which states count as the same: those with one fingerprint, of all variables or of the VIEW, up to the
+ *  permutations of SYMMETRY. The chance that two different states have one fingerprint is that of 64 random bits,
+ *  unless `isLegacy`. */
 export class StateIdentity {
   /** The fingerprint that `of` computed last. */
   readonly words = new Int32Array(2);
+  /** Whether the fingerprints are those of a checkpoint of format 1. */
+  readonly isLegacy: boolean;
   readonly #evaluator: Evaluator;
   readonly #view: NamedExpr | null;
-  readonly #symmetry: SymmetricHash | null;
+  readonly #symmetry: SymmetricHash | LegacySymmetricHash | null;
 
   /** `symmetry` is the group without the identity. */
-  constructor(evaluator: Evaluator, view: NamedExpr | null, symmetry: readonly Permutation[]) {
+  constructor(evaluator: Evaluator, view: NamedExpr | null, symmetry: readonly Permutation[], isLegacy = false) {
+    this.isLegacy = isLegacy;
     this.#evaluator = evaluator;
     this.#view = view;
-    this.#symmetry = symmetry.length === 0 ? null : new SymmetricHash([new Map(), ...symmetry]);
+    const Hash = isLegacy ? LegacySymmetricHash : SymmetricHash;
+    this.#symmetry = symmetry.length === 0 ? null : new Hash([new Map(), ...symmetry]);
   }
 
   /** Computes `words`. */
   of(values: readonly Value[]): void {
     const seen = this.#view === null ? values : [this.#evaluator.state(this.#view.expr, values)];
-    if (this.#symmetry === null) fingerprint(seen, this.words, 0);
-    else this.#symmetry.least(seen, this.words);
+    if (this.#symmetry === null) this.#fingerprint(seen, this.words);
+    else this.#symmetry.fingerprint(seen, this.words);
+  }
+
+  /** Returns 53 bits of the fingerprint of a state, without VIEW and SYMMETRY. */
+  hashOfState(values: readonly Value[]): number {
+    const words = new Int32Array(2);
+    this.#fingerprint(values, words);
+    return (words[0] >>> 0) + (words[1] >>> 11) * 2 ** 32;
+  }
+
+  #fingerprint(values: readonly Value[], into: Int32Array): void {
+    if (this.isLegacy) legacyFingerprint(values, into);
+    else fingerprint(values, into, 0);
   }
 }

@@ -21,7 +21,8 @@ export interface Arrival extends TraceState {
 export function* traverseGraph(problem: Problem, seed: number, maxStates: number): Generator<Arrival> {
   const { init, next } = problem;
   if (init === null || next === null || maxStates === 0) return;
-  const settings = { mode: "bfs", shared: new SharedSearch(1), symmetry: symmetryGroup(problem), seed } as const;
+  const symmetry = symmetryGroup(problem).elements;
+  const settings = { mode: "bfs", shared: new SharedSearch(1), symmetry, seed } as const;
   const { evaluator, identity, facts } = searchTools(problem, settings);
   const judge = new Judge(problem, evaluator);
   const known = new Set<bigint>();

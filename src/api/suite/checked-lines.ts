@@ -4,7 +4,8 @@ import { constantValues } from "../../eval/problem/constant-values.ts";
 import type { Lowered } from "../../frontend/lower/lowered.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import type { Name } from "../../frontend/syntax/tree.ts";
-import { hashValue, printValue, type Value } from "../../core/value/index.ts";
+import { printValue, type Value } from "../../core/value/index.ts";
+import { legacyHash } from "../../core/value/legacy-hash.ts";
 import { constantTruth } from "./constant-truth.ts";
 
 /** A part of what a model is checked for, as a configuration would say it, with its place. */
@@ -83,5 +84,5 @@ const byText = (a: CheckedLine, b: CheckedLine): number => (a.text < b.text ? -1
 /** A long value by its beginning, and a number that another one hardly has. */
 export function shortText(value: Value): string {
   const text = printValue(value);
-  return text.length <= longest ? text : `${text.slice(0, longest)}... (${(hashValue(value) >>> 0).toString(16)})`;
+  return text.length <= longest ? text : `${text.slice(0, longest)}... (${(legacyHash(value) >>> 0).toString(16)})`;
 }

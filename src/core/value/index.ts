@@ -19,7 +19,7 @@ export {
   sortDistinct,
 } from "./construct.ts";
 export { compareValues, equalValues, isInteger, kindRank, type Mismatch } from "./compare.ts";
-export { fingerprint, hashAgain, hashValue } from "./hash.ts";
+export { fingerprint, hashValue } from "./hash.ts";
 export { exactText, printString, printValue } from "./print.ts";
 export {
   applyFunction,

@@ -8,7 +8,7 @@ export abstract class Hashed {
   #second = 0;
   #permuted: readonly number[] | null = null;
 
-  /** The hashes under symmetry that `SymmetricHash` has stored last. */
+  /** The hashes under symmetry, or the legacy hash, that were stored last; the first number tells whose they are. */
   static permuted(node: Hashed): readonly number[] | null {
     return node.#permuted;
   }

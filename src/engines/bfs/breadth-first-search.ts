@@ -190,6 +190,7 @@ export class BreadthFirstSearch {
     const { checkpoints, aspect, warnings = [] } = this.#settings;
     checkpoints?.save({
       aspect,
+      hasLegacyFingerprints: this.#tools.identity.isLegacy,
       steps: this.#steps,
       diameter: this.#diameter,
       queue: this.#store.queued,

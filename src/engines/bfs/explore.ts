@@ -22,7 +22,8 @@ import { afterSearch } from "./after-search.ts";
 import { BreadthFirstSearch } from "./breadth-first-search.ts";
 import { type SearchTools, searchTools } from "../../search/search-tools.ts";
 import { SharedSearch } from "../../search/shared-search.ts";
-import { type Permutation, symmetryGroup } from "../../transforms/symmetry/symmetry.ts";
+import type { PermutationGroup } from "../../transforms/symmetry/generate-group.ts";
+import { symmetryGroup } from "../../transforms/symmetry/symmetry.ts";
 import { vacuityOf } from "../../search/vacuity-of.ts";
 import { hiddenInput } from "../../search/hidden-input.ts";
 
@@ -77,9 +78,9 @@ async function searchStates(
 ): Promise<ExploreReport> {
   const problem = aspectOf(given, aspect);
   const warn = warnerOf(warnings);
-  let symmetry: readonly Permutation[] = [];
+  let group: PermutationGroup;
   try {
-    symmetry = symmetryGroup(problem);
+    group = symmetryGroup(problem);
   } catch (error) {
     if (error instanceof EvaluationError) return report([limitOrError(error.diagnostic, -1)], warnings, nothing);
     throw error;
@@ -87,7 +88,9 @@ async function searchStates(
   const { workers, seed, now, profiler } = options;
   const shared = new SharedSearch(workers);
   const print = (text: string): void => reporter.note(text);
-  const tools = searchTools(problem, { mode: "bfs", shared, symmetry, seed, now, profiler, print, warn });
+  const { elements: symmetry, generators } = group;
+  const identity = { symmetry, hasLegacyFingerprints: options.checkpoints?.saved?.hasLegacyFingerprints };
+  const tools = searchTools(problem, { mode: "bfs", shared, ...identity, seed, now, profiler, print, warn });
   const { evaluator } = tools;
   const wrong = checkAssumptions(problem, evaluator);
   if (wrong !== null) return report([wrong], warnings, nothing);
@@ -96,7 +99,8 @@ async function searchStates(
   let violations: readonly Verdict[] = [];
   try {
     // temporal properties get a search of their own, without symmetry
-    const apart = symmetry.length === 0 ? null : asymmetricConstant({ ...problem, liveness: [] }, evaluator, symmetry);
+    const apart =
+      symmetry.length === 0 ? null : asymmetricConstant({ ...problem, liveness: [] }, evaluator, generators);
     if (apart !== null) throw apart;
     // where a property is about the search, the states are those that this one tells apart
     const isWhole = symmetry.length === 0 && (problem.view === null || asksForQueue(problem));

@@ -9,7 +9,7 @@ import { ByteWriter } from "./byte-writer.ts";
 import { LimitReached } from "../../eval/verdict/limits.ts";
 import { writeLink } from "./predecessors.ts";
 import { IntList } from "../../base/int-list.ts";
-import { hashOfState, rebuild } from "../../search/rebuild-trace.ts";
+import { rebuild } from "../../search/rebuild-trace.ts";
 import type { SearchTools } from "../../search/search-tools.ts";
 import { BatchReader, BatchWriter, type QueuedBatch } from "./state-batches.ts";
 import type { StateCodec } from "./state-codec.ts";
@@ -192,8 +192,9 @@ export class Explorer implements Visitor {
   #collector(max: number): Visitor["onViolation"] {
     const isReported = violationFilter(max);
     return (check, state) => {
-      if (isReported(check))
-        this.violations.push({ parent: this.#parent, claim: { kind: "violated", check }, hash: hashOfState(state) });
+      if (!isReported(check)) return;
+      const hash = this.#parts.tools.identity.hashOfState(state);
+      this.violations.push({ parent: this.#parent, claim: { kind: "violated", check }, hash });
     };
   }
 

@@ -24,6 +24,8 @@ export interface HelperStart {
   readonly maxOutputBytes: number;
   readonly maxDictionarySize: number;
   readonly recordsDataFiles: boolean;
+  /** See `Checkpoint`. */
+  readonly hasLegacyFingerprints: boolean;
 }
 
 /** From the coordinator to a helper. */

@@ -40,11 +40,12 @@ class Helper {
   #limit: Extract<HelperReply, { kind: "level" }>["limit"] = null;
 
   constructor(given: Problem, start: HelperStart, port: MessagePort, now: () => number) {
-    const { thread, threads, seed, maxViolations } = start;
+    const { thread, threads, seed, maxViolations, hasLegacyFingerprints } = start;
     const problem = start.recordsDataFiles ? recordingDataFiles(given, this.#dataFiles) : given;
     const shared = new SharedSearch(threads, start.memory);
     const print = (text: string): void => port.postMessage({ kind: "note", text } satisfies HelperReply);
-    const tools = searchTools(problem, { mode: "bfs", shared, symmetry: symmetryGroup(problem), seed, now, print });
+    const symmetry = symmetryGroup(problem).elements;
+    const tools = searchTools(problem, { mode: "bfs", shared, symmetry, hasLegacyFingerprints, seed, now, print });
     tools.muted(() => tools.evaluator.assumption()); // its registers
     this.#port = port;
     this.#shared = shared;

@@ -192,8 +192,9 @@ export class SearchThreads {
     this.#unmute = muteWork();
     const common = { threads: workers, memory, set: set.memory, seed, aspect, wantsGraph, maxViolations };
     const storage = { maxOutputBytes, maxDictionarySize, recordsDataFiles: checkpoints !== undefined };
+    const hasLegacyFingerprints = checkpoints?.saved?.hasLegacyFingerprints === true;
     for (let thread = 1; thread < workers; thread++)
-      this.helpers.start(startHelper({ ...common, ...storage, thread }), thread);
+      this.helpers.start(startHelper({ ...common, ...storage, hasLegacyFingerprints, thread }), thread);
   }
 
   /** Waits through the event loop: a helper that has run out of memory never parks, and only an event reports that. */

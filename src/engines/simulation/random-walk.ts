@@ -2,7 +2,7 @@ import { spend, ticks } from "../../runtime/index.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 import { Expander, type State, type Visitor } from "../../search/expander.ts";
 import type { Claim } from "../../search/finding.ts";
-import { concludePath, hashOfState } from "../../search/rebuild-trace.ts";
+import { concludePath } from "../../search/rebuild-trace.ts";
 import type { SearchTools } from "../../search/search-tools.ts";
 import { type Cause, causeAt } from "./cause-of.ts";
 
@@ -82,7 +82,7 @@ export class RandomWalker implements Visitor {
   }
 
   readonly drops: Visitor["drops"] = (state, check, error) => {
-    if (this.known.size > 0) this.#hash = hashOfState(state);
+    if (this.known.size > 0) this.#hash = this.#tools.identity.hashOfState(state);
     return this.known.has(causeAt(error?.diagnostic.span ?? check.name));
   };
 

@@ -161,6 +161,18 @@ export const runCatalogue = {
     text: (p: { reason: string }) => `no checkpoints are saved: ${p.reason}`,
     hint: "checkpoints cover safety checking; the liveness graph stays in memory",
   },
+  W782: {
+    severity: "warning",
+    text: (p: { folder: string }) =>
+      `the checkpoint in ${p.folder} uses the fingerprints of format 1, which collide far more often than reported for large values that differ only in early elements, so states may be missed`,
+    hint: "counterexamples are still valid; to rely on a result without an error, search again with an empty folder",
+  },
+  W783: {
+    severity: "warning",
+    text: (p: { folder: string; others: string; own: string }) =>
+      `the checkpoint in ${p.folder} contains states from Talus ${p.others}, and this is ${p.own}`,
+    hint: "those states are not checked again; if the changelog corrects a verdict, search again with an empty folder",
+  },
 } as const satisfies Catalogue;
 
 export const runDiagnostic = diagnosticsOf(runCatalogue);

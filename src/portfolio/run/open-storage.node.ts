@@ -1,6 +1,8 @@
 import fs from "node:fs";
+import { buildId } from "../../base/build-id.ts";
 import { formatCount } from "../../base/format-count.ts";
 import { noSpan } from "../../base/span.ts";
+import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { runDiagnostic } from "./catalogue.ts";
 import type { Model } from "../../frontend/model/index.ts";
@@ -10,11 +12,17 @@ import { DiskFolder } from "../../engines/bfs/disk/disk-folder.node.ts";
 import { DiskFailure } from "../../engines/bfs/disk/disk.ts";
 import { accessing } from "../../engines/bfs/disk/file-access.node.ts";
 import { lockFolder } from "../../engines/bfs/disk/lock-folder.node.ts";
-import { CannotResume, filesOf, manifestText, readManifest } from "../../engines/bfs/disk/manifest.node.ts";
+import {
+  CannotResume,
+  filesOf,
+  type Manifest,
+  manifestText,
+  readManifest,
+} from "../../engines/bfs/disk/manifest.node.ts";
 import { changesSince, identify, recordingDataFiles } from "../../engines/bfs/disk/model-identity.node.ts";
 import type { CheckpointEvent, Storage, StorageRequest } from "../../engines/bfs/disk/storage.ts";
 
-/** Prepares the files of a search; touches none unless a folder is named. Diagnostics: E780, E781, W780. */
+/** Prepares the files of a search; touches none unless a folder is named. Diagnostics: E780, E781, W780, W782, W783. */
 export function openStorage(model: Model, problem: Problem, request: StorageRequest): Storage {
   const { checkpointFolder: folder, spillFolder: parent, diskMegabytes } = request;
   const maxBytes = diskMegabytes === undefined ? undefined : diskMegabytes * 2 ** 20;
@@ -56,14 +64,17 @@ function openFolder(
   requireWritable(folder);
   const unlock = lockFolder(folder);
   try {
-    const checkpoints = checkpointsIn(model, problem, request, folder, disk);
+    if (request.resume === false) disk.clear();
+    const manifest = readManifest(folder, model);
+    const checkpoints = checkpointsIn(model, problem, request, folder, disk, manifest);
+    const diagnostics = manifest === null ? [] : warningsAbout(manifest, folder);
     const close = (isFinished: boolean): boolean =>
       cleanUp(disk, request, () => {
         if (isFinished) disk.clear();
         disk.close();
         accessing(folder, unlock);
       });
-    return { problem: recordingDataFiles(problem, checkpoints.dataFiles), diagnostics: [], disk, checkpoints, close };
+    return { problem: recordingDataFiles(problem, checkpoints.dataFiles), diagnostics, disk, checkpoints, close };
   } catch (error) {
     unlock();
     throw error;
@@ -76,10 +87,9 @@ function checkpointsIn(
   request: StorageRequest,
   folder: string,
   disk: DiskFolder,
+  manifest: Manifest | null,
 ): Checkpoints {
   const { resume, depth = Infinity, checkpointSeconds = tuning.disk.checkpointSeconds } = request;
-  if (resume === false) disk.clear();
-  const manifest = readManifest(folder, model);
   if (manifest === null && resume === true) throw new CannotResume("it holds no checkpoint");
   if (manifest !== null) {
     const changes = changesSince(manifest.model, model, problem, request);
@@ -89,6 +99,7 @@ function checkpointsIn(
   }
   disk.adopt(manifest === null ? [] : filesOf(manifest.search));
   const dataFiles = new Map(manifest?.model.dataFiles);
+  const builds = [...new Set([...(manifest?.builds ?? []), buildId])];
   const emit = request.onCheckpoint ?? ((event: CheckpointEvent): void => request.onNote?.(sentenceOf(event)));
   let next = deadlineIn(checkpointSeconds);
   const report = (kind: CheckpointEvent["kind"], { counts, queue }: Checkpoint): void => {
@@ -103,12 +114,20 @@ function checkpointsIn(
     resumed: (search) => report("resumed", search),
     save: (search) => {
       disk.commit(
-        manifestText({ model: identify(model, problem, request, dataFiles), search }, model),
+        manifestText({ builds, model: identify(model, problem, request, dataFiles), search }, model),
         filesOf(search),
       );
       report("saved", search);
     },
   };
+}
+
+function warningsAbout({ builds, search }: Manifest, folder: string): readonly Diagnostic[] {
+  const others = builds.filter((build) => build !== buildId).join(", ");
+  return [
+    ...(search.hasLegacyFingerprints ? [runDiagnostic("W782", { folder }, noSpan)] : []),
+    ...(others === "" ? [] : [runDiagnostic("W783", { folder, others, own: buildId }, noSpan)]),
+  ];
 }
 
 function sentenceOf({ kind, folder, distinct, queue }: CheckpointEvent): string {

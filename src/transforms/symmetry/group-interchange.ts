@@ -2,6 +2,7 @@ import type { Interchange } from "../../eval/explicit/index.ts";
 import { compareValues } from "../../core/value/compare.ts";
 import type { ModelValue, Value } from "../../core/value/value.ts";
 import { modelValue } from "../../core/value/construct.ts";
+import { spend, ticks } from "../../runtime/index.ts";
 import { type Permutation, permute } from "./symmetry.ts";
 
 /** What the evaluator has to look out for when states are taken for the same that these permutations make of each
@@ -14,14 +15,17 @@ export function interchangeOf(group: readonly Permutation[]): Interchange | unde
  *  with it. */
 class GroupInterchange implements Interchange {
   readonly #group: readonly Permutation[];
-  readonly #moved: ReadonlySet<ModelValue>;
+  readonly #moved = new Set<ModelValue>();
   readonly #moves = new WeakMap<object, boolean>();
   readonly #images = new WeakMap<object, readonly Value[]>();
 
   /** `group` may leave out the identity. */
   constructor(group: readonly Permutation[]) {
     this.#group = group;
-    this.#moved = new Set(group.flatMap((p) => [...p].filter(([from, to]) => from !== to).map(([from]) => from)));
+    for (const permutation of group) {
+      spend(permutation.size);
+      for (const [from, to] of permutation) if (from !== to) this.#moved.add(from);
+    }
   }
 
   moves(value: Value): boolean {
@@ -51,6 +55,7 @@ class GroupInterchange implements Interchange {
   }
 
   firsts(values: readonly Value[]): readonly Value[] {
+    spend(values.length * this.#group.length * ticks.element);
     const images = values.map((value) => this.#imagesOf(value));
     const found = new Set([values[0]]);
     for (let g = 0; g < this.#group.length; g++) {
@@ -62,6 +67,7 @@ class GroupInterchange implements Interchange {
   }
 
   orders(values: readonly Value[]): readonly (readonly Value[])[] {
+    spend(values.length * this.#group.length * ticks.element);
     const images = values.map((value) => this.#imagesOf(value));
     const found = new Map([[values.map((_, i) => i).join(), values]]);
     this.#group.forEach((_, g) => {

@@ -1,47 +1,49 @@
-import { spend, ticks } from "../../runtime/index.ts";
 import { modelValue } from "../../core/value/construct.ts";
-import { hashAgain, hashValue } from "../../core/value/hash.ts";
+import { fingerprint, hashEntry, hashValue, secondWord } from "../../core/value/hash.ts";
 import { Hashed } from "../../core/value/nodes.ts";
-import type { Value } from "../../core/value/value.ts";
+import type { ModelValue, Value } from "../../core/value/value.ts";
+import { spend, ticks } from "../../runtime/index.ts";
 import type { Permutation } from "./symmetry.ts";
 
-/** The number of a `SymmetricHash`, then two words for each of its permutations. Typed arrays are slow to allocate. */
-type Lanes = readonly number[];
+/** The id of a `SymmetricHash`, then the two words of a hash for each of its permutations; only the id for a value that
+ *  contains no permuted model value. Typed arrays are slow to allocate. */
+type Hashes = readonly number[];
 
-/** Most primitive values whose hashes are kept. */
-const mostPrimitives = 1 << 16;
-
-/** Hashes values as they would be with their model values permuted, for all permutations of a group at once, without
- *  making the permuted values. Sets and functions are hashed as sums over their elements, because a permutation changes
- *  the order of those. What was computed for a value is kept with it, so that a part that stays the same from state to
- *  state costs a look-up (MultiPaxos-SMR, whose states hold a set of messages, took two thirds of the time that it took
- *  with permuted values). */
+/** Computes the hash that a value has under each permutation of a group, without building the permuted values. Since a
+ *  hash is a sum (NOTE(hash)), only the entries that contain permuted model values are hashed more than once. The
+ *  results are kept with the value, so a part that stays the same from state to state costs a lookup. */
 export class SymmetricHash {
   static #count = 0;
   readonly #id = SymmetricHash.#count++;
   readonly #group: readonly Permutation[];
-  readonly #primitives = new Map<Value, Lanes>();
-  readonly #fields = new WeakMap<readonly string[], Lanes>();
+  readonly #fixed: Hashes = [this.#id];
 
-  /** `group` has the identity, too: the empty map. */
+  /** `group` begins with the identity, the empty map. */
   constructor(group: readonly Permutation[]) {
     this.#group = group;
   }
 
-  /** Writes the smallest of the fingerprints that the values have when they are permuted to `into`. */
-  least(values: readonly Value[], into: Int32Array): void {
-    const lanes = this.#same(values.length, 0x71374491);
-    for (const value of values) mix(lanes, this.#lanes(value));
-    for (let i = 1; i < lanes.length; i += 2) {
-      if (i > 1 && (lanes[i] > into[0] || (lanes[i] === into[0] && lanes[i + 1] >= into[1]))) continue;
-      into[0] = lanes[i];
-      into[1] = lanes[i + 1];
+  /** Writes a fingerprint that all permutations of the state share. It combines the least and the greatest of their
+   *  fingerprints: the least alone would have only 64 - log2(group size) bits. */
+  fingerprint(values: readonly Value[], into: Int32Array): void {
+    fingerprint(values, into, 0);
+    let sums: number[] | null = null;
+    for (let i = 0; i < values.length; i++) sums = this.#addEntry(sums, i + 1, values[i]);
+    if (sums === null) return;
+    const hashes = rebased(sums, into[0], into[1]);
+    let least = 1;
+    let greatest = 1;
+    for (let i = 3; i < hashes.length; i += 2) {
+      if (isBefore(hashes, i, least)) least = i;
+      else if (isBefore(hashes, greatest, i)) greatest = i;
     }
+    const key = hashEntry(0, 0, hashes[least], hashes[least + 1]);
+    into[0] = hashEntry(key, secondWord(), hashes[greatest], hashes[greatest + 1]);
+    into[1] = secondWord();
   }
 
-  #lanes(value: Value): Lanes {
-    spend(ticks.edge + this.#group.length);
-    if (typeof value !== "object") return this.#ofPrimitive(value);
+  #hashesOf(value: Value): Hashes {
+    if (typeof value !== "object") return this.#fixed;
     if (!(value instanceof Hashed)) return this.#compute(value);
     const known = Hashed.permuted(value);
     if (known !== null && known[0] === this.#id) return known;
@@ -50,85 +52,82 @@ export class SymmetricHash {
     return made;
   }
 
-  #ofPrimitive(value: Value): Lanes {
-    const known = this.#primitives.get(value);
-    if (known !== undefined) return known;
-    const made = this.#same(hashValue(value), hashAgain(value));
-    if (this.#primitives.size < mostPrimitives) this.#primitives.set(value, made);
-    return made;
-  }
-
-  #ofFields(fields: readonly string[]): Lanes {
-    const known = this.#fields.get(fields);
-    if (known !== undefined) return known;
-    const made = this.#ofPrimitive(fields.join("\n"));
-    this.#fields.set(fields, made);
-    return made;
-  }
-
-  #same(a: number, b: number): number[] {
-    const lanes = new Array<number>(1 + 2 * this.#group.length);
-    lanes[0] = this.#id;
-    for (let i = 1; i < lanes.length; i += 2) {
-      lanes[i] = a;
-      lanes[i + 1] = b;
-    }
-    return lanes;
-  }
-
-  #compute(value: Exclude<Value, boolean | number | bigint | string>): Lanes {
+  #compute(value: Exclude<Value, boolean | number | bigint | string>): Hashes {
+    let sums: number[] | null = null;
     switch (value.kind) {
-      case "model": {
-        const images = this.#group.map((p) => p.get(modelValue(value.name)) ?? value);
-        return [this.#id, ...images.flatMap((image) => [hashValue(image), hashAgain(image)])];
-      }
-      case "set": {
-        const lanes = this.#same(0x7ed55d16, value.elements.length);
-        for (const element of value.elements) add(lanes, this.#lanes(element));
-        return lanes;
-      }
+      case "model":
+        return this.#ofModelValue(modelValue(value.name));
+      case "set":
+        for (const element of value.elements) sums = this.#addEntry(sums, element, true);
+        break;
       case "tuple":
-        return this.#list(0x165667b1, value.elements);
+        for (let i = 0; i < value.elements.length; i++) sums = this.#addEntry(sums, i + 1, value.elements[i]);
+        break;
       case "record":
-        return mix(this.#list(0x4cf5ad43, value.values), this.#ofFields(value.fields));
       case "function": {
-        const lanes = this.#same(0x27d4eb2f, value.keys.length);
-        value.keys.forEach((key, i) => add(lanes, mix(this.#list(0x2c1b3c6d, [key]), this.#lanes(value.values[i]))));
-        return lanes;
+        const keys = value.kind === "record" ? value.fields : value.keys;
+        for (let i = 0; i < keys.length; i++) sums = this.#addEntry(sums, keys[i], value.values[i]);
       }
     }
+    return sums === null ? this.#fixed : rebased(sums, hashValue(value), secondWord());
   }
 
-  #list(seed: number, list: readonly Value[]): number[] {
-    const lanes = this.#same(seed, list.length);
-    for (const element of list) mix(lanes, this.#lanes(element));
-    return lanes;
+  #ofModelValue(value: ModelValue): Hashes {
+    spend(this.#group.length * ticks.element);
+    const hashes = [this.#id];
+    let moves = false;
+    for (const permutation of this.#group) {
+      const image = permutation.get(value) ?? value;
+      moves ||= image !== value;
+      hashes.push(hashValue(image), secondWord());
+    }
+    return moves ? hashes : this.#fixed;
+  }
+
+  /** Adds the term of an entry under each permutation to `sums`, unless it is the same under all. Null is all zeros. */
+  #addEntry(sums: number[] | null, key: Value, element: Value): number[] | null {
+    const keys = this.#hashesOf(key);
+    const elements = this.#hashesOf(element);
+    const keyMoves = keys !== this.#fixed;
+    const elementMoves = elements !== this.#fixed;
+    spend(ticks.element + (keyMoves || elementMoves ? this.#group.length * ticks.permutedEntry : 0));
+    if (!keyMoves && !elementMoves) return sums;
+    const into = sums ?? this.#zeros();
+    // the hash of the side that does not move, if there is one
+    const first = keyMoves && elementMoves ? 0 : hashValue(keyMoves ? element : key);
+    const second = secondWord();
+    for (let i = 1; i < into.length; i += 2) {
+      const term = hashEntry(
+        keyMoves ? keys[i] : first,
+        keyMoves ? keys[i + 1] : second,
+        elementMoves ? elements[i] : first,
+        elementMoves ? elements[i + 1] : second,
+      );
+      into[i] = (into[i] + term) | 0;
+      into[i + 1] = (into[i + 1] + secondWord()) | 0;
+    }
+    return into;
+  }
+
+  #zeros(): number[] {
+    const sums = new Array<number>(1 + 2 * this.#group.length);
+    sums[0] = this.#id;
+    for (let i = 1; i < sums.length; i++) sums[i] = 0;
+    return sums;
   }
 }
 
-function first(hash: number, next: number): number {
-  const h = Math.imul(hash ^ next, 0x85ebca6b);
-  return Math.imul(h ^ (h >>> 15), 0x2c1b3c6d) ^ (h >>> 13);
-}
-
-function second(hash: number, next: number): number {
-  const h = Math.imul((hash + next) | 0, 0xc2b2ae35 | 0);
-  return (Math.imul(h ^ (h >>> 14), 0x297a2d39) + (h >>> 11)) | 0;
-}
-
-/** Takes `next` into `lanes`; the order matters. */
-function mix(lanes: number[], next: Lanes): number[] {
-  for (let i = 1; i < lanes.length; i += 2) {
-    lanes[i] = first(lanes[i], next[i]);
-    lanes[i + 1] = second(lanes[i + 1], next[i + 1]);
+/** Adds the seed and the entries that do not move to all sums, given the whole hash under the identity. */
+function rebased(sums: number[], first: number, second: number): Hashes {
+  const a = (first - sums[1]) | 0;
+  const b = (second - sums[2]) | 0;
+  for (let i = 1; i < sums.length; i += 2) {
+    sums[i] = (sums[i] + a) | 0;
+    sums[i + 1] = (sums[i + 1] + b) | 0;
   }
-  return lanes;
+  return sums;
 }
 
-/** Takes `next` into `lanes`; the order does not matter. */
-function add(lanes: number[], next: Lanes): void {
-  for (let i = 1; i < lanes.length; i += 2) {
-    lanes[i] = (lanes[i] + first(0x3c6ef372, next[i])) | 0;
-    lanes[i + 1] = (lanes[i + 1] + second(0x510e527f, next[i + 1])) | 0;
-  }
+function isBefore(hashes: Hashes, i: number, j: number): boolean {
+  return hashes[i] < hashes[j] || (hashes[i] === hashes[j] && hashes[i + 1] < hashes[j + 1]);
 }

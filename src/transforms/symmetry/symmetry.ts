@@ -12,57 +12,30 @@ import {
 } from "../../core/value/construct.ts";
 import { printValue } from "../../core/value/print.ts";
 import type { ModelValue, Value } from "../../core/value/value.ts";
+import { spend, ticks } from "../../runtime/index.ts";
+import { generateGroup, type Permutation, type PermutationGroup } from "./generate-group.ts";
 
-/** A permutation of model values: where each goes; others stay. */
-export type Permutation = ReadonlyMap<ModelValue, ModelValue>;
+export type { Permutation };
 
-/** The group that the value of a problem's SYMMETRY declaration generates, without the identity; empty where there is
- *  none. Throws EvaluationError where it is not a set of permutations of model values. */
-export function symmetryGroup({ program, symmetry }: Problem): readonly Permutation[] {
-  if (symmetry === null) return [];
+/** The group that the value of a problem's SYMMETRY declaration generates; trivial where there is none. Throws
+ *  EvaluationError where it is not a set of permutations of model values. */
+export function symmetryGroup({ program, symmetry }: Problem): PermutationGroup {
+  if (symmetry === null) return generateGroup([]);
   const value = createEvaluator(program).constant(symmetry.expr);
   if (typeof value !== "object" || value.kind !== "set")
     throw wrong(symmetry, value, "a set of permutations of model values");
-  const generators = value.elements.map((element) => permutationOf(symmetry, element));
-  const moved = [...new Set(generators.flatMap((g) => [...g.keys()]))];
-  const keyOf = (p: Permutation): string => moved.map((m) => (p.get(m) ?? m).name).join(" ");
-  const identity: Permutation = new Map();
-  const group = new Map<string, Permutation>([[keyOf(identity), identity]]);
-  const open = [identity];
-  for (let p = open.pop(); p !== undefined; p = open.pop()) {
-    for (const g of generators) {
-      const made = compose(p, g, moved);
-      if (group.has(keyOf(made))) continue;
-      group.set(keyOf(made), made);
-      open.push(made);
-    }
-  }
-  return [...group.values()].filter((p) => p !== identity);
-}
-
-function compose(first: Permutation, then: Permutation, moved: readonly ModelValue[]): Permutation {
-  return new Map(
-    moved.map((m) => {
-      const image = first.get(m) ?? m;
-      return [m, then.get(image) ?? image];
-    }),
-  );
+  return generateGroup(value.elements.map((element) => permutationOf(symmetry, element)));
 }
 
 function permutationOf(symmetry: NamedExpr, value: Value): Permutation {
   if (typeof value !== "object" || !isFunction(value)) throw wrong(symmetry, value, "a permutation of model values");
   const keys = domainList(value);
   const images = rangeList(value);
-  const pairs = keys.map((key, i): readonly [ModelValue, ModelValue] => [
-    asModel(symmetry, key),
-    asModel(symmetry, images[i]),
-  ]);
-  if (
-    new Set(pairs.map(([, image]) => image)).size !== keys.length ||
-    !pairs.every(([, image]) => keys.includes(image))
-  )
-    throw wrong(symmetry, value, "a permutation of model values");
-  return new Map(pairs);
+  spend(keys.length * ticks.permutedPoint);
+  const permutation = new Map<ModelValue, ModelValue>();
+  for (let i = 0; i < keys.length; i++) permutation.set(asModel(symmetry, keys[i]), asModel(symmetry, images[i]));
+  if (!keys.every((key) => images.includes(key))) throw wrong(symmetry, value, "a permutation of model values");
+  return permutation;
 }
 
 function asModel(symmetry: NamedExpr, value: Value): ModelValue {
@@ -108,6 +81,7 @@ export function permute(value: Value, by: Permutation): Value {
 }
 
 function permuteAll(list: readonly Value[], by: Permutation): readonly Value[] {
+  spend(list.length * ticks.element);
   let changed: Value[] | null = null;
   for (let i = 0; i < list.length; i++) {
     const image = permute(list[i], by);

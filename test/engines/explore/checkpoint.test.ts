@@ -86,15 +86,18 @@ test("a search that is interrupted again and again, within levels, loses nothing
   expect(resultOf(answer)).toEqual(resultOf(await explore(model, { continue: true, workers: 1 })));
 });
 
+const { start } = Helpers.prototype;
+
+/** The search waits for helpers that count as ready, so they take part however slowly they start. */
+function startReady(this: Helpers, ...[thread, number]: Parameters<Helpers["start"]>): void {
+  start.call(this, thread, number);
+  thread.port.emit("message", { kind: "ready" });
+}
+
 test("several threads spill and save, and another number of threads resumes", async () => {
   const [model, checkpointFolder] = [shift(100_000, "INVARIANT Sparse"), scratchFolder()];
   const options = { checkpointFolder, continue: true, memoryMegabytes: 1 };
-  // the search waits for helpers that count as ready, so they take part however slowly they start
-  const { start } = Helpers.prototype;
-  const spy = vi.spyOn(Helpers.prototype, "start").mockImplementation(function (this: Helpers, thread, number) {
-    start.call(this, thread, number);
-    thread.port.emit("message", { kind: "ready" });
-  });
+  const spy = vi.spyOn(Helpers.prototype, "start").mockImplementation(startReady);
   await explore(model, { ...options, workers: 3, depth: 16 }).finally(() => spy.mockRestore());
   const { details, others } = await resume(model, checkpointFolder, options);
   expect(details.search).toMatchObject({ generated: 200_001, distinct: 100_000, violations: 11, isShared: true });
@@ -198,7 +201,7 @@ test("another order of the model values is a change", () => {
 });
 
 test.each<[string, string, (text: string) => string]>([
-  [manifest, "has format 2, and this version reads format 1", (text) => text.replace('"format":1', '"format":2')],
+  [manifest, "has format 3, and this version reads up to 2", (text) => text.replace('"format":2', '"format":3')],
   [manifest, `${manifest} is damaged`, (text) => text.replace('"steps":2', '"steps":3')],
   [manifest, `${manifest} is damaged`, (text) => text.slice(0, 50)],
   [".states", ".states is damaged", (text) => text.slice(14)],
@@ -229,15 +232,35 @@ test("temporal properties are checked without checkpoints, with a warning", asyn
   expect([verdict, ...warnings]).toMatchObject([{ kind: "holds", temporal: ["Live"] }, { code: "W780" }]);
 });
 
+const fixture = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
+
+/** Returns a model, and a copy of its stored checkpoint. */
+function stored(format: number, name: string, module = "Mail"): readonly [Model, string] {
+  const folder = scratchFolder();
+  fs.cpSync(fixture(`checkpoint-${format}/${name}`), folder, { recursive: true });
+  const request = { spec: fixture(`checkpoint-1/${module}.tla`), config: fixture(`checkpoint-1/${name}.cfg`) };
+  return [readModel(request, diskHost()), folder];
+}
+
 test.each([
-  ["plain", 36],
-  ["symmetric", 21],
-])("the stored checkpoint of format 1 resumes: %s", async (name, distinct) => {
-  const [stored, folder] = [fileURLToPath(new URL("checkpoint-1", import.meta.url)), scratchFolder()];
-  fs.cpSync(join(stored, name), folder, { recursive: true });
-  const model = readModel({ spec: join(stored, "Mail.tla"), config: join(stored, `${name}.cfg`) }, diskHost());
+  [1, "plain", 36, "W782"],
+  [1, "symmetric", 21, "W782"],
+  [2, "plain", 36, "W783"],
+  [2, "symmetric", 21, "W783"],
+])("a stored checkpoint of format %i resumes, and its warning is saved: %s", async (format, name, distinct, code) => {
+  const [model, folder] = stored(format, name);
+  const first = await resume(model, folder, { continue: true, depth: 3 });
   const answer = await resume(model, folder, { continue: true });
+  for (const { warnings } of [first, answer]) expect(warnings.map((warning) => warning.code)).toContain(code);
   expect(answer.stats.distinct).toBe(distinct);
   expect(answer.others.filter(({ kind }) => kind !== "violated")).toEqual([]);
-  expect(resultOf(answer)).toEqual(resultOf(await explore(model, { continue: true })));
+  const warnings = answer.warnings.filter((warning) => warning.code !== code);
+  expect(resultOf({ ...answer, warnings })).toEqual(resultOf(await explore(model, { continue: true })));
+});
+
+test("helper threads use the fingerprints of a checkpoint of format 1", async () => {
+  const [model, folder] = stored(1, "shift", "Shift");
+  const spy = vi.spyOn(Helpers.prototype, "start").mockImplementation(startReady);
+  const { details } = await resume(model, folder, { workers: 2 }).finally(() => spy.mockRestore());
+  expect(details.search).toMatchObject({ distinct: 20_000, isShared: true });
 });

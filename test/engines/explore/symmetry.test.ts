@@ -174,7 +174,7 @@ test("hashes that one symmetry group keeps on a value are not used by another", 
   const classes = (hash: SymmetricHash) => {
     const prints = states.map((state) => {
       const words = new Int32Array(2);
-      hash.least(state, words);
+      hash.fingerprint(state, words);
       return words.join();
     });
     return prints.map((print) => prints.indexOf(print));

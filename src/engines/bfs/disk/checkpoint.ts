@@ -15,12 +15,15 @@ import type { StateStore } from "../state-store.ts";
 import type { Violation } from "../violations.ts";
 import type { Disk, StoredFile } from "./disk.ts";
 
-/** Covers the manifest, the encoding of links, batches and values, and the fingerprint functions. */
-export const checkpointFormat = 1;
+/** Covers the manifest, the encoding of links, batches and values, and the fingerprint functions. Format 1 differs in
+ *  those functions, and has no builds. */
+export const checkpointFormat = 2;
 
 /** A search between two rounds, as plain data. It depends on neither the memory budget nor the number of threads. */
 export interface Checkpoint {
   readonly aspect: Aspect;
+  /** The search began in format 1. States are not stored, so it keeps those fingerprints to its end. */
+  readonly hasLegacyFingerprints: boolean;
   /** From an initial state to the states of the current level. */
   readonly steps: number;
   readonly diameter: number;

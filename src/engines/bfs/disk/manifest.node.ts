@@ -8,6 +8,8 @@ import { digestOf } from "./file-access.node.ts";
 import type { ModelIdentity } from "./model-identity.node.ts";
 
 export interface Manifest {
+  /** The identities of all builds that have contributed states, as far as they are recorded. */
+  readonly builds: readonly string[];
   readonly model: ModelIdentity;
   readonly search: Checkpoint;
 }
@@ -26,18 +28,21 @@ export function manifestText(manifest: Manifest, model: Model): string {
   return `{"format":${checkpointFormat},"digest":"${digestOf(content)}","content":${content}}\n`;
 }
 
-/** Returns null if the folder has no manifest; throws `CannotResume` for one that is damaged or of another format. */
+/** Returns null if the folder has no manifest; throws `CannotResume` for one that is damaged or of a later format. */
 export function readManifest(folder: string, model: Model): Manifest | null {
   const path = join(folder, manifestName);
   if (!fs.existsSync(path)) return null;
   const { format, digest, content = null } = parseOrEmpty(new TextDecoder().decode(fs.readFileSync(path)));
-  if (typeof format === "number" && format !== checkpointFormat)
-    throw new CannotResume(`the checkpoint has format ${format}, and this version reads format ${checkpointFormat}`);
+  if (typeof format === "number" && format > checkpointFormat)
+    throw new CannotResume(`the checkpoint has format ${format}, and this version reads up to ${checkpointFormat}`);
   const text = JSON.stringify(content);
   const manifest: Manifest = JSON.parse(text, renamingFiles(portableNames(model).map(([file, name]) => [name, file])));
   if (digestOf(text) !== digest || !filesOf(manifest.search).every(({ name }) => dataFileName.test(name)))
     throw new CannotResume(`${manifestName} is damaged or was edited`);
-  return manifest;
+  // Format 1 is recognized by its content, since the digest does not cover the number.
+  return manifest.builds === undefined
+    ? { ...manifest, builds: [], search: { ...manifest.search, hasLegacyFingerprints: true } }
+    : manifest;
 }
 
 function parseOrEmpty(text: string): Readonly<Record<string, unknown>> {

@@ -10,7 +10,7 @@ import { printString, printValue } from "../../../core/value/print.ts";
 import { anyUnlisted } from "../../../core/value/unlisted.ts";
 import type { Value } from "../../../core/value/value.ts";
 import { evaluationDiagnostic } from "../catalogue.ts";
-import { hashValue } from "../../../core/value/hash.ts";
+import { legacyHash } from "../../../core/value/legacy-hash.ts";
 import { demand } from "./demand.ts";
 import { Failure, show, type Site } from "./failure.ts";
 import { type Interchange, Asymmetry } from "./interchange.ts";
@@ -360,6 +360,7 @@ export class Machine {
   #origin(): number {
     const start = Math.imul(this.#surroundings.seed, 0x9e3779b1) ^ this.#surroundings.salt();
     if (this.phase === "init" || this.phase === "constant") return start;
-    return this.current.reduce<number>((hash, value) => Math.imul(hash, 31) ^ hashValue(value), start);
+    // Checkpoints and recorded results depend on the draws, and a collision only makes two states draw alike.
+    return this.current.reduce<number>((hash, value) => Math.imul(hash, 31) ^ legacyHash(value), start);
   }
 }
