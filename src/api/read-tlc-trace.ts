@@ -18,7 +18,9 @@ export function readTlcTrace(
   if (json === null) return runDiagnostic("E759", { path, reason: "its states are not numbered from 1" }, noSpan);
   const exact = fromItf(file["itf"], modelValues, outside.environment);
   if (exact.kind === "trace" && agrees(exact.trace, json)) return exact.trace;
-  const missing = variables.map(({ name }) => name).filter((name) => json.states.some((state) => !(name in state)));
+  const missing = variables
+    .map(({ name }) => name)
+    .filter((name) => json.states.some((state) => !Object.hasOwn(state, name)));
   if (missing.length > 0) return runDiagnostic("E709", { path, names: missing.join(", ") }, noSpan);
   const resolved = resolveTlcJson(problem, json);
   return typeof resolved === "string" ? runDiagnostic("E759", { path, reason: resolved }, noSpan) : resolved;

@@ -1,7 +1,9 @@
+import { ownValue } from "../../base/own-value.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { actionsOf, isList, type Json, type LogLine, type Misfit, misfitsOf, textOf } from "../../core/log/index.ts";
 import type { ActionLabel } from "../../core/trace/index.ts";
 import { domainList, isFunction, rangeList, type Value } from "../../core/value/index.ts";
+import { sequenceVariables } from "./sequence-variables.ts";
 
 /** A place of a state that is not as a line says. */
 export interface StateMisfit extends Misfit {
@@ -10,17 +12,14 @@ export interface StateMisfit extends Misfit {
 }
 
 /** Where a state is not as a line says. With a process, a variable that is a function of processes is looked at for this
- *  one. */
-export function misfitsOfState(
-  { program }: Pick<Problem, "program">,
-  values: readonly Value[],
-  line: LogLine,
-): readonly StateMisfit[] {
-  return program.variables.flatMap(({ name }, variable) => {
-    const said = line.values[name];
+ *  one; a sequence is not, even if the process is one of its indices. */
+export function misfitsOfState(problem: Problem, values: readonly Value[], line: LogLine): readonly StateMisfit[] {
+  return problem.program.variables.flatMap(({ id: variable, name }) => {
+    const said = ownValue(line.values, name);
     if (said === undefined) return [];
     const value = values[variable];
-    const place = placeOf(value, line.process);
+    const entry = placeOf(value, line.process);
+    const place = entry === null || sequenceVariables(problem).has(variable) ? null : entry;
     const misfits = place === null ? misfitsOf(value, said) : misfitsOf(place.value, said, [place.key]);
     return misfits.map((m) => ({ ...m, variable, name }));
   });

@@ -1,3 +1,4 @@
+import { noSpan } from "../../base/span.ts";
 import type { DefId, Definition, Expr, Program } from "../../core/ir/ir.ts";
 
 /** A program and a next-state relation without the disjuncts that do not lead to a wanted action, so that its steps are
@@ -8,7 +9,7 @@ export function onlyActions(
   isWanted: (definition: Definition) => boolean,
 ): { readonly program: Program; readonly next: Expr } {
   const definitions: Definition[] = [...program.definitions];
-  const copies = new Map<DefId, DefId | null>(); // null: leads to none; also while it is looked at
+  const copies = new Map<DefId, DefId | null>(); // null: leads to none
   /** The part with the wanted disjuncts alone; null where it has none. */
   const prune = (e: Expr): Expr | null => {
     switch (e.kind) {
@@ -21,23 +22,32 @@ export function onlyActions(
         const inside = others.length === 0 ? prune(only) : null;
         return inside === null ? null : { ...e, items: [inside] };
       }
+      case "let":
       case "exists": {
         const body = prune(e.body);
         return body === null ? null : { ...e, body };
       }
       case "apply": {
         const definition = definitions[e.definition];
-        if (isWanted(definition)) return e;
+        if (isWanted(definition) || definition.recursive) return e;
         if (!copies.has(e.definition)) {
-          copies.set(e.definition, null);
           const body = prune(definition.body);
           const id = definitions.length as DefId; // ids are indices
-          if (body !== null) copies.set(e.definition, id);
+          copies.set(e.definition, body === null ? null : id);
           if (body !== null) definitions.push({ ...definition, id, body });
         }
         const copy = copies.get(e.definition) ?? null;
         return copy === null ? null : { ...e, definition: copy };
       }
+      // the evaluator may name a step after a definition inside these
+      case "if":
+        return e.span === noSpan ? e : null;
+      case "builtin":
+        return e.operator === "\\cdot" ? e : null;
+      case "box-action":
+      case "local":
+      case "apply-local":
+        return e;
       default:
         return null;
     }

@@ -1,3 +1,4 @@
+import { ownValue } from "../../base/own-value.ts";
 import { plural } from "../../base/format-count.ts";
 import type { Expectation } from "./expectation.ts";
 import { type Found, type Place, vacuities } from "./found.ts";
@@ -113,7 +114,7 @@ function untakenDifferences({ actions = [] }: Expectation, found: Found): readon
   if (taken === null) return [];
   return actions
     .filter((name) => !taken.includes(name))
-    .map((name) => ({ message: `the action ${name} is no longer taken`, place: places[name] ?? null }));
+    .map((name) => ({ message: `the action ${name} is no longer taken`, place: ownValue(places, name) ?? null }));
 }
 
 function checkedDifferences({ checked }: Expectation, found: Found): readonly Difference[] {
@@ -127,11 +128,11 @@ function checkedDifferences({ checked }: Expectation, found: Found): readonly Di
       const now = replaced(line);
       return now === undefined
         ? { message: `no longer checked: ${line}`, place: null }
-        : { message: `changed: ${now}, previously ${line}`, place: found.places[now] ?? null };
+        : { message: `changed: ${now}, previously ${line}`, place: ownValue(found.places, now) ?? null };
     });
   const additions = gained
     .filter((line) => sections[sectionOf(line)]?.gained !== false && !lost.some((other) => replaced(other) === line))
-    .map((line) => ({ message: `new: ${line}`, place: found.places[line] ?? null }));
+    .map((line) => ({ message: `new: ${line}`, place: ownValue(found.places, line) ?? null }));
   return [...changes, ...additions];
 }
 

@@ -1,3 +1,4 @@
+import { ownValue } from "../../base/own-value.ts";
 import { posix } from "node:path";
 import type { Expectation } from "./expectation.ts";
 import { canonical, folderOf } from "./find-files.ts";
@@ -51,7 +52,7 @@ export function readManifest(path: string, text: string, files: ReadonlySet<stri
 function expectedOf(model: Readonly<Record<string, unknown>>, seconds: number | null): Expectation {
   const { mode, result, distinctStates } = model;
   if (result === "unknown") return { skip: "its manifest has no expected result" };
-  const verdict = verdicts[String(result)] ?? "holds";
+  const verdict = ownValue(verdicts, String(result)) ?? "holds";
   const isLong = seconds === null || seconds > longestSeconds;
   const limited: Expectation = isLong ? { timeout: smokeSeconds, partial: true } : {};
   if (mode === "symbolic") return { engine: "bounded", length: symbolicLength, ...limited, verdict };

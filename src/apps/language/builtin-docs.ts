@@ -1,3 +1,4 @@
+import { ownValue } from "../../base/own-value.ts";
 import type { BuiltinName } from "../../core/ir/builtins.ts";
 
 /** How an operator is written, and a sentence about it. */
@@ -111,5 +112,5 @@ const others: Readonly<Record<string, Doc>> = {
 
 /** Null where there is nothing to say. */
 export function docOf(name: string): Doc | null {
-  return others[name] ?? (name in builtinDocs ? builtinDocs[name as BuiltinName] : null); // `in` has looked
+  return ownValue(others, name) ?? ownValue(builtinDocs, name) ?? null;
 }

@@ -48,7 +48,7 @@ export class LineReader {
   read(json: Json, source: LineSource): LogLine | null | { readonly problem: string } {
     if (!isObject(json)) return { problem: "is not a JSON object" };
     const step: Partial<Record<FieldRole, Json>> = {};
-    const values: Record<string, Json> = {};
+    const entries: [string, Json][] = [];
     const used: string[] = [];
     const extra: string[] = [];
     for (const [field, value] of Object.entries(json)) {
@@ -60,7 +60,7 @@ export class LineReader {
       }
       if (role === null || role === "ignore" || value === null) continue;
       if (role in step) return { problem: `has two fields for the ${role}` };
-      if (role === "variable") values[field] = value;
+      if (role === "variable") entries.push([field, value]);
       else step[role] = value;
       used.push(field);
     }
@@ -69,6 +69,7 @@ export class LineReader {
     const infers = this.#infersClock && step.clock === undefined;
     const time = infers ? timeFields.find((field) => extra.includes(field)) : undefined;
     const clock = time === undefined ? (step.clock ?? null) : json[time];
+    const values = Object.fromEntries(entries); // an assignment would lose a variable named __proto__
     const line = { file: source.file, line: source.line, action, arguments: args, process, clock, values };
     // a line that states nothing allows any step, which a logger's "listening on port 80" must not do
     const isMessage = extra.length > 0 || Object.keys(json).some((field) => this.#stated.get(field) === "ignore");

@@ -1,3 +1,4 @@
+import { ownValue } from "../../base/own-value.ts";
 import { printValue } from "../value/index.ts";
 import type { Value } from "../value/value.ts";
 import { valueToJson } from "./to-tlc.ts";
@@ -49,6 +50,6 @@ export function matchesTlcJson(value: Value, json: unknown): boolean {
   return (
     isJsonObject(json) &&
     Object.keys(json).length === keys.length &&
-    keys.every((key, i) => matchesTlcJson(value.values[i], json[key]))
+    keys.every((key, i) => matchesTlcJson(value.values[i], ownValue(json, key)))
   );
 }

@@ -81,7 +81,7 @@ function typedColumns(
   types: Types,
   untyped: (value: Value) => ItfExpr,
 ): { readonly columns: readonly (readonly ItfExpr[] | null)[]; readonly meta: ItfTrace["#meta"] } {
-  const varTypes: Record<string, string> = {};
+  const varTypes = new Map<string, string>();
   const typeMismatches: string[] = [];
   const columns = variables.map((name, v) => {
     const type = types.get(name);
@@ -89,10 +89,11 @@ function typedColumns(
     const values = states.map((state) => state.values[v]);
     const column = typedItf(values, type, untyped);
     if (column === null) typeMismatches.push(name);
-    else varTypes[name] = printType(type);
+    else varTypes.set(name, printType(type));
     return column;
   });
-  return { columns, meta: { varTypes, ...(typeMismatches.length === 0 ? {} : { typeMismatches }) } };
+  const mismatches = typeMismatches.length === 0 ? {} : { typeMismatches };
+  return { columns, meta: { varTypes: Object.fromEntries(varTypes), ...mismatches } };
 }
 
 /** The action of a step, and its places: where it is written, and for a step of a PlusCal algorithm also in the translation. */

@@ -90,7 +90,7 @@ function formulaText(e: Tree, sign: boolean): string {
     return `(${operands.map((x) => formulaText(x, sign)).join((operator === "and") === sign ? " /\\ " : " \\/ ")})`;
   if (operator === "ite")
     return `(IF ${formulaText(a, true)} THEN ${formulaText(b, sign)} ELSE ${formulaText(c, sign)})`;
-  if (!(operator in negations) || operands.length !== 2) throw new Untranslatable();
+  if (!Object.hasOwn(negations, operator) || operands.length !== 2) throw new Untranslatable();
   if (!isNumber(a)) return `(${formulaText(a, true)} <=> ${formulaText(b, sign)})`;
   const sum = [...linear(a, 1n), ...linear(b, -1n)];
   const relation = sign ? operator : negations[operator];

@@ -38,7 +38,7 @@ function isDraft(read: unknown): read is Draft {
     files !== null &&
     Object.values(files).every((text) => typeof text === "string") &&
     typeof spec === "string" &&
-    spec in files &&
+    Object.hasOwn(files, spec) &&
     typeof config === "string" &&
     (length === undefined || typeof length === "number")
   );

@@ -63,5 +63,5 @@ export function linesOfStep(files: Files, { states }: Trace, at: number): Lines 
 /** Parses `Spec.tla:279:5`. */
 export function linesAt(files: Files, place: string): Lines | null {
   const [, file = "", line = ""] = /^(.*):(\d+):\d+$/.exec(place) ?? [];
-  return file in files ? { file, from: Number(line), to: Number(line) } : null;
+  return Object.hasOwn(files, file) ? { file, from: Number(line), to: Number(line) } : null;
 }
