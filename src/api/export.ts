@@ -4,6 +4,7 @@ import { noSpan } from "../base/span.ts";
 import type { Problem } from "../core/ir/ir.ts";
 import { hasWideIntegers } from "../portfolio/proof/integers/has-wide-integers.ts";
 import { checkAssumptions } from "../eval/verdict/check-assumptions.ts";
+import { settledAtFirst } from "../engines/prover/settled-at-first.ts";
 import { circuitOf } from "../analysis/export/index.ts";
 import type { Verdict } from "../eval/verdict/verdict.ts";
 import { type Model, pose } from "../frontend/model/index.ts";
@@ -18,13 +19,16 @@ import type { OptionsOf } from "./options.ts";
 export type ExportOptions = OptionsOf<"format">;
 
 /** The finite transition system that `prove` works on, for other checkers: as a circuit in `details.exported`, as text
- *  in the files of the answer. In SMT-LIB, a system whose integers are too wide for a circuit is in `details.horn` instead. */
+ *  in the files of the answer. In SMT-LIB, a system whose integers are too wide for a circuit is in `details.horn` instead.
+ *  The system has the invariants, action properties and deadlock. Assumptions, errors in Init and properties of initial
+ *  states are checked here, and a failure is the answer. Warnings name the rest (W304, W764). */
 export async function exportModel(model: Model, options: ExportOptions = {}): Promise<Checked> {
   const run = begin(options);
   const { problem, diagnostics } = pose(model);
   if (problem === null) return refused("export", model, diagnostics, run);
   if (problem.init === null || problem.next === null)
     return refused("export", model, [...diagnostics, runDiagnostic("E706", {}, noSpan)], run);
+  const temporal = new Map(problem.liveness.map(({ name, span }) => [name, runDiagnostic("W764", { name }, span)]));
   const answer = (verdict: Verdict, solver: string, terms: number, details: Details = {}): Checked => {
     const report = { verdicts: [verdict], warnings: [], depth: -1, engine: "export", solver };
     return checked(
@@ -32,12 +36,12 @@ export async function exportModel(model: Model, options: ExportOptions = {}): Pr
       model,
       problem,
       { ...report, stats: { solverSeconds: 0, terms } },
-      diagnostics,
+      [...diagnostics, ...temporal.values()],
       run,
       details,
     );
   };
-  const wrong = checkAssumptions(problem);
+  const wrong = checkAssumptions(problem) ?? (await initialFailure(problem, run));
   if (wrong !== null) return answer(wrong, "none", 0);
   const machine = createMachine(problem.program, "bits");
   const elapsed = stopwatch();
@@ -60,6 +64,16 @@ export async function exportModel(model: Model, options: ExportOptions = {}): Pr
   return answer({ kind: "holds", depth: -1, complete: false }, "talus-sat", size, {
     exported: { circuit, format: options.format ?? "aiger" },
   });
+}
+
+/** The verdict, unless Init can be evaluated and the properties of initial states hold. */
+async function initialFailure(problem: Problem, run: Run): Promise<Verdict | null> {
+  const checks = problem.checks.filter(({ about, role }) => about === "initial state" && role === "required");
+  const initial = { ...problem, checks, liveness: [], checkDeadlock: false };
+  const { signal, reporter } = run;
+  const options = { view: null, seed: 0, solver: "auto", encoding: "auto", timeoutSeconds: run.left(), signal };
+  const verdict = (await settledAtFirst(initial, options, reporter))?.verdicts[0];
+  return verdict === undefined || verdict.kind === "holds" ? null : verdict;
 }
 
 /** Null: the integers are narrow. A string says why there is no exact system. */

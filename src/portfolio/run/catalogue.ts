@@ -115,6 +115,11 @@ export const runCatalogue = {
     text: (p: { name: string }) => `the initial condition of ${p.name} is not checked, as in TLC's simulation mode`,
     hint: "talus simulate checks it",
   },
+  W764: {
+    severity: "warning",
+    text: (p: { name: string }) => `the export omits the temporal part of the property '${p.name}'`,
+    hint: "a checker's 'safe' says nothing about it; talus check and talus prove check it",
+  },
   W731: {
     severity: "warning",
     text: (p: { bound: number; error: string }) => `the spec has an error beyond --length ${p.bound}: ${p.error}`,
