@@ -136,3 +136,9 @@ test("the command line", async () => {
   expect(run).toMatchObject({ code: 255, stdout: expect.stringContaining("Parser has failed") });
   expect((await talus.run(["apalache", "version"])).stdout).toMatch(/^\d+\.\d+\.\d+\n$/);
 });
+
+test.each(["check", "simulate"])("%s tries every element of a Guess", async (command) => {
+  const lines = ["EXTENDS Apalache", "VARIABLE x", "Init == x = 0", "Next == x' = Guess({1, 2, 3})", "Inv == x # 3"];
+  enterFolder({ "G.tla": module("G", ...lines) });
+  expect((await apalache(`${command} --inv=Inv --length=2 G.tla`)).code).toBe(12);
+});

@@ -186,3 +186,24 @@ test("the command line: tlc, and explore --allow-write", async () => {
     stdout: expect.stringMatching(/^Error: -debugger/),
   });
 });
+
+test("Guess is CHOOSE, with a warning", async () => {
+  const lines = ["EXTENDS Apalache", "VARIABLE x", "Init == x = 1", "Next == x' = Guess({1, 2})", "Inv == x = 1"];
+  enterFolder({ "G.tla": module("G", ...lines), "G.cfg": "INIT Init NEXT Next INVARIANT Inv" });
+  const { code, output } = await tlc("G");
+  expect([code, output.includes("W763")]).toEqual([0, true]);
+});
+
+test.each([
+  ["-cp tla2tools.jar tlc2.TLC", null],
+  ["-cp lib/CommunityModules-deps-202505152026.jar tlc2.TLC", null],
+  ["-jar /opt/tla2tools-1.8.0.jar", null],
+  ["-cp mine.jar tlc2.TLC", "mine.jar"],
+  ["-cp lib/* tlc2.TLC", "lib/*"],
+  ["-jar all-in-one.jar", "all-in-one.jar"],
+  ["-Dtlc2.overrides.TLCOverrides=my.Overrides tlc2.TLC", "-Dtlc2.overrides.TLCOverrides=my.Overrides"],
+])("Java code on the command line %s gets a warning: %s", async (java, source) => {
+  enterFolder(ring(""));
+  const { code, output } = await tlc(`${java} Ring`);
+  expect([code, /W215.* overrides that (\S+) may/.exec(output)?.[1] ?? null]).toEqual([0, source]);
+});

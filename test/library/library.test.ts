@@ -134,6 +134,7 @@ describe("operators without a meaning in a checker", () => {
     ["DifferentialEquations", "Integrate(1, 2, 3, 4) = 1", "Integrate"],
     ["SequencesExtTheorems", "TailInductiveDefConclusion(1, {}, 0, LAMBDA a, b : a)", "TailInductiveDefConclusion"],
     ["Apalache", "Gen(3) = {}", "Gen"],
+    ["Apalache", "Guess({1, 2}) = 1", "Guess"],
     ["TLCExt", "Trace = <<>>", "Trace"],
   ])("%s: %s", (module, formula, operator) => {
     const spec = lowered(module, [formula]);

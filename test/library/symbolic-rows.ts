@@ -305,8 +305,6 @@ export const symbolicRows: Readonly<Record<string, readonly string[]>> = {
     "ApaFoldSeqLeft(LAMBDA x, y : x - y, j, q)",
     "Repeat(LAMBDA x, k : x * 2 + k, 3, j)",
     "Repeat(LAMBDA x, k : x + k, j, i)",
-    "Guess(s)",
-    "Guess(t \\union {j})",
   ],
   Variants: [
     'Variant("A", j)',
@@ -322,7 +320,6 @@ export const symbolicRows: Readonly<Record<string, readonly string[]>> = {
     "OptionMap(LAMBDA x : x + j, IF b THEN Some(i) ELSE None)",
     "OptionToSeq(IF b THEN Some(i) ELSE None)",
     "OptionToSet(IF b THEN Some(i) ELSE None)",
-    "OptionGuess(s)",
     "OptionFunApp(f, IF b THEN Some(j) ELSE None)",
     "OptionPartialFun(f, s)",
     "OptionFlatMap(LAMBDA x : IF x > 0 THEN Some(x) ELSE None, IF b THEN Some(i) ELSE None)",

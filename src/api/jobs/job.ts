@@ -91,6 +91,7 @@ const requestFields: Readonly<Record<keyof ModelRequest, Kind>> = {
   unrestricted: "boolean",
   mutation: "string",
   comparesSteps: "boolean",
+  deterministicGuess: "boolean",
 };
 
 const optionFields: Readonly<Record<keyof JobOptions, Kind>> = {

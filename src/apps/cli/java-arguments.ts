@@ -7,6 +7,8 @@ export interface JavaArguments {
   readonly properties: ReadonlyMap<string, string>;
   /** Directories with modules: TLA-Library, then those on the class path. */
   readonly libraries: readonly string[];
+  /** What may bring Java overrides: `-Dtlc2.overrides...`, and jars other than those whose modules are built in. */
+  readonly foreignCode: readonly string[];
   readonly rest: readonly string[];
 }
 
@@ -14,6 +16,9 @@ const classPathOptions = ["-cp", "-classpath", "--class-path"];
 const withValue = [...classPathOptions, "-jar", "--add-opens", "--add-exports", "--add-modules", "--module-path"];
 const withoutValue =
   /^(-[DX].|-(ea|da|esa|dsa|(en|dis)able(system)?assertions|server|client|verbose|javaagent|agentlib|agentpath)(:|$)|--(add-\w+|enable-[\w-]+|illegal-access|sun-misc[\w-]+)(=|$))/;
+
+const archive = /\.(jar|zip)$|\*$/i;
+const knownJar = /(^|[\\/])(tla2tools|CommunityModules(-deps)?)([-_.]v?\d[\w.-]*)?\.jar$/i;
 
 const otherTools: Readonly<Partial<Record<string, string>>> = {
   "tla2sany.SANY": "talus parse SPEC.tla",
@@ -30,10 +35,12 @@ export function javaArguments(
 ): JavaArguments {
   const rest = [...args];
   const options = `${environment.JAVA_TOOL_OPTIONS ?? ""} ${environment.JDK_JAVA_OPTIONS ?? ""}`.split(/\s+/);
+  let jar = "";
   let classPath = environment.CLASSPATH ?? "";
   while (withValue.includes(rest[0]) || withoutValue.test(rest[0] ?? "")) {
     const [option, value = ""] = rest.splice(0, withValue.includes(rest[0]) ? 2 : 1);
     if (classPathOptions.includes(option)) classPath = value;
+    if (option === "-jar") jar = value;
     options.push(option);
   }
   if (rest[0] === mainClass) rest.shift();
@@ -45,5 +52,9 @@ export function javaArguments(
     if (name !== undefined) properties.set(name, value);
   }
   const paths = [properties.get("TLA-Library") ?? "", classPath].flatMap((list) => list.split(delimiter));
-  return { properties, libraries: paths.filter((path) => !/^$|\.(jar|zip)$|\*$/i.test(path)), rest };
+  const foreignCode = [
+    ...[jar, ...paths].filter((path) => archive.test(path) && !knownJar.test(path)),
+    ...options.filter((option) => option.startsWith("-Dtlc2.overrides")),
+  ];
+  return { properties, libraries: paths.filter((path) => path !== "" && !archive.test(path)), foreignCode, rest };
 }

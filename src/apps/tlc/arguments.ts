@@ -10,6 +10,8 @@ export interface TlcRequest {
   readonly spec: string;
   readonly config: string | undefined;
   readonly libraries: readonly string[];
+  /** See `JavaArguments`. */
+  readonly foreignCode: readonly string[];
   readonly writable: readonly string[];
   readonly invariants: readonly string[];
   readonly flags: ReadonlySet<string>;
@@ -41,7 +43,7 @@ type Given = (flag: Flag | "") => readonly (readonly string[])[];
 
 /** Reads the arguments of `java ... tlc2.TLC`, or of TLC alone. Throws `UsageError`. */
 export function readTlcArguments(args: readonly string[], env: NodeJS.ProcessEnv): TlcRequest | "help" | "version" {
-  const { rest, libraries, properties } = javaArguments(args, "tlc2.TLC", env);
+  const { rest, libraries, foreignCode, properties } = javaArguments(args, "tlc2.TLC", env);
   const groups = groupWords(rest);
   const given: Given = (flag) => groups.filter(([name]) => name === flag).map((group) => group.slice(1));
   const last = (flag: Flag): string | undefined => given(flag).at(-1)?.[0];
@@ -57,6 +59,7 @@ export function readTlcArguments(args: readonly string[], env: NodeJS.ProcessEnv
     spec: specs[0],
     config: last("config"),
     libraries,
+    foreignCode,
     writable: [".", ...given("-allow-write").flat()],
     invariants: given("inv").flat(),
     flags,

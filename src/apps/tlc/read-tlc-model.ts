@@ -1,4 +1,6 @@
 import { basename, dirname, isAbsolute, join } from "node:path";
+import { noSpan } from "../../base/span.ts";
+import { moduleDiagnostic } from "../../frontend/module/catalogue.ts";
 import { diskHost } from "../../frontend/model/disk-host.ts";
 import type { Model, ModelRequest } from "../../frontend/model/index.ts";
 import { readModel } from "../../frontend/model/read-model.ts";
@@ -7,7 +9,13 @@ import { isThere } from "../../frontend/module/loaded.ts";
 import type { TlcRequest } from "./arguments.ts";
 
 /** Reads the model from the files that TLC would use: a configuration is required, and MCSPEC never replaces SPEC. */
-export function readTlcModel({ spec, config, libraries, writable, invariants, flags }: TlcRequest): Model {
+export function readTlcModel(request: TlcRequest): Model {
+  const model = readFiles(request);
+  const foreign = request.foreignCode.map((source) => moduleDiagnostic("W215", { source }, noSpan));
+  return { ...model, diagnostics: [...model.diagnostics, ...foreign] };
+}
+
+function readFiles({ spec, config, libraries, writable, invariants, flags }: TlcRequest): Model {
   const host = writingHost(diskHost(), writable);
   const find = (name: string, folders: readonly string[]): string =>
     (isAbsolute(name) ? [] : folders).map((folder) => join(folder, name)).find((path) => isThere(path, host)) ?? name;
@@ -20,6 +28,7 @@ export function readTlcModel({ spec, config, libraries, writable, invariants, fl
         ? join(dirname(root), `${basename(root, ".tla")}.cfg`)
         : find(/\.(cfg|tla)$/.test(config) ? config : `${config}.cfg`, [...folders, ...libraries]),
     libraries: ["", ...libraries],
+    deterministicGuess: true,
     ...(flags.has("deadlock") ? { deadlock: false } : {}),
   };
   const model = readModel(request, host);

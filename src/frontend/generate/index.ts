@@ -2,5 +2,9 @@
 // choice from a set, and notes. Types need not be written, so the shape of a value is inferred from its uses: a guess,
 // of which both evaluators then see the result, a plain `x \in S`. A verdict is about that spec, and the notes say
 // which it is. Start reading at `with-generators.ts`; `infer.ts` finds shapes, `set-of-shape.ts` writes sets.
+// `with-guesses.ts` turns `Guess(S)` into a choice from S.
 export { sampleConstants } from "./sample-constants.ts";
+export { isGuess } from "./guess-uses.ts";
+export { withChoose } from "./with-choose.ts";
+export { withGuesses } from "./with-guesses.ts";
 export { type Generated, withGenerators } from "./with-generators.ts";

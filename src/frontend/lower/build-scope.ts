@@ -24,6 +24,7 @@ import { signatureOf, symbolSpan } from "./symbol.ts";
 export class Scopes {
   readonly #loaded: LoadedModules;
   readonly #byName = new Map<string, ModuleScope | null>();
+  readonly #replacing = new Map<ModuleNode, ModuleScope>();
   readonly diagnostics: Diagnostic[] = [];
 
   constructor(loaded: LoadedModules) {
@@ -89,6 +90,15 @@ export class Scopes {
     const key = canonicalName(name);
     if (scope.parent !== null || !isAlwaysBuiltIn(scope.name) || !isBuiltin(key)) return null;
     return builtin(key).module !== scope.name || builtin(key).takes.length !== arity ? null : this.#builtinSymbol(key);
+  }
+
+  /** The built-in operator that replaces a definition in the user's copy of a library module; null for any other. */
+  replacementOf(node: DefinedSymbol["node"], name: string): ModuleSymbol | null {
+    const module = this.#loaded.replaced?.get(node);
+    if (module === undefined) return null;
+    const scope = this.#replacing.get(module) ?? this.#textScope(module, null);
+    this.#replacing.set(module, scope);
+    return scope.entries.get(canonicalName(name))?.symbol ?? null;
   }
 
   #textScope(node: ModuleNode, parent: ModuleScope["parent"]): ModuleScope {
@@ -268,8 +278,10 @@ class ScopeBuilder {
     local: boolean,
     position: number,
   ): void {
-    const builtin = this.#scopes.builtinOf(this.scope, name.text, signature.length);
+    const builtin =
+      this.#scopes.builtinOf(this.scope, name.text, signature.length) ?? this.#scopes.replacementOf(node, name.text);
     if (builtin !== null) {
+      this.#recursive.delete(canonicalName(name.text));
       this.#add(name, builtin, position, local);
       return;
     }

@@ -38,6 +38,8 @@ export interface ModelRequest {
   readonly typedItf?: boolean;
   /** Ignore CONSTRAINT, ACTION_CONSTRAINT, SYMMETRY, VIEW, ALIAS and POSTCONDITION, as Apalache does. Default false. */
   readonly unrestricted?: boolean;
+  /** `Guess` of the module Apalache is CHOOSE, as for TLC. Default false: it is a free choice. */
+  readonly deterministicGuess?: boolean;
   /** Set by `mutate`: the key of a change to Next or fairness. */
   readonly mutation?: string;
   /** With `mutation`: a reachable step that only the original or only the mutant allows is an error. */

@@ -3,7 +3,7 @@ import { assemble, formulasOf } from "../config/assemble.ts";
 import { ineffectiveOverrides } from "../config/ineffective-overrides.ts";
 import { withFreeConstants } from "../config/free-constants.ts";
 import { type Diagnostic, hasErrors } from "../../core/diagnostic/index.ts";
-import { type Generated, withGenerators } from "../generate/index.ts";
+import { type Generated, withChoose, withGenerators, withGuesses } from "../generate/index.ts";
 import type { Expr, NamedExpr, Problem } from "../../core/ir/ir.ts";
 import type { Lowered } from "../lower/lowered.ts";
 import { modelDiagnostic } from "./catalogue.ts";
@@ -48,10 +48,13 @@ export function pose(model: Model, can: Abilities = {}): Posed {
   if (assembled.problem === null || hasErrors(diagnostics)) return { ...nothing, diagnostics };
   diagnostics.push(...overrideWarnings(model, lowered, assembled.problem));
   const { mutation, comparesSteps } = request;
-  const mutant = mutation === undefined ? assembled.problem : applyMutation(assembled.problem, mutation);
+  const { problem: original, diagnostics: chosen = [] } =
+    request.deterministicGuess === true ? withChoose(assembled.problem) : { problem: withGuesses(assembled.problem) };
+  diagnostics.push(...chosen);
+  const mutant = mutation === undefined ? original : applyMutation(original, mutation);
   if (mutant === null)
     return { ...nothing, diagnostics: [modelDiagnostic("E795", { mutant: mutation ?? "" }, noSpan)] };
-  const asked = comparesSteps === true ? comparingSteps(assembled.problem, mutant) : mutant;
+  const asked = comparesSteps === true ? comparingSteps(original, mutant) : mutant;
   const { problem, constantInit } = withFreeConstants(asked, lowered, request.constantInit);
   const generated =
     can.generators === true ? withGenerators(problem, model.types) : { problem, near: null, diagnostics: [] };

@@ -65,6 +65,18 @@ export const moduleCatalogue = {
       `'${p.path}' is used, but TLC would read the different '${p.file}' of the working directory`,
     hint: "rename one of the two, or run from the directory of the spec",
   },
+  N214: {
+    severity: "note",
+    text: (p: { names: readonly string[]; path: string }) =>
+      `the built-in ${p.names.join(", ")} replace${p.names.length === 1 ? "s" : ""} the definition${p.names.length === 1 ? "" : "s"} in '${p.path}', which TLC or Apalache override too`,
+    hint: "to use a definition of your own, replace the operator in the configuration: Op <- MyOp",
+  },
+  W215: {
+    severity: "warning",
+    text: (p: { source: string }) =>
+      `Talus does not run the Java overrides that ${p.source} may provide; the TLA+ definitions are used`,
+    hint: "check that no definition only stands in for Java code, or replace it in the configuration: Op <- MyOp",
+  },
 } as const satisfies Catalogue;
 
 export const moduleDiagnostic = diagnosticsOf(moduleCatalogue);

@@ -22,16 +22,21 @@ export function isJavaFile(path: string): boolean {
 export function javaOverrides(
   modules: Iterable<ModuleNode>,
   host: FileHost,
-): { readonly placeholders: ReadonlySet<OperatorDefinition>; readonly diagnostics: readonly Diagnostic[] } {
+): {
+  readonly definitions: readonly OperatorDefinition[];
+  readonly placeholders: ReadonlySet<OperatorDefinition>;
+  readonly diagnostics: readonly Diagnostic[];
+} {
   const overrides = [...modules]
     .filter(({ name, span }) => !span.file.startsWith("<") && !isAlwaysBuiltIn(name.text))
     .flatMap((module) => overridesOf(module, host));
-  const placeholders = new Set(overrides.map(({ definition }) => definition).filter(isPlaceholder));
+  const definitions = overrides.map(({ definition }) => definition);
+  const placeholders = new Set(definitions.filter(isPlaceholder));
   const diagnostics = overrides.map(({ definition, path }) => {
     const { text: name, span } = definition.name;
     return moduleDiagnostic("W212", { name, path, placeholder: placeholders.has(definition) }, span);
   });
-  return { placeholders, diagnostics };
+  return { definitions, placeholders, diagnostics };
 }
 
 function overridesOf({ name, span, units }: ModuleNode, host: FileHost): readonly JavaOverride[] {
@@ -60,7 +65,7 @@ function hasName(path: string, text: string, name: string): boolean {
 }
 
 /** Whether the body ignores a parameter, or computes nothing. */
-function isPlaceholder({ parameters, body }: OperatorDefinition): boolean {
+export function isPlaceholder({ parameters, body }: OperatorDefinition): boolean {
   const names = parameters.map(({ name }) => name.text);
   return names.some((name) => !mentions(body, name)) || isTrivial(body, names);
 }

@@ -3,13 +3,14 @@ import { nearest } from "../../base/nearest.ts";
 import { directoryOf, fileName, inDirectory, isRelative } from "../../base/path.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import type { Algorithm } from "../../core/trace/algorithm.ts";
-import type { ModuleNode, Name } from "../syntax/tree.ts";
+import type { ModuleNode, Name, OperatorDefinition } from "../syntax/tree.ts";
 import { moduleDiagnostic } from "./catalogue.ts";
 import { instancedModules } from "./instanced-modules.ts";
 import { javaOverrides } from "./java-overrides.ts";
 import { libraryModules } from "./library/index.ts";
 import { type FileHost, isThere, type LoadResult, type ParseFile } from "./loaded.ts";
 import { outsideOf } from "./outside-of.ts";
+import { overriddenOperators } from "./overridden-operators.ts";
 import { parseFile } from "./parse-file.ts";
 import { isAlwaysBuiltIn, standardModules } from "./standard-modules.ts";
 
@@ -17,7 +18,7 @@ import { isAlwaysBuiltIn, standardModules } from "./standard-modules.ts";
  *  those of the same file, the files beside the root, those of `libraryPaths` in order, the working directory, the
  *  standard modules, and the library texts.
  *  `loaded` is null when there is an error; all files are read nevertheless, so that their syntax errors
- *  come together. Raises E1xx and E201 to E205, W213. */
+ *  come together. Raises E1xx and E201 to E205, W213, N214. */
 export function load(
   rootPath: string,
   host: FileHost,
@@ -28,8 +29,11 @@ export function load(
   const root = loader.loadRoot(rootPath);
   const { sources, modules, diagnostics, algorithms } = loader;
   const failed = diagnostics.some(({ severity }) => severity === "error");
-  const { placeholders, diagnostics: overridden } = javaOverrides(modules.values(), host);
-  const partial = root === null ? null : { root, modules, sources, placeholders, outside: outsideOf(rootPath, host) };
+  const { definitions, placeholders, diagnostics: overridden } = javaOverrides(modules.values(), host);
+  const copies = [...modules.values()].filter((module) => module !== root);
+  const replaced = new Map(copies.flatMap((copy) => loader.replaceOverridden(copy, definitions)));
+  const partial =
+    root === null ? null : { root, modules, sources, placeholders, replaced, outside: outsideOf(rootPath, host) };
   return {
     loaded: failed ? null : partial,
     partial,
@@ -74,6 +78,24 @@ class Loader {
       this.diagnostics.push(moduleDiagnostic("E204", { module: baseName(path), file: path }, root.name.span));
     this.#reach(root);
     return root;
+  }
+
+  /** Pairs the stand-ins of a copy of a library module with the built-in module. Those with a Java override of the
+   *  project's own (`inJava`) stay, since that may have another meaning. */
+  replaceOverridden(copy: ModuleNode, inJava: readonly OperatorDefinition[]): [OperatorDefinition, ModuleNode][] {
+    const { name, span } = copy;
+    const standIns = overriddenOperators(copy).filter((one) => !inJava.includes(one));
+    const text = standIns.length === 0 ? undefined : libraryModules.get(name.text);
+    const builtIn = text === undefined ? null : this.#ofText(`<${name.text}>`, text, name);
+    if (builtIn === null) return [];
+    const head = (d: OperatorDefinition): string => `${d.name.text}(${d.parameters.map(({ arity }) => arity)})`;
+    const heads = builtIn.units.flatMap((unit) => (unit.kind === "operator" ? [head(unit)] : []));
+    const matching = standIns.filter((one) => heads.includes(head(one)));
+    if (matching.length === 0) return [];
+    this.#reachNamed(builtIn, new Set());
+    const names = matching.map((one) => one.name.text);
+    this.diagnostics.push(moduleDiagnostic("N214", { names, path: span.file }, matching[0].name.span));
+    return matching.map((one) => [one, builtIn]);
   }
 
   /** Registers a module and loads what it names, modules that it extends first. */

@@ -15,6 +15,8 @@ export interface LoadedModules {
   readonly outside: Outside;
   /** Definitions that only stand in for a Java override, and so have no value. */
   readonly placeholders?: ReadonlySet<OperatorDefinition>;
+  /** Definitions in a project's copy of a library module, each with the built-in module whose operator replaces it. */
+  readonly replaced?: ReadonlyMap<object, ModuleNode>;
 }
 
 /** Access to files, so that passes stay pure: text of a file, or null where there is none. */

@@ -1,3 +1,4 @@
+import { isGuess } from "../../../frontend/generate/index.ts";
 import type { Argument, Problem, Program } from "../../../core/ir/ir.ts";
 import { evaluatedParts, reachable } from "../../../core/ir/reachable.ts";
 import { modelValue, modelValueOrder } from "../../../core/value/construct.ts";
@@ -66,7 +67,8 @@ export function recordingDataFiles(problem: Problem, digests: Map<string, string
 }
 
 function inputsOf({ modules, sources, files, request }: Model, problem: Problem, options: StorageRequest): Digests {
-  const { spec: _spec, config: _config, libraries: _libraries, ...overrides } = request;
+  const { spec: _spec, config: _config, libraries: _libraries, deterministicGuess, ...overrides } = request;
+  const guessesFreely = deterministicGuess !== true && problem.program.definitions.some(isGuess);
   const settings = { ...overrides, seed: options.seed, continue: options.continue || undefined };
   const { environment } = problem.program.outside;
   const inputs: readonly (readonly [string, unknown])[] = [
@@ -74,6 +76,7 @@ function inputsOf({ modules, sources, files, request }: Model, problem: Problem,
     ...modules
       .filter(({ file }) => !file.startsWith("<"))
       .map(({ name, file }) => [`module ${name}`, sources.get(file)] as const),
+    ["the meaning of Guess", guessesFreely || undefined],
     ["the configuration", files.config === null ? undefined : sources.get(files.config)],
     ...Object.entries(settings).map(([name, value]) => [`the option '${name}'`, value] as const),
     ...environmentNames(problem).map((name) => [`environment variable ${name}`, environment.get(name)] as const),

@@ -1,0 +1,39 @@
+// A project's copy of a library module does not hide the operators that TLC or Apalache override by name.
+import { expect, test } from "vitest";
+import { check, exitCodeOf, memoryHost } from "../../src/index.ts";
+import { readModel } from "../../src/frontend/model/read-model.ts";
+import { module } from "../cli/talus.ts";
+
+const generated = "x = Gen(2) /\\ x \\subseteq {1}";
+const fold = "RECURSIVE ApaFoldSet(_, _, _)\nApaFoldSet(Op(_, _), v, S) == v";
+
+/** The copy, how the spec imports it, an Init that violates `x = Own` only with the built-in operator, and the outcome. */
+test.each([
+  ["Apalache", "Gen(bound) == {}\nOwn == {}", "EXTENDS Apalache", generated, "12 N214"],
+  ["Apalache", "Gen(bound) == {}\nOwn == {}", "LOCAL INSTANCE Apalache", generated, "12 N214"],
+  ["Apalache", "Gen(n) == {}", "A == INSTANCE Apalache\nOwn == {}", generated.replace("Gen", "A!Gen"), "12 N214"],
+  ["Apalache", "Guess(S) == CHOOSE e \\in S : TRUE\nOwn == 1", "EXTENDS Apalache", "x = Guess({1, 2})", "12 N214"],
+  ["Apalache", `${fold}\nOwn == 0`, "EXTENDS Apalache", "x = ApaFoldSet(LAMBDA a, b : b, 0, {1})", "12 N214"],
+  ["Json", 'ToJson(v) == IF v = 1 THEN "" ELSE "?"\nOwn == ""', "EXTENDS Json", "x = ToJson(1)", "12 N214"],
+  ["IOUtils", "atoi(s) == 0\nOwn == 0", "EXTENDS IOUtils", 'x = atoi("7")', "12 N214"],
+  [
+    "SequencesExt",
+    "IsPrefix(s, t) == TRUE\nOwn == TRUE",
+    "EXTENDS SequencesExt",
+    "x = IsPrefix(<<1>>, <<>>)",
+    "12 N214",
+  ],
+  // a real definition, another signature, and another module's Gen are the project's own
+  ["Variants", "Variant(t, v) == <<t, v>>\nOwn == <<1, 2>>", "EXTENDS Variants", "x = Variant(1, 2)", "0"],
+  ["Apalache", "Gen(a, b) == {}\nOwn == {}", "EXTENDS Apalache", "x = Gen(1, 2)", "0"],
+  ["Mine", "Gen(n) == {}\nOwn == {}", "EXTENDS Mine", generated, "0"],
+])("%s with %j, by %j", async (name, copy, imports, init, outcome) => {
+  const host = memoryHost({
+    [`${name}.tla`]: module(name, copy),
+    "M.tla": module("M", imports, "VARIABLE x", `Init == ${init}`, "Next == x' = x", "Inv == x = Own"),
+    "M.cfg": "INIT Init NEXT Next INVARIANT Inv",
+  });
+  const model = readModel({ spec: "M.tla" }, host);
+  const answer = await check(model, { engines: ["bounded"], length: 0, workers: 1 });
+  expect([exitCodeOf(answer), ...model.diagnostics.map(({ code }) => code)].join(" ")).toBe(outcome);
+});
