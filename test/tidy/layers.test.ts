@@ -20,6 +20,7 @@ const layers: readonly (string | readonly string[])[] = [
   "src/frontend/module",
   "src/frontend/config/config.ts",
   "src/frontend/lower",
+  "src/frontend/print",
   "src/frontend/config",
   "src/frontend/generate",
   "src/frontend/mutation",

@@ -27,6 +27,28 @@ export interface Program {
   readonly assumptions: readonly NamedExpr[];
   readonly modelValues: readonly string[];
   readonly outside: Outside;
+  readonly namespace: Namespace;
+}
+
+/** The names that a module which extends the root module can use, under the same configuration. */
+export interface Namespace {
+  /** Every name of the root module. TLA+ has no shadowing, so none may be bound or defined again. */
+  readonly taken: ReadonlySet<string>;
+  readonly definitions: ReadonlyMap<DefId, Path>;
+  /** The CONSTANT `C` for each definition `D` of an entry `C <- D`; see `anew`. */
+  readonly constants: ReadonlyMap<DefId, Path>;
+  /** Operators of standard and library modules that have no path. Overridden and private ones are missing. */
+  readonly library: ReadonlyMap<DefId | BuiltinName, LibraryOperator>;
+}
+
+/** `I(a)!Op(b, c)` has the steps I and Op, which take one and two of the definition's arguments. */
+export type Path = readonly { readonly name: string; readonly arity: number }[];
+
+/** `access`: it is in scope, or EXTENDS can add its module without a clash of names, or only an INSTANCE reaches it. */
+export interface LibraryOperator {
+  readonly module: string;
+  readonly name: string;
+  readonly access: "visible" | "extends" | "instance";
 }
 
 export interface Variable {

@@ -18,6 +18,7 @@ import { lowerExpr } from "./lower-expr.ts";
 import type { Lowered, UnassignedConstant } from "./lowered.ts";
 import { type Entry, Lowering } from "./lowering.ts";
 import type { Formula, ModuleScope } from "./module-scope.ts";
+import { namespaceOf } from "./namespace.ts";
 import { ConstantOverrides } from "./overrides.ts";
 import { resolveSymbol } from "./resolve.ts";
 
@@ -91,6 +92,7 @@ export function lower(
     assumptions,
     modelValues: config === null ? [] : modelValuesOf(config),
     outside: loaded.outside,
+    namespace: namespaceOf(lowering, size.definitions),
   };
   const names = [...named.keys()];
   const find = (name: string): Definition | null => definitions[named.get(name)?.id ?? -1] ?? null;

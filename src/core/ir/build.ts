@@ -1,0 +1,43 @@
+// Constructors for expressions that no source text stands for.
+import { noSpan as span } from "../../base/span.ts";
+import type { Value } from "../value/value.ts";
+import type { BuiltinName } from "./builtins.ts";
+import type { Binding, BoundVariable, Definition, Expr } from "./ir.ts";
+
+export const literal = (value: Value): Expr => ({ kind: "literal", value, span });
+
+export const call = (operator: BuiltinName, ...args: readonly Expr[]): Expr => ({
+  kind: "builtin",
+  operator,
+  arguments: args,
+  span,
+});
+
+/** Returns a use of a definition without parameters. */
+export const reference = ({ id, span }: Pick<Definition, "id" | "span">): Expr => ({
+  kind: "apply",
+  definition: id,
+  arguments: [],
+  span,
+});
+
+export const local = ({ id, name }: Pick<BoundVariable, "id" | "name">): Expr => ({ kind: "local", id, name, span });
+
+/** Returns `f[argument]`. */
+export const select = (f: Expr, argument: Expr): Expr => ({ kind: "select", function: f, argument, span });
+
+/** Returns the flattened conjunction or disjunction; that of one item is the item. */
+export function junction(kind: "and" | "or", parts: readonly Expr[]): Expr {
+  const items = parts.flatMap((part) => (part.kind === kind ? part.items : [part]));
+  return items.length > 1 ? { kind, items, span } : (items[0] ?? literal(kind === "and"));
+}
+
+/** Returns `premises => conclusion`, or the conclusion alone if there is no premise. */
+export const implication = (premises: readonly Expr[], conclusion: Expr): Expr =>
+  premises.length === 0 ? conclusion : call("=>", junction("and", premises), conclusion);
+
+/** Returns the body under the bindings, if there are any. No set may mention a variable of the same list. */
+export function bind(kind: "forall" | "exists" | "function" | "map", bindings: readonly Binding[], body: Expr): Expr {
+  if (bindings.length === 0) return body;
+  return kind === "function" ? { kind, bindings, body, self: null, span } : { kind, bindings, body, span };
+}

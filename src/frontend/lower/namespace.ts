@@ -1,0 +1,84 @@
+import { type BuiltinName, builtins, builtinsOf, isBuiltin } from "../../core/ir/builtins.ts";
+import type { DefId, LibraryOperator, Namespace, Path } from "../../core/ir/ir.ts";
+import { isIdentifier } from "../../core/trace/identifier.ts";
+import { standardModules } from "../module/standard-modules.ts";
+import { infixOperators, postfixOperators } from "../syntax/operators.ts";
+import type { Captured, InstanceContext } from "./context.ts";
+import type { Entry, Lowering } from "./lowering.ts";
+import { isClosed } from "./module-scope.ts";
+import { languageConstants } from "./operator-names.ts";
+import { resolveSymbol } from "./resolve.ts";
+import { innermost } from "./symbol.ts";
+
+/** Returns the names of the first `count` definitions. Each path is found by resolving it, so it accounts for LOCAL,
+ *  substitutions and overrides. This adds entries without bodies: call it when the lowering is complete. */
+export function namespaceOf(lowering: Lowering, count: number): Namespace {
+  const definitions = new Map<DefId, Path>();
+  const constants = new Map<DefId, Path>();
+  const instances: Instance[] = [{ context: lowering.root, path: [], parameters: [] }];
+  // breadth-first, so that the shortest path wins
+  for (const { context, path, parameters } of instances) {
+    for (const [name, { symbol, local }] of context.scope.entries) {
+      const isDeclared = symbol.kind === "constant" || symbol.kind === "variable";
+      const inner = innermost(symbol);
+      const isStatement = inner.kind === "definition" && inner.node.kind === "statement";
+      if (local || isStatement || !isWritable(name) || (isDeclared && path.length > 0)) continue;
+      const target = resolveSymbol(lowering, symbol, context, path.length > 0);
+      if (target?.kind === "instance") {
+        const steps = [...path, { name, arity: target.parameters.length }];
+        instances.push({ context: target.context, path: steps, parameters: [...parameters, ...target.parameters] });
+      }
+      if (target?.kind !== "definition" || target.entry.id >= count || !takes(target.entry, parameters)) continue;
+      const { id, name: own } = target.entry;
+      const paths = target.anew === true ? constants : definitions;
+      const steps = [...path, { name, arity: target.signature.length }];
+      if (!paths.has(id) || (path.length === 0 && name === own)) paths.set(id, steps);
+    }
+  }
+  const library = new Map<DefId | BuiltinName, LibraryOperator>(standardOperators(lowering));
+  for (const { id, name, context, local } of lowering.entries.slice(0, count)) {
+    const { scope } = context;
+    if (scope.library && isClosed(scope) && !local && !definitions.has(id) && scope.entries.has(name))
+      library.set(id, { module: scope.name, name, access: "instance" });
+  }
+  return { taken: new Set(lowering.root.scope.entries.keys()), definitions, constants, library };
+}
+
+/** An instance with the path to it, and the parameters along that path. */
+interface Instance {
+  readonly context: InstanceContext;
+  readonly path: Path;
+  readonly parameters: readonly Captured[];
+}
+
+/** Whether the leading parameters of the definition are exactly those of the instances. */
+function takes({ context: { captured } }: Entry, parameters: readonly Captured[]): boolean {
+  return captured.length === parameters.length && captured.every(({ id }, i) => id === parameters[i].id);
+}
+
+/** False for an expression of the request, whose definition has its text as its name. */
+const isWritable = (name: string): boolean =>
+  isIdentifier(name)
+    ? !languageConstants.has(name)
+    : name === "-." || infixOperators.has(name) || postfixOperators.has(name);
+
+function standardOperators({
+  scopes,
+  overrides,
+  root,
+}: Lowering): readonly (readonly [BuiltinName, LibraryOperator])[] {
+  const { entries } = root.scope;
+  const clashes = (module: string): boolean =>
+    builtinsOf(module).some((name) => entries.has(name) && entries.get(name)?.symbol.kind !== "builtin") ||
+    (standardModules.get(module)?.some(clashes) ?? true);
+  const modules = new Set(Object.values(builtins).flatMap(({ module }) => module ?? []));
+  modules.delete("TalusFolds"); // no other tool has it
+  return [...modules].flatMap((module) => {
+    const otherwise = clashes(module) ? "instance" : "extends";
+    return scopes.builtinEntries(module).flatMap(([name, { symbol }]) => {
+      if (!isBuiltin(name) || overrides.get(symbol, root) !== null) return [];
+      const own = entries.get(name);
+      return [[name, { module, name, access: own?.symbol === symbol && !own.local ? "visible" : otherwise }] as const];
+    });
+  });
+}

@@ -1,0 +1,54 @@
+/** Text with optional line breaks (Wadler, "A prettier printer", 2003). `width` is its length on one line. */
+export type Doc =
+  | string
+  | { readonly kind: "concat"; readonly parts: readonly Doc[]; readonly width: number }
+  | { readonly kind: "line"; readonly indent: number; readonly width: number }
+  | { readonly kind: "group"; readonly flat: Doc; readonly broken: Doc; readonly width: number };
+
+const widthOf = (doc: Doc): number => (typeof doc === "string" ? doc.length : doc.width);
+
+export function concat(...parts: readonly Doc[]): Doc {
+  return joined(parts);
+}
+
+export function joined(docs: readonly Doc[], ...separator: readonly Doc[]): Doc {
+  const parts = docs.flatMap((doc, i) => (i === 0 ? [doc] : [...separator, doc]));
+  return { kind: "concat", parts, width: parts.reduce((sum: number, part) => sum + widthOf(part), 0) };
+}
+
+/** A space, or in a broken group a new line that starts `indent` columns right of the group. */
+export const line = (indent = 0): Doc => ({ kind: "line", indent, width: 1 });
+
+/** A line that breaks every group around it. */
+export const hardLine = (indent = 0): Doc => ({ kind: "line", indent, width: Infinity });
+
+/** `flat` on one line if it fits; otherwise `broken`, with all of its own lines broken. */
+export const group = (flat: Doc, broken: Doc = flat): Doc => ({ kind: "group", flat, broken, width: widthOf(flat) });
+
+/** Lays out a document after `prefix`. A line never starts left of its group, which keeps bulleted lists intact. */
+export function render(doc: Doc, prefix: string, maxWidth: number): string {
+  let text = prefix;
+  let column = prefix.length;
+  /** `margin` is null on one line; `trailing` is the width of the text that must follow on the same line. */
+  const write = (part: Doc, margin: number | null, trailing: number): void => {
+    if (typeof part === "string") {
+      text += part;
+      column += part.length;
+    } else if (part.kind === "group") {
+      const fits = margin === null || (part.width < Infinity && column + part.width + trailing <= maxWidth);
+      write(fits ? part.flat : part.broken, fits ? null : column, trailing);
+    } else if (part.kind === "concat") {
+      for (const [i, inner] of part.parts.entries()) {
+        const next = part.parts[i + 1];
+        const closing = typeof next === "string" ? next.length : 0;
+        write(inner, margin, closing + (i + (closing > 0 ? 2 : 1) === part.parts.length ? trailing : 0));
+      }
+    } else if (margin === null) write(" ", null, 0);
+    else {
+      column = margin + part.indent;
+      text += `\n${" ".repeat(column)}`;
+    }
+  };
+  write(group(doc), column, 0);
+  return text;
+}

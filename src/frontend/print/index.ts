@@ -1,0 +1,5 @@
+// print: IR -> TLA+. Input: an expression over a program. Output: text that means the same in a module that extends
+// the root module under the same configuration, or the reason why there is none. No name is ever captured.
+// Start reading at `print-expression.ts`. `inline-hidden.ts` removes the definitions that have no name there,
+// `expression-doc.ts` chooses names and syntax, `precedence.ts` the parentheses, and `doc.ts` the line breaks.
+export { isPrintable, type Printed, printExpression, type PrintOptions, type Unprintable } from "./print-expression.ts";

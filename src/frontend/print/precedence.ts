@@ -1,0 +1,99 @@
+import { invariant } from "../../base/invariant.ts";
+import { usualName } from "../lower/operator-names.ts";
+import { infixOperators, type OperatorSymbol, postfixOperators, prefixOperators } from "../syntax/operators.ts";
+import { concat, type Doc, group, joined, line } from "./doc.ts";
+
+/** A printed expression, with all that decides whether it needs parentheses. */
+export interface Piece {
+  readonly doc: Doc;
+  /** Its outermost operator, if it is not bracketed. */
+  readonly operator?: OperatorSymbol;
+  /** It extends as far as possible, as IF and quantifiers do. */
+  readonly isOpen?: boolean;
+  /** It begins with `x \in S`, which would be read as a binding after `{` or `[`. */
+  readonly isLikeBinding?: boolean;
+  /** A conjunction or disjunction in parentheses only if it is broken into a bulleted list. */
+  readonly guardedList?: Doc;
+}
+
+export const parenthesized = ({ doc }: Piece): Doc => concat("(", doc, ")");
+
+/** The piece where a `:`, `->` or `[]` follows that does not belong to it. */
+export const closed = (piece: Piece): Doc => (piece.isOpen === true ? parenthesized(piece) : piece.doc);
+
+/** The piece directly after `{` or `[`. */
+export const unlikeBinding = (piece: Piece): Piece =>
+  piece.isLikeBinding === true ? { doc: parenthesized(piece) } : piece;
+
+/** The piece as the set of a binding, which in `{x \in S : P}` is parsed as an operand of `\in`. */
+export const bindingSet = (piece: Piece): Doc =>
+  (piece.operator?.low ?? 60) < 60 ? parenthesized(piece) : closed(piece);
+
+/** Appends `[e]` or `.field`. In `x'[e]` the prime can still conflict with an operator on the left. */
+export function selected(piece: Piece, selector: Doc): Piece {
+  const { doc, operator, isOpen } = piece;
+  const isNumeral = typeof doc === "string" && /^\d+$/.test(doc);
+  return isNumeral || isOpen === true || (operator !== undefined && operator.text !== "'")
+    ? { doc: concat(parenthesized(piece), selector) }
+    : { doc: concat(doc, selector), operator };
+}
+
+/** Returns the operator with this name and number of operands, if it is written as a symbol or keyword. */
+export function symbolOf(name: string, arity: number): OperatorSymbol | undefined {
+  if (arity === 2) return infixOperators.get(name);
+  const symbol = arity === 1 ? (prefixOperators.get(name) ?? postfixOperators.get(name)) : undefined;
+  // *Specifying Systems* and SANY give these different precedences, so the range covers both
+  return symbol !== undefined && ["SUBSET", "UNION", "DOMAIN"].includes(name) ? { ...symbol, low: 80 } : symbol;
+}
+
+const logical: ReadonlySet<string> = new Set(["=>", "/\\", "\\/", "~"]);
+
+/** Returns an operand of `parent`, in parentheses unless it binds tighter (*Specifying Systems*, 15.2.1). */
+function operand(piece: Piece, parent: OperatorSymbol, position: "first" | "middle" | "last"): Piece {
+  const { operator, isOpen } = piece;
+  const isChain = position === "first" && operator === parent && parent.fixity === "infix" && parent.leftAssociative;
+  const isNested = parent.fixity === "prefix" && operator?.fixity === "prefix" && operator.low >= parent.low;
+  // as are `~a = b` and `1..n + 1`
+  const isMisleading = operator?.fixity === "infix" && (parent.fixity === "prefix" || parent.text === "..");
+  const isTight =
+    operator === undefined ||
+    (isChain && piece.guardedList === undefined && parent.text !== "\\X") ||
+    (isNested && parent.text !== "-.") ||
+    (operator.low > parent.high && !isMisleading);
+  const isTail = position === "last" && logical.has(parent.text);
+  if (!isTight || (isOpen === true && !isTail)) return { doc: parenthesized(piece) };
+  return piece.guardedList === undefined || (isTail && parent.text === "=>")
+    ? piece
+    : { ...piece, doc: piece.guardedList };
+}
+
+/** Applies an operator to one operand, or between two or more. */
+export function operation(operator: OperatorSymbol, pieces: readonly Piece[]): Piece {
+  const { fixity, text } = operator;
+  const last = fixity === "postfix" ? -1 : pieces.length - 1;
+  const operands = pieces.map((p, i) => operand(p, operator, i === last ? "last" : i === 0 ? "first" : "middle"));
+  const docs = operands.map(({ doc }) => doc);
+  const isOpen = operands.at(-1)?.isOpen;
+  if (fixity === "prefix")
+    return { doc: concat(text === "-." ? "-" : /\w/.test(text) ? `${text} ` : text, docs[0]), operator, isOpen };
+  const isLikeBinding = text === "\\in" || operands[0].isLikeBinding;
+  if (fixity === "postfix") return { doc: concat(docs[0], text), operator, isLikeBinding };
+  const doc = text === ".." ? joined(docs, text) : joined(docs, ` ${usualName(text)}`, line(2));
+  return { doc: group(doc), operator, isOpen, isLikeBinding };
+}
+
+/** A conjunction or disjunction of two or more items: infix if it fits on the line, and a bulleted list otherwise. */
+export function junctionOf(kind: "and" | "or", items: readonly Piece[]): Piece {
+  const operator = symbolOf(kind === "and" ? "/\\" : "\\/", 2);
+  invariant(operator !== undefined, "the table of operators has the junctions");
+  const inline = operation(operator, items);
+  const bullets = items.map(({ doc }) => concat(`${operator.text} `, doc));
+  const list = joined(bullets, line());
+  const enclosed = concat("( ", joined(bullets, line(2)), " )");
+  return { ...inline, doc: group(inline.doc, list), guardedList: group(inline.doc, enclosed) };
+}
+
+/** Returns `open a, b close` on one line, or with one item on each. */
+export function listOf(open: string, items: readonly Doc[], close: string): Doc {
+  return concat(open, group(concat(joined(items, ",", line()), close)));
+}

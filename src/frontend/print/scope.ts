@@ -1,0 +1,58 @@
+import { isBuiltin } from "../../core/ir/builtins.ts";
+import type { LocalId, Program } from "../../core/ir/ir.ts";
+import { isIdentifier } from "../../core/trace/identifier.ts";
+import type { Value } from "../../core/value/value.ts";
+
+/** The names in force at one point of the printed text. */
+export interface Scope {
+  readonly program: Program;
+  readonly locals: ReadonlyMap<LocalId, string>;
+  /** The local that `@` stands for. */
+  readonly at: LocalId | null;
+  readonly nameOf: (value: Value) => string | null;
+  readonly mayBind: (name: string) => boolean;
+  /** Collects the modules that the text needs. */
+  readonly modules: Set<string>;
+}
+
+export function rootScope(program: Program, given: Partial<Pick<Scope, "locals" | "nameOf" | "mayBind">>): Scope {
+  const { locals = new Map(), nameOf = () => null, mayBind = () => true } = given;
+  return { program, locals, at: null, nameOf, mayBind, modules: new Set() };
+}
+
+/** Returns `wish`, with a number if it is taken. Symbols become identifiers, and standard operators count as taken. */
+export function freshName(wish: string, { program, locals, mayBind }: Scope): string {
+  const stem = isIdentifier(wish) ? wish : "op";
+  const bound = new Set(locals.values());
+  const isTaken = (name: string): boolean =>
+    bound.has(name) ||
+    isBuiltin(name) ||
+    program.namespace.taken.has(name) ||
+    program.variables.some((variable) => variable.name === name);
+  let name = stem;
+  for (let i = 2; isTaken(name) || !mayBind(name); i++) name = `${stem}_${i}`;
+  return name;
+}
+
+export const withName = (scope: Scope, id: LocalId, name: string): Scope => ({
+  ...scope,
+  locals: new Map(scope.locals).set(id, name),
+});
+
+/** Returns the scope in which `name` is taken, though no local has it. */
+export const reserve = (scope: Scope, name: string): Scope => ({
+  ...scope,
+  mayBind: (other) => other !== name && scope.mayBind(other),
+});
+
+/** Returns the scope with a fresh name for each of the locals. */
+export function declare(scope: Scope, locals: readonly { readonly id: LocalId; readonly name: string }[]): Scope {
+  let inner = scope;
+  // an expression may be nested in a copy of itself; the outer name then stays taken
+  for (const { id, name } of locals) {
+    const outer = inner.locals.get(id);
+    inner = withName(inner, id, freshName(name, inner));
+    if (outer !== undefined) inner = reserve(inner, outer);
+  }
+  return inner;
+}
