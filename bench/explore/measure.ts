@@ -1,7 +1,6 @@
 import { readArguments } from "../../src/apps/cli/arguments.ts";
 import { headline } from "../../src/answer/headline.ts";
 import { readOptions } from "../../src/apps/cli/read-options.ts";
-import { requestOf } from "../../src/apps/cli/request-of.ts";
 import { diskHost } from "../../src/frontend/model/disk-host.ts";
 import { pose } from "../../src/frontend/model/index.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
@@ -12,8 +11,9 @@ import { silentReporter } from "../../src/eval/verdict/report.ts";
 // One search, measured: the counts, states a second of the search alone, and what memory a state takes.
 const request = readArguments(["explore", ...process.argv.slice(2)], ["explore"]);
 if (request.kind !== "run") throw new Error("usage: node bench/run.js explore SPEC.tla [options of talus explore]");
-const options = readOptions(request.spec, request.given);
-const model = readModel(requestOf("explore", options), diskHost());
+const settings = readOptions("explore", request.operands, request.given);
+const { options } = settings;
+const model = readModel(settings.request, diskHost());
 const { problem, diagnostics } = pose(model);
 if (problem === null) throw new Error(diagnostics.map((d) => d.message).join("\n"));
 const before = process.memoryUsage().rss;
@@ -22,11 +22,11 @@ const begin = performance.now();
 const report = await explore(
   problem,
   {
-    depth: options.depth,
+    depth: options.depth ?? null,
     workers: options.workers ?? 1,
     startHelper: startExploreHelper(model, 4096),
-    seed: options.seed,
-    timeoutSeconds: options.timeoutSeconds,
+    seed: options.seed ?? 1,
+    timeoutSeconds: options.timeoutSeconds ?? null,
     memoryBytes: null,
     signal: new AbortController().signal,
     now: () => Date.now() / 1000,

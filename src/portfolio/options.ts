@@ -139,6 +139,10 @@ export interface PlainOptions {
   readonly tlc?: string;
   /** Overwrite an existing configuration, or a translation that has been edited. Default false. */
   readonly force?: boolean;
+  /** Jobs that `split` makes for each engine, if its query can be split that far. Default 8. */
+  readonly parts?: number;
+  /** Let `merge` trust results from other builds; counterexamples are still replayed. Default false. */
+  readonly acceptOtherBuilds?: boolean;
 
   /** Set by a portfolio: only an error within this many steps is the verdict. Default: an error at any depth is. */
   readonly bound?: number;

@@ -5,6 +5,7 @@ import { options } from "../../src/apps/cli/options.ts";
 import { readOptions } from "../../src/apps/cli/read-options.ts";
 import { UsageError } from "../../src/apps/cli/usage-error.ts";
 import { solverNames } from "../../src/solver/index.ts";
+import { type Changes, noSettings } from "../../src/apps/cli/settings.ts";
 
 /** The run that a command line asks for, or the message and hint of its usage error. */
 function check(line: string): unknown {
@@ -13,67 +14,40 @@ function check(line: string): unknown {
       line.split(" ").filter((word) => word !== ""),
       ["check", "parse"],
     );
-    return request.kind === "run" ? { command: request.command, ...readOptions(request.spec, request.given) } : request;
+    return request.kind === "run" ? readOptions(request.command, request.operands, request.given) : request;
   } catch (error) {
     if (error instanceof UsageError) return [error.message, error.hint].filter((part) => part !== null).join(" | ");
     throw error;
   }
 }
 
-const defaults = {
-  command: "check",
-  spec: "X.tla",
-  config: null,
-  libraries: [],
-  constants: [],
-  init: null,
-  next: null,
-  invariants: null,
-  temporal: null,
-  safety: null,
-  constantInit: null,
-  deadlock: true,
-  length: 10,
-  assumed: 1,
-  maxErrors: 1,
-  view: null,
-  timeoutSeconds: null,
-  memoryMegabytes: null,
-  solver: "auto",
-  encoding: "auto",
-  seed: 1,
-  format: "aiger",
-  full: false,
-  out: null,
-  json: false,
-  quiet: false,
-  debug: false,
-};
-
-test.each<[string, object]>([
+test.each<[string, Changes]>([
   ["check X.tla", {}],
-  ["check X.tla --config Y.cfg --init I --next N", { config: "Y.cfg", init: "I", next: "N" }],
-  ["check --length=3 X.tla -q", { length: 3, assumed: 3, quiet: true }],
-  ["check X.tla --library a,b --library c", { libraries: ["a", "b", "c"] }],
-  ["check X.tla -k 0", { length: 0 }],
-  ["check X.tla --inv A,B --inv C", { invariants: ["A", "B", "C"] }],
-  ["check X.tla --inv A --no-deadlock", { invariants: ["A"], deadlock: false }],
-  ["check X.tla --no-deadlock=1 --inv=A --inv=B", { invariants: ["A", "B"], deadlock: false }],
-  ["check X.tla --no-deadlock=0 --quiet=true --json=false", { deadlock: true, quiet: true, json: false }],
+  ["check X.tla --config Y.cfg --init I --next N", { request: { config: "Y.cfg", init: "I", next: "N" } }],
+  ["check --length=3 X.tla -q", { options: { length: 3 }, quiet: true }],
+  ["check X.tla --library a,b --library c", { request: { libraries: ["a", "b", "c"] } }],
+  ["check X.tla -k 0", { options: { length: 0 } }],
+  ["check X.tla --inv A,B --inv C", { request: { invariants: ["A", "B", "C"] } }],
+  ["check X.tla --inv A --no-deadlock", { request: { invariants: ["A"], deadlock: false } }],
+  ["check X.tla --no-deadlock=1 --inv=A --inv=B", { request: { invariants: ["A", "B"], deadlock: false } }],
+  ["check X.tla --no-deadlock=0 --quiet=true --json=false", { quiet: true }],
   [
     "check X.tla --inv x<3,{a,b}=S --const N=3,S={a,b}",
-    { invariants: ["x<3", "{a,b}=S"], constants: ["N=3", "S={a,b}"] },
+    { request: { invariants: ["x<3", "{a,b}=S"], constants: ["N=3", "S={a,b}"] } },
   ],
-  ["check X.tla --temporal Live,Fair", { temporal: ["Live", "Fair"] }],
-  ["check X.tla --timeout 1.5 --memory 2000 --seed 7", { timeoutSeconds: 1.5, memoryMegabytes: 2000, seed: 7 }],
+  ["check X.tla --temporal Live,Fair", { request: { properties: ["Live", "Fair"] } }],
+  [
+    "check X.tla --timeout 1.5 --memory 2000 --seed 7",
+    { options: { timeoutSeconds: 1.5, memoryMegabytes: 2000, seed: 7 } },
+  ],
   [
     "check X.tla --max-error 3 --view V --solver z3 --encoding bits --out d --json --debug",
-    { maxErrors: 3, view: "V", solver: "z3", encoding: "bits", out: "d", json: true, debug: true },
+    { options: { maxErrors: 3, view: "V", solver: "z3", encoding: "bits" }, out: "d", json: true },
   ],
-  ["check 12", { spec: "12" }],
-  ["parse X.tla --json", { command: "parse", json: true }],
-])("talus %s", (line, expected) => {
-  expect(check(line)).toMatchObject({ ...defaults, ...expected });
+  ["check 12", { request: { spec: "12" } }],
+  ["parse X.tla --json", { json: true }],
+])("talus %s", (line, { request, ...others }) => {
+  expect(check(line)).toEqual({ ...noSettings, ...others, request: { spec: "X.tla", libraries: [], ...request } });
 });
 
 test.each<[string, unknown]>([

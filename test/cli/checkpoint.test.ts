@@ -1,5 +1,4 @@
 import { expect, test } from "vitest";
-import { noOperands } from "../../src/apps/cli/operands.ts";
 import { readOptions } from "../../src/apps/cli/read-options.ts";
 import { module, talus } from "./talus.ts";
 
@@ -27,5 +26,5 @@ test.each([
   [{ checkpoint: "a", spill: "b" }, "--spill cannot be used with --checkpoint"],
   [{ disk: "1G" }, "--disk takes an integer"],
 ])("%j is refused", (given, message) => {
-  expect(() => readOptions("M.tla", given, noOperands, "explore")).toThrow(message);
+  expect(() => readOptions("explore", {}, given)).toThrow(message);
 });

@@ -10,7 +10,7 @@ test.each([
 ] as const)("a success (complete: $complete) is $verdict after $reason", ({ reason, complete, verdict, exitCode }) => {
   const order = {
     command: "check",
-    options: readOptions("M.tla", {}),
+    settings: readOptions("check", { request: { spec: "M.tla" } }, {}),
     color: false,
     width: 100,
     startedAt: 0,

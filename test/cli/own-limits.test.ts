@@ -2,9 +2,7 @@ import { expect, test } from "vitest";
 import { type Answer, type CommandName, exitCodeOf } from "../../src/answer/index.ts";
 import { toJson, toText } from "../../src/api/report/index.ts";
 import { commands } from "../../src/apps/cli/commands.ts";
-import { noOperands } from "../../src/apps/cli/operands.ts";
 import { readOptions } from "../../src/apps/cli/read-options.ts";
-import { requestOf } from "../../src/apps/cli/request-of.ts";
 import { evaluationCatalogue } from "../../src/eval/explicit/index.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";
@@ -68,11 +66,15 @@ async function run(command: CommandName, module: string, config: string): Promis
   };
   const given = { length: "3", ...(command === "induct" ? { inv: ["Range"] } : {}) };
   const takesTrace = command === "replay" || command === "explain";
-  const options = readOptions("Spec.tla", given, { ...noOperands, trace: takesTrace ? "t.itf.json" : null });
-  const model = readModel(requestOf(command, options), memoryHost(files));
+  const settings = readOptions(
+    command,
+    { request: { spec: "Spec.tla" }, options: takesTrace ? { trace: "t.itf.json" } : {} },
+    given,
+  );
+  const model = readModel(settings.request, memoryHost(files));
   const row = commands[command];
   if (!("ask" in row)) throw new Error(`${command} asks nothing of a model`);
-  return row.ask(model, options, { onDraft: () => {} });
+  return row.ask(model, settings.options, settings);
 }
 
 test("each limit of the catalogue is in the table", () => {

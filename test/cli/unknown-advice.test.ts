@@ -19,7 +19,7 @@ const spec = [
   "Always == TRUE",
 ];
 const model = (config: string): Promise<Model> => modelOf({ "M.tla": spec, "M.cfg": `SPECIFICATION Spec ${config}` });
-const advice = (answer: Checked): string => nextCommand(answer, { out: null, engines: null });
+const advice = (answer: Checked): string => nextCommand(answer, { out: null, options: {} });
 const one = { workers: 1 };
 
 test.each<[string, string, (model: Model) => Promise<Checked>, string]>([

@@ -2,20 +2,13 @@ import { expect, test } from "vitest";
 import type { Checked } from "../../src/answer/index.ts";
 import type { OutFile } from "../../src/api/report/index.ts";
 import { continueRun } from "../../src/api/jobs/continue-run.ts";
-import {
-  fileOfAnswer,
-  mergeRun,
-  modelOfRun,
-  readJob,
-  runJob,
-  splitRun,
-  type SplitOptions,
-  unanswered,
-} from "../../src/api/jobs/index.ts";
+import { fileOfAnswer, mergeRun, modelOfRun, readJob, runJob, splitRun, unanswered } from "../../src/api/jobs/index.ts";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import type { ModelRequest } from "../../src/frontend/model/index.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
 import { induct } from "../../src/api/induct.ts";
+import type { Options } from "../../src/api/options.ts";
+import type { Combination } from "../../src/api/sweep.ts";
 
 const spec = `---- MODULE M ----
 EXTENDS Naturals
@@ -37,11 +30,11 @@ const request: ModelRequest = {
 };
 
 /** A folder in memory with the jobs of a check. */
-function folderOf(options: SplitOptions, constants = request.constants) {
+function folderOf(options: Options, constants = request.constants, combinations?: readonly Combination[]) {
   const files = new Map<string, string>();
   const write = (list: readonly OutFile[]): void => list.forEach(({ name, text }) => files.set(name, text));
   const read = (name: string): string | null => files.get(name) ?? null;
-  write(splitRun(readModel({ ...request, constants }, memoryHost({ "M.tla": spec })), options));
+  write(splitRun(readModel({ ...request, constants }, memoryHost({ "M.tla": spec })), options, combinations));
   const jobs = (): readonly string[] => [...files.keys()].filter((name) => name.startsWith("job-"));
   /** Answers a job, or says that its time is over after so many steps. */
   const answer = async (name: string, steps: number | null = null): Promise<void> => {
@@ -60,7 +53,7 @@ function folderOf(options: SplitOptions, constants = request.constants) {
 
 test("a sweep says for each combination of constants what holds", async () => {
   const combinations = [["N=2"], ["N=4"], ["N=4", "Most=5"]];
-  const { jobs, answer, merge } = folderOf({ combinations, engines: ["explore"], parts: 1 });
+  const { jobs, answer, merge } = folderOf({ engines: ["explore"], parts: 1 }, request.constants, combinations);
   expect(jobs()).toEqual(["job-1.json", "job-2.json", "job-3.json"]);
   await answer("job-1.json");
   await answer("job-2.json");
@@ -106,7 +99,7 @@ const upTo3 = ["Most = 3", "N = 3"];
 
 test("obligations of an induction are jobs, and all of them have to hold", async () => {
   const induction = { candidate: ["x \\in 0..3", "Small"] };
-  const { jobs, answer, merge } = folderOf({ induction, parts: 4 }, upTo3);
+  const { jobs, answer, merge } = folderOf({ ...induction, parts: 4 }, upTo3);
   expect(jobs()).toHaveLength(4);
   for (const name of jobs().slice(1)) await answer(name);
   const open = await merge();
@@ -125,7 +118,7 @@ test("obligations of an induction are jobs, and all of them have to hold", async
 });
 
 test("an obligation that fails has its counterexample, whichever job has found it", async () => {
-  const { jobs, answer, merge } = folderOf({ induction: { candidate: ["x \\in 0..3", "x # 2"] }, parts: 3 }, upTo3);
+  const { jobs, answer, merge } = folderOf({ candidate: ["x \\in 0..3", "x # 2"], parts: 3 }, upTo3);
   for (const name of jobs()) await answer(name);
   const { verdict, details } = await merge();
   expect(verdict).toMatchObject({ kind: "violated", property: "x # 2" });

@@ -1,14 +1,6 @@
 import { expect, test } from "vitest";
 import { answerJob } from "../../src/api/jobs/answer-job.ts";
-import {
-  fileOfAnswer,
-  mergeRun,
-  modelOfRun,
-  readJob,
-  splitRun,
-  type SplitOptions,
-  stopFileOf,
-} from "../../src/api/jobs/index.ts";
+import { fileOfAnswer, mergeRun, modelOfRun, readJob, splitRun, stopFileOf } from "../../src/api/jobs/index.ts";
 import { isStopped, obsoleteFiles, type ReadFile } from "../../src/api/jobs/job-files.ts";
 import { readExpectations } from "../../src/api/suite/read-expectations.ts";
 import { buildId } from "../../src/base/build-id.ts";
@@ -16,12 +8,16 @@ import { readModel } from "../../src/frontend/model/read-model.ts";
 import { type Checked, memoryHost, type OutFile } from "../../src/index.ts";
 import { resultOf } from "../../src/portfolio/result.ts";
 import { module } from "../cli/talus.ts";
+import type { Options } from "../../src/api/options.ts";
+import type { Combination } from "../../src/api/sweep.ts";
 
 const data = { token: '"canary-token"', "a.json": '"canary-a"', "b.json": '"canary-b"' };
-const explicit: SplitOptions = { engines: ["explore"], parts: 1 };
-const bounded: SplitOptions = { engines: ["bounded"], parts: 1 };
+type Split = Options & { readonly combinations?: readonly Combination[] };
 
-function split(body: string, options: SplitOptions = explicit, section: string = "invariants"): readonly OutFile[] {
+const explicit: Split = { engines: ["explore"], parts: 1 };
+const bounded: Split = { engines: ["bounded"], parts: 1 };
+
+function split(body: string, options: Split = explicit, section: string = "invariants"): readonly OutFile[] {
   const head =
     "EXTENDS Naturals, Sequences, Json, TLC\nCONSTANT C\nVARIABLE x\nInit == x = 0\nNext == x' = (x + 1) % 4";
   const config = `INIT Init NEXT Next CONSTANT C = "a.json"`;
@@ -29,6 +25,7 @@ function split(body: string, options: SplitOptions = explicit, section: string =
   return splitRun(
     readModel(request, memoryHost({ ...data, "M.tla": module("M", head, body), "M.cfg": config })),
     options,
+    options.combinations,
   );
 }
 
@@ -54,7 +51,7 @@ async function answered(files: readonly OutFile[], from: string = "", to: string
 const merge = (files: readonly OutFile[], acceptOtherBuilds: boolean = false): Promise<Checked> =>
   mergeRun(modelOfRun(readerOf(files)), readerOf(files), { acceptOtherBuilds });
 
-test.each<[string, string, SplitOptions?]>([
+test.each<[string, string, Split?]>([
   ['P == ToJson("token") # ""', ""],
   ['Unused == JsonDeserialize("token")\nP == JsonDeserialize(C) # "token"', "a"],
   ['P == (IF C = "" THEN JsonDeserialize("token") ELSE JsonDeserialize(C)) # ""', "a"],
@@ -65,7 +62,7 @@ test.each<[string, string, SplitOptions?]>([
     "a,b",
   ],
   ['P == JsonDeserialize(C) # ""', "a,b", { combinations: [['C="a.json"'], ['C="b.json"']] }],
-  ['P == x < 9\nI == JsonDeserialize("b.json") # ""', "b", { induction: { candidate: ["I"] } }],
+  ['P == x < 9\nI == JsonDeserialize("b.json") # ""', "b", { candidate: ["I"] }],
 ])("jobs carry only the data that is read: %j", (body, packed, options = explicit) => {
   const texts = JSON.stringify(split(body, options));
   expect((texts.match(/(?<=canary-)\w+/g) ?? []).join()).toBe(packed);
@@ -80,14 +77,14 @@ test.each([
   expect(await merge(files, true)).toMatchObject({ verdict: { kind: "holds", complete: true }, warnings: [] });
 });
 
-test.each<[string, string, SplitOptions, string?]>([
+test.each<[string, string, Split, string?]>([
   ["P == x < 3", "violated", explicit],
   ["P == [][x' > x]_x", "violated", bounded, "properties"],
   ["P == [](x = 1 => <>(x = 7))", "violated", explicit, "properties"],
   ["P(h) == Len(h) < 4", "violated", bounded],
   ['P == Assert(x < 3, "no")', "assert", explicit],
   ["P == 1 \\div (3 - x) < 5", "evaluation-error", bounded],
-  ["P == x \\in 0..1", "violated", { induction: { candidate: ["P"] }, parts: 1 }],
+  ["P == x \\in 0..1", "violated", { candidate: ["P"], parts: 1 }],
 ])(
   "a counterexample counts from any build, and only if it replays: %s",
   async (body, kind, options, section = "invariants") => {
@@ -100,7 +97,7 @@ test.each<[string, string, SplitOptions, string?]>([
 );
 
 test("an error of an earlier run in the folder stops no job", async () => {
-  const two: SplitOptions = { engines: ["explore", "bounded"], parts: 1 };
+  const two: Split = { engines: ["explore", "bounded"], parts: 1 };
   const first = split("P == x < 3", two);
   const stop = { name: stopFileOf(jobIn(first, "job-1.json").job), text: "job-1.json\n" };
   const old = [...(await answered(first)), stop];

@@ -1,9 +1,10 @@
 import type { Checked } from "../../src/answer/index.ts";
 import { answerJob } from "../../src/api/jobs/answer-job.ts";
-import { fileOfAnswer, mergeRun, modelOfRun, readJob, type SplitOptions, splitRun } from "../../src/api/jobs/index.ts";
+import { fileOfAnswer, mergeRun, modelOfRun, readJob, splitRun } from "../../src/api/jobs/index.ts";
 import type { Model, ModelRequest } from "../../src/frontend/model/index.ts";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
+import type { Options } from "../../src/api/options.ts";
 
 /** A model with one variable `x` that starts at 0, and these definitions. */
 export function counterModel(definitions: string, config: string, request: Partial<ModelRequest> = {}): Model {
@@ -14,7 +15,7 @@ export function counterModel(definitions: string, config: string, request: Parti
 /** Splits a check into jobs, answers them in this thread, lets `edit` change the folder, and merges it. */
 export async function splitAndMerge(
   given: Model,
-  options: SplitOptions,
+  options: Options,
   edit: (files: Map<string, string>) => unknown = () => {},
 ): Promise<Checked> {
   const files = new Map(splitRun(given, options).map(({ name, text }) => [name, text]));

@@ -138,7 +138,7 @@ test("jobs check the same default specification as the whole", async () => {
 test("a run that is cut short keeps its list and its constraints", () => {
   const order = {
     command: "check",
-    options: readOptions("M.tla", {}),
+    settings: readOptions("check", { request: { spec: "M.tla" } }, {}),
     color: false,
     width: 100,
     startedAt: 0,

@@ -15,7 +15,6 @@ const longFiles: Readonly<Record<string, string>> = {
 const longFunctions: Readonly<Record<string, string>> = {
   "src/solver/sat/propagate.ts: propagateInPlace":
     "the hot loop of unit propagation, kept in one piece for the optimising compiler",
-  "src/apps/cli/read-options.ts: readOptions": "one line for each option",
   "test/fuzz/expression-arbitrary.ts: expressionArbitrary": "a grammar, one production a line",
   "test/fuzz/message-spec-arbitrary.ts: messageSpecArbitrary": "the text of a spec with its holes",
   "test/fuzz/spec-arbitrary.ts: specArbitrary": "the text of a spec with its holes",

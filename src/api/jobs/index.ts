@@ -9,5 +9,5 @@ export { type Answered, joinAnswers } from "./join-answers.ts";
 export { mergeRun, modelOfRun } from "./merge-run.ts";
 export { runJob, unanswered } from "./run-job.ts";
 export { splitterOf, spread } from "./split-job.ts";
-export { splitRun, type SplitOptions } from "./split-run.ts";
+export { splitRun } from "./split-run.ts";
 export { jobStarter, type Runner } from "./start-jobs.ts";

@@ -35,14 +35,9 @@ export function modelOfRun(read: ReadFile): Model {
   return "code" in bundle ? unreadModel(run.request, [bundle]) : readModel(run.request, bundleHost(bundle).host);
 }
 
-export interface MergeOptions extends Options {
-  /** Trust answers from other builds; see `admitAnswer`. Default false. */
-  readonly acceptOtherBuilds?: boolean;
-}
-
 /** The strongest answer that the jobs of a folder give together, for each combination of constants. A job without an answer
  *  counts as `unknown` (W750). Throws `InternalError` if the cross-check refuted a job and no job has a counterexample. */
-export async function mergeRun(model: Model, read: ReadFile, options: MergeOptions = {}): Promise<Checked> {
+export async function mergeRun(model: Model, read: ReadFile, options: Options = {}): Promise<Checked> {
   const run = begin(options);
   const listed = readRun(read);
   if ("code" in listed) return mergeJobs(model, [], run);

@@ -2,34 +2,29 @@ import { engineNames } from "../../answer/index.ts";
 import type { OutFile } from "../report/index.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import { readModel } from "../../frontend/model/read-model.ts";
-import { type CheckOptions, ordersFor } from "../check.ts";
+import { ordersFor } from "../check.ts";
 import { type Combination, withConstants } from "../sweep.ts";
 import { type Bundle, bundleOf } from "./bundle.ts";
-import { type Induction, type Job, newJob, optionsFor } from "./job.ts";
+import { type Induction, inductionOf, type Job, newJob, optionsFor } from "./job.ts";
 import { fileOfBundle, fileOfJob, fileOfRun, type ListedJob } from "./job-files.ts";
 import { splitterOf, spread } from "./split-job.ts";
-
-export interface SplitOptions extends Pick<CheckOptions, "engines" | "length" | "beyondLength" | "encoding" | "seed"> {
-  /** Values of constants to check one after the other, each with jobs of its own. */
-  readonly combinations?: readonly Combination[];
-  /** An induction to check in place of the model's behaviours. */
-  readonly induction?: Induction;
-  /** Jobs to make for each engine, if its question can be split that far. Default 8. */
-  readonly parts?: number;
-  /** Seconds that a job may take. Default 600. */
-  readonly timeoutSeconds?: number;
-  /** Memory of the thread that answers a job. Default: half of the machine's. */
-  readonly memoryMegabytes?: number;
-}
+import type { Options } from "../options.ts";
+import { diagnose } from "../diagnose.ts";
+import { findingsOfInduction } from "../induct.ts";
+import type { Diagnostic } from "../../core/diagnostic/index.ts";
 
 /** Guided walks that one job takes: about a million steps. */
 const walks = 100_000;
 
 /** A check of a model without errors, as files: the jobs, counted from 1, the texts that they are about, and a list of them.
- *  `mergeRun` makes one answer of theirs. */
-export function splitRun(model: Model, options: SplitOptions = {}): readonly OutFile[] {
-  const { combinations = [] } = options;
-  const bundle = bundleOf(model, combinations, options.induction);
+ *  `mergeRun` makes one answer of theirs. With a `candidate`, the jobs are those of `induct`. `timeoutSeconds` (default 600) and
+ *  `memoryMegabytes` are the limits of each job. */
+export function splitRun(
+  model: Model,
+  options: Options = {},
+  combinations: readonly Combination[] = [],
+): readonly OutFile[] {
+  const bundle = bundleOf(model, combinations, inductionIn(options));
   const { request } = model;
   const all = combinations.length === 0 ? [[]] : combinations;
   const jobs = all.flatMap((constants, combination) => {
@@ -43,14 +38,25 @@ export function splitRun(model: Model, options: SplitOptions = {}): readonly Out
   ];
 }
 
+/** Returns the diagnostics of the command whose jobs `splitRun` would make. */
+export function diagnoseSplit(model: Model, options: Options): readonly Diagnostic[] {
+  const induction = inductionIn(options);
+  return induction === undefined ? diagnose(model) : findingsOfInduction(model, induction);
+}
+
+function inductionIn(options: Options): Induction | undefined {
+  return options.candidate && inductionOf({ ...options, length: Math.max(1, options.length ?? 1) });
+}
+
 /** The jobs of one model. */
-function jobsOf(model: Model, bundle: Bundle, options: SplitOptions): readonly Job[] {
-  const { engines = engineNames, parts = 8, timeoutSeconds = 600, seed = 1, induction } = options;
+function jobsOf(model: Model, bundle: Bundle, options: Options): readonly Job[] {
+  const { engines = engineNames, parts = 8, timeoutSeconds = 600, seed = 1, encoding } = options;
+  const induction = inductionIn(options);
   const { request } = model;
   const memory = options.memoryMegabytes === undefined ? {} : { memoryMegabytes: options.memoryMegabytes };
   const split = splitterOf(model);
   if (induction !== undefined) {
-    const told = { ...induction, timeoutSeconds, ...memory };
+    const told = { ...induction, ...(encoding === undefined ? {} : { encoding }), timeoutSeconds, ...memory };
     return spread(newJob({ bundle: bundle.hash, request, engine: "induction", options: told }), split, parts);
   }
   const orders = ordersFor({ ...options, seed });

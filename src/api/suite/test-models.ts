@@ -14,26 +14,20 @@ import type { Suite, Tested } from "./suite.ts";
 import { warningsOf } from "./warnings-of.ts";
 import { stopwatch } from "../../runtime/clock.ts";
 import { megabytesOfProcess, processesWithin } from "../../runtime/memory.node.ts";
+import type { Options } from "../options.ts";
 
-export interface TestOptions {
+/** `workers` models are checked at a time. `timeoutSeconds` is for each model whose expectation has no limit; default 60. */
+export interface TestOptions extends Pick<Options, "workers" | "timeoutSeconds" | "memoryMegabytes" | "signal"> {
   /** Folders, configurations and modules whose models are checked. Default: the present folder. */
   readonly paths?: readonly string[];
   /** Directories with more modules. */
   readonly libraries?: readonly string[];
-  /** Models to check at a time, each in a thread. Default: one for each processor. */
-  readonly workers?: number;
-  /** Seconds for a model whose expectation does not say how many. Default 60. */
-  readonly timeoutSeconds?: number;
-  /** Memory for all models together. Default: most of the machine's. */
-  readonly memoryMegabytes?: number;
   /** Results of earlier runs: the last text that `onResults` was given. */
   readonly results?: string;
   /** Takes the results so far as a text, after each model that was checked. */
   readonly onResults?: (text: string) => void;
   /** Told of each model when its result is known, and how many there are. */
   readonly onTested?: (model: Tested, count: number) => void;
-  /** Ends the run soon; models without a result are "unknown". */
-  readonly signal?: AbortSignal;
 }
 
 /** Checks all models of a repository, and compares what is found with what `talus.json` expects. The models that take

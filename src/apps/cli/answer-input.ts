@@ -8,22 +8,20 @@ import { answerLines } from "../../api/answer-lines.ts";
 import { startLiveRun } from "../../api/logs/live-run.ts";
 import { nothingChecked } from "../../api/logs/log-pass.ts";
 import type { Settings } from "./settings.ts";
-import { requestOf } from "./request-of.ts";
 import type { Signals } from "./signals.ts";
 import type { Terminal } from "./terminal.ts";
 import { deadlineIn } from "../../runtime/clock.ts";
 
 /** `talus trace SPEC.tla --stdin`: a line of JSON for each line of the log, before the next one is read. Comes back with the
  *  exit code when the input ends, or at the time limit: that of a log that does not fit if one line was refused. */
-export async function answerInput(options: Settings, terminal: Terminal, signals: Signals): Promise<number> {
-  const model = readModel(requestOf("trace", options), diskHost());
+export async function answerInput(settings: Settings, terminal: Terminal, signals: Signals): Promise<number> {
+  const model = readModel(settings.request, diskHost());
   const { diagnostics } = pose(model);
   if (hasErrors(diagnostics)) {
     terminal.tell(`${renderDiagnostics(diagnostics, model.sources, { color: terminal.errorColor })}\n`);
     return exitCodeOfErrors(diagnostics);
   }
-  const { unlogged, fields, actors } = options;
-  const run = startLiveRun(model, { unlogged, fields, actors });
+  const run = startLiveRun(model, settings.options);
   if ("error" in run) {
     terminal.tell(`talus: ${run.error}\n`);
     return run.exitCode;
@@ -31,7 +29,7 @@ export async function answerInput(options: Settings, terminal: Terminal, signals
   const answer = answerLines(run);
   const lines = createInterface({ input: process.stdin });
   const expired = new AbortController();
-  deadlineIn(options.timeoutSeconds).onExpiry(() => expired.abort());
+  deadlineIn(settings.options.timeoutSeconds ?? null).onExpiry(() => expired.abort());
   const end = AbortSignal.any([signals.soon, expired.signal]);
   end.addEventListener("abort", () => lines.close(), { once: true });
   let [fits, checked, skipped] = [true, 0, 0];

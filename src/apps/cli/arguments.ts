@@ -3,9 +3,9 @@ import { nearest } from "../../base/nearest.ts";
 import { commandWord } from "./command-word.ts";
 import { foreignCommands, foreignOptions } from "./foreign-options.ts";
 import type { CommandName } from "../../answer/index.ts";
-import { noOperands, type Operands } from "./operands.ts";
 import { type GivenOptions, type OptionEntry, type OptionName, options, takesOption } from "./options.ts";
 import { UsageError } from "./usage-error.ts";
+import type { Changes } from "./settings.ts";
 
 /** What the command line asks for. */
 export type Request =
@@ -19,8 +19,7 @@ export type Request =
   | {
       readonly kind: "run";
       readonly command: CommandName;
-      readonly spec: string;
-      readonly operands: Operands;
+      readonly operands: Changes;
       readonly given: GivenOptions;
     };
 
@@ -45,11 +44,11 @@ export function readArguments(argv: readonly string[], commandNames: readonly Co
   if (known === "eval") return evaluation(files, given);
   if (known === "test") {
     const paths = files.length === 0 ? ["."] : files;
-    return { kind: "run", command: known, spec: "", operands: { ...noOperands, paths }, given };
+    return { kind: "run", command: known, operands: { paths }, given };
   }
   if (known === "mcp" || known === "lsp") {
     if (files.length > 0) throw new UsageError(`talus ${command} takes no file arguments`);
-    return { kind: "run", command: known, spec: "", operands: noOperands, given };
+    return { kind: "run", command: known, operands: {}, given };
   }
   if (known in ofJobs) return jobs(known, files, given);
   const config = files.find((file) => /\.(?:cfg|launch)$/.test(file));
@@ -61,7 +60,12 @@ export function readArguments(argv: readonly string[], commandNames: readonly Co
   if (spec === undefined) throw new UsageError(`talus ${command} needs a spec`, `talus ${command} SPEC.tla`);
   if (rest.length > 0)
     throw new UsageError(`talus ${command} takes one spec, but got '${spec}' and '${rest.join("', '")}'`);
-  return { kind: "run", command: known, spec, operands: { ...noOperands, trace }, given };
+  return {
+    kind: "run",
+    command: known,
+    operands: { request: { spec }, options: trace === null ? {} : { trace } },
+    given,
+  };
 }
 
 /** `talus eval EXPRESSION [SPEC.tla]`, in either order. */
@@ -74,7 +78,7 @@ function evaluation(words: readonly string[], given: GivenOptions): Request {
   const swapped = first.endsWith(".tla") && !second.endsWith(".tla");
   const [expression, spec] = swapped ? [second, first] : [first, second];
   if (expression === "") throw new UsageError("talus eval needs an expression", usage);
-  return { kind: "run", command: "eval", spec, operands: { ...noOperands, expression }, given };
+  return { kind: "run", command: "eval", operands: { request: { spec }, expression }, given };
 }
 
 /** The commands whose last word says where jobs are. */
@@ -90,7 +94,7 @@ function jobs(command: CommandName, files: readonly string[], given: GivenOption
   const [spec, paths] = isOfSpec ? [files[0], files.slice(1)] : ["", files];
   if (paths.length !== 1)
     throw new UsageError(`talus ${command} needs ${ofJobs[command]}`, `talus ${command} ${ofJobs[command]}`);
-  return { kind: "run", command, spec, operands: { ...noOperands, paths }, given };
+  return { kind: "run", command, operands: { request: { spec }, paths }, given };
 }
 
 /** `talus trace SPEC.tla LOG...`, in any order. */
@@ -102,7 +106,7 @@ function logs(files: readonly string[], given: GivenOptions): Request {
       "talus trace needs a spec, and a log in a file or from standard input",
       "talus trace SPEC.tla LOG.ndjson, or talus trace SPEC.tla --stdin",
     );
-  return { kind: "run", command: "trace", spec, operands: { ...noOperands, logs: others }, given };
+  return { kind: "run", command: "trace", operands: { request: { spec }, options: { logs: others } }, given };
 }
 
 /** `talus check Lock.tla Lock.cfg` */

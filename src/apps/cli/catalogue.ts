@@ -10,6 +10,10 @@ export const cliCatalogue = {
     severity: "warning",
     text: (p: { cause: string }) => `${p.cause}; this is the last partial result`,
   },
+  W708: {
+    severity: "warning",
+    text: (p: { option: string; reason: string }) => `--${p.option} has no effect ${p.reason}`,
+  },
 } as const satisfies Catalogue;
 
 export const cliDiagnostic = diagnosticsOf(cliCatalogue);

@@ -1,18 +1,17 @@
 import type { Answer, Checked, CommandName } from "../../answer/index.ts";
-import type { Model } from "../../frontend/model/index.ts";
-import type { CheckOptions } from "../../api/check.ts";
 import type { InductOptions } from "../../api/induct.ts";
+import type { Options } from "../../api/options.ts";
+import type { Model } from "../../frontend/model/index.ts";
 import type { Settings } from "./settings.ts";
 import type { Signals } from "./signals.ts";
 import type { Terminal } from "./terminal.ts";
-import type { Options } from "../../api/options.ts";
 
 /** The implementation of a command. Its code is loaded when it is called. */
 export type Command = Question | Task;
 
-/** Most commands ask something of one model; `common` has limits and listeners. */
+/** Most commands ask something of one model. `options` are those of the settings, with listeners and the time left. */
 interface Question {
-  readonly ask: (model: Model, settings: Settings, common: Common) => Promise<Answer>;
+  readonly ask: (model: Model, options: Options, settings: Settings) => Promise<Answer>;
   /** Where the model is read from, if not from the files that the settings name. */
   readonly read?: (settings: Settings) => Promise<Model>;
 }
@@ -22,28 +21,17 @@ interface Task {
   readonly run: (settings: Settings, terminal: Terminal, signals: Signals) => Promise<number>;
 }
 
-/** What every command is told: limits, listeners, and who takes an answer before the last. */
-export interface Common extends Options {
-  readonly memoryMegabytes?: number;
-  readonly onDraft: (answer: Answer) => void;
-}
-
-const askSimulate: Question["ask"] = async (model, settings, common) => {
-  const { walks, walkLength: length, seed, profile, uniform, maxErrors, workers } = settings;
-  const options = { ...common, walks, length, seed, profile, uniform, maxErrors, workers: workers ?? undefined };
-  return (await import("../../api/simulate.ts")).simulate(model, {
+const askSimulate = async (model: Model, options: Options): Promise<Checked> =>
+  (await import("../../api/simulate.ts")).simulate(model, {
     ...options,
-    onFound: common.onDraft,
+    onFound: (found) => options.onDraft?.(found, Infinity),
   });
-};
 
 /** The commands; `command-help.ts` describes them. */
 export const commands: Readonly<Record<CommandName, Command>> = {
   check: {
-    ask: async (model, settings, common) => {
+    ask: async (model, options, { cluster, sweep }) => {
       const { check } = await import("../../api/check.ts");
-      const { profile, cluster, sweep } = settings;
-      const options: CheckOptions = { ...common, ...searchOf(settings), profile };
       if (cluster !== null && sweep.length > 0)
         return (await import("../../api/cluster/sweep-on-cluster.ts")).sweepOnCluster(model, sweep, options, cluster);
       if (cluster !== null)
@@ -53,130 +41,71 @@ export const commands: Readonly<Record<CommandName, Command>> = {
     },
   },
   prove: {
-    ask: async (model, { seed, encoding, profile, workers, strategies }, common) => {
-      const { prove } = await import("../../api/prove.ts");
-      return prove(model, {
-        ...common,
-        strategies: strategies ?? undefined,
-        seed,
-        encoding,
-        profile,
-        workers: workers ?? undefined,
-      });
-    },
+    ask: async (model, options) => (await import("../../api/prove.ts")).prove(model, options),
   },
   induct: {
-    ask: async (model, settings, common) => {
+    ask: async (model, options, { cluster, sweep }) => {
       const { induct } = await import("../../api/induct.ts");
-      const { invariants, safety, assumed: length, maxErrors, view, solver, encoding, profile, workers } = settings;
-      const named = { ...(safety === null ? {} : { safety }), ...(view === null ? {} : { view }) };
-      const options: InductOptions = {
-        ...common,
-        ...named,
-        candidate: invariants ?? [],
-        length,
-        maxErrors,
-        solver,
-        encoding,
-        profile,
-        workers: workers ?? undefined,
-      };
-      const { cluster, sweep } = settings;
       const ask = async (one: Model, own: InductOptions): Promise<Checked> =>
         cluster === null
           ? induct(one, own)
           : (await import("../../api/cluster/induct-on-cluster.ts")).inductOnCluster(one, own, cluster);
-      if (sweep.length === 0) return ask(model, options);
-      return (await import("../../api/sweep.ts")).sweep(model, sweep, options, ask);
+      const induction = { candidate: [], ...options, length: Math.max(1, options.length ?? 1) };
+      if (sweep.length === 0) return ask(model, induction);
+      return (await import("../../api/sweep.ts")).sweep(model, sweep, induction, ask);
     },
   },
   explore: {
-    ask: async (model, settings, common) => {
-      const { depth, workers, seed, profile, graph, walkLength, coverage } = settings;
-      if (settings.simulate) return askSimulate(model, { ...settings, walkLength: depth ?? walkLength }, common);
-      const { explore } = await import("../../api/explore.ts");
+    ask: async (model, options, { simulate, coverage }) => {
+      if (simulate) return askSimulate(model, { ...options, length: options.depth });
       // which action finds a state first is chance where several threads search
-      return explore(model, {
-        ...common,
-        ...settings.longSearch,
-        ...(depth === null ? {} : { depth }),
-        workers: workers ?? (coverage ? 1 : undefined),
-        seed,
-        profile,
-        graph,
-      });
+      return (await import("../../api/explore.ts")).explore(model, coverage ? { workers: 1, ...options } : options);
     },
   },
-  simulate: {
-    ask: askSimulate,
-  },
+  simulate: { ask: askSimulate },
   dfs: {
-    ask: async (model, { walkLength: length }, common) =>
-      (await import("../../api/dfs.ts")).dfs(model, { ...common, length }),
+    ask: async (model, options) => (await import("../../api/dfs.ts")).dfs(model, options),
   },
   compare: {
-    ask: async (model, { length, solver, encoding, seed, tlc }, common) => {
-      const { compare } = await import("../../api/compare.ts");
-      const jar = tlc ?? process.env.TLA2TOOLS_JAR;
-      return compare(model, { ...common, length, solver, encoding, seed, ...(jar === undefined ? {} : { tlc: jar }) });
-    },
+    ask: async (model, options) =>
+      (await import("../../api/compare.ts")).compare(model, { tlc: process.env.TLA2TOOLS_JAR, ...options }),
   },
   mutate: {
-    ask: async (model, { seed, workers, mutant, threshold, cluster }, common) => {
-      const options = { ...common, seed, workers: workers ?? undefined, mutant, threshold };
-      return cluster === null
+    ask: async (model, options, { cluster }) =>
+      cluster === null
         ? (await import("../../api/mutate.ts")).mutate(model, options)
-        : (await import("../../api/cluster/mutate-on-cluster.ts")).mutateOnCluster(model, options, cluster);
-    },
+        : (await import("../../api/cluster/mutate-on-cluster.ts")).mutateOnCluster(model, options, cluster),
   },
   test: {
     run: async (settings, terminal, signals) => (await import("./run-tests.ts")).runTests(settings, terminal, signals),
   },
   replay: {
-    ask: async (model, { trace }, common) => {
-      const { replay } = await import("../../api/replay.ts");
-      return replay(model, { ...common, trace: trace ?? "" });
-    },
+    ask: async (model, options) => (await import("../../api/replay.ts")).replay(model, { trace: "", ...options }),
   },
   trace: {
-    ask: async (model, { logs, unlogged, fields, actors }, common) => {
-      const { trace } = await import("../../api/trace.ts");
-      return trace(model, { ...common, logs, unlogged, fields, actors });
-    },
+    ask: async (model, options) => (await import("../../api/trace.ts")).trace(model, { logs: [], ...options }),
   },
   tests: {
-    ask: async (model, { cover: goal, depth }, common) => {
-      const { tests } = await import("../../api/tests.ts");
-      return tests(model, { ...common, goal, ...(depth === null ? {} : { depth }) });
-    },
+    ask: async (model, options) => (await import("../../api/tests.ts")).tests(model, options),
   },
   explain: {
-    ask: async (model, settings, common) => {
-      const { explain } = await import("../../api/explain.ts");
-      const { trace } = settings;
-      return explain(model, { ...common, ...searchOf(settings), ...(trace === null ? {} : { trace }) });
-    },
+    ask: async (model, options) => (await import("../../api/explain.ts")).explain(model, options),
   },
   export: {
-    ask: async (model, { format }, common) => {
-      const { exportModel } = await import("../../api/export.ts");
-      return exportModel(model, { ...common, format: format === "smtlib" ? "smtlib" : "aiger" });
-    },
+    ask: async (model, options) => (await import("../../api/export.ts")).exportModel(model, options),
   },
   parse: {
-    ask: async (model, _, common) => (await import("../../api/parse.ts")).parse(model, common),
+    ask: async (model, options) => (await import("../../api/parse.ts")).parse(model, options),
   },
   init: {
-    ask: async (model, { force }, common) =>
-      (await import("../../api/configure.ts")).configure(model, { ...common, force }),
+    ask: async (model, options) => (await import("../../api/configure.ts")).configure(model, options),
   },
   translate: {
-    ask: async (model, { force }, common) =>
-      (await import("../../api/translate.ts")).translate(model, { ...common, force }),
+    ask: async (model, options) => (await import("../../api/translate.ts")).translate(model, options),
   },
   eval: {
-    ask: async (model, { expression }, common) =>
-      (await import("../../api/evaluate.ts")).evaluate(model, expression ?? "", common),
+    ask: async (model, options, { expression }) =>
+      (await import("../../api/evaluate.ts")).evaluate(model, expression, options),
   },
   split: {
     run: async (settings, terminal) => (await import("./jobs/split.ts")).split(settings, terminal),
@@ -193,12 +122,12 @@ export const commands: Readonly<Record<CommandName, Command>> = {
       ]);
       return modelOfRun(folderReader(paths[0]));
     },
-    ask: async (model, { paths, acceptOtherBuilds }, common) => {
+    ask: async (model, options, { paths }) => {
       const [{ mergeRun }, { folderReader }] = await Promise.all([
         import("../../api/jobs/merge-run.ts"),
         import("./jobs/folder-reader.ts"),
       ]);
-      return mergeRun(model, folderReader(paths[0]), { ...common, acceptOtherBuilds });
+      return mergeRun(model, folderReader(paths[0]), options);
     },
   },
   worker: {
@@ -211,19 +140,3 @@ export const commands: Readonly<Record<CommandName, Command>> = {
     run: async (settings, terminal, signals) => (await import("../lsp/serve.ts")).serve(settings, terminal, signals),
   },
 };
-
-/** How `check` and `explain` search. */
-function searchOf(settings: Settings): CheckOptions {
-  const { length, maxErrors, view, solver, encoding, seed, beyondLength, engines, workers } = settings;
-  return {
-    length,
-    beyondLength,
-    engines: engines ?? undefined,
-    workers: workers ?? undefined,
-    maxErrors,
-    ...(view === null ? {} : { view }),
-    solver,
-    encoding,
-    seed,
-  };
-}

@@ -35,9 +35,9 @@ export function outcomeOfCutShort(reason: LimitReason, known: KnownSoFar, order:
     memory: "the checker's memory",
     incomplete: causes.incomplete,
   }[reason];
-  const { command, options } = order;
+  const { command, settings } = order;
   // the steps of an induction, or of one model in a sweep, are not a depth of the whole run
-  const depth = command === "induct" || options.sweep.length > 0 ? -1 : known.depth;
+  const depth = command === "induct" || settings.sweep.length > 0 ? -1 : known.depth;
   const { verdict, obligations } = killedWithin(command, known.scope ?? null, {
     kind: "unknown",
     depth,
@@ -48,7 +48,7 @@ export function outcomeOfCutShort(reason: LimitReason, known: KnownSoFar, order:
     depth,
     obligations,
     engine: engines[order.command] ?? order.command,
-    solver: known.solver ?? order.options.solver,
+    solver: known.solver ?? settings.options.solver ?? "auto",
     stats: { solverSeconds: 0, terms: known.terms, ...known.states },
   });
   const { profile, states } = known;

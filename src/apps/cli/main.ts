@@ -72,14 +72,16 @@ async function run(argv: readonly string[], terminal: Terminal, signals: Signals
       return exitCodes.ok.code;
     }
     case "run": {
-      const options = readOptions(request.spec, request.given, request.operands, request.command);
-      if (request.command === "induct" && options.invariants === null)
-        throw new UsageError("talus induct needs an invariant", "talus induct SPEC.tla --inv NAME");
+      const settings = readOptions(request.command, request.operands, request.given);
       const row = commands[request.command];
-      if ("run" in row) return row.run(options, terminal, signals);
-      if (options.stdin) return (await import("./answer-input.ts")).answerInput(options, terminal, signals);
-      const { runCommand } = await import("./run-command.ts");
-      return runCommand(request.command, options, terminal, signals);
+      if ("ask" in row && !settings.stdin)
+        return (await import("./run-command.ts")).runCommand(request.command, settings, terminal, signals);
+      if (settings.ignored.length > 0) {
+        const { renderDiagnostics } = await import("../../core/diagnostic/index.ts");
+        terminal.tell(`${renderDiagnostics(settings.ignored, new Map(), { color: terminal.errorColor })}\n`);
+      }
+      if ("run" in row) return row.run(settings, terminal, signals);
+      return (await import("./answer-input.ts")).answerInput(settings, terminal, signals);
     }
   }
 }

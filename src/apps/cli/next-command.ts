@@ -8,7 +8,7 @@ import type { Settings } from "./settings.ts";
 import { longerTimeout, unknownAdvice } from "./unknown-advice.ts";
 import { isProvable } from "../../api/is-provable.ts";
 
-type Asked = Pick<Settings, "out" | "engines">;
+type Asked = Pick<Settings, "out" | "options">;
 
 /** The command that goes on from an answer, with what it is good for: `To see why: talus explain Spec.tla`. Empty where
  *  there is nothing to add. */
@@ -36,7 +36,7 @@ function followUp(answer: Answer, settings: Asked): string {
     const line = commandLine(command, [request.spec], [...given, ...length, ["timeout", longerTimeout(answer)]]);
     return `Coverage was still growing. To run longer: ${line}`;
   }
-  if (answer.verdict.kind === "unknown") return unknownAdvice(answer, answer.verdict, settings);
+  if (answer.verdict.kind === "unknown") return unknownAdvice(answer, answer.verdict, settings.options);
   return afterBound(answer, given);
 }
 

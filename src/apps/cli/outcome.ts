@@ -26,14 +26,15 @@ export interface Outcome {
 
 /** An answer in the forms that the command line shows and writes. Times count from the start of the process. */
 export function outcomeOf(answer: Answer, order: RunOrder, now: number): Outcome {
-  const { options, color, width, startedAt } = order;
+  const { settings, color, width, startedAt } = order;
   const wallSeconds = (now - startedAt) / 1000;
-  const timed = { ...answer, stats: { ...answer.stats, wallSeconds } };
+  const warnings = [...settings.ignored, ...answer.warnings];
+  const timed = { ...answer, warnings, stats: { ...answer.stats, wallSeconds } };
   const differs = answer.kind === "compared" && answer.verdict === "disagree";
   const beside = answer.kind === "written" ? directoryOf(answer.path) || "." : null;
-  const isPageOnly = options.out === null && (options.html || options.graph);
-  const directory = options.out ?? (differs ? `${answer.model.name}_compare` : isPageOnly ? "." : beside);
-  const told = answer.warnings.filter((d) => d.severity !== "note" || !options.quiet);
+  const isPageOnly = settings.out === null && (settings.html || settings.options.graph === true);
+  const directory = settings.out ?? (differs ? `${answer.model.name}_compare` : isPageOnly ? "." : beside);
+  const told = warnings.filter((d) => d.severity !== "note" || !settings.quiet);
   const { sources } = answer.model;
   return {
     exitCode: exitCodeOf(answer),
@@ -41,18 +42,18 @@ export function outcomeOf(answer: Answer, order: RunOrder, now: number): Outcome
     text: toText(answer, {
       color,
       width,
-      full: options.full,
-      brief: options.quiet,
-      coverage: options.coverage,
-      files: options.out !== null,
-      ...(options.markdown ? { markdown: { date: new Date(startedAt) } } : {}),
+      full: settings.full,
+      brief: settings.quiet,
+      coverage: settings.coverage,
+      files: settings.out !== null,
+      ...(settings.markdown ? { markdown: { date: new Date(startedAt) } } : {}),
     }),
     json: toJson(timed),
     files:
       directory === null ? [] : isPageOnly ? pageFiles(answer) : filesOf(answer, new Date(startedAt), new Date(now)),
     directory,
     summary: summaryOf(timed),
-    next: nextCommand(timed, options),
+    next: nextCommand(timed, settings),
   };
 }
 

@@ -14,6 +14,6 @@ export function profileForms(profile: Profile, model: Model, order: RunOrder): P
   return {
     text: profileText(profile, model, order),
     json: profileJson(profile, model),
-    files: order.options.out === null ? [] : profileFiles(profile, model),
+    files: order.settings.out === null ? [] : profileFiles(profile, model),
   };
 }

@@ -17,27 +17,28 @@ import type { Signals } from "./signals.ts";
 import type { Terminal } from "./terminal.ts";
 import { prepareDirectory, writeInto, wroteText } from "./write-files.ts";
 import { epochMilliseconds, processStart } from "../../runtime/clock.ts";
+import { options } from "./options.ts";
 
 /** Runs a command: its work in a child process, and here progress, Ctrl-C, files and output. Comes back with the exit code. */
 export async function runCommand(
   command: CommandName,
-  options: Settings,
+  settings: Settings,
   terminal: Terminal,
   signals: Signals,
 ): Promise<number> {
   const order: RunOrder = {
     command,
-    options,
-    color: (terminal.color || terminal.errorColor) && !options.json,
+    settings,
+    color: (terminal.color || terminal.errorColor) && !settings.json,
     width: terminal.width,
     startedAt: processStart(),
   };
-  const blocked = options.out === null ? null : prepareDirectory(options.out);
+  const blocked = settings.out === null ? null : prepareDirectory(settings.out);
   if (blocked !== null) {
     const { unanswered } = await import("./unanswered.ts");
-    return present(unanswered(order, { kind: "error", diagnostics: [blocked] }), options, terminal);
+    return present(unanswered(order, { kind: "error", diagnostics: [blocked] }), settings, terminal);
   }
-  const progress = progressFor(options, terminal, order.startedAt);
+  const progress = progressFor(settings, terminal, order.startedAt);
   const stopping = (): void => {
     progress.note("Stopping; press Ctrl-C again to stop immediately.");
     progress.end();
@@ -50,10 +51,10 @@ export async function runCommand(
   try {
     const outcome = await runSupervised(order, progress, signals);
     quiet();
-    const code = present(outcome, options, terminal);
+    const code = present(outcome, settings, terminal);
     process.exitCode = code;
     const page = outcome.files.find(({ name }) => name.endsWith(".html"))?.name;
-    if (options.open && page !== undefined) await openPage(join(options.out ?? ".", page), terminal);
+    if (settings.open && page !== undefined) await openPage(join(settings.out ?? ".", page), terminal);
     return code;
   } catch (error) {
     quiet();
@@ -70,10 +71,10 @@ async function openPage(path: string, terminal: Terminal): Promise<void> {
   started.once("error", cannot);
 }
 
-function progressFor(options: Settings, terminal: Terminal, startedAt: number): Progress {
-  if (options.json || options.quiet) return noProgress;
-  const settings = {
-    length: options.length,
+function progressFor(settings: Settings, terminal: Terminal, startedAt: number): Progress {
+  if (settings.json || settings.quiet) return noProgress;
+  const display = {
+    length: settings.options.length ?? Number(options.length.default),
     color: terminal.errorColor,
     write: terminal.tell,
     overwrite: terminal.overwrite,
@@ -81,7 +82,7 @@ function progressFor(options: Settings, terminal: Terminal, startedAt: number): 
     startedAt,
     width: terminal.errorColumns,
   };
-  return terminal.live ? liveProgress(settings) : lineProgress(settings);
+  return terminal.live ? liveProgress(display) : lineProgress(display);
 }
 
 /** Whether the text is for a file or another program, in which a line break may mean something. */
@@ -92,13 +93,13 @@ function isDocument({ json }: Outcome): boolean {
 /** Prints an outcome and writes its files, without a pause in which a signal could end the process. What is known is on
  *  the terminal before the files are written. Files that could not be written make the exit code 64, whatever the
  *  verdict: what was asked for is not there. */
-function present(outcome: Outcome, options: Settings, terminal: Terminal): number {
+function present(outcome: Outcome, settings: Settings, terminal: Terminal): number {
   const { directory } = outcome;
   const write = (): Diagnostic | null =>
     directory === null || outcome.files.length === 0 ? null : writeInto(directory, outcome.files);
   const codeAfter = (unwritten: Diagnostic | null): number =>
     unwritten === null ? outcome.exitCode : exitCodes.usage.code;
-  if (options.json) {
+  if (settings.json) {
     const unwritten = write();
     const warnings =
       unwritten === null ? outcome.json.warnings : [...outcome.json.warnings, diagnosticToJson(unwritten, new Map())];
@@ -110,7 +111,7 @@ function present(outcome: Outcome, options: Settings, terminal: Terminal): numbe
   const unwritten = write();
   if (unwritten !== null) terminal.tell(`${renderDiagnostic(unwritten, new Map(), { color: terminal.errorColor })}\n`);
   else if (directory !== null && outcome.files.length > 0) terminal.print(`${wroteText(directory, outcome.files)}\n`);
-  if (!options.quiet) {
+  if (!settings.quiet) {
     if (outcome.summary !== "") terminal.tell(`${paintFor(terminal.errorColor).faint(outcome.summary)}\n`);
     if (outcome.next !== "") terminal.tell(`${outcome.next}\n`);
   }

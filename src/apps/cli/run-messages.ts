@@ -9,7 +9,7 @@ import type { Scope } from "../../api/scope.ts";
 /** The input of the supervised worker. */
 export interface RunOrder {
   readonly command: CommandName;
-  readonly options: Settings;
+  readonly settings: Settings;
   readonly color: boolean;
   readonly width: number;
   readonly startedAt: number; // milliseconds since 1970

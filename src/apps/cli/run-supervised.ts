@@ -10,11 +10,12 @@ import type { Reporter } from "../../api/options.ts";
  *  else `unknown` up to the last step that it finished. Throws `InternalError` for a bug of Talus. */
 export async function runSupervised(order: RunOrder, reporter: Reporter, signals: Signals): Promise<Outcome> {
   let known: KnownSoFar = { depth: -1, terms: 0, states: null, solver: null, profile: null };
+  const { options } = order.settings;
   const ending = await supervise<RunMessage, Outcome>("run-worker", order, {
     ...signals,
-    megabytes: order.options.memoryMegabytes,
-    timeoutSeconds: order.options.timeoutSeconds,
-    graceSeconds: order.options.longSearch?.checkpointFolder === undefined ? undefined : tuning.disk.graceSeconds,
+    megabytes: options.memoryMegabytes ?? null,
+    timeoutSeconds: options.timeoutSeconds ?? null,
+    graceSeconds: options.checkpointFolder === undefined ? undefined : tuning.disk.graceSeconds,
     onEvent: (message) => {
       if (message.kind === "note") return reporter.note(message.text);
       if (message.kind === "step") reporter.step(message.progress);

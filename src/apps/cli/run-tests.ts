@@ -45,16 +45,14 @@ export async function runTests(settings: Settings, terminal: Terminal, signals: 
 }
 
 async function runOnce(settings: Settings, terminal: Terminal, signals: Signals): Promise<number> {
-  const { paths, libraries, workers, timeoutSeconds, memoryMegabytes, json, quiet, fresh } = settings;
+  const { paths, request, options, json, quiet, fresh } = settings;
   const progress = json || quiet ? null : progressOn(terminal);
   const results = fresh ? null : textOf(`${resultsFolder}/${resultsFile}`);
   let unwritten: readonly Diagnostic[] = [];
   const suite = await testModels({
+    ...options,
     paths,
-    libraries,
-    ...(workers === null ? {} : { workers }),
-    ...(timeoutSeconds === null ? {} : { timeoutSeconds }),
-    ...(memoryMegabytes === null ? {} : { memoryMegabytes }),
+    libraries: request.libraries,
     ...(results === null ? {} : { results }),
     signal: signals.soon,
     onResults: (text) => {

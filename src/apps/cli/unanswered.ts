@@ -1,7 +1,6 @@
 import type { Checked, Verdict } from "../../answer/index.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { unreadModel } from "../../frontend/model/index.ts";
-import { requestOf } from "./request-of.ts";
 import { type Outcome, outcomeOf } from "./outcome.ts";
 import type { RunOrder } from "./run-messages.ts";
 import { epochMilliseconds } from "../../runtime/clock.ts";
@@ -13,7 +12,7 @@ export function unanswered(
   known: Partial<Pick<Checked, "depth" | "engine" | "solver" | "stats" | "obligations">> = {},
 ): Outcome {
   const diagnostics: readonly Diagnostic[] = verdict.kind === "error" ? verdict.diagnostics : [];
-  const model = unreadModel(requestOf(order.command, order.options), diagnostics);
+  const model = unreadModel(order.settings.request, diagnostics);
   const answer: Checked = {
     kind: "checked",
     command: order.command,

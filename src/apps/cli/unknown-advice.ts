@@ -3,7 +3,7 @@ import { engineNames } from "../../answer/engine-names.ts";
 import { unmet } from "../../answer/obligation.ts";
 import { commandLine, optionsOfRequest } from "../../api/report/index.ts";
 import { takesOption } from "./options.ts";
-import type { Settings } from "./settings.ts";
+import type { Options } from "../../api/options.ts";
 
 type Unknown = Extract<Verdict, { kind: "unknown" }>;
 
@@ -13,7 +13,7 @@ export const memoryAdvice = "To fit in memory: raise --memory, or use smaller co
 const singleEngine: readonly CommandName[] = ["prove", "explore", "simulate", "dfs"];
 
 /** Returns the remedy for the cause of an `unknown` verdict, or "" if no option or command is known to help. */
-export function unknownAdvice(answer: Checked, verdict: Unknown, settings: Pick<Settings, "engines">): string {
+export function unknownAdvice(answer: Checked, verdict: Unknown, options: Options): string {
   const { command, model, problem, details } = answer;
   if (verdict.reason === "interrupted" || !takesOption(command, "timeout")) return "";
   const unsupported = unsupportedAdvice(answer);
@@ -28,7 +28,7 @@ export function unknownAdvice(answer: Checked, verdict: Unknown, settings: Pick<
   const deciding = decidingEngines(answer);
   if (deciding.some(wasCutOff)) return moreTime;
   if (deciding.some(ranOutOfMemory)) return memoryAdvice;
-  if (engineNames.some((name) => settings.engines?.includes(name) === false))
+  if (engineNames.some((name) => options.engines?.includes(name) === false))
     return "To try the other engines: omit --engine";
   if (details.engines !== undefined || !singleEngine.includes(command)) return "";
   const purpose = verdict.cause === "walks" ? "To check all short behaviours" : "To try the other engines";

@@ -17,7 +17,7 @@ import { pathOf, Workspace } from "./workspace.ts";
 export function answerEditor(connection: Connection, client: InitializeParams, settings: Settings): void {
   const { workspace: known } = client.capabilities;
   const folders = client.workspaceFolders?.map(({ uri }) => uri) ?? (client.rootUri == null ? [] : [client.rootUri]);
-  const workspace = new Workspace(settings.libraries, folders.map(pathOf));
+  const workspace = new Workspace(settings.request.libraries ?? [], folders.map(pathOf));
   const findings = new FindingsPublisher(workspace, connection);
   const { showsAnswers = false } = (client.initializationOptions ?? {}) as { readonly showsAnswers?: boolean };
   const refresh = (): void => {

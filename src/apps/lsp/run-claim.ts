@@ -1,9 +1,8 @@
 import { terminalText } from "../../core/diagnostic/terminal-text.ts";
 import { reportBug } from "../cli/bug-report.ts";
-import { readOptions } from "../cli/read-options.ts";
 import type { Outcome } from "../cli/outcome.ts";
 import { runSupervised } from "../cli/run-supervised.ts";
-import type { Settings } from "../cli/settings.ts";
+import { noSettings, type Settings } from "../cli/settings.ts";
 import { systemRefusal } from "../cli/system-refusal.ts";
 import { epochMilliseconds } from "../../runtime/clock.ts";
 import type { Reporter } from "../../api/options.ts";
@@ -43,16 +42,15 @@ export async function runClaim(
   reporter: Reporter,
   signal: AbortSignal,
 ): Promise<Ran> {
-  const one = name === null ? {} : { deadlock: false, invariants: [name], temporal: [] };
-  const options: Settings = {
-    ...readOptions(claim.path, {}),
-    ...(claim.isProperty ? { ...one, invariants: [], temporal: [name ?? ""] } : one),
-    libraries: server.libraries,
-    timeoutSeconds: server.timeoutSeconds ?? timeoutSeconds,
-    memoryMegabytes: server.memoryMegabytes,
+  const [invariants, properties] = claim.isProperty ? [[], [name ?? ""]] : [[name ?? ""], []];
+  const alone = name === null ? {} : { invariants, properties, deadlock: false };
+  const settings: Settings = {
+    ...noSettings,
+    request: { ...server.request, spec: claim.path, ...alone },
+    options: { timeoutSeconds, ...server.options },
     html: true,
   };
-  const order = { command, options, color: false, width: 100, startedAt: epochMilliseconds(), texts };
+  const order = { command, settings, color: false, width: 100, startedAt: epochMilliseconds(), texts };
   try {
     return answerOf(await runSupervised(order, reporter, { soon: signal, now: signal }));
   } catch (error) {

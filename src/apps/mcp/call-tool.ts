@@ -1,10 +1,9 @@
 import { basename, dirname } from "node:path";
 import { terminalText } from "../../core/diagnostic/terminal-text.ts";
 import { hashOf } from "../../api/suite/inputs.ts";
-import { noOperands } from "../cli/operands.ts";
 import { type GivenOptions, optionsOf } from "../cli/options.ts";
 import { readOptions } from "../cli/read-options.ts";
-import type { Settings } from "../cli/settings.ts";
+import { type Settings, withChanges } from "../cli/settings.ts";
 import type { Outcome } from "../cli/outcome.ts";
 import { runSupervised } from "../cli/run-supervised.ts";
 import { resultsFolder, writeInto, wroteText } from "../cli/write-files.ts";
@@ -38,7 +37,7 @@ export async function callTool(
   signal: AbortSignal,
 ): Promise<ToolAnswer> {
   const { command, options } = tools[name];
-  const text = (operand: Operand): string | null => (operand in input ? String(input[operand]) : null);
+  const text = (operand: Operand): string | undefined => (operand in input ? String(input[operand]) : undefined);
   const spec = text("spec") ?? "";
   const question = hashOf(JSON.stringify([name, input])).slice(0, 6); // calls at the same time have files of their own
   const folder = `${resultsFolder}/${spec === "" ? "" : `${basename(spec, ".tla")}-`}${name}-${question}`;
@@ -48,16 +47,20 @@ export async function callTool(
   });
   const hasFiles = optionsOf(command).some(([option]) => option === "out");
   const all: GivenOptions = { ...(hasFiles ? { out: folder } : {}), ...Object.fromEntries(given) };
-  const operands = { ...noOperands, trace: text("trace"), expression: text("expression") };
-  const own = readOptions(spec, all, operands);
-  const settings: Settings = {
-    ...own,
-    libraries: server.libraries,
-    timeoutSeconds: own.timeoutSeconds ?? server.timeoutSeconds ?? limits.timeoutSeconds,
-    memoryMegabytes: server.memoryMegabytes ?? Math.min(limits.memoryMegabytes, defaultMegabytes()),
+  const own = readOptions(
+    command,
+    { request: { spec }, options: { trace: text("trace") }, expression: text("expression") ?? "" },
+    all,
+  );
+  const settings = withChanges(own, {
+    request: { libraries: server.request.libraries },
+    options: {
+      timeoutSeconds: own.options.timeoutSeconds ?? server.options.timeoutSeconds ?? limits.timeoutSeconds,
+      memoryMegabytes: server.options.memoryMegabytes ?? Math.min(limits.memoryMegabytes, defaultMegabytes()),
+    },
     quiet: command !== "parse", // which lists definitions
-  };
-  const order = { command, options: settings, color: false, width: 100, startedAt: epochMilliseconds() };
+  });
+  const order = { command, settings, color: false, width: 100, startedAt: epochMilliseconds() };
   const access = { folders: [".", dirname(spec), ...server.allowRead], environment: server.allowEnvironment };
   return answerOf(await runSupervised({ ...order, access }, reporter, { soon: signal, now: signal }), folder);
 }

@@ -1,5 +1,4 @@
 import type { CommandName } from "../../answer/index.ts";
-import type { Operands } from "../cli/operands.ts";
 import { type OptionEntry, options } from "../cli/options.ts";
 
 /** A tool that an agent can call: a command, with some of its options. */
@@ -12,7 +11,7 @@ export interface Tool {
   readonly options: readonly ToolOption[];
 }
 
-export type Operand = "spec" | keyof Pick<Operands, "trace" | "expression">;
+export type Operand = "spec" | "trace" | "expression";
 
 /** Options that tools have. An agent reads all of this before it begins, so they are few, and their texts are short. */
 const optionTexts = {

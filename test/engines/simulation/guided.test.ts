@@ -141,10 +141,10 @@ test.each([1, 2])("a miss reports its coverage when %i threads are interrupted",
 });
 
 test("the advice is to run longer only while coverage grows", async () => {
-  expect(nextCommand(await search(model(counting, ""), { walks: 20 }), { out: null, engines: null })).toContain(
+  expect(nextCommand(await search(model(counting, ""), { walks: 20 }), { out: null, options: {} })).toContain(
     "simulate Spec.tla --timeout 600",
   );
-  expect(nextCommand(await search(idle, { walks: undefined }), { out: null, engines: null })).toContain("talus check");
+  expect(nextCommand(await search(idle, { walks: undefined }), { out: null, options: {} })).toContain("talus check");
 });
 
 test("threads share the walks, and the error of another seed counts", async () => {

@@ -4,51 +4,30 @@ import { exitCodeOfErrors, exitCodes } from "../../../answer/exit-code.ts";
 import { type Diagnostic, hasErrors, renderDiagnostics, type Sources } from "../../../core/diagnostic/index.ts";
 import type { OutFile } from "../../../api/report/index.ts";
 import { continueRun } from "../../../api/jobs/continue-run.ts";
-import type { Induction } from "../../../api/jobs/job.ts";
-import { splitRun } from "../../../api/jobs/split-run.ts";
+import { diagnoseSplit, splitRun } from "../../../api/jobs/split-run.ts";
 import { diskHost } from "../../../frontend/model/disk-host.ts";
 import { readModel } from "../../../frontend/model/read-model.ts";
-import { findingsOfInduction } from "../../../api/induct.ts";
 import { folderReader } from "./folder-reader.ts";
-import { requestOf } from "../request-of.ts";
 import type { Settings } from "../settings.ts";
 import type { Terminal } from "../terminal.ts";
 import { writeInto } from "../write-files.ts";
 import { packedFiles } from "../../../api/jobs/bundle.ts";
 import { obsoleteFiles } from "../../../api/jobs/job-files.ts";
-import { diagnose } from "../../../api/diagnose.ts";
 
 /** `talus split`: writes the jobs of a check, and comes back with the exit code. */
 export async function split(settings: Settings, terminal: Terminal): Promise<number> {
-  if (settings.continue) return splitFurther(settings, terminal);
-  const model = readModel(requestOf("split", settings), diskHost());
-  const induction = inductionOf(settings);
-  const diagnostics = induction === null ? diagnose(model) : findingsOfInduction(model, induction);
+  const { request, options, sweep } = settings;
+  if (options.continue === true) return splitFurther(settings, terminal);
+  const model = readModel(request, diskHost());
+  const diagnostics = diagnoseSplit(model, options);
   tell(terminal, diagnostics, model.sources);
   if (hasErrors(diagnostics)) return exitCodeOfErrors(diagnostics);
-  const { engines, length, encoding, seed, parts, sweep, timeoutSeconds, memoryMegabytes } = settings;
-  const files = splitRun(model, {
-    length,
-    beyondLength: settings.beyondLength,
-    encoding,
-    seed,
-    parts,
-    combinations: sweep,
-    ...(induction === null ? {} : { induction }),
-    ...(engines === null ? {} : { engines }),
-    ...(timeoutSeconds === null ? {} : { timeoutSeconds }),
-    ...(memoryMegabytes === null ? {} : { memoryMegabytes }),
-  });
+  const files = splitRun(model, options, sweep);
   const [folder] = settings.paths;
   const obsolete = obsoleteFiles(folderReader(folder), files);
   const code = write(files, settings, terminal, packedFiles(model));
   if (code === exitCodes.ok.code) for (const name of obsolete) rmSync(join(folder, name), { force: true });
   return code;
-}
-
-/** The induction that `--induct` asks for; null without it. */
-function inductionOf({ induct, assumed: length, safety }: Settings): Induction | null {
-  return induct === null ? null : { candidate: induct, length, ...(safety === null ? {} : { safety }) };
 }
 
 /** `talus split --continue`: smaller jobs for those that have reached their limit. */

@@ -15,8 +15,8 @@ import { buildId } from "../../../base/build-id.ts";
 /** `talus worker`: answers jobs of a queue until Ctrl-C, and comes back with the exit code. */
 export async function worker(settings: Settings, terminal: Terminal, signals: Signals): Promise<number> {
   const [url] = settings.paths;
-  const budget = settings.memoryMegabytes ?? undefined;
-  const places = settings.workers ?? Math.min(availableParallelism(), processesWithin(budget));
+  const budget = settings.options.memoryMegabytes;
+  const places = settings.options.workers ?? Math.min(availableParallelism(), processesWithin(budget));
   const memoryMegabytes = megabytesOfProcess(budget, places);
   const tell = (text: string): void => {
     if (!settings.quiet) terminal.tell(`${text}\n`);

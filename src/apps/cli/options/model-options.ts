@@ -1,4 +1,5 @@
 import { type OptionTable, ofBehaviours, ofModels } from "./option-entry.ts";
+import { combinationsOf } from "../combinations.ts";
 
 /** Options that select the model and its properties. */
 export const modelOptions = {
@@ -7,12 +8,14 @@ export const modelOptions = {
     text: "a .cfg or Toolbox .launch file (default: SPEC.cfg, MCSPEC.cfg or a CONFIG section of the spec)",
     default: null,
     commands: ofModels,
+    read: (value) => ({ request: { config: value.text } }),
   },
   library: {
     value: "DIR,...",
     text: "add directories to the module search path",
     default: null,
     repeatable: true,
+    read: (value) => ({ request: { libraries: value.list() } }),
   },
   const: {
     value: "NAME=VALUE,...",
@@ -20,6 +23,7 @@ export const modelOptions = {
     default: null,
     repeatable: true,
     commands: ofModels,
+    read: (value) => ({ request: { constants: value.list() } }),
   },
   sweep: {
     value: "NAME=VALUE,...",
@@ -27,18 +31,21 @@ export const modelOptions = {
     default: null,
     repeatable: true,
     commands: ["check", "induct", "split"],
+    read: (value) => ({ sweep: combinationsOf(value.list()) }),
   },
   init: {
     value: "EXPR",
     text: "initial predicate; overrides INIT",
     default: null,
     commands: ofBehaviours,
+    read: (value) => ({ request: { init: value.text } }),
   },
   next: {
     value: "EXPR",
     text: "next-state relation; overrides NEXT",
     default: null,
     commands: ofBehaviours,
+    read: (value) => ({ request: { next: value.text } }),
   },
   inv: {
     value: "EXPR,...",
@@ -52,6 +59,8 @@ export const modelOptions = {
       },
       induct: { text: "the candidate inductive invariant, as names or expressions" },
     },
+    read: (value, command) =>
+      command === "induct" ? { options: { candidate: value.list() } } : { request: { invariants: value.list() } },
   },
   temporal: {
     value: "EXPR,...",
@@ -59,6 +68,7 @@ export const modelOptions = {
     default: null,
     repeatable: true,
     commands: ["check", "mutate", "prove", "explore", "compare", "simulate", "replay", "explain", "split"],
+    read: (value) => ({ request: { properties: value.list() } }),
   },
   safety: {
     value: "EXPR,...",
@@ -66,12 +76,14 @@ export const modelOptions = {
     default: null,
     repeatable: true,
     commands: ["induct", "split"],
+    read: (value) => ({ options: { safety: value.list() } }),
   },
   cinit: {
     value: "EXPR",
     text: "predicate that initializes the CONSTANTS not assigned in the config",
     default: null,
     commands: ofBehaviours,
+    read: (value) => ({ request: { constantInit: value.text } }),
   },
   "no-deadlock": {
     value: null,
@@ -90,18 +102,21 @@ export const modelOptions = {
       "dfs",
       "split",
     ],
+    read: () => ({ request: { deadlock: false } }),
   },
   mutant: {
     value: "N",
     text: "check only this mutant, and show its trace",
     default: null,
     commands: ["mutate"],
+    read: (value) => ({ options: { mutant: value.count(1) } }),
   },
   threshold: {
     value: "PERCENT",
     text: "fail with exit code 21 if the mutation score is lower",
     default: null,
     commands: ["mutate"],
+    read: (value) => ({ options: { threshold: value.percentage() } }),
   },
   induct: {
     value: "EXPR,...",
@@ -109,5 +124,6 @@ export const modelOptions = {
     default: null,
     repeatable: true,
     commands: ["split"],
+    read: (value) => ({ options: { candidate: value.list() } }),
   },
 } as const satisfies OptionTable;

@@ -1,11 +1,13 @@
 import type { CommandName } from "../../../answer/index.ts";
+import type { Changes } from "../settings.ts";
+import type { OptionValue } from "./option-value.ts";
 
 /** One option of the command line. The tables in this folder feed the parser, `--help`, the reference and the tests. */
 export interface OptionEntry {
   /** The name of the value in the help; null for a switch. */
   readonly value: string | null;
   readonly text: string;
-  /** Shown in the help; the engine's own default where null. */
+  /** Shown in the help. The code that honours the option applies it. */
   readonly default: string | null;
   /** May be given several times, and as a list with commas. */
   readonly repeatable?: boolean;
@@ -16,6 +18,8 @@ export interface OptionEntry {
   readonly commands?: readonly CommandName[];
   /** Overrides for the help of commands in which the option has another meaning or default. */
   readonly byCommand?: Readonly<Partial<Record<CommandName, Partial<Pick<OptionEntry, "text" | "default">>>>>;
+  /** Returns what the option sets. Called only if the option is given. */
+  readonly read: (value: OptionValue, command: CommandName) => Changes;
 }
 
 /** Options by name. */

@@ -1,43 +1,51 @@
 import { type OptionTable, withTraces } from "./option-entry.ts";
 
+const formats = ["aiger", "smtlib"] as const;
+
 /** Options that control what is printed and written. */
 export const outputOptions = {
   format: {
     value: "FORMAT",
     text: "output format, AIGER (ASCII and binary) or SMT-LIB",
     default: "aiger",
-    choices: ["aiger", "smtlib"],
+    choices: formats,
     commands: ["export"],
+    read: (value) => ({ options: { format: value.choice(formats) } }),
   },
   explain: {
     value: null,
     text: "explain the first counterexample",
     default: null,
     commands: ["check", "mutate", "prove", "induct", "explore", "simulate", "dfs", "merge"],
+    read: () => ({ explain: true }),
   },
   markdown: {
     value: null,
     text: "print the explanation as Markdown",
     default: null,
     commands: ["explain"],
+    read: () => ({ markdown: true }),
   },
   coverage: {
     value: null,
     text: "print the number of generated and distinct states per action",
     default: null,
     commands: ["explore"],
+    read: () => ({ coverage: true }),
   },
   profile: {
     value: null,
     text: "list the most expensive expressions by formula size and time; --out also writes .cpuprofile files",
     default: null,
     commands: ["check", "prove", "induct", "explore", "simulate"],
+    read: () => ({ options: { profile: true } }),
   },
   full: {
     value: null,
     text: "print every variable in each trace state, not only the changed ones",
     default: null,
     commands: ["check", "mutate", "prove", "induct", "explore", "replay", "explain", "simulate", "dfs", "merge"],
+    read: () => ({ full: true }),
   },
   out: {
     value: "DIR",
@@ -61,42 +69,49 @@ export const outputOptions = {
       tests: { text: "write each test to DIR, as ITF and as a log" },
       export: { text: "write the exported model to DIR" },
     },
+    read: (value) => ({ out: value.text }),
   },
   "typed-itf": {
     value: null,
     text: "encode ITF traces according to the variables' @type annotations, as Apalache does",
     default: null,
     commands: [...withTraces, "compare", "tests"],
+    read: () => ({ request: { typedItf: true } }),
   },
   html: {
     value: null,
     text: "write each trace as a self-contained interactive HTML page",
     default: null,
     commands: [...withTraces],
+    read: () => ({ html: true }),
   },
   graph: {
     value: null,
     text: "write the state graph for Graphviz, and as HTML if it has at most 100 states",
     default: null,
     commands: ["explore"],
+    read: () => ({ options: { graph: true } }),
   },
   open: {
     value: null,
     text: "like --html, and open the first page in the browser",
     default: null,
     commands: [...withTraces],
+    read: () => ({ html: true, open: true }),
   },
   update: {
     value: null,
     text: "record the current results in talus.json as the expected ones",
     default: null,
     commands: ["test"],
+    read: () => ({ update: true }),
   },
   junit: {
     value: "FILE",
     text: "also write a JUnit XML report to FILE",
     default: null,
     commands: ["test"],
+    read: (value) => ({ junit: value.text }),
   },
   force: {
     value: null,
@@ -104,19 +119,27 @@ export const outputOptions = {
     default: null,
     commands: ["init", "translate"],
     byCommand: { translate: { text: "overwrite a translation that has been edited" } },
+    read: () => ({ options: { force: true } }),
   },
-  json: { value: null, text: "print the result as a single JSON object", default: null },
+  json: { value: null, text: "print the result as a single JSON object", default: null, read: () => ({ json: true }) },
   quiet: {
     value: null,
     text: "print only the verdict and the counterexample",
     default: null,
     alias: "q",
+    read: () => ({ quiet: true }),
   },
-  debug: { value: null, text: "print a stack trace on an internal error", default: null },
+  debug: {
+    value: null,
+    text: "print a stack trace on an internal error",
+    default: null,
+    read: () => ({}), // `reportBug` looks for it itself, since a bug can precede parsing
+  },
   stdio: {
     value: null,
     text: "use standard input and output; this is the default, and some editors pass the flag",
     default: null,
     commands: ["lsp"],
+    read: () => ({}),
   },
 } as const satisfies OptionTable;

@@ -7,6 +7,7 @@ export const resourceOptions = {
     text: "distribute work to `talus worker URL` processes; URL is redis://HOST:PORT, or rediss:// for TLS, with the password in TALUS_REDIS_PASSWORD",
     default: null,
     commands: ["check", "mutate", "induct"],
+    read: (value) => ({ cluster: value.text }),
   },
   "allow-read": {
     value: "DIR,...",
@@ -14,12 +15,14 @@ export const resourceOptions = {
     default: null,
     repeatable: true,
     commands: ["mcp"],
+    read: (value) => ({ allowRead: value.list() }),
   },
   "allow-env": {
     value: null,
     text: "let specs read environment variables",
     default: null,
     commands: ["mcp"],
+    read: () => ({ allowEnvironment: true }),
   },
   workers: {
     value: "N",
@@ -30,6 +33,7 @@ export const resourceOptions = {
       test: { text: "number of models to check in parallel (default: one per processor)" },
       worker: { text: "number of jobs to run in parallel (default: one per processor)" },
     },
+    read: (value) => ({ options: { workers: value.count(1) } }),
   },
   timeout: {
     value: "SECONDS",
@@ -42,36 +46,42 @@ export const resourceOptions = {
       lsp: { text: "time limit per run", default: "60" },
       split: { text: "time limit per job", default: "600" },
     },
+    read: (value) => ({ options: { timeoutSeconds: value.seconds() } }),
   },
   memory: {
     value: "MEGABYTES",
     text: "memory budget, excluding Z3 and up to 300 MB of Node overhead (default: 60% of the machine or container)",
     default: null,
     commands: [...ofBehaviours, "eval", "test", "mcp", "lsp", "worker"],
+    read: (value) => ({ options: { memoryMegabytes: value.count(64) } }),
   },
   disk: {
     value: "MEGABYTES",
     text: "disk limit for spilled states and checkpoints; 0 disables spilling (default: half of the free space)",
     default: null,
     commands: ["explore"],
+    read: (value) => ({ options: { diskMegabytes: value.count(0) } }),
   },
   spill: {
     value: "DIR",
     text: "spill states that exceed the memory budget to DIR (default: the system's temporary directory)",
     default: null,
     commands: ["explore"],
+    read: (value) => ({ options: { spillFolder: value.text } }),
   },
   checkpoint: {
     value: "DIR",
     text: "write checkpoints to DIR periodically and on interruption, spill there, and resume from there",
     default: null,
     commands: ["explore"],
+    read: (value) => ({ options: { checkpointFolder: value.text } }),
   },
   "checkpoint-interval": {
     value: "SECONDS",
     text: "time between checkpoints",
     default: "600",
     commands: ["explore"],
+    read: (value) => ({ options: { checkpointSeconds: value.seconds() } }),
   },
   "allow-write": {
     value: "DIR,...",
@@ -79,5 +89,6 @@ export const resourceOptions = {
     default: null,
     repeatable: true,
     commands: ["explore", "simulate"],
+    read: (value) => ({ writable: value.list() }),
   },
 } as const satisfies OptionTable;

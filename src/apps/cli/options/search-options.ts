@@ -1,5 +1,11 @@
 import { coverGoals } from "../../../api/report/cover-goals.ts";
 import type { OptionTable } from "./option-entry.ts";
+import { engineNames, proofEngineNames } from "../../../answer/engine-names.ts";
+import { choice } from "./option-value.ts";
+import { readActors, readFields } from "./log-values.ts";
+
+const solvers = ["auto", "z3", "sat", "portfolio", "z3-native", "cvc5", "cadical", "kissat", "minisat"];
+const encodings = ["auto", "mixed", "bits", "integers"];
 
 /** Options that select and tune the engines. */
 export const searchOptions = {
@@ -14,12 +20,14 @@ export const searchOptions = {
       simulate: { text: "maximum length of a walk, in steps", default: "100" },
       dfs: { default: "100" },
     },
+    read: (value) => ({ options: { length: value.count(0) } }),
   },
   "beyond-length": {
     value: null,
     text: "report an error beyond --length as the verdict instead of a warning (the default without --length)",
     default: null,
     commands: ["check", "explain", "split"],
+    read: () => ({ options: { beyondLength: true } }),
   },
   engine: {
     value: "NAME,...",
@@ -27,6 +35,7 @@ export const searchOptions = {
     default: null,
     repeatable: true,
     commands: ["check", "explain", "split"],
+    read: (value) => ({ options: { engines: value.list().map((name) => choice("engine", engineNames, name)) } }),
   },
   strategy: {
     value: "NAME,...",
@@ -34,18 +43,23 @@ export const searchOptions = {
     default: null,
     repeatable: true,
     commands: ["prove"],
+    read: (value) => ({
+      options: { strategies: value.list().map((name) => choice("strategy", proofEngineNames, name)) },
+    }),
   },
   "accept-other-builds": {
     value: null,
     text: "trust results from other builds of Talus; counterexamples are still replayed",
     default: null,
     commands: ["merge"],
+    read: () => ({ options: { acceptOtherBuilds: true } }),
   },
   parts: {
     value: "N",
     text: "approximate maximum number of jobs per engine",
     default: "8",
     commands: ["split"],
+    read: (value) => ({ options: { parts: value.count(1) } }),
   },
   continue: {
     value: null,
@@ -53,6 +67,7 @@ export const searchOptions = {
     default: null,
     commands: ["explore", "split"],
     byCommand: { split: { text: "split the timed-out jobs in DIR further, and double their time limit" } },
+    read: () => ({ options: { continue: true } }),
   },
   "max-error": {
     value: "N",
@@ -63,24 +78,28 @@ export const searchOptions = {
       explore: { text: "with --continue, print up to N traces", default: "100" },
       simulate: { text: "find up to N errors of different causes" },
     },
+    read: (value) => ({ options: { maxErrors: value.count(1) } }),
   },
   view: {
     value: "EXPR",
     text: "expression that distinguishes counterexamples (default: the whole state)",
     default: null,
     commands: ["check", "induct"],
+    read: (value) => ({ options: { view: value.text } }),
   },
   simulate: {
     value: null,
     text: "run random walks like `talus simulate`; --depth sets their length",
     default: null,
     commands: ["explore"],
+    read: () => ({ simulate: true }),
   },
   depth: {
     value: "N",
     text: "limit the search to N steps from the initial states (default: no limit)",
     default: null,
     commands: ["explore", "tests"],
+    read: (value) => ({ options: { depth: value.count(0) } }),
   },
   cover: {
     value: "GOAL",
@@ -88,6 +107,7 @@ export const searchOptions = {
     default: "actions",
     choices: coverGoals,
     commands: ["tests"],
+    read: (value) => ({ options: { goal: value.choice(coverGoals) } }),
   },
   walks: {
     value: "N",
@@ -95,6 +115,7 @@ export const searchOptions = {
     default: null,
     commands: ["explore", "simulate"],
     byCommand: { explore: { text: "with --simulate, the number of walks" } },
+    read: (value) => ({ options: { walks: value.count(1) } }),
   },
   uniform: {
     value: null,
@@ -102,44 +123,52 @@ export const searchOptions = {
     default: null,
     commands: ["explore", "simulate"],
     byCommand: { explore: { text: "with --simulate, use uniform random walks" } },
+    read: () => ({ options: { uniform: true } }),
   },
   tlc: {
     value: "JAR",
     text: "also run TLC: tla2tools.jar, or a Java class path (default: the environment variable TLA2TOOLS_JAR)",
     default: null,
     commands: ["compare"],
+    read: (value) => ({ options: { tlc: value.text } }),
   },
   solver: {
     value: "NAME",
     text: "SAT or SMT solver",
     default: "auto",
-    choices: ["auto", "z3", "sat", "portfolio", "z3-native", "cvc5", "cadical", "kissat", "minisat"],
+    choices: solvers,
     commands: ["check", "induct", "compare", "explain"],
+    read: (value) => ({ options: { solver: value.choice(solvers) } }),
   },
   encoding: {
     value: "NAME",
     text: "integer encoding",
     default: "auto",
-    choices: ["auto", "mixed", "bits", "integers"],
+    choices: encodings,
     commands: ["check", "prove", "induct", "export", "compare", "explain", "split"],
+    byCommand: { export: { text: "has no effect, since the format and the model determine the integer encoding" } },
+    read: (value) => ({ options: { encoding: value.choice(encodings) } }),
   },
   "no-cross-check": {
     value: null,
     text: "do not test symbolic results against sampled concrete behaviours",
     default: null,
     commands: ["check", "mutate", "prove", "induct", "explain"],
+    read: () => ({ options: { crossCheck: false } }),
   },
   seed: {
     value: "N",
     text: "random seed",
     default: "1",
     commands: ["check", "mutate", "explore", "compare", "explain", "simulate", "split"],
+    read: (value) => ({ options: { seed: value.count(0) } }),
   },
   unlogged: {
     value: "N",
     text: "maximum number of unlogged steps before each line",
     default: "0",
     commands: ["trace"],
+    read: (value) => ({ options: { unlogged: value.count(0) } }),
   },
   field: {
     value: "NAME=ROLE,...",
@@ -147,6 +176,7 @@ export const searchOptions = {
     default: null,
     repeatable: true,
     commands: ["trace"],
+    read: (value) => ({ options: { fields: readFields(value.list()) } }),
   },
   actor: {
     value: "ACTION=ARG,...",
@@ -154,23 +184,27 @@ export const searchOptions = {
     default: null,
     repeatable: true,
     commands: ["trace"],
+    read: (value) => ({ options: { actors: readActors(value.list()) } }),
   },
   stdin: {
     value: null,
     text: "stream the log from standard input, and print one JSON result per line",
     default: null,
     commands: ["trace"],
+    read: () => ({ stdin: true }),
   },
   fresh: {
     value: null,
     text: "ignore cached results",
     default: null,
     commands: ["test"],
+    read: () => ({ fresh: true }),
   },
   watch: {
     value: null,
     text: "re-run when files change",
     default: null,
     commands: ["test"],
+    read: () => ({ watch: true }),
   },
 } as const satisfies OptionTable;

@@ -1,24 +1,9 @@
-import { type FieldRole, fieldRoles } from "../../core/log/log-line.ts";
-import { count } from "./option-values.ts";
-import { options } from "./options.ts";
-import type { Settings } from "./settings.ts";
-import { UsageError } from "./usage-error.ts";
-import type { Options } from "../../api/options.ts";
-
-/** Reads the options that relate a log to the spec. `text` and `list` return the values of an option. */
-export function readLogSettings(
-  text: (name: "unlogged") => string | null,
-  list: (name: "field" | "actor") => readonly string[] | null,
-): Pick<Settings, "unlogged" | "fields" | "actors"> {
-  return {
-    unlogged: count("unlogged", text("unlogged") ?? options.unlogged.default, 0),
-    fields: readFields(list("field") ?? []),
-    actors: readActors(list("actor") ?? []),
-  };
-}
+import type { Options } from "../../../api/options.ts";
+import { type FieldRole, fieldRoles } from "../../../core/log/log-line.ts";
+import { UsageError } from "../usage-error.ts";
 
 /** Parses the values of `--field NAME=ROLE`. */
-function readFields(words: readonly string[]): Options["fields"] {
+export function readFields(words: readonly string[]): Options["fields"] {
   const fields = new Map<string, FieldRole>();
   for (const word of words) {
     const [, name, text] = /^(.+)=(\w+)$/.exec(word) ?? [];
@@ -32,7 +17,7 @@ function readFields(words: readonly string[]): Options["fields"] {
 }
 
 /** Parses the values of `--actor ACTION=PARAMETER`. */
-function readActors(words: readonly string[]): Options["actors"] {
+export function readActors(words: readonly string[]): Options["actors"] {
   const actors = new Map<string, readonly string[]>();
   for (const word of words) {
     const [, action, path] = /^([\w!]+)=([\w.]+)$/.exec(word) ?? [];

@@ -1,0 +1,81 @@
+import type { CommandName } from "../../answer/index.ts";
+import { noSpan } from "../../base/span.ts";
+import type { Diagnostic } from "../../core/diagnostic/index.ts";
+import { cliDiagnostic } from "./catalogue.ts";
+import { type GivenOptions, type OptionName, optionsOf } from "./options.ts";
+import type { Settings } from "./settings.ts";
+
+/** Options that a command accepts but does not act on, always or in one of its modes. */
+interface Rule {
+  readonly commands: readonly CommandName[];
+  /** Absent: always. */
+  readonly when?: (settings: Settings) => boolean;
+  readonly ignores: readonly OptionName[];
+  /** Completes "--NAME has no effect". */
+  readonly reason: string;
+}
+
+const rules: readonly Rule[] = [
+  {
+    commands: ["export"],
+    ignores: ["encoding"],
+    reason: "on an export: the format and the model determine the encoding",
+  },
+  { commands: ["merge", "run-job", "worker"], ignores: ["library"], reason: "on jobs, which contain their modules" },
+  { commands: ["worker", "mcp", "lsp"], ignores: ["json"], reason: "on a server" },
+  {
+    commands: ["explore"],
+    when: ({ simulate }) => !simulate,
+    ignores: ["walks", "uniform"],
+    reason: "without --simulate",
+  },
+  {
+    commands: ["explore"],
+    when: ({ simulate }) => simulate,
+    ignores: ["coverage", "graph", "disk", "spill"],
+    reason: "with --simulate",
+  },
+  {
+    commands: ["explain"],
+    when: ({ options }) => options.trace !== undefined,
+    ignores: ["length", "beyond-length", "engine", "workers", "seed", "no-cross-check"],
+    reason: "on a saved trace, since nothing is searched",
+  },
+  { commands: ["explain"], when: ({ json }) => json, ignores: ["markdown"], reason: "with --json" },
+  {
+    commands: ["mutate"],
+    when: ({ options }) => options.mutant !== undefined,
+    ignores: ["threshold"],
+    reason: "with --mutant",
+  },
+  { commands: ["trace"], when: ({ stdin }) => stdin, ignores: ["html", "open", "memory"], reason: "with --stdin" },
+  {
+    commands: ["split"],
+    when: ({ options }) => options.continue === true,
+    ignores: optionsOf("split").flatMap(([name]) =>
+      ["continue", "json", "quiet", "debug"].includes(name) ? [] : name,
+    ),
+    reason: "with --continue: the jobs keep their model and options",
+  },
+  {
+    commands: ["split"],
+    when: ({ options }) => options.candidate === undefined,
+    ignores: ["safety"],
+    reason: "without --induct",
+  },
+  {
+    commands: ["split"],
+    when: ({ options }) => options.candidate !== undefined,
+    ignores: ["engine", "beyond-length", "seed", "temporal", "no-deadlock"],
+    reason: "with --induct",
+  },
+];
+
+/** Returns a warning for each given option that has no effect. Rejecting it would break scripts that pass it. */
+export function ignoredOptions(command: CommandName, given: GivenOptions, settings: Settings): readonly Diagnostic[] {
+  const applying = rules.filter(({ commands, when }) => commands.includes(command) && when?.(settings) !== false);
+  return optionsOf(command).flatMap(([option]) => {
+    const rule = given[option] === undefined ? undefined : applying.find(({ ignores }) => ignores.includes(option));
+    return rule === undefined ? [] : [cliDiagnostic("W708", { option, reason: rule.reason }, noSpan)];
+  });
+}

@@ -1,0 +1,50 @@
+import type { Answer } from "../../answer/index.ts";
+import type { Options } from "../../api/options.ts";
+import { scopeOf } from "../../api/scope.ts";
+import { invariant } from "../../base/invariant.ts";
+import { restrictDataAccess } from "../../frontend/model/data-access.ts";
+import { diskHost } from "../../frontend/model/disk-host.ts";
+import { memoryHost } from "../../frontend/model/memory-host.ts";
+import { readModel } from "../../frontend/model/read-model.ts";
+import { writingHost } from "../../frontend/model/writing-host.ts";
+import { epochMilliseconds } from "../../runtime/clock.ts";
+import { commands } from "./commands.ts";
+import { type Outcome, outcomeOf } from "./outcome.ts";
+import { profileForms } from "./profile-forms.ts";
+import type { RunMessage, RunOrder } from "./run-messages.ts";
+
+interface Supervisor extends Pick<Options, "signal" | "poll"> {
+  readonly emit: (message: RunMessage) => void;
+}
+
+/** Reads the model, runs the command, and returns the answer in the forms that are shown. */
+export async function runOrder(order: RunOrder, { emit, signal, poll }: Supervisor): Promise<Outcome> {
+  const { command, settings, texts } = order;
+  if (order.access !== undefined) restrictDataAccess(order.access);
+  const row = commands[command];
+  invariant("ask" in row, "only a command that asks something of a model is supervised");
+  const disk = settings.writable.length === 0 ? diskHost() : writingHost(diskHost(), settings.writable);
+  const model =
+    (await row.read?.(settings)) ?? readModel(settings.request, texts === undefined ? disk : memoryHost(texts, disk));
+  emit({ kind: "scope", scope: scopeOf(command, model, settings.options) });
+  const shown = (answer: Answer): Outcome => outcomeOf(answer, order, epochMilliseconds());
+  const options = (): Options => ({
+    ...settings.options,
+    timeoutSeconds: secondsLeft(order),
+    signal,
+    poll,
+    onProgress: (progress) => emit({ kind: "step", progress }),
+    onNote: (text) => emit({ kind: "note", text }),
+    onProfile: (profile) => emit({ kind: "profile", forms: profileForms(profile, model, order) }),
+    onDraft: (draft) => emit({ kind: "draft", outcome: shown(draft) }),
+  });
+  const answer = await row.ask(model, options(), settings);
+  if (!settings.explain || answer.kind !== "checked") return shown(answer);
+  const { explainAnswer } = await import("../../api/explain-answer.ts");
+  return shown(await explainAnswer(answer, options()));
+}
+
+function secondsLeft({ settings, startedAt }: RunOrder): number | undefined {
+  const limit = settings.options.timeoutSeconds;
+  return limit === undefined ? undefined : Math.max(0.001, limit - (epochMilliseconds() - startedAt) / 1000);
+}
