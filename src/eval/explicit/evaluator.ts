@@ -9,7 +9,7 @@ import { withSpecificHint } from "./specific-hint.ts";
 import { evaluationDiagnostic } from "./catalogue.ts";
 import { EvaluationError } from "./evaluation-error.ts";
 import { demand } from "./runtime/demand.ts";
-import { Failure } from "./runtime/failure.ts";
+import { Failure, isStackOverflow } from "./runtime/failure.ts";
 import { force, maxWithoutWitnesses } from "./runtime/force.ts";
 import { asCalled, Asymmetry, type Interchange } from "./runtime/interchange.ts";
 import { shown } from "./runtime/unlisted.ts";
@@ -315,7 +315,7 @@ class CompiledEvaluator implements Evaluator {
   /** What to throw for what compiled code threw. It is run once more, in a form that keeps track of the operators on
    *  the way. */
   #explain(error: unknown, expr: Expr, rerun: () => void): unknown {
-    if (error instanceof RangeError && /call stack/.test(error.message))
+    if (isStackOverflow(error))
       // this text has no parameters
       return new EvaluationError(evaluationDiagnostic("E518", undefined as never, expr.span));
     if (error instanceof Asymmetry) return asCalled(thrownBy(rerun, Asymmetry) ?? error);

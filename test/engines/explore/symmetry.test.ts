@@ -105,6 +105,64 @@ test.each<[string, readonly string[], string | null]>([
   expect(found).toEqual({ outcome: "holds", distinct: apart === null ? 13 : 55, apart });
 });
 
+// The guard evaluates candidates and orders that TLC would not reach. That must not show in the verdict.
+const choice = (set: string, body: string): string => `Inv == (CHOOSE p \\in ${set} : ${body})[1] = 1`;
+const pairs = "(1..3) \\X P";
+test.each<[string, readonly string[], string, string | null]>([
+  ["an error that no order reaches", [choice(pairs, "<<0>>[p[1]] = 0")], "holds", null],
+  ["an assertion that no order reaches", [choice(pairs, 'Assert(p[1] = 1, "late")')], "holds", null],
+  [
+    "an error that no order reaches, under LET",
+    [`Inv == LET q == CHOOSE p \\in ${pairs} : <<0>>[p[1]] = 0 IN q[1] = 1`],
+    "holds",
+    null,
+  ],
+  [
+    "an error after the only witness",
+    ["Inv == turn = None \\/ (CHOOSE p \\in (1..2) \\X P : p = <<<<1>>[p[1]], turn>>) = <<1, turn>>"],
+    "holds",
+    null,
+  ],
+  ["an error that every order reaches", [choice(pairs, "<<0>>[p[1]] = 1")], "evaluation-error", null],
+  [
+    "an error that another order reaches before the representative does",
+    [choice("{1} \\X P", "turn \\in {None, p[2]} \\/ 1 \\div f[p[2]] < 9")],
+    "evaluation-error",
+    "the CHOOSE in 'Inv'",
+  ],
+  [
+    "an endless recursion after the witness",
+    ["RECURSIVE Down(_)", "Down(n) == n = 1 \\/ ~Down(n + 1)", choice(pairs, "Down(p[1])")],
+    "holds",
+    "the CHOOSE in 'Inv'",
+  ],
+  [
+    "a register that later candidates would set",
+    ["ASSUME TLCSet(1, 1)", `${choice(pairs, "TLCSet(1, p[1])")} /\\ TLCGet(1) = 1`],
+    "holds",
+    "the CHOOSE in 'Inv'",
+  ],
+  [
+    "a register that other orders of a fold would set",
+    ["Inv == TLCSet(1, 0) /\\ FoldSet(LAMBDA p, ok : TLCSet(1, TLCGet(1) + 1), TRUE, P) /\\ TLCGet(1) = 3"],
+    "holds",
+    "FoldSet in 'Inv'",
+  ],
+  [
+    "a set that is too large to compare",
+    ["Large == LET p == CHOOSE p \\in P : TRUE IN [{p} -> 0..f[p] + 10^9]", "Inv == Zero \\notin Large"],
+    "holds",
+    "the CHOOSE in 'Large'",
+  ],
+])("%s", async (_, definitions, outcome, apart) => {
+  const plain = await search(definitions, "NEXT Up\nINVARIANT Inv");
+  expect(plain.outcome).toContain(outcome);
+  expect(await search(definitions, "NEXT Up\nINVARIANT Inv\nSYMMETRY Sym")).toMatchObject({
+    outcome: plain.outcome,
+    apart,
+  });
+});
+
 test("the permutation is that of the view", async () => {
   const hidden = ["Turn == f' = [p \\in P |-> (f[p] + 1) % 3] /\\ turn' \\in P", "Either == Up \\/ Turn", "Seen == f"];
   expect(await search(hidden, "NEXT Either\nSYMMETRY Sym\nVIEW Seen")).toMatchObject({
@@ -118,6 +176,7 @@ const apart = fc.constantFrom(
   "Leader",
   "Chosen(P)",
   "Chosen({p \\in P : f[p] = 1})",
+  "(CHOOSE p \\in (1..2) \\X P : <<f[p[2]] < 2>>[p[1]])[2]",
   "Chosen({p \\in P : \\A q \\in P : f[q] <= f[p]})",
 ); // some of them, and in some states
 const element = fc.oneof({ arbitrary: alike, weight: 5 }, { arbitrary: apart, weight: 1 });

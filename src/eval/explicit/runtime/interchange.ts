@@ -4,7 +4,7 @@ import type { Value } from "../../../core/value/value.ts";
 import { evaluationDiagnostic } from "../catalogue.ts";
 import type { OperatorCall } from "../evaluation-error.ts";
 import { attempt } from "./demand.ts";
-import { Failure, type Site } from "./failure.ts";
+import { Failure, isStackOverflow, type Site } from "./failure.ts";
 import { cursor, finiteSet, force, set, showOutcome } from "./force.ts";
 import { Cursor, LazySet, type Outcome } from "./lazy.ts";
 import {
@@ -92,15 +92,9 @@ export function withChosen(
   );
   if (found instanceof Failure) return failing(found);
   const value = body(found[0]);
-  return found.length === 1
-    ? value
-    : same(
-        machine,
-        force(value, site),
-        found.slice(1).map((other) => () => body(other)),
-        "the CHOOSE",
-        site,
-      );
+  if (found.length === 1) return value;
+  const others = found.slice(1).map((other) => () => body(other));
+  return same(machine, value, others, "the CHOOSE", site);
 }
 
 /** FoldSet, if it comes to the same in every order. */
@@ -133,36 +127,70 @@ export function unmoved(machine: Watched, value: Value, operator: string, site: 
 
 function same(
   machine: Watched,
-  value: Value,
+  outcome: Outcome,
   others: readonly (() => Outcome)[],
   construct: string,
   site: Site,
 ): Value {
-  const agrees = (other: () => Outcome): boolean =>
-    attempt(
-      () => equalValues(value, force(other(), site)),
-      () => false, // an error that only some orders meet
-    );
-  return others.every(agrees) ? value : machine.refuse(construct, site);
+  return speculate(machine, construct, site, () => {
+    const value = force(outcome, site);
+    return others.every((other) => equalValues(value, force(other(), site))) ? value : machine.refuse(construct, site);
+  });
+}
+
+/** Runs evaluations that a search without symmetry would not perform here. Their errors and effects are not the
+ *  spec's, so they refuse the construct, and the search starts again without symmetry. */
+function speculate<T>(machine: Watched, construct: string, site: Site, run: () => T): T {
+  const { writes } = machine;
+  try {
+    const result = run();
+    if (machine.writes === writes) return result;
+  } catch (error) {
+    if (!(error instanceof Failure || isStackOverflow(error))) throw error;
+  }
+  return machine.refuse(construct, site);
 }
 
 /** What CHOOSE chooses, and then what it would choose in other orders; empty if there is no witness. */
 function candidatesOf(machine: Watched, from: Outcome, test: Test, site: Site): readonly Value[] {
-  const { interchange } = machine;
   const elements = set(from, "CHOOSE", site);
-  const fixed = !mayMove(elements, interchange);
-  const found: Value[] = [];
   const list = elements instanceof LazySet ? cursor(elements, null, site) : new Cursor(elements.elements);
-  let seen = 0;
   for (let piece = list.next(); piece !== null; piece = list.next()) {
+    const at = piece.findIndex((element) => test(element));
+    if (at < 0) continue;
+    const rest = piece;
+    return speculate(machine, "the CHOOSE", site, () =>
+      mayMove(elements, machine.interchange) ? inAllOrders(machine, rest.slice(at), list, test, site) : [rest[at]],
+    );
+  }
+  return [];
+}
+
+/** Returns the first witness in each order. `start` begins with the first in the present order, and `list` continues it.
+ *  CHOOSE stops at a witness or at an error, so an error matters only if some order has it before all witnesses. */
+function inAllOrders(
+  machine: Watched,
+  start: readonly Value[],
+  list: Cursor,
+  test: Test,
+  site: Site,
+): readonly Value[] {
+  const stops = [start[0]];
+  const failing = new Set<Value>();
+  let seen = 0;
+  for (let piece: readonly Value[] | null = start.slice(1); piece !== null; piece = list.next()) {
     for (const element of piece) {
-      if (++seen > mostCandidates && found.length > 0) machine.refuse("the CHOOSE", site);
-      if (!test(element)) continue;
-      if (fixed) return [element];
-      found.push(element);
+      if (++seen > mostCandidates) machine.refuse("the CHOOSE", site);
+      const isWitness = attempt<boolean | null>(
+        () => test(element),
+        () => null,
+      );
+      if (isWitness !== false) stops.push(element);
+      if (isWitness === null) failing.add(element);
     }
   }
-  return found.length < 2 ? found : interchange.firsts(found);
+  const firsts = stops.length === 1 ? stops : machine.interchange.firsts(stops);
+  return firsts.some((element) => failing.has(element)) ? machine.refuse("the CHOOSE", site) : firsts;
 }
 
 function withoutWitness(from: Outcome, site: Site): Failure {

@@ -73,6 +73,8 @@ export class Machine {
   sampler: Sampler | null = null;
   /** States between two actions of a composition that a search has found, which TLC counts. */
   between = 0;
+  /** Calls of TLCSet and of the operators that write files. */
+  writes = 0;
   /** The states before the compositions that are under way, innermost last. */
   readonly #befores: Value[][] = [];
   #inSubscript = false;
@@ -313,6 +315,7 @@ export class Machine {
       typeof name === "string" && typeof args === "object" && args.kind === "tuple",
       "WriteFile is applied to a name and a sequence",
     );
+    this.writes++;
     const file = fileWriteOf(name, args.elements);
     const reason =
       file instanceof Refusal ? file.reason : this.program.outside.write?.(file, !this.#surroundings.writesFiles());
@@ -322,6 +325,7 @@ export class Machine {
 
   tlcSet(key: Value, value: Value, _site: Site): boolean {
     if (key === "exit" && value !== true) return true; // only TRUE asks to stop, and FALSE does not take that back
+    this.writes++;
     this.registers.set(printValue(key), { key, value: requireListed(value) });
     return true;
   }
