@@ -15,6 +15,7 @@ import { summarize, toMarkdown } from "./report.ts";
 import { type Limits, runCase } from "./run-case.ts";
 import { tlcCases } from "./tlc-cases.ts";
 import { withFiles } from "./with-files.ts";
+import { withWorkers } from "./with-workers.ts";
 
 const usage = `usage: npm run corpus -- [--examples DIR] [--apalache DIR] [--tlc DIR] [options]
   --facts DIR     tables of expected results (default bench/tables)
@@ -27,36 +28,43 @@ const usage = `usage: npm run corpus -- [--examples DIR] [--apalache DIR] [--tlc
   --timeout S     seconds a case (default 20)
   --memory MB     resident memory a case (default 3000)
   --jobs N        processes at a time, 1 or 2 (default 1)
+  --workers LIST  with explore: run each case with these numbers of threads, such as 1,2,8, all used from the first level on
   --talus FILE    the command (default bin/talus.js)
        npm run corpus -- parse FOLDER...: accepts and rejects what SANY does? (parse --help)`;
+
+const text = { type: "string" } as const;
+const flag = { type: "boolean" } as const;
+const options = {
+  examples: text,
+  apalache: text,
+  tlc: text,
+  facts: text,
+  engine: text,
+  out: text,
+  only: text,
+  bound: text,
+  timeout: text,
+  memory: text,
+  jobs: text,
+  workers: text,
+  talus: text,
+  manifests: flag,
+  fresh: flag,
+  help: flag,
+} as const;
 
 /** The command line. Returns the exit code: 0, or 1 if a verdict is wrong or missing; 64 for wrong usage. */
 export async function main(args: readonly string[], root: string): Promise<number> {
   if (args[0] === "parse") return parity(args.slice(1));
-  const text = { type: "string" } as const;
-  const { values } = parseArgs({
-    args: [...args],
-    options: {
-      examples: text,
-      apalache: text,
-      tlc: text,
-      facts: text,
-      engine: text,
-      out: text,
-      only: text,
-      bound: text,
-      timeout: text,
-      memory: text,
-      jobs: text,
-      talus: text,
-      manifests: { type: "boolean" },
-      fresh: { type: "boolean" },
-      help: { type: "boolean" },
-    },
-  });
+  const { values } = parseArgs({ args: [...args], options });
   if (values.help === true || (values.examples ?? values.apalache ?? values.tlc) === undefined) {
     console.log(usage);
     return values.help === true ? 0 : 64;
+  }
+  const workers = values.workers?.split(",");
+  if (workers !== undefined && (values.engine !== "explore" || !workers.every((n) => /^[1-9]\d*$/.test(n)))) {
+    console.error("--workers takes numbers such as 1,2,8, and needs --engine explore");
+    return 64;
   }
   const out = resolve(
     values.out ?? join(root, "bench/results", values.engine === "explore" ? "corpus-explore" : "corpus"),
@@ -92,7 +100,9 @@ export async function main(args: readonly string[], root: string): Promise<numbe
     megabytes: Number(values.memory ?? "3000"),
   };
   const results = await runAll(
-    cases.filter((one) => only.test(one.id)),
+    cases
+      .filter((one) => only.test(one.id))
+      .flatMap((one) => (one.command === "explore" ? workers?.map((n) => withWorkers(one, n)) : undefined) ?? one),
     limits,
     out,
     Math.min(2, Number(values.jobs ?? "1")),

@@ -26,4 +26,4 @@ export { type EngineName, engineNames } from "./engine-names.ts";
 export { exitCodeOf, exitCodeOfErrors, exitCodes, weightOf } from "./exit-code.ts";
 export { headline, steps } from "./headline.ts";
 export type { Profile } from "../analysis/profile/index.ts";
-export { type Counterexample, isCounterexample, type Verdict } from "../eval/verdict/verdict.ts";
+export { type Counterexample, isCounterexample, isExitVerdict, type Verdict } from "../eval/verdict/verdict.ts";

@@ -7,6 +7,7 @@ export type ExploreOptions = OptionsOf<
   | "depth"
   | "length"
   | "workers"
+  | "eagerThreads"
   | "seed"
   | "memoryMegabytes"
   | "diskMegabytes"

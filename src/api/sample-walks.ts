@@ -13,6 +13,7 @@ import { LimitReached, Limits } from "../eval/verdict/limits.ts";
 import type { Verdict } from "../eval/verdict/verdict.ts";
 import { type Model, pose } from "../frontend/model/index.ts";
 import type { ActionCount } from "../search/counters.ts";
+import { isExitRequested } from "../search/exit-request.ts";
 import { labelPath } from "../search/rebuild-trace.ts";
 import { type SearchTools, searchTools } from "../search/search-tools.ts";
 import { SharedSearch } from "../search/shared-search.ts";
@@ -118,7 +119,7 @@ async function takeWalks(
   const testLassos = lassoTest(problem, options.seed);
   const labelled = (): Trace => ({ variables: facts.variables, states: labelPath(walker.way(), tools) });
   try {
-    while (counts.walks < options.walks && !evaluator.registers.has('"exit"')) {
+    while (counts.walks < options.walks && !isExitRequested(evaluator)) {
       const found = walker.walk(options.length);
       if (walker.starts === 0) return unknown("no initial state satisfies the constraints");
       const verdict = found ?? testLassos(walker.way(), labelled);

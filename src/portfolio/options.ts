@@ -45,6 +45,8 @@ export interface PlainOptions {
   readonly timeoutSeconds?: number;
   /** Threads to use. Default: up to one for each processor. */
   readonly workers?: number;
+  /** `explore` uses all threads from the first level on, however small. It is slower, and meant for tests. Default false. */
+  readonly eagerThreads?: boolean;
   /** Memory for states and formulas, shared by all threads. Default: 60 % of the machine's. */
   readonly memoryMegabytes?: number;
   /** Disk limit for spilled states and checkpoints; 0 disables spilling. Default: half of the free space. */

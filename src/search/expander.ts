@@ -13,8 +13,6 @@ export type State = readonly Value[];
 /** What a search does with the states that are found for it. Their values are overwritten afterwards: copy what is
  *  kept. */
 export interface Visitor {
-  /** Whether the state is one that `enter` has taken. May say no where finding out costs more than its constraints. */
-  knows(state: State): boolean;
   /** Takes a state within the constraints; true if it is new, so that it has to be judged. */
   enter(state: State): boolean;
   /** Told a new state in which nothing is wrong. */
@@ -50,7 +48,6 @@ export class Expander {
   readonly #look: () => void;
   readonly #judge: Judge;
   readonly #invariants: readonly Expr[];
-  readonly #constrained: boolean;
   /** No constraint, and nothing that is counted. */
   readonly #plain: boolean;
   readonly #asked: boolean;
@@ -79,8 +76,7 @@ export class Expander {
     this.#invariants = checksOf(problem, "required", "state").map((check) => check.expr);
     this.#possible = checksOf(problem, "possible");
     this.#timesTrue = this.#possible.map(() => null);
-    this.#constrained = checksOf(problem, "restriction").length > 0;
-    this.#plain = !this.#constrained && this.#possible.length === 0;
+    this.#plain = checksOf(problem, "restriction").length === 0 && this.#possible.length === 0;
     this.#asked = asksForBehaviour(problem);
   }
 
@@ -200,11 +196,11 @@ export class Expander {
     this.#visitor.leaveOut?.(state);
   }
 
-  /** Whether state and step are within the constraints; both are counted for _POSSIBLE where they are. A state that is
-   *  known was kept before, so its constraints need no evaluation. */
+  /** Whether state and step are within the constraints; both are counted for _POSSIBLE where they are. A known
+   *  fingerprint is no reason to skip them: under a VIEW it may be another state, and a constraint may have effects. */
   #isKept(state: State): boolean {
     const { facts } = this.#tools;
-    if (this.#constrained && !this.#isKnown(state) && !this.#judge.allowsState(state, this.#wrong)) return false;
+    if (!this.#judge.allowsState(state, this.#wrong)) return false;
     this.#tally("state", state, null);
     facts.level = this.#level;
     const isKept = this.#judge.allowsStep(this.#state, state, this.#wrong);
@@ -234,14 +230,6 @@ export class Expander {
   #countBetween(count: number): void {
     this.#generated += count;
     for (let i = 0; i < count; i++) this.#tools.facts.shared.countGenerated(this.#thread);
-  }
-
-  #isKnown(state: State): boolean {
-    try {
-      return this.#visitor.knows(state);
-    } catch (error) {
-      throw ofView(error);
-    }
   }
 
   #enter(state: State, label: number): boolean {

@@ -1,7 +1,9 @@
 import { behaviourName, builtin, compositionProperty } from "../core/ir/builtins.ts";
+import { checksOf } from "../core/ir/checks-of.ts";
 import type { Argument, Check, Expr, Problem, Program } from "../core/ir/ir.ts";
 import { evaluatedParts } from "../core/ir/reachable.ts";
 import { reaches } from "../core/ir/reaches.ts";
+import { splitConjuncts } from "../eval/problem/split-conjuncts.ts";
 import { levelOf } from "../frontend/lower/levels.ts";
 import { levelOfFirstSteps } from "../frontend/model/first-steps.ts";
 import { searchedExpressions } from "./aspect.ts";
@@ -21,6 +23,17 @@ export function hiddenInput(problem: Problem, isTree = false): string | null {
   if (uses(readsRegister) && (uses(writesRegister) || uses(drawsAnywhere, assumptions))) return "TLCGet registers";
   // a temporal property that reads the queue is about the search itself
   return uses(readsOther) || uses(readsQueue, ofStates) ? "the clock or the statistics of the search" : null;
+}
+
+/** Returns the conjuncts of the constraints that have the same value whenever a path is evaluated again. The others read
+ *  the statistics, the clock, random values or registers that the search writes. */
+export function repeatableConstraints(problem: Problem): readonly Check[] {
+  const { program } = problem;
+  const changesRegisters = searchedExpressions(problem).some((e) => writesRegister(program, e));
+  const inputs = [isRandom, readsQueue, readsOther, ...(changesRegisters ? [readsRegister] : [])];
+  return checksOf(problem, "restriction")
+    .flatMap((check) => splitConjuncts(program, check).map(({ expr }) => ({ ...check, expr })))
+    .filter(({ expr }) => !inputs.some((uses) => uses(program, expr)));
 }
 
 type Input = "random" | "path" | "register" | "queue" | "other";

@@ -8,8 +8,9 @@ import { errorVerdict } from "../eval/verdict/error-verdict.ts";
 import { falseConjunct } from "../eval/problem/false-conjunct.ts";
 import type { Verdict } from "../eval/verdict/verdict.ts";
 import { kindOfProperty } from "../eval/verdict/verdict-words.ts";
-import type { Facts } from "./facts.ts";
+import { asksForBehaviour, type Facts } from "./facts.ts";
 import type { Claim } from "./finding.ts";
+import { repeatableConstraints } from "./hidden-input.ts";
 import type { SearchTools } from "./search-tools.ts";
 
 /** The verdict for a claim about the state at the end of a path, or about what follows it: runs the spec along the
@@ -20,32 +21,57 @@ export function rebuildTrace(path: readonly number[], claim: Claim, tools: Searc
   return rebuild(path, tools, (states) => concluded(states, claim, tools, hash));
 }
 
-/** What `conclude` makes of the states along a path, if anything. */
+/** What `conclude` makes of the states along a path, if anything. Leaves the registers as they were. */
 export function rebuild<T>(
   path: readonly number[],
   tools: SearchTools,
   conclude: (states: readonly TraceState[]) => T | null,
 ): T | null {
-  return tools.muted(() => {
-    const states: TraceState[] = [];
-    const untried: TraceState[][] = []; // for each position, the next candidate last
-    for (;;) {
-      if (states.length < path.length) untried.push(fitting(states, path[states.length], tools).reverse());
-      else {
-        const found = conclude(states);
-        if (found !== null) return found;
-      }
-      while (untried.at(-1)?.length === 0) untried.pop();
-      const candidate = untried.at(-1)?.pop();
-      if (candidate === undefined) return null;
-      states.length = untried.length - 1;
-      states.push(candidate);
-    }
-  });
+  const { registers } = tools.evaluator;
+  const before = [...registers];
+  try {
+    return tools.muted(() => backtrack(path, tools, conclude));
+  } finally {
+    registers.clear();
+    for (const [key, register] of before) registers.set(key, register);
+  }
 }
 
-/** The distinct followers whose fingerprint begins with `word`. */
-function fitting(states: readonly TraceState[], word: number, tools: SearchTools): TraceState[] {
+function backtrack<T>(
+  path: readonly number[],
+  tools: SearchTools,
+  conclude: (states: readonly TraceState[]) => T | null,
+): T | null {
+  const constraints = repeatableConstraints(tools.problem);
+  const states: TraceState[] = [];
+  const untried: TraceState[][] = []; // for each position, the next candidate last
+  // a state that failed at a position fails there after any prefix, unless the spec reads the prefix
+  const tried = asksForBehaviour(tools.problem) ? null : new Set<string>();
+  const keyOf = (position: number, state: TraceState): string => `${position} ${textOf(state)}`;
+  for (;;) {
+    if (states.length < path.length) {
+      const candidates = fitting(states, path[states.length], constraints, tools);
+      untried.push(candidates.filter((state) => tried?.has(keyOf(states.length, state)) !== true).reverse());
+    } else {
+      const found = conclude(states);
+      if (found !== null) return found;
+    }
+    while (untried.at(-1)?.length === 0) untried.pop();
+    const candidate = untried.at(-1)?.pop();
+    if (candidate === undefined) return null;
+    states.length = untried.length - 1;
+    states.push(candidate);
+    tried?.add(keyOf(states.length - 1, candidate));
+  }
+}
+
+/** The distinct followers within the constraints whose fingerprint begins with `word`. */
+function fitting(
+  states: readonly TraceState[],
+  word: number,
+  constraints: readonly Check[],
+  tools: SearchTools,
+): TraceState[] {
   const found = new Map<string, TraceState>();
   for (const candidate of followers(states, tools)) {
     tools.facts.level = states.length + 1; // a VIEW may ask for it
@@ -56,10 +82,31 @@ function fitting(states: readonly TraceState[], word: number, tools: SearchTools
       continue; // a state without a VIEW has no fingerprint, so it is not on the path
     }
     if (tools.identity.words[0] !== word) continue;
-    const key = candidate.values.map(printValue).join("\n");
-    if (!found.has(key)) found.set(key, candidate);
+    const key = textOf(candidate);
+    if (!found.has(key) && isWithin(constraints, states, candidate, tools)) found.set(key, candidate);
   }
   return [...found.values()];
+}
+
+const textOf = ({ values }: TraceState): string => values.map(printValue).join("\n");
+
+/** Whether `next`, and the step to it from the last of `states`, satisfy the constraints. */
+function isWithin(
+  constraints: readonly Check[],
+  states: readonly TraceState[],
+  next: TraceState,
+  { evaluator, facts }: SearchTools,
+): boolean {
+  const holds = (check: Check): boolean => {
+    const isStep = check.about === "step";
+    if (isStep && states.length === 0) return true;
+    const upTo = isStep ? states : [...states, next];
+    reach(facts, upTo);
+    return truthOf(evaluator, check, valuesOf(upTo), isStep ? next.values : null) === true;
+  };
+  const isKept = constraints.every(holds);
+  reach(facts, states);
+  return isKept;
 }
 
 /** The verdict that the claim makes of a path whose states are known; their actions are found here. `hash`: as for

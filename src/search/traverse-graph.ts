@@ -31,7 +31,7 @@ export function* traverseGraph(problem: Problem, seed: number, maxStates: number
     facts.level = depth + 1;
     identity.of(state.values);
     const to = (BigInt(identity.words[0]) << 32n) | BigInt(identity.words[1] >>> 0);
-    const isStateKept = known.has(to) || judge.allowsState(state.values, ignore);
+    const isStateKept = judge.allowsState(state.values, ignore);
     facts.level = depth;
     const isKept = isStateKept && (source === null || judge.allowsStep(source.values, state.values, ignore));
     const status = !isKept ? "excluded" : known.has(to) ? "known" : "new";

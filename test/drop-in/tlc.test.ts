@@ -51,6 +51,15 @@ test.each<[string, string, string, number, string | RegExp]>([
   ["-simulate num=1 Ring", "PROPERTY P", "P == x = 1", 0, "W762"],
   ["-simulate -seed 1 Ring", "PROPERTY P", "P == <>[](x = 0)", 13, "Back to state"],
   ["-simulate num=2 -continue Ring", "INVARIANT P", "P == x < 2", 12, /(Invariant P is violated.*){2}/s],
+  ["Ring", "CONSTRAINT P", 'P == TLCSet("exit", x = 1)', 0, /not a proof.*2 states left/s],
+  ["Ring", "CONSTRAINT P PROPERTY Q", 'P == TLCSet("exit", x = 1) Q == []<>(x = 0)', 20, "ended the search"],
+  [
+    "Ring",
+    "CONSTRAINT P POSTCONDITION Q",
+    'P == TLCSet("exit", x = 1) Q == TLCGet("queue") = 0',
+    10,
+    "Postcondition Q",
+  ],
   ["-simulate Ring", "CONSTRAINT P", 'P == TLCSet("exit", x = 2)', 0, " 1 traces generated"],
   [
     "-generate num=4 Ring",
@@ -65,7 +74,9 @@ test.each<[string, string, string, number, string | RegExp]>([
   const run = await tlc(line);
   expect(run.output).toMatch(text);
   expect(run.code).toBe(code);
-  expect(run.output.includes("No error has been found")).toBe(code === 0 && !line.includes("-simulate"));
+  expect(run.output.includes("No error has been found")).toBe(
+    code === 0 && !/-simulate|"exit"/.test(line + definition),
+  );
 });
 
 test.each([

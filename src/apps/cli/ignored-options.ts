@@ -32,7 +32,7 @@ const rules: readonly Rule[] = [
   {
     commands: ["explore"],
     when: ({ simulate }) => simulate,
-    ignores: ["coverage", "graph", "disk", "spill"],
+    ignores: ["coverage", "graph", "disk", "spill", "eager-threads"],
     reason: "with --simulate",
   },
   {

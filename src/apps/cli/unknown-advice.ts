@@ -22,6 +22,7 @@ export function unknownAdvice(answer: Checked, verdict: Unknown, options: Option
   if (verdict.reason === "timeout") return moreTime;
   if (verdict.reason === "memory") return memoryAdvice;
   if (verdict.cause === "disk") return "To continue: free disk space, raise --disk, or use another directory";
+  if (verdict.cause === "exit") return 'To search further: relax the condition of TLCSet("exit", ...)';
   if (verdict.cause === "bound")
     return `To search deeper: raise --${takesOption(command, "depth") ? "depth" : "length"}`;
   if (problem === null) return ""; // the run was killed by a stack overflow

@@ -3,7 +3,7 @@ import { appendFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { join, resolve } from "node:path";
 import { exitCodes } from "../../answer/exit-code.ts";
-import { type Checked, exitCodeOf, isCounterexample } from "../../answer/index.ts";
+import { type Checked, exitCodeOf, isCounterexample, isExitVerdict } from "../../answer/index.ts";
 import { version } from "../../api/report/version.ts";
 import { hasErrors } from "../../core/diagnostic/index.ts";
 import { finishedMessage, timeText, type TlcMessage, tlcText } from "../../core/trace/tlc-message.ts";
@@ -107,7 +107,12 @@ async function search(model: Model, run: Run): Promise<Sampled> {
     seed: run.seed,
     onInitialStates: (count) => run.say(initialMessage(count)),
   });
-  return { answer, isClean: false, actions: answer.details.search?.actions ?? [] };
+  return { answer, isClean: isCleanExit(answer), actions: answer.details.search?.actions ?? [] };
+}
+
+/** TLC succeeds when the spec ends the search. It tests the temporal properties first, which stay open here. */
+function isCleanExit({ verdict, others, problem }: Checked): boolean {
+  return isExitVerdict(verdict) && others.length === 0 && problem?.liveness.length === 0;
 }
 
 function checkpointOptions({ request, folder, say }: Run): Options {
@@ -154,7 +159,8 @@ function report({ answer, isClean, actions }: Sampled, { request: { flags }, say
     if (warning.severity === "warning") say({ code: 1000, kind: "warning", text: framed(warning, answer) });
   // a partial success among the other verdicts must not print TLC's sentence for success
   const verdicts = [answer.verdict, ...answer.others.filter(({ kind }) => kind !== "holds" && kind !== "proved")];
-  if (isClean) say({ code: 1000, text: "The random walks met no violation. This is not a proof." });
+  const sample = isExitVerdict(answer.verdict) ? 'The search up to TLCSet("exit", TRUE)' : "The random walks";
+  if (isClean) say({ code: 1000, text: `${sample} met no violation. This is not a proof.` });
   else for (const verdict of verdicts) verdictMessages(verdict, answer, flags.has("difftrace")).forEach(say);
   if (flags.has("coverage")) coverageMessages(answer, actions).forEach(say);
   closingMessages(answer, flags.has("tool")).forEach(say);

@@ -17,6 +17,8 @@ export interface Finished {
   readonly facts: Facts;
   readonly possible: Counts["possible"];
   readonly complete: boolean;
+  /** The spec has ended the search. TLC evaluates the POSTCONDITION then too. */
+  readonly isExit?: boolean;
 }
 
 /** What is wrong with the states as a whole: a POSTCONDITION, or else what _POSSIBLE names and nothing makes true.
@@ -50,9 +52,9 @@ function keep(evaluator: Evaluator, key: string, value: Value): void {
   evaluator.registers.set(printValue(key), { key, value });
 }
 
-function postcondition({ problem, evaluator, facts, complete }: Finished): Verdict | null {
+function postcondition({ problem, evaluator, facts, complete, isExit = false }: Finished): Verdict | null {
   const { postcondition: wanted } = problem;
-  if (wanted === null || !complete) return null; // it is about all states; until then its obligation stays open
+  if (wanted === null || !(complete || isExit)) return null; // until then its obligation stays open
   facts.level = 0;
   try {
     if (evaluator.constant(wanted.expr) === true) return null;

@@ -9,6 +9,7 @@ import type { Aspect } from "../../search/aspect.ts";
 import { addCounts, type Counts, type SearchStatistics } from "../../search/counters.ts";
 import { type Checkpoint, type Checkpoints, restoreStore, saveStore } from "./disk/checkpoint.ts";
 import type { ExploreOptions } from "./explore-options.ts";
+import { exitVerdict, isExitRequested } from "../../search/exit-request.ts";
 import type { Finding } from "../../search/finding.ts";
 import { rebuildTrace } from "../../search/rebuild-trace.ts";
 import { SearchThreads } from "./search-threads.ts";
@@ -152,7 +153,7 @@ export class BreadthFirstSearch {
       const total = this.#tools.facts.shared.expanded + this.#store.current.size;
       const found = await this.#expandLevel();
       this.#threads.rate?.chargeUpTo(total); // the whole level, wherever a violation has ended it
-      if (found !== null) return this.#conclude(found);
+      if (found !== null) return found;
       const isLast = this.#store.queued === 0 || this.#steps === depth;
       if (this.#steps <= tuning.bfs.reportedLevels || isLast || this.#isLevelReportDue()) this.#tell(true);
       const seen = await observe();
@@ -171,13 +172,14 @@ export class BreadthFirstSearch {
     this.#steps++;
   }
 
-  /** Expands the level and begins the next, or returns the error that ends the search. */
-  async #expandLevel(): Promise<Finding | null> {
+  /** Expands the level and begins the next, or returns the verdict that ends the search. */
+  async #expandLevel(): Promise<Verdict | null> {
     const edges: Edges[] = [];
     while (this.#store.current.size > 0) {
+      if (isExitRequested(this.#tools.evaluator)) return exitVerdict(this.#steps);
       this.#store.trim();
       const findings = await this.#threads.expandRound(this.#steps, edges);
-      if (findings.length > 0) return shortest(findings);
+      if (findings.length > 0) return this.#conclude(shortest(findings));
       const { limit } = this.#threads;
       if (limit !== null || this.#settings.checkpoints?.isDue() === true) this.#save();
       if (limit !== null) throw limit;
@@ -215,12 +217,8 @@ export class BreadthFirstSearch {
   }
 
   #record(found: readonly Violation[]): void {
-    const { registers } = this.#tools.evaluator;
     for (const violation of found.filter(({ claim }) => this.#isReported(claim.check))) {
-      const before = [...registers]; // rebuilding a trace repeats each TLCSet on the way
       this.violations.push(this.#conclude(violation, violation.hash));
-      registers.clear();
-      for (const [key, register] of before) registers.set(key, register);
       this.#reported.push(violation);
       this.#settings.onViolation?.();
     }

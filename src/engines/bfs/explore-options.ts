@@ -15,6 +15,8 @@ export interface ExploreOptions {
   readonly workers: number;
   /** Until then the first thread searches alone; absent: 0. */
   readonly secondsAlone?: number;
+  /** Share every level, from the first on and in small batches. It is slower, and tests the threads on small models. */
+  readonly eagerThreads?: boolean;
   /** Makes the threads besides the one that `explore` is called in; without it everything happens there. */
   readonly startHelper?: StartHelper;
   readonly seed: number;

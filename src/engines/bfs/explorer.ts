@@ -29,6 +29,7 @@ export interface ExplorerParts {
   /** See `Predecessors`. Absent in helpers: a spec that reads its behaviour is searched by one thread. */
   readonly pathTo?: (position: number) => readonly number[];
   readonly maxViolations: ExploreOptions["maxViolations"];
+  readonly eagerThreads: ExploreOptions["eagerThreads"];
   readonly onState?: ExploreOptions["onState"];
   readonly onLeftOut?: ExploreOptions["onLeftOut"];
 }
@@ -60,7 +61,7 @@ export class Explorer implements Visitor {
     this.#parts = parts;
     this.onViolation = parts.maxViolations === undefined ? undefined : this.#collector(parts.maxViolations);
     this.#expander = new Expander(tools, this, look, thread);
-    this.#batches = new BatchWriter(parts.codec);
+    this.#batches = new BatchWriter(parts.codec, parts.eagerThreads);
     this.#current = tools.problem.program.variables.map(() => false);
   }
 
@@ -138,12 +139,6 @@ export class Explorer implements Visitor {
     } catch (thrown) {
       return this.#apart(thrown);
     }
-  }
-
-  knows(state: State): boolean {
-    const { identity } = this.#parts.tools;
-    identity.of(state);
-    return this.#parts.set.has(identity.words[0], identity.words[1]);
   }
 
   enter(state: State): boolean {

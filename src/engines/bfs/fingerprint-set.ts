@@ -82,18 +82,6 @@ export class FingerprintSet {
     }
   }
 
-  has(first: number, second: number): boolean {
-    const low = first === 0 ? 1 : first;
-    const high = second === 0 ? 1 : second;
-    const slots = this.#shardOf(high);
-    const mask = this.#mask;
-    for (let i = (low << 1) & mask; ; i = (i + 2) & mask) {
-      const seen = Atomics.load(slots, i);
-      if (seen === 0) return this.#isSpilled(low, high);
-      if (seen === low && secondWord(slots, i) === high) return true;
-    }
-  }
-
   /** Doubles the table; false where the machine has no more memory. */
   grow(): boolean {
     const { shards, slots, spilled } = this.memory;

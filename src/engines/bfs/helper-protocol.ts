@@ -18,6 +18,7 @@ export interface HelperStart {
   readonly seed: number;
   readonly aspect: Aspect;
   /** Whether steps are wanted. */
+  readonly eagerThreads?: boolean;
   readonly wantsGraph: boolean;
   readonly maxViolations: number | undefined;
   /** See `StateStore`. */

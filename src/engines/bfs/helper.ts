@@ -58,6 +58,7 @@ class Helper {
       tools,
       thread,
       maxViolations,
+      eagerThreads: start.eagerThreads,
       set: this.#set,
       codec: this.#codec,
       room: () => this.#waitForRoom(),

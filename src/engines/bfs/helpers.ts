@@ -21,6 +21,7 @@ export type StartHelper = (start: HelperStart) => HelperThread;
 interface Helper extends HelperThread {
   readonly thread: number;
   ready: boolean;
+  readonly whenReady: Promise<unknown>;
   /** What it was told of each thread's log: so many pages and parts of the index. */
   readonly told: { pages: number; index: number }[];
   counts: Counts | null;
@@ -82,6 +83,10 @@ export class Helpers {
       ...thread,
       thread: number,
       ready: false,
+      whenReady: new Promise((resolve) => {
+        thread.port.once("message", resolve); // the first one is "ready"
+        thread.failure.catch(resolve);
+      }),
       told: this.#logs.map(() => ({ pages: 0, index: 0 })),
       counts: null,
       bytes: 0,
@@ -94,6 +99,11 @@ export class Helpers {
       this.#abandon(error);
     });
     this.#helpers.push(helper);
+  }
+
+  /** Waits until every helper has read the spec or has crashed. */
+  async whenReady(): Promise<void> {
+    await Promise.all(this.#helpers.map((helper) => helper.whenReady));
   }
 
   /** Throws the error of a helper that has crashed, even before it got any work. */

@@ -1,6 +1,7 @@
 import { LimitReached } from "../../eval/verdict/limits.ts";
 import { muteWork, tuning, workwatch } from "../../runtime/index.ts";
 import { nextTurn } from "../../runtime/next-turn.ts";
+import { isExitRequested } from "../../search/exit-request.ts";
 import type { Finding } from "../../search/finding.ts";
 import type { SearchTools } from "../../search/search-tools.ts";
 import type { SharedSearch } from "../../search/shared-search.ts";
@@ -36,6 +37,7 @@ export class SearchThreads {
   rate: FlatRate | null = null;
   /** A limit that ended the last round between states. One that leaves a state half expanded is thrown instead. */
   limit: LimitReached | null = null;
+  readonly #tools: SearchTools;
   readonly #shared: SharedSearch;
   readonly #store: StateStore;
   readonly #settings: BreadthFirstSettings;
@@ -48,6 +50,7 @@ export class SearchThreads {
   #unmute = (): void => {};
 
   constructor(tools: SearchTools, store: StateStore, settings: BreadthFirstSettings, hooks: SearchHooks) {
+    this.#tools = tools;
     this.#shared = tools.facts.shared;
     this.#store = store;
     this.#settings = settings;
@@ -64,6 +67,7 @@ export class SearchThreads {
       look: () => this.#look(),
       pathTo: (position) => store.pathTo(position),
       maxViolations: settings.maxViolations,
+      eagerThreads: settings.eagerThreads,
       onState: settings.onState,
       onLeftOut: settings.onLeftOut,
     });
@@ -88,15 +92,19 @@ export class SearchThreads {
    *  the search. For a graph, appends the edges of each batch to `edges`. */
   async expandRound(steps: number, edges: Edges[]): Promise<readonly Finding[]> {
     const [shared, store, helpers] = [this.#shared, this.#store, this.helpers];
-    const isLarge = store.current.size >= worthSharing;
+    const { eagerThreads = false } = this.#settings;
+    const isLarge = eagerThreads || store.current.size >= worthSharing;
     helpers.learn(0, store.codec.news());
     if (isLarge) this.#startHelpers();
+    if (eagerThreads) await helpers.whenReady();
     helpers.throwIfCrashed();
     const batches = store.takeRound();
     const isShared = isLarge && helpers.ready > 0;
     shared.beginLevel(isShared ? helpers.ready : 0);
     const fail = (error: unknown): readonly never[] => this.#fail(error);
     const others = isShared ? helpers.expand(steps, batches).catch(fail) : [];
+    // this thread would finish a small level before any helper wakes up
+    while (eagerThreads && isShared && shared.claim(0) === 0 && !shared.stopped) await nextTurn();
     const firstEdges = edges.length;
     const findings = [...(await this.#expandOwn(steps, batches, edges).catch(fail))];
     if (findings.length > 0) shared.stop();
@@ -141,7 +149,7 @@ export class SearchThreads {
       explorer.open(batches[i]);
       while (explorer.left > 0) {
         if (shared.roomWanted) await this.#makeRoom();
-        if (shared.isRoundOver) return [];
+        if (shared.isRoundOver || isExitRequested(this.#tools.evaluator)) return [];
         const finding = explorer.next(steps + 1);
         if (finding !== null) return [finding];
         if (explorer.violations.length > 0) this.#hooks.violations(explorer.violations.splice(0));
@@ -185,12 +193,13 @@ export class SearchThreads {
   #startHelpers(): void {
     const { workers, startHelper, seed, aspect, wantsGraph, maxViolations, checkpoints } = this.#settings;
     if (this.helpers.started || startHelper === undefined || workers === 1) return;
-    if (this.#worked() < (this.#settings.secondsAlone ?? 0)) return;
+    const { eagerThreads, secondsAlone = 0 } = this.#settings;
+    if (eagerThreads !== true && this.#worked() < secondsAlone) return;
     const { expanded, memory } = this.#shared;
     const { set, maxOutputBytes, maxDictionarySize } = this.#store;
     this.rate = new FlatRate(this.#worked() / Math.max(1, expanded, this.#initialStates) / workers, expanded);
     this.#unmute = muteWork();
-    const common = { threads: workers, memory, set: set.memory, seed, aspect, wantsGraph, maxViolations };
+    const common = { threads: workers, memory, set: set.memory, seed, aspect, wantsGraph, maxViolations, eagerThreads };
     const storage = { maxOutputBytes, maxDictionarySize, recordsDataFiles: checkpoints !== undefined };
     const hasLegacyFingerprints = checkpoints?.saved?.hasLegacyFingerprints === true;
     for (let thread = 1; thread < workers; thread++)

@@ -24,11 +24,14 @@ export class BatchWriter {
   size = 0;
   bytes = 0;
   readonly #codec: StateCodec;
+  readonly #startsSmall: boolean;
   readonly #writer = new ByteWriter();
   #batches: Batch[] = [];
   #count = 0;
 
-  constructor(codec: StateCodec) {
+  /** `startsSmall`: the first batches hold 1, 2, 3, ... states, so that several threads can share a small level. */
+  constructor(codec: StateCodec, startsSmall = false) {
+    this.#startsSmall = startsSmall;
     this.#codec = codec;
   }
 
@@ -40,7 +43,8 @@ export class BatchWriter {
     this.#codec.writeState(values, writer);
     writer.setWord(start - 4, writer.at - start);
     this.size++;
-    if (++this.#count === statesPerBatch || writer.at >= bytesPerBatch) this.#close();
+    const isFull = ++this.#count === statesPerBatch || (this.#startsSmall && this.#count > this.#batches.length);
+    if (isFull || writer.at >= bytesPerBatch) this.#close();
   }
 
   /** The batches since the last call, in the order of their states. */

@@ -4,6 +4,7 @@ import { LimitReached, Limits } from "../../eval/verdict/limits.ts";
 import type { CheckReport, Reporter } from "../../eval/verdict/report.ts";
 import { restricted, restrictionsOf } from "../../eval/verdict/restriction.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
+import { exitVerdict, isExitRequested } from "../../search/exit-request.ts";
 import { Expander, type State, type Visitor } from "../../search/expander.ts";
 import type { Claim } from "../../search/finding.ts";
 import { concludePath } from "../../search/rebuild-trace.ts";
@@ -104,15 +105,12 @@ class DepthFirstSearch implements Visitor {
     while (this.#open.at(-1)?.length === 0) this.#open.pop();
     const state = this.#open.at(-1)?.pop();
     if (state === undefined) return this.#holds();
+    if (isExitRequested(this.#tools.evaluator)) return exitVerdict(-1);
     this.#way.length = this.#open.length - 1;
     this.#way.push(state);
     if (this.steps < this.#length) return this.#list(() => this.expander.expand(state, this.#way.length));
     this.#isCut = true;
     return null;
-  }
-
-  knows(state: State): boolean {
-    return this.#seen.has(this.#key(state));
   }
 
   enter(state: State): boolean {

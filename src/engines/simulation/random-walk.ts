@@ -66,10 +66,6 @@ export class RandomWalker implements Visitor {
     return null;
   }
 
-  knows(): boolean {
-    return false;
-  }
-
   enter(): boolean {
     return true;
   }

@@ -61,8 +61,8 @@ export type Verdict =
       readonly reason: "timeout" | "memory" | "interrupted" | "incomplete";
       /** Refines "incomplete" for callers that act on it. "walks": random walks found no error. "skipped": this engine
        *  does not run the check. "formula": no engine supports a temporal formula. "bound": a witness may lie beyond
-       *  the depth bound. "disk": states could not be stored. */
-      readonly cause?: "walks" | "skipped" | "formula" | "bound" | "disk";
+       *  the depth bound. "disk": states could not be stored. "exit": the spec ended the search. */
+      readonly cause?: "walks" | "skipped" | "formula" | "bound" | "disk" | "exit";
       readonly detail: string;
       readonly span?: Span;
       /** A proof needed finite domains, and a variable or a choice is unbounded. */
@@ -88,4 +88,9 @@ export type Counterexample = Extract<Verdict, { readonly trace: Trace }>;
 /** Whether a verdict comes with a counterexample of at least one state. */
 export function isCounterexample(verdict: Verdict): verdict is Counterexample {
   return "trace" in verdict && verdict.trace.states.length > 0;
+}
+
+/** Whether the spec has ended the search with `TLCSet("exit", TRUE)`, before any error. */
+export function isExitVerdict(verdict: Verdict): boolean {
+  return verdict.kind === "unknown" && verdict.cause === "exit";
 }

@@ -72,6 +72,7 @@ async function searchIn(
         depth: options.depth ?? null,
         workers: common.profiler === undefined && startHelper !== undefined ? workers : 1,
         secondsAlone: options.workers === undefined ? tuning.secondsAlone : 0,
+        eagerThreads: options.eagerThreads,
         startHelper,
         disk,
         checkpoints,

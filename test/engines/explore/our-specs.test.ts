@@ -38,7 +38,7 @@ const rows = readdirSync(specs, { recursive: true })
   })
   .filter((row) => row.distinct !== null);
 
-async function search(row: (typeof rows)[number], workers: number): Promise<ExploreReport> {
+async function search(row: (typeof rows)[number], workers: number, eagerThreads = false): Promise<ExploreReport> {
   const files = { spec: join(row.folder, row.spec), config: join(row.folder, row.config) };
   const model = readModel({ ...files, ...(row.checkDeadlock ? {} : { deadlock: false }) }, diskHost());
   const { problem } = pose(model);
@@ -48,6 +48,7 @@ async function search(row: (typeof rows)[number], workers: number): Promise<Expl
     {
       depth: null,
       workers,
+      eagerThreads,
       seed: 1,
       timeoutSeconds: null,
       memoryBytes: null,
@@ -88,6 +89,25 @@ test.each(affordable)(
   },
   1_200_000,
 );
+
+const small = rows.filter((row) => (row.distinct ?? 0) <= (nightly ? 100_000 : 1_500));
+const threaded = nightly
+  ? small.flatMap((row) => [2, 8].map((workers) => ({ ...row, workers })))
+  : ["holds", "violated", "deadlock"].flatMap((verdict) =>
+      small
+        .filter((row) => row.verdict === verdict)
+        .slice(0, 1)
+        .map((row) => ({ ...row, workers: 2 })),
+    );
+
+test.each(threaded)("$name with $workers threads from the first level on", async (row) => {
+  const { verdicts, search: found } = await search(row, row.workers, true);
+  const [verdict] = verdicts;
+  expect([verdict.kind, "trace" in verdict ? verdict.trace.states.length - 1 : null]).toEqual([row.verdict, row.depth]);
+  if (verdict.kind !== "holds") return; // the counts at an error depend on the order
+  const { distinct, generated } = row.explore ?? row;
+  expect([found.distinct, found.generated, found.depth]).toEqual([distinct, generated, row.searchDepth]);
+});
 
 test.each([2, 3])("%i threads find the same states at the same depth", async (workers) => {
   const row = rows.find((r) => r.config === "TokenRing.cfg");

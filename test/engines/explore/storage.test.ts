@@ -98,15 +98,13 @@ test.each([false, true])("a set of fingerprints keeps what it has when it grows 
   const set = new FingerprintSet(isNumbered);
   const prints = Array.from({ length: 6_000 }, (_, i) => [Math.imul(i, 0x9e3779b1) | 0, i % 3 === 0 ? 0 : i]);
   prints.forEach(([low, high], i) => {
-    expect(set.has(low, high)).toBe(false);
     expect([set.insert(low, high, i), set.insert(low, high, 5_000)]).toEqual([i, isNumbered ? i : -1]);
     if (set.isFull) expect(set.grow()).toBe(true);
   });
-  expect(prints.every(([low, high]) => set.has(low, high))).toBe(true);
   expect(prints.map(([low, high]) => set.insert(low, high, 5_000))).toEqual(
     prints.map((_, i) => (isNumbered ? i : -1)),
   );
-  expect(set.has(17, 18)).toBe(false);
+  expect(set.insert(17, 18, 7_000)).toBe(7_000);
   expect(set.bytes / prints.length).toBeLessThan(isNumbered ? 36 : 24);
 });
 

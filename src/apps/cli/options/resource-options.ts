@@ -35,6 +35,13 @@ export const resourceOptions = {
     },
     read: (value) => ({ options: { workers: value.count(1) } }),
   },
+  "eager-threads": {
+    value: null,
+    text: "use all threads from the first level on; slower, for testing Talus",
+    default: null,
+    commands: ["explore"],
+    read: () => ({ options: { eagerThreads: true } }),
+  },
   timeout: {
     value: "SECONDS",
     text: "time limit; undecided checks are reported as 'unknown'",

@@ -1,0 +1,13 @@
+import type { Evaluator } from "../eval/explicit/index.ts";
+import type { Verdict } from "../eval/verdict/verdict.ts";
+
+/** Whether the spec has evaluated `TLCSet("exit", TRUE)`. As in TLC, a search finishes the current state and ends. */
+export function isExitRequested({ registers }: Evaluator): boolean {
+  return registers.has('"exit"');
+}
+
+/** The verdict of a search that the spec has ended with states left; there is no error up to `depth` steps. */
+export function exitVerdict(depth: number): Verdict {
+  const detail = 'the spec ended the search with TLCSet("exit", TRUE)';
+  return { kind: "unknown", depth, reason: "incomplete", cause: "exit", detail };
+}
