@@ -2,7 +2,8 @@
 // `unknown` here, for they need Z3.
 import type { FileHost } from "./frontend/module/loaded.ts";
 import type { Model, ModelRequest } from "./frontend/model/index.ts";
-import { readModel as readFrom } from "./frontend/model/read-model.ts";
+import { readIndependentModel } from "./frontend/model/read-model.ts";
+import { withValueOrderOf } from "./frontend/model/value-order.ts";
 import type { Checked, Replayed } from "./answer/index.ts";
 import { bounded } from "./portfolio/commands/bounded.ts";
 import { type ExplainOptions, explainWith } from "./api/explain-with.ts";
@@ -16,17 +17,17 @@ export { parse } from "./api/parse.ts";
 
 /** Reads a spec with its configuration from a `host`, such as `memoryHost`. */
 export async function readModel(request: ModelRequest, host: FileHost): Promise<Model> {
-  return readFrom(request, host);
+  return readIndependentModel(request, host);
 }
 
 export type CheckOptions = OptionsOf<BoundedOptionName>;
 
 /** Looks for a violation within `length` steps, by bounded model checking. */
 export function check(model: Model, options: CheckOptions = {}): Promise<Checked> {
-  return bounded(model, options);
+  return withValueOrderOf(model, () => bounded(model, options));
 }
 
 /** Explains a saved trace, or the counterexample that `check` finds. */
 export function explain(model: Model, options: ExplainOptions = {}): Promise<Checked | Replayed> {
-  return explainWith(bounded, model, options);
+  return withValueOrderOf(model, () => explainWith(bounded, model, options));
 }

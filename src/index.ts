@@ -2,7 +2,7 @@
 // and answers with values. `toJson`, `toText`, `filesOf` and `exitCodeOf` write an answer down as the command line does.
 import { diskHost } from "./frontend/model/disk-host.ts";
 import type { Model, ModelRequest } from "./frontend/model/index.ts";
-import { readModel as readFrom } from "./frontend/model/read-model.ts";
+import { readIndependentModel } from "./frontend/model/read-model.ts";
 import type { FileHost } from "./frontend/module/loaded.ts";
 
 export {
@@ -19,15 +19,35 @@ export {
   type Written,
 } from "./answer/index.ts";
 export {
-  filesOf,
   type OutFile,
-  pageFiles,
   type Report,
   type TextOptions,
-  toJson,
-  toText,
   version,
 } from "./api/report/index.ts";
+export {
+  check,
+  compare,
+  configure,
+  dfs,
+  evaluate,
+  explain,
+  explore,
+  exportModel,
+  filesOf,
+  follow,
+  induct,
+  mutate,
+  pageFiles,
+  parse,
+  prove,
+  replay,
+  simulate,
+  tests,
+  toJson,
+  toText,
+  trace,
+  translate,
+} from "./api/library.ts";
 export type { Obligation } from "./answer/obligation.ts";
 export type { Diagnostic } from "./core/diagnostic/index.ts";
 export type { Verdict } from "./eval/verdict/verdict.ts";
@@ -36,44 +56,26 @@ export type { Model, ModelRequest } from "./frontend/model/index.ts";
 export { memoryHost } from "./frontend/model/memory-host.ts";
 export { writingHost } from "./frontend/model/writing-host.ts";
 export type { FileHost } from "./frontend/module/loaded.ts";
-export {
-  check,
-  type CheckOptions,
-  compare,
-  type CompareOptions,
-  configure,
-  type ConfigureOptions,
-  dfs,
-  type DfsOptions,
-  evaluate,
-  explain,
-  type ExplainOptions,
-  explore,
-  type ExploreOptions,
-  type Accepted,
-  exportModel,
-  type ExportOptions,
-  follow,
-  type Following,
-  induct,
-  type InductOptions,
-  mutate,
-  type MutateOptions,
-  parse,
-  prove,
-  type ProveOptions,
-  replay,
-  type ReplayOptions,
-  type RunOptions,
-  type Step,
-  simulate,
-  type SimulateOptions,
-  tests,
-  type TestsOptions,
-  trace,
-  type TraceOptions,
-  translate,
-  type TranslateOptions,
+export type {
+  CheckOptions,
+  CompareOptions,
+  ConfigureOptions,
+  DfsOptions,
+  ExplainOptions,
+  ExploreOptions,
+  Accepted,
+  ExportOptions,
+  Following,
+  InductOptions,
+  MutateOptions,
+  ProveOptions,
+  ReplayOptions,
+  RunOptions,
+  Step,
+  SimulateOptions,
+  TestsOptions,
+  TraceOptions,
+  TranslateOptions,
 } from "./api/index.ts";
 export {
   exitCodeOfSuite,
@@ -94,5 +96,5 @@ export type { Value } from "./core/value/value.ts";
 /** Reads a spec with its configuration: from the disk, or from a `host` that has other texts (see `memoryHost`). A model
  *  with errors is returned like any other: `diagnostics` says what is wrong, and so does every answer about it. */
 export async function readModel(request: ModelRequest, host: FileHost = diskHost()): Promise<Model> {
-  return readFrom(request, host);
+  return readIndependentModel(request, host);
 }

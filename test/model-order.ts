@@ -1,8 +1,10 @@
-import { modelValue } from "../src/core/value/construct.ts";
+import { ModelValueTable, withTable } from "../src/core/value/model-value-table.ts";
 
-// Model values are ordered as a thread first meets them, and test files share their modules. With the usual names made
-// here, no test depends on which files ran before it.
+// Test files share their modules, and most read their models into the current table of model values. With a new table
+// that has the usual names, no test depends on which files ran before it.
+const table = new ModelValueTable();
 for (const letter of "abcdefghijklmnopqrstuvwxyz") {
-  modelValue(letter);
-  for (let i = 0; i <= 20; i++) modelValue(`${letter}${i}`);
+  table.get(letter);
+  for (let i = 0; i <= 20; i++) table.get(`${letter}${i}`);
 }
+withTable(table, () => {});

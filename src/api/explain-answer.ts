@@ -1,5 +1,6 @@
 import type { Checked, Details } from "../answer/index.ts";
 import { isCounterexample } from "../eval/verdict/verdict.ts";
+import { withValueOrderOf } from "../frontend/model/value-order.ts";
 import { withExplanation } from "../portfolio/commands/bounded.ts";
 import { begin } from "../portfolio/run/options.ts";
 import { explainCounterexample } from "../analysis/explain/index.ts";
@@ -8,7 +9,11 @@ import type { Options } from "./options.ts";
 
 /** Returns the answer of any command with an explanation of its counterexample, if it has one. Nothing is searched
  *  again. The answer goes to `onDraft` first, so that it survives whatever the explanation costs. */
-export async function explainAnswer(answer: Checked, options: Options): Promise<Checked> {
+export function explainAnswer(answer: Checked, options: Options): Promise<Checked> {
+  return withValueOrderOf(answer.model, () => addExplanation(answer, options)); // it may be any model of a sweep
+}
+
+async function addExplanation(answer: Checked, options: Options): Promise<Checked> {
   const { problem, verdict } = answer;
   if (problem === null || !isCounterexample(verdict)) return answer;
   const run = begin(options);

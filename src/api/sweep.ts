@@ -1,6 +1,7 @@
 import type { Checked } from "../answer/index.ts";
 import type { Model, ModelRequest } from "../frontend/model/index.ts";
-import { readModel } from "../frontend/model/read-model.ts";
+import { readIndependentModel } from "../frontend/model/read-model.ts";
+import { withValueOrderOf } from "../frontend/model/value-order.ts";
 import { begin } from "../portfolio/run/options.ts";
 import { type Strength, strengthOf } from "../portfolio/rank.ts";
 import { allUnchecked, mergeObligations } from "../answer/obligation.ts";
@@ -44,14 +45,14 @@ export async function sweep<O extends Options>(
   const waiting = combinations.entries();
   const work = async (): Promise<void> => {
     for (const [i, constants] of waiting) {
-      const one = readModel(withConstants(model.request, constants), model.host);
+      const one = readIndependentModel(withConstants(model.request, constants), model.host);
       const left = run.left();
       const limit = left === null ? {} : { timeoutSeconds: left / Math.ceil((combinations.length - i) / atOnce) };
       const onDraft = (answer: Checked): void => {
         known.set(i, answer);
         options.onDraft?.(joined(), (run.left() ?? Infinity) * 1000);
       };
-      onDraft(await ask(one, { ...options, ...limit, onDraft }));
+      onDraft(await withValueOrderOf(one, () => ask(one, { ...options, ...limit, onDraft })));
     }
   };
   await Promise.all(Array.from({ length: atOnce }, work));

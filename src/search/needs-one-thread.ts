@@ -1,19 +1,20 @@
 import { builtin, compositionProperty } from "../core/ir/builtins.ts";
 import type { Argument, Problem } from "../core/ir/ir.ts";
+import { mayCreateModelValue } from "../core/ir/may-create-model-value.ts";
 import { reaches } from "../core/ir/reaches.ts";
 import { searchedExpressions } from "./aspect.ts";
 
 /** Whether the result of an explicit search or a simulation may depend on the order of the states or on the number of
  *  threads. Such a search gets one thread, whatever was requested. A VIEW keeps the first of several states; each thread
- *  has its own registers, statistics and random values; and only the first thread writes files. An operator with an
- *  effect counts unless it is allowed here. */
+ *  has its own registers, statistics and random values, and orders new model values as it creates them; and only the
+ *  first thread writes files. An operator with an effect counts unless it is allowed here. */
 export function needsOneThread(problem: Problem): boolean {
   const { program, view, fairness, liveness, postcondition } = problem;
   const ofStates = [...searchedExpressions(problem), ...fairness, ...liveness.map(({ expr }) => expr)];
   const evaluatedOnce = [...program.assumptions, ...(postcondition === null ? [] : [postcondition])];
   return (
     view !== null ||
-    ofStates.some((e) => writesRegister(program, e) || observesSearch(program, e)) ||
+    ofStates.some((e) => writesRegister(program, e) || observesSearch(program, e) || mayCreateModelValue(program, e)) ||
     // every thread evaluates the assumptions, so a register that only they write is a constant
     evaluatedOnce.some(({ expr }) => observesSearch(program, expr))
   );

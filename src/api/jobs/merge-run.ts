@@ -4,7 +4,8 @@ import { InternalError } from "../../base/invariant.ts";
 import { isCounterexample } from "../../eval/verdict/verdict.ts";
 import { noSpan } from "../../base/span.ts";
 import { type Model, pose } from "../../frontend/model/index.ts";
-import { readModel } from "../../frontend/model/read-model.ts";
+import { readIndependentModel, readModel } from "../../frontend/model/read-model.ts";
+import { withValueOrderOf } from "../../frontend/model/value-order.ts";
 import { unreadModel } from "../../frontend/model/unread-model.ts";
 import { begin, type Run } from "../../portfolio/run/options.ts";
 import { checkAbilities, conclude, hidesStates } from "../../portfolio/conclude.ts";
@@ -43,12 +44,14 @@ export async function mergeRun(model: Model, read: ReadFile, options: Options = 
   if ("code" in listed) return mergeJobs(model, [], run);
   const none = unanswered("incomplete", "a job has no result");
   const models = listed.combinations.map((constants) =>
-    constants.length === 0 ? model : readModel(withConstants(model.request, constants), model.host),
+    constants.length === 0 ? model : readIndependentModel(withConstants(model.request, constants), model.host),
   );
   const admitted = listed.jobs.map(({ job, combination }, i) => {
     const name = jobFile(i + 1);
-    const stored = readAnswer(name, job, read);
-    return stored && admitAnswer(models[combination], { name, job }, stored, options.acceptOtherBuilds ?? false);
+    return withValueOrderOf(models[combination], () => {
+      const stored = readAnswer(name, job, read);
+      return stored && admitAnswer(models[combination], { name, job }, stored, options.acceptOtherBuilds ?? false);
+    });
   });
   const answers = admitted.map((one) => one?.answer ?? null);
   const whole = (i: number, about: Model): Result => {
@@ -61,7 +64,7 @@ export async function mergeRun(model: Model, read: ReadFile, options: Options = 
     const jobs = listed.jobs.flatMap((one, i) =>
       one.combination === combination && one.of === null ? [{ job: one.job, answer: whole(i, own) }] : [],
     );
-    return { constants, answer: await mergeJobs(own, jobs, run) };
+    return { constants, answer: await withValueOrderOf(own, () => mergeJobs(own, jobs, run)) };
   });
   const merged = await Promise.all(merging);
   const answer = merged.length === 1 && merged[0].constants.length === 0 ? merged[0].answer : joinSweep(merged);

@@ -2,7 +2,8 @@ import { headline, isCounterexample } from "../../answer/index.ts";
 import { pageOfCounterexample } from "../../api/report/index.ts";
 import { memoryHost } from "../../frontend/model/memory-host.ts";
 import type { Model } from "../../frontend/model/index.ts";
-import { readModel } from "../../frontend/model/read-model.ts";
+import { readIndependentModel } from "../../frontend/model/read-model.ts";
+import { withValueOrderOf } from "../../frontend/model/value-order.ts";
 import { type WhatIf, whatIf } from "../../api/what-if.ts";
 import { reviveTrace } from "../../core/trace/index.ts";
 import { printValue } from "../../core/value/index.ts";
@@ -13,27 +14,29 @@ const patience = 20;
 
 let opened: { readonly model: Model; readonly what: WhatIf } | null = null;
 
-function current(): NonNullable<typeof opened> {
+/** Answers about the opened model; the playground may have read others since. */
+function about<T>(answer: (what: WhatIf, model: Model) => T): T {
   if (opened === null) throw new Error("this page could not load the model");
-  return opened;
+  const { model, what } = opened;
+  return withValueOrderOf(model, () => answer(what, model));
 }
 
 /** Answers about what else could have happened in a trace. */
 export const traceAnswers: Answers<TraceQuestions> = {
   open: async ({ request, files }) => {
-    const model = readModel(request, memoryHost(files));
+    const model = readIndependentModel(request, memoryHost(files));
     const what = whatIf(model);
     opened = what && { model, what };
     return model.diagnostics.filter((d) => d.severity === "error").map((d) => d.message);
   },
-  next: async (path) => current().what.next(reviveTrace(path).states.at(-1) ?? null),
-  complete: async ({ path, goal, length }) => {
-    const { model, what } = current();
-    const verdict = await what.complete(reviveTrace(path), reviveTrace(goal), length, patience);
-    return isCounterexample(verdict) ? pageOfCounterexample(model, what.problem, verdict) : headline(verdict);
-  },
+  next: async (path) => about((what) => what.next(reviveTrace(path).states.at(-1) ?? null)),
+  complete: async ({ path, goal, length }) =>
+    about(async (what, model) => {
+      const verdict = await what.complete(reviveTrace(path), reviveTrace(goal), length, patience);
+      return isCounterexample(verdict) ? pageOfCounterexample(model, what.problem, verdict) : headline(verdict);
+    }),
   values: async ({ expression, trace }) =>
-    current()
-      .what.values(expression, reviveTrace(trace))
-      .map((value) => (typeof value === "object" && "error" in value ? value.error : printValue(value))),
+    about((what) => what.values(expression, reviveTrace(trace))).map((value) =>
+      typeof value === "object" && "error" in value ? value.error : printValue(value),
+    ),
 };

@@ -2,6 +2,7 @@ import { spend, ticks } from "../../runtime/index.ts";
 import { LRUCache } from "lru-cache";
 import { invariant } from "../../base/invariant.ts";
 import { compareValues, type Mismatch } from "./compare.ts";
+import { currentTable } from "./model-value-table.ts";
 import { FunctionNode, ModelNode, RecordNode, ListNode } from "./nodes.ts";
 import type { FunctionValue, ModelValue, RecordValue, SetValue, TupleValue, Value } from "./value.ts";
 
@@ -9,19 +10,13 @@ export const emptySet: SetValue = new ListNode("set", []);
 export const emptyTuple: TupleValue = new ListNode("tuple", []);
 export const booleanSet: SetValue = new ListNode("set", [false, true]);
 
-const models = new Map<string, ModelNode>();
-
-/** The one model value of that name. */
+/** The one model value of that name in the current model; see `ModelValueTable`. */
 export function modelValue(name: string): ModelValue {
-  const known = models.get(name);
-  if (known !== undefined) return known;
-  const made = new ModelNode(name);
-  models.set(name, made);
-  return made;
+  return currentTable().get(name);
 }
 
-/** Returns the names of all model values of this thread, in ascending order. */
-export const modelValueOrder = (): readonly string[] => [...models.keys()];
+/** Returns the names of all model values of the current model, in ascending order. */
+export const modelValueOrder = (): readonly string[] => currentTable().names;
 
 /** The type of a typed model value: its first letter, when an underscore follows that ("A_x1"); null for untyped
  *  ones. */

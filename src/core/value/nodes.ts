@@ -1,3 +1,4 @@
+import { invariant } from "../../base/invariant.ts";
 import type { ListIndex } from "./list-index.ts";
 import type { FunctionValue, ModelValue, RecordValue, Value } from "./value.ts";
 
@@ -56,7 +57,10 @@ export class ModelNode extends Hashed implements ModelValue {
   /** Before (negative) or after: model values are ordered as they were made, which is the order in which the config
    *  names them. */
   static compare(a: ModelValue, b: ModelValue): number {
-    if (a instanceof ModelNode && b instanceof ModelNode) return a.#place - b.#place;
+    if (a instanceof ModelNode && b instanceof ModelNode) {
+      invariant(a === b || a.name !== b.name, "compared model values belong to one model");
+      return a.#place - b.#place;
+    }
     return a.name < b.name ? -1 : a.name > b.name ? 1 : 0;
   }
 }

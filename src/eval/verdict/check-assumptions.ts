@@ -5,15 +5,18 @@ import type { Evaluator } from "../explicit/evaluator.ts";
 import { createLevelled } from "../explicit/levelled.ts";
 import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
 import { printValue } from "../../core/value/print.ts";
+import { createModelValues } from "./create-model-values.ts";
 import { limitVerdict } from "./limit-verdict.ts";
 import type { Verdict } from "./verdict.ts";
 
 /** What is wrong with the ASSUMEs: the first one that is false, or cannot be evaluated; null if all are true.
- *  Registers that they set with TLCSet are those of `evaluator` afterwards. */
+ *  Registers that they set with TLCSet are those of `evaluator` afterwards. Every engine calls this first, so it also
+ *  fixes the order of the model values. */
 export function checkAssumptions(
   problem: Problem,
   evaluator: Evaluator = createLevelled(problem.program, { deadlock: problem.checkDeadlock }).evaluator,
 ): Verdict | null {
+  createModelValues(problem.program);
   for (const assumption of problem.program.assumptions) {
     const diagnostic = wrongWith(assumption, evaluator);
     if (diagnostic === null) continue;

@@ -1,6 +1,7 @@
 import { assemble } from "../config/assemble.ts";
 import type { Config, Overrides } from "../config/config.ts";
 import { type Diagnostic, hasErrors, type Sources } from "../../core/diagnostic/index.ts";
+import { ModelValueTable, withTable } from "../../core/value/model-value-table.ts";
 import { lower } from "../lower/lower.ts";
 import { load } from "../module/load.ts";
 import type { FileHost, LoadedModules, ParseFile } from "../module/loaded.ts";
@@ -15,6 +16,7 @@ import { toolboxModel } from "./toolbox-model.ts";
 import { skippedEffects } from "./skipped-effects.ts";
 import { annotatedTypes } from "./annotated-types.ts";
 import { unrestricted } from "./unrestricted.ts";
+import { recordValueOrder } from "./value-order.ts";
 
 /** In place of a spec: all that expressions usually need. */
 const noSpec = {
@@ -67,6 +69,7 @@ export function readModel(
     ...(extended?.diagnostics ?? []),
     ...(lowering?.diagnostics ?? []),
   ];
+  if (lowered !== null) recordValueOrder(lowered);
   if (lowered !== null) diagnostics.push(...skippedEffects(lowered.program));
   const typed = lowered !== null && request.typedItf === true ? annotatedTypes(lowered, sources) : null;
   const specIsRight = diagnostics.every((d) => d.severity !== "error" || d.code.startsWith("E3"));
@@ -86,6 +89,13 @@ export function readModel(
     host,
     texts,
   };
+}
+
+/** Reads a model as a new process would: the order of its model values, which CHOOSE follows, does not depend on the
+ *  models before it. Use it through `withValueOrderOf`. A variant of a model that exchanges values with it, such as its
+ *  certificate, is read by `readModel`. */
+export function readIndependentModel(request: ModelRequest, host: FileHost): Model {
+  return withTable(new ModelValueTable(), () => readModel(request, host));
 }
 
 /** A host that notes in `texts` every file that it is asked for. */

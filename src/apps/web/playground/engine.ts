@@ -4,7 +4,7 @@ import { pageOfCounterexample, pageOfTrace, toText } from "../../../api/report/i
 import { diagnosticToJson, renderDiagnostics, sortDiagnostics } from "../../../core/diagnostic/index.ts";
 import { pose } from "../../../frontend/model/index.ts";
 import { memoryHost } from "../../../frontend/model/memory-host.ts";
-import { readModel } from "../../../frontend/model/read-model.ts";
+import { readIndependentModel, readModel } from "../../../frontend/model/read-model.ts";
 import { check } from "../../../api/check.ts";
 import { explain } from "../../../api/explain.ts";
 import { explore } from "../../../api/explore.ts";
@@ -17,14 +17,14 @@ import type { PlaygroundQuestions } from "./questions.ts";
 import { diagnose } from "../../../api/diagnose.ts";
 import { serveEngines } from "../../../api/serve-engines.ts";
 
-const read = ({ request, files }: PageModel) => readModel(request, memoryHost(files));
+const read = ({ request, files }: PageModel) => readIndependentModel(request, memoryHost(files));
 const runs = { check, explore, prove, explain };
 
 serveEngines();
 serve<PlaygroundQuestions>({
   ...traceAnswers,
-  findings: async (given) => {
-    const model = read(given);
+  findings: async ({ request, files }) => {
+    const model = readModel(request, memoryHost(files)); // keeps the model values of a run in progress
     return sortDiagnostics(diagnose(model)).map((d) => diagnosticToJson(d, model.sources));
   },
   run: async ({ command, model, length }) => {

@@ -1,0 +1,8 @@
+import { reaches } from "./reaches.ts";
+
+/** Whether evaluating the expression may call `TLCModelValue`. */
+export const mayCreateModelValue = reaches((e) => {
+  if (e.kind !== "builtin" || e.operator !== "OutsideValue") return false;
+  const [name] = e.arguments;
+  return name.kind !== "literal" || name.value === "TLCModelValue";
+});
