@@ -1,0 +1,108 @@
+import { MessageChannel } from "node:worker_threads";
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { runTlc } from "../../../src/analysis/tlc/run-tlc.ts";
+import type { Problem } from "../../../src/core/ir/ir.ts";
+import { printValue, type Value } from "../../../src/core/value/index.ts";
+import { explore } from "../../../src/engines/bfs/explore.ts";
+import { runHelper } from "../../../src/engines/bfs/helper.ts";
+import type { StartHelper } from "../../../src/engines/bfs/helpers.ts";
+import { silentReporter } from "../../../src/eval/verdict/report.ts";
+import type { Verdict } from "../../../src/eval/verdict/verdict.ts";
+import { pose } from "../../../src/frontend/model/index.ts";
+import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
+import { readModel } from "../../../src/frontend/model/read-model.ts";
+import { plainOptions } from "../../engines/explore/plain-options.ts";
+import { installed } from "../../installed.ts";
+import { type Combination, combinations, filesOf, type State } from "./combination.ts";
+import { type Expected, referenceSearch, traceFault } from "./reference-search.ts";
+
+const isNightly = process.env.TALUS_NIGHTLY !== undefined;
+const jar = process.env.TLA2TOOLS_JAR;
+
+/** Returns the files of a combination, the result of the reference search, and the verdict after the POSTCONDITION. */
+function prepare(c: Combination): { files: ReturnType<typeof filesOf>; expected: Expected; verdict: string } {
+  const expected = referenceSearch(c);
+  const isPostFalse = expected.states === null && c.postcondition?.holds === false;
+  const files = filesOf(c, expected[c.postcondition?.of ?? "register"]);
+  return { files, expected, verdict: isPostFalse ? "Post" : expected.verdict };
+}
+
+/** Helpers with their own evaluators and registers, but in this thread: a real one costs as much as fifty searches. */
+function localHelpers(problem: Problem): StartHelper {
+  return (start) => {
+    const { port1, port2 } = new MessageChannel();
+    runHelper(problem, start, port2, () => 0);
+    return { port: port1, failure: new Promise(() => {}), end: async () => port1.close() };
+  };
+}
+
+function nameOf(verdict: Verdict): string {
+  if (verdict.kind === "violated") return verdict.property;
+  if (verdict.kind === "assumption") return verdict.name;
+  if (verdict.kind === "unknown") return verdict.cause ?? verdict.detail;
+  return verdict.kind === "holds" && !verdict.complete ? "incomplete" : verdict.kind;
+}
+
+function stateOf([phase, faults, owners]: readonly Value[]): State {
+  return { phase: Number(phase), faults: Number(faults), owners: printValue(owners).match(/\w/g) ?? [] };
+}
+
+test("combinations of VIEW, constraints, SYMMETRY, registers and threads agree with a naive search", async () => {
+  const verdicts = new Set<string>();
+  let shared = 0;
+  const agrees = async (c: Combination): Promise<void> => {
+    const { files, expected, verdict } = prepare(c);
+    const text = `${Object.values(files).join("\n")}\n`;
+    const model = readModel({ spec: "Spec.tla" }, memoryHost(files));
+    const { problem } = pose(model, { checks: ["POSTCONDITION"] });
+    if (problem === null) throw new Error(`this model has errors:\n${text}`);
+    const options = { ...plainOptions, workers: c.workers, eagerThreads: true, startHelper: localHelpers(problem) };
+    const report = await explore(problem, options, silentReporter);
+    const [found] = report.verdicts;
+    const trace = "trace" in found ? found.trace.states.map(({ values }) => stateOf(values)) : null;
+    const { generated, distinct, isShared } = report.search;
+    expect({ verdict: nameOf(found), states: trace?.length ?? null, generated, distinct }, text).toEqual({
+      ...{ verdict, states: expected.states },
+      ...{ generated: expected.generated, distinct: expected.distinct },
+    });
+    if (trace !== null) expect(traceFault(c, trace, expected.verdict), text).toBeNull();
+    verdicts.add(verdict);
+    if (isShared) shared++;
+  };
+  await fc.assert(fc.asyncProperty(combinations, agrees), { numRuns: isNightly ? 10_000 : 250 });
+  expect([...verdicts].sort()).toEqual(["Invariant", "Post", "Property", "deadlock", "exit", "holds"]);
+  expect(shared).toBeGreaterThan(5);
+});
+
+const tlcVerdicts: Readonly<Record<string, string>> = {
+  holds: "holds",
+  exit: "holds",
+  deadlock: "deadlock",
+  Invariant: "invariant",
+  Property: "action-property",
+  Post: "assumption",
+};
+
+const hasTlc = isNightly && installed(jar !== undefined, "Java, and the path of tla2tools.jar in TLA2TOOLS_JAR");
+
+test.runIf(hasTlc)("the naive search agrees with TLC", async () => {
+  const agrees = async (c: Combination): Promise<void> => {
+    const { files, expected, verdict } = prepare(c);
+    const model = { files: new Map(Object.entries(files)), root: "Spec.tla", config: "Spec.cfg", arguments: [] };
+    const answer = await runTlc(model, {
+      jar: jar ?? "",
+      java: "java",
+      milliseconds: null,
+      signal: plainOptions.signal,
+    });
+    if (answer.kind !== "ran") throw new Error("TLC did not run");
+    const { run, output } = answer;
+    const text = `${Object.values(files).join("\n")}\n${output}`;
+    expect(run.verdict.kind === "violated" ? run.verdict.of : run.verdict.kind, text).toBe(tlcVerdicts[verdict]);
+    // TLC prints no counts after an error in an initial state
+    if (run.distinct !== null)
+      expect([run.generated, run.distinct], text).toEqual([expected.generated, expected.distinct]);
+  };
+  await fc.assert(fc.asyncProperty(combinations, agrees), { numRuns: 100, endOnFailure: true });
+});
