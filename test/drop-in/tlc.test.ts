@@ -202,7 +202,7 @@ test("Guess is CHOOSE, with a warning", async () => {
   const lines = ["EXTENDS Apalache", "VARIABLE x", "Init == x = 1", "Next == x' = Guess({1, 2})", "Inv == x = 1"];
   enterFolder({ "G.tla": module("G", ...lines), "G.cfg": "INIT Init NEXT Next INVARIANT Inv" });
   const { code, output } = await tlc("G");
-  expect([code, output.includes("W763")]).toEqual([0, true]);
+  expect([code, output.includes("W349")]).toEqual([0, true]);
 });
 
 test.each([

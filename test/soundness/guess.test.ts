@@ -70,6 +70,9 @@ test.each([
   ["LET g == Guess(1..x) IN x > 0 /\\ x' = g", ""],
   // an empty set must not disable the step
   ["x' = Guess(1..x)", "error"],
+  ["x' = Guess({x} \\ {0})", "error"],
+  ["x' = Guess([{1} -> 1..x])", "error"],
+  ["x' = Guess([1..x -> 1..x])", "<<>>"],
   ["LET g == Guess({}) IN x' = (IF x > 0 THEN g ELSE 7)", "unknown"],
   ["x' = Constant", "unknown"],
   ["Pair(Guess({1, 2}))", "unknown"],
@@ -112,6 +115,7 @@ test.each([
   ["explore", "INVARIANT Guessed", 20, explicit],
   ["explore", "PROPERTY Same", 20, explicit],
   ["explore", "PROPERTY Moves", 0, explicit],
+  ["prove", "PROPERTY Moves", 20, proved],
   ["explore", "PROPERTY Top", 13, explicit],
 ])("%s, %s: exit code %d", async (_, checked, code, run) => {
   expect(exitCodeOf(await run(modelOf(counter, `SPECIFICATION Spec ${checked}`)))).toBe(code);

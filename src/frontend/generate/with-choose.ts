@@ -5,7 +5,7 @@ import { formulasOf } from "../config/assemble.ts";
 import { generateDiagnostic } from "./catalogue.ts";
 import { isGuess } from "./guess-uses.ts";
 
-/** The problem in which `Guess(S)` is `CHOOSE x \in S : TRUE`, as for TLC. Warns of the first use (W763). */
+/** The problem in which `Guess(S)` is `CHOOSE x \in S : TRUE`, as for TLC. Warns of the first use (W349). */
 export function withChoose(problem: Problem): {
   readonly problem: Problem;
   readonly diagnostics: readonly Diagnostic[];
@@ -22,6 +22,6 @@ export function withChoose(problem: Problem): {
     .find((e) => e.kind === "apply" && isGuess(program.definitions[e.definition]));
   return {
     problem: { ...problem, program: { ...program, definitions } },
-    diagnostics: use === undefined ? [] : [generateDiagnostic("W763", {}, use.span)],
+    diagnostics: use === undefined ? [] : [generateDiagnostic("W349", {}, use.span)],
   };
 }

@@ -5,6 +5,7 @@ import { mapParts } from "../../core/ir/map-parts.ts";
 import { reaches } from "../../core/ir/reaches.ts";
 import { localLimit, shiftLocals } from "../../core/ir/shift-locals.ts";
 import { levelOf } from "../lower/levels.ts";
+import { emptinessOf } from "./emptiness-of.ts";
 import {
   branches,
   isGuess,
@@ -212,16 +213,14 @@ class Guesses {
   /** Apalache guesses any value from the empty set, so the step must not be disabled: it fails as CHOOSE does, or is
    *  unsupported if the value may be unused. */
   #nonEmpty(set: Expr, { span }: Expr, isStrict: boolean): Expr {
-    const isInfinite = set.kind === "builtin" && ["Int", "Nat"].includes(set.operator);
-    if (isInfinite || (set.kind === "set" && set.elements.length > 0)) return set;
+    const condition = emptinessOf(this.#program, set);
+    if (condition === null) return set;
     const variable = { id: this.#fresh(), name: "x", tuple: null };
     const reason: Expr = { kind: "literal", value: "Guess, applied to an empty set,", span };
     const failure: Expr = isStrict
       ? { kind: "choose", variable, set, body: { kind: "literal", value: true, span }, span }
       : { kind: "builtin", operator: "NotSupported", arguments: [reason], span };
-    const empty: Expr = { kind: "set", elements: [], span };
-    const condition: Expr = { kind: "builtin", operator: "=", arguments: [set, empty], span };
-    return { kind: "if", condition, then: { ...empty, elements: [failure] }, else: set, span };
+    return { kind: "if", condition, then: { kind: "set", elements: [failure], span }, else: set, span };
   }
 
   /** The application of a copy of the definition, whose body is the rewritten formula or the set of its values. */

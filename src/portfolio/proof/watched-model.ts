@@ -8,6 +8,7 @@ import { saysTheSame } from "../../transforms/liveness-to-safety/says-the-same.t
 import type { Certificate } from "../../certificate/invariant/certificate-module.ts";
 import { createEvaluator } from "../../eval/explicit/index.ts";
 import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
+import { isGuess } from "../../frontend/generate/index.ts";
 import type { Lowered } from "../../frontend/lower/lowered.ts";
 import { memoryHost } from "../../frontend/model/memory-host.ts";
 import { type Model, type ModelRequest, pose, writtenExpressions } from "../../frontend/model/index.ts";
@@ -40,6 +41,8 @@ export async function watchedModels(
 ): Promise<readonly WatchedModel[]> {
   // a monitor repeats the text of the spec, which is not that of a mutant
   if (model.lowered === null || model.request.mutation !== undefined) throw unwritable();
+  // nor that of an action whose Guess has become a quantifier
+  if (problem.program.definitions.some(isGuess)) throw unwritable();
   const taken = takenNames(model);
   const variables = problem.program.variables.map((v) => v.name);
   const spec: Scope = { lowered: model.lowered, sources: model.sources, variables, taken };
