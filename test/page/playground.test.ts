@@ -72,7 +72,7 @@ test.runIf(hasBrowser)("only proofs about unbounded integers need Z3 and a page 
   const proved = "No error in any reachable state (proved without a bound).";
   expect(await said(false, null)).toBe(proved);
   expect(await said(true, withCounter)).toBe(proved);
-  expect(await said(false, withCounter)).toContain("but certificate validation did not finish");
+  expect(await said(false, withCounter)).toContain("but its certificate was not validated");
 });
 
 test.runIf(hasBrowser).each(["check", "explain"])("%s finds a deep error without COOP and COEP", async (command) => {

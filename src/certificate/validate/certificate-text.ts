@@ -2,6 +2,7 @@ import { certificateConfig } from "./certificate-config.ts";
 import type { Certificate } from "../invariant/certificate-module.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Problem } from "../../core/ir/ir.ts";
+import { assemble } from "../../frontend/config/assemble.ts";
 import {
   type Model,
   type ModelRequest,
@@ -14,6 +15,8 @@ import {
 export interface CertificateText {
   readonly certificate: Certificate;
   readonly config: string;
+  /** The posed problem, which the module and its configuration must pose too. */
+  readonly problem: Problem;
   /** What the spec was read from, with the path of its root module: the certificate is read as if it lay beside it. It
    *  also has what the configuration cannot say. */
   readonly request: ModelRequest;
@@ -24,6 +27,7 @@ export function certificateText(certificate: Certificate, problem: Problem, mode
   const written = writtenExpressions(model);
   return {
     certificate,
+    problem,
     config: textOfConfig(certificate, problem, model, written),
     request: requestFor(certificate, model, written),
   };
@@ -33,11 +37,11 @@ export function certificateText(certificate: Certificate, problem: Problem, mode
 function textOfConfig(
   certificate: Certificate,
   problem: Problem,
-  { lowered, request }: Model,
+  { lowered, request, config: original }: Model,
   { config, nameOf }: WrittenExpressions,
 ): string {
-  const has = (name: string): boolean => lowered?.names.includes(name) === true;
-  const customary = has("Init") && has("Next") ? ["INIT Init", "NEXT Next"] : ["SPECIFICATION Spec"];
+  const specification = lowered && assemble(lowered, original, overridesOf(request)).specification;
+  const customary = specification === null ? ["INIT Init", "NEXT Next"] : [`SPECIFICATION ${specification}`];
   const { invariants, ...others } = overridesOf(request);
   // a request may name actions too, which INVARIANTS cannot
   const stateInvariants = invariants?.filter((name) =>
@@ -60,7 +64,7 @@ function requestFor(certificate: Certificate, { request, files }: Model, { nameO
 }
 
 /** Overrides with the names that expressions have in a module. */
-export function withNames<T extends Pick<ModelRequest, "init" | "next" | "invariants">>(
+function withNames<T extends Pick<ModelRequest, "init" | "next" | "invariants">>(
   overrides: T,
   nameOf: WrittenExpressions["nameOf"],
 ): T {

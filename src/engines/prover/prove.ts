@@ -378,7 +378,7 @@ class Proof {
           kind: "unknown",
           depth: 0,
           reason: "incomplete",
-          detail: `an inductive invariant was found, but certificate validation did not finish: ${why?.reason ?? ""}`,
+          detail: `an inductive invariant was found, but its certificate was not validated: ${why?.reason ?? ""}`,
         },
         cert,
         counts,

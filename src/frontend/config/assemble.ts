@@ -1,5 +1,5 @@
 import { noSpan, type Span } from "../../base/span.ts";
-import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
+import { type Diagnostic, hasErrors } from "../../core/diagnostic/index.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Check, Definition, Expr, NamedExpr, Problem } from "../../core/ir/ir.ts";
 import { levelOf } from "../lower/levels.ts";
@@ -29,22 +29,26 @@ interface Wanted {
   readonly fairly: boolean;
 }
 
+export interface Assembled {
+  readonly problem: Problem | null;
+  /** The name of the specification that Init and Next come from, if any. */
+  readonly specification: string | null;
+  readonly diagnostics: readonly Diagnostic[];
+}
+
 /** Builds what a run has to check from the lowered spec, its configuration (null: there is none) and the command line,
  *  which wins. Invariants and properties keep the order in which they are named. Reports E319 to E336, E390, W301 to
  *  W304, W308, W309 and N302 and N303; `problem` is null when there is an error among them. */
-export function assemble(
-  lowered: Lowered,
-  config: Config | null,
-  overrides: Overrides,
-): { readonly problem: Problem | null; readonly diagnostics: readonly Diagnostic[] } {
+export function assemble(lowered: Lowered, config: Config | null, overrides: Overrides): Assembled {
   const assembler = new Assembler(lowered, config, overrides);
   const problem = assembler.assemble();
-  const { diagnostics } = assembler;
-  return { problem: diagnostics.some((found) => found.severity === "error") ? null : problem, diagnostics };
+  const { specification, diagnostics } = assembler;
+  return { problem: hasErrors(diagnostics) ? null : problem, specification, diagnostics };
 }
 
 class Assembler {
   readonly diagnostics: Diagnostic[] = [];
+  specification: string | null = null;
   readonly #lowered: Lowered;
   readonly #config: Config | null;
   readonly #overrides: Overrides;
@@ -211,6 +215,7 @@ class Assembler {
     const none = { init: null, next: null, fairness: [] };
     const [found] = this.#named(role, [name]);
     if (found === undefined) return none;
+    this.specification = name.text;
     const { definition } = found;
     const { specification, diagnostics } = splitSpecification(
       this.#lowered.program,

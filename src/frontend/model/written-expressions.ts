@@ -1,11 +1,12 @@
 import type { Config } from "../config/config.ts";
 import type { Name } from "../syntax/tree.ts";
+import { withLocalNames } from "./local-names.ts";
 import type { Model } from "./model.ts";
 
 /** How the expressions of a request stand in files: a module that extends the root module defines them, and its
  *  configuration names them. */
 export interface WrittenExpressions {
-  /** Lines of the definitions. */
+  /** Lines of the definitions, after those of `withLocalNames`. */
   readonly definitions: readonly string[];
   /** The name of an expression; any other text as it is. */
   readonly nameOf: (text: string) => string;
@@ -13,7 +14,9 @@ export interface WrittenExpressions {
   readonly config: Config | null;
 }
 
-export function writtenExpressions({ expressions, lowered, config }: Model): WrittenExpressions {
+export function writtenExpressions(model: Model): WrittenExpressions {
+  const { expressions, lowered } = model;
+  const { lines, config } = withLocalNames(model);
   const taken = new Set([...(lowered?.names ?? []), ...(lowered?.program.variables ?? []).map((v) => v.name)]);
   const names = new Map<string, string>();
   let number = 0;
@@ -25,7 +28,10 @@ export function writtenExpressions({ expressions, lowered, config }: Model): Wri
   const nameOf = (text: string): string => names.get(text) ?? text;
   const named = (name: Name): Name => ({ ...name, text: nameOf(name.text) });
   return {
-    definitions: [...names].flatMap(([text, name]) => [`${name} ==`, ...text.split("\n").map((line) => `  ${line}`)]),
+    definitions: [
+      ...lines,
+      ...[...names].flatMap(([text, name]) => [`${name} ==`, ...text.split("\n").map((line) => `  ${line}`)]),
+    ],
     nameOf,
     config:
       config === null

@@ -34,9 +34,11 @@ export async function generalCertificate(
   const names = statedPredicates(lowered).map(({ name }) => name);
   const isFree = (text: string): boolean => readable?.find(text) != null && !clashes(certificate, text);
   const texts = [...names, ...effects.filter(isFree)];
-  const { readCertificate } = await import("../../certificate/validate/recheck-certificate.ts"); // with the parser
+  const { readCertificate } = await import("../../certificate/validate/read-certificate.ts"); // with the parser
   const wide = withMore(certificate, texts);
-  const { again, claims } = readCertificate(certificateText(wide, problem, model), model.host);
+  const read = readCertificate(certificateText(wide, problem, model), model.host);
+  if (read.kind === "rejected") return null;
+  const { again, claims } = read;
   const { seconds, signal, isOver } = shareOfRun(run, patience);
   const inductive = await inductivePart(again, claims, { safety: [], signal, workers: 1, timeoutSeconds: seconds });
   if (inductive === null) return null;

@@ -147,9 +147,9 @@ function optionsOf(
     },
     recheck: async (certificate, limits) => {
       const { recheckCertificate } = await import("../../certificate/validate/recheck-certificate.ts"); // with the parser
-      const text = { certificate, config: configOf(certificate), request };
+      const text = { certificate, config: configOf(certificate), problem, request };
       const sample = run.crossCheck ? sampleOf(problem) : undefined;
-      return recheckCertificate(text, problem, host, { ...limits, sample, workers }, run.reporter);
+      return recheckCertificate(text, host, { ...limits, sample, workers }, run.reporter);
     },
   };
 }

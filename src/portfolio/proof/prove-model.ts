@@ -144,8 +144,10 @@ export async function sizesOf(
 ): Promise<ProvedSizes | null> {
   const { certificate } = report;
   if (certificate?.length !== 1 || !report.verdicts.some((v) => v.kind === "proved")) return null;
-  const { readCertificate } = await import("../../certificate/validate/recheck-certificate.ts"); // with the parser
-  const { again, candidate, claims } = readCertificate(certificateText(certificate, problem, model), model.host);
+  const { readCertificate } = await import("../../certificate/validate/read-certificate.ts"); // with the parser
+  const read = readCertificate(certificateText(certificate, problem, model), model.host);
+  if (read.kind === "rejected") return null;
+  const { again, candidate, claims } = read;
   const named = certificate.constants.map(({ value }) => value.name);
   return provedSizes(again, candidate, run, { types: claims[0], named, patience });
 }

@@ -6,6 +6,7 @@ import { silentReporter } from "../../eval/verdict/report.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Problem, Program } from "../../core/ir/ir.ts";
+import { problemDifference } from "../../core/ir/problem-difference.ts";
 import { type Model, pose } from "../../frontend/model/index.ts";
 import type { Run } from "../run/options.ts";
 import { proveModel, sizesOf, withSize } from "./prove-model.ts";
@@ -21,8 +22,9 @@ const smallSizes = [3, 4];
 /** A proof for a large model by way of a smaller one: its certificate holds for all sizes, or for this one as well.
  *  Null: there is none.
  *
- *  Precondition: the assumptions hold for the configured constants, the smaller model keeps every element that the spec
- *  names, and listed quorums intersect pairwise in both models. Only the certificate carries over; see `transferred`. */
+ *  Precondition: the assumptions hold for the configured constants, the smaller model differs only in the resized sets
+ *  and keeps every element that the spec names, and listed quorums intersect pairwise in both models. Only the certificate
+ *  carries over; see `transferred`. */
 export async function proveSmaller(
   model: Model,
   problem: Problem,
@@ -35,6 +37,7 @@ export async function proveSmaller(
   if (checkAssumptions(problem) !== null) return null;
   const { readModel } = await import("../../frontend/model/read-model.ts"); // with the parser
   const names = sized.map((c) => c.name);
+  const resized = new Set([...sized, ...listedQuorums(problem.program, sized)].map((set) => set.definition));
   let last: ProveReport | null = null;
   for (const size of smallSizes) {
     const changed = smallerConstants(problem.program, sized, size);
@@ -43,6 +46,7 @@ export async function proveSmaller(
     const smaller = readModel({ ...model.request, constants }, model.host);
     const { problem: posed } = pose(smaller);
     if (posed === null || namesDropped(posed.program, sized, size)) return null;
+    if (problemDifference(problem, posed, resized) !== null) return null;
     run.reporter.note(`Trying a smaller instance with ${size} elements in ${names.join(" and ")}.`);
     last = await proveModel(smaller, posed, options, run, { workers, isForAll: true });
     const proof = last.verdicts.find((v) => v.kind === "proved");

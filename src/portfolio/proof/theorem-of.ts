@@ -31,7 +31,9 @@ export async function theoremOfCertificate(
 ): Promise<TheoremModule | null> {
   const anySize = verdicts.flatMap((v) => (v.kind === "proved" ? (v.anySize ?? []) : []))[0];
   if (anySize === undefined || anySize.sets.length === 0) return null;
-  const { readCertificate } = await import("../../certificate/validate/recheck-certificate.ts"); // with the parser
-  const { again, model: proof } = readCertificate(certificateText(certificate, problem, model), model.host);
+  const { readCertificate } = await import("../../certificate/validate/read-certificate.ts"); // with the parser
+  const read = readCertificate(certificateText(certificate, problem, model), model.host);
+  if (read.kind === "rejected") return null;
+  const { again, model: proof } = read;
   return theoremOf(proof, again, certificate.invariant, checksOf(again, "required", "state"), anySize);
 }

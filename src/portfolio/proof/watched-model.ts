@@ -4,15 +4,15 @@ import type { Config } from "../../frontend/config/config.ts";
 import { hasErrors } from "../../core/diagnostic/index.ts";
 import type { Scope } from "../../transforms/liveness-to-safety/expression-text.ts";
 import { type Monitor, monitorsOf, NoMonitor } from "../../transforms/liveness-to-safety/monitor.ts";
-import { saysTheSame } from "../../transforms/liveness-to-safety/says-the-same.ts";
+import { monitorDifference } from "../../transforms/liveness-to-safety/monitor-difference.ts";
 import type { Certificate } from "../../certificate/invariant/certificate-module.ts";
 import { createEvaluator } from "../../eval/explicit/index.ts";
 import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
 import { isGuess } from "../../frontend/generate/index.ts";
+import { problemDifference } from "../../core/ir/problem-difference.ts";
 import type { Lowered } from "../../frontend/lower/lowered.ts";
 import { memoryHost } from "../../frontend/model/memory-host.ts";
 import { type Model, type ModelRequest, pose, writtenExpressions } from "../../frontend/model/index.ts";
-import { withNames } from "../../certificate/validate/certificate-text.ts";
 
 /** A spec with the monitor for one of its properties, read from text. */
 export interface WatchedModel {
@@ -21,7 +21,7 @@ export interface WatchedModel {
   readonly problem: Problem;
   /** All that stands in a module of the monitor, besides the spec that it extends. */
   readonly lines: readonly string[];
-  /** The same with more lines; null where they cannot be read. */
+  /** The same with more lines; null where they cannot be read, or change the problem. */
   readonly withLines: (
     more: readonly string[],
   ) => (Pick<WatchedModel, "problem"> & Pick<Model, "sources"> & { readonly lowered: Lowered }) | null;
@@ -47,11 +47,10 @@ export async function watchedModels(
   const variables = problem.program.variables.map((v) => v.name);
   const spec: Scope = { lowered: model.lowered, sources: model.sources, variables, taken };
   const { readModel } = await import("../../frontend/model/read-model.ts"); // with the parser
-  const monitors = monitorsIn(spec, problem, property);
+  const monitors = monitorsOf(problem, property, spec, createEvaluator(problem.program));
   const written = writtenExpressions(model);
-  const { nameOf } = written;
   const request: ModelRequest = { spec: model.files.spec, libraries: model.request.libraries };
-  return monitors.map((monitor, i) => {
+  return monitors.map((monitor) => {
     const lines = [...written.definitions, ...monitor.lines];
     const { init, next, goal } = monitor.names;
     const config = written.config === null ? null : { ...written.config, ...withoutChecks };
@@ -77,23 +76,19 @@ export async function watchedModels(
         sources: one.sources,
       };
     };
-    const read = readLines(lines);
-    const watched = posed(read);
-    if (watched === null || read.lowered === null) throw unwritable();
-    // the same question to the program that was read
-    const properties = model.request.properties?.map(nameOf);
-    const question = { ...withNames(model.request, nameOf), properties, invariants: [] };
-    const asked = pose({ ...read, config: written.config, request: question }).problem;
-    const same = asked?.liveness[problem.liveness.indexOf(property)];
-    if (asked === null || same === undefined) throw unwritable();
-    const expected = monitorsIn({ ...spec, lowered: read.lowered, sources: read.sources }, asked, same)[i];
-    if (expected === undefined || !saysTheSame(monitor, expected, read.lowered)) throw unwritable();
+    const watched = posed(readLines(lines));
+    if (watched === null) throw unwritable();
+    const difference = monitorDifference(problem, monitor, watched.problem, watched.lowered);
+    if (difference !== null) throw new NoMonitor(`the module of its monitor poses another model (${difference})`);
     return {
       monitor,
       problem: watched.problem,
       lines,
-      withLines: (more) => posed(readLines([...lines, ...more])),
-      names: [...taken, ...read.lowered.names],
+      withLines: (more) => {
+        const extended = posed(readLines([...lines, ...more]));
+        return extended !== null && problemDifference(watched.problem, extended.problem) === null ? extended : null;
+      },
+      names: [...taken, ...watched.lowered.names],
       configOf,
       request,
     };
@@ -103,9 +98,6 @@ export async function watchedModels(
 const unwritable = (): NoMonitor => new NoMonitor("its proof cannot be written in a module that extends the spec");
 
 const withoutChecks: Pick<Config, "invariants" | "properties"> = { invariants: [], properties: [] };
-
-const monitorsIn = (scope: Scope, problem: Problem, property: NamedExpr): readonly Monitor[] =>
-  monitorsOf(problem, property, scope, createEvaluator(problem.program));
 
 const beside = ({ files }: Model, name: string): string => inDirectory(directoryOf(files.spec), name);
 

@@ -10,7 +10,7 @@ import { type Course, courseOf } from "./course.ts";
 import { expressionText, type Scope } from "./expression-text.ts";
 import { type Condition, forAll, type MonitorContent, type MonitorNames, monitorLines } from "./monitor-lines.ts";
 
-/** A definition of the monitor, and what its body has to mean. */
+/** A definition that the monitor uses, and what its body has to mean. */
 export interface Piece {
   readonly name: string;
   /** The bound variables that its parameters stand for. */
@@ -130,7 +130,7 @@ class MonitorWriter {
 
   /** What a conjunct of the fairness asks for in the end. A part that has no place here is left out. */
   #fairness({ bindings, expr }: Quantified): readonly Fair[] {
-    // the monitor binds these names in text that `saysTheSame` does not compare with the spec
+    // the monitor binds these names in text that `monitorDifference` does not compare with the spec
     if (new Set(bindings.map((b) => b.variable.name)).size < bindings.length)
       throw new NoMonitor("nested quantifiers of a fairness condition bind the same name");
     const found = this.#translator.translate(expr, true);
@@ -194,10 +194,12 @@ class MonitorWriter {
     return name;
   }
 
-  /** Init or Next by name, or by a definition that says the same. */
+  /** Returns the expression's own name, or that of a new definition for it. */
   #named(wish: string, expr: Expr): string {
     const text = this.#written(expr);
-    return /^\w+$/.test(text) ? text : this.#define(wish, [], expr, text);
+    if (expr.kind !== "apply" || !/^\w+$/.test(text)) return this.#define(wish, [], expr, text);
+    this.#pieces.push({ name: text, parameters: [], expr });
+    return text;
   }
 
   readonly #variables = new Map<Binding, string>();
@@ -210,8 +212,7 @@ class MonitorWriter {
   }
 
   #set({ set }: Binding): string {
-    const text = this.#written(set);
-    return /^\w+$/.test(text) ? text : this.#define("Domain", [], set, text);
+    return this.#named("Domain", set);
   }
 
   #expression(f: Formula): Expr {

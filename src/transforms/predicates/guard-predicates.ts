@@ -1,6 +1,7 @@
 import { guardTexts } from "./guard-texts.ts";
 import type { Predicate } from "./with-predicates.ts";
 import type { Expr, NamedExpr, Problem } from "../../core/ir/ir.ts";
+import { problemDifference } from "../../core/ir/problem-difference.ts";
 import { type Model, pose } from "../../frontend/model/index.ts";
 import { withTexts } from "../text/with-texts.ts";
 
@@ -15,14 +16,15 @@ export interface Guarded {
  *  nothing is known. `lemmas`: texts of what is. */
 export async function guardPredicates(
   model: Model,
-  { program, next }: Problem,
+  posed: Problem,
   lemmas: readonly string[],
 ): Promise<Guarded | null> {
+  const { program, next } = posed;
   const texts = next === null ? [] : guardTexts(program, next, model.sources);
   if (texts.length === 0 && lemmas.length === 0) return null;
   const extended = await withTexts(model, [...texts.map(({ text }) => text), ...lemmas]);
   const { problem } = pose(extended);
-  if (problem === null) return null;
+  if (problem === null || problemDifference(posed, problem) !== null) return null;
   const applied = (text: string): readonly Expr[] => {
     const definition = extended.lowered?.find(text) ?? null;
     return definition === null

@@ -3,7 +3,7 @@ import { type Certificate, statedCertificate } from "../../../certificate/invari
 import { namedValues } from "../../../certificate/invariant/named-values.ts";
 import { provedNames } from "../../../certificate/invariant/proved-names.ts";
 import { certificateText } from "../../../certificate/validate/certificate-text.ts";
-import { readCertificate, UnreadableCertificate } from "../../../certificate/validate/recheck-certificate.ts";
+import { readCertificate } from "../../../certificate/validate/read-certificate.ts";
 import { noSpan } from "../../../base/span.ts";
 import { checksOf } from "../../../core/ir/checks-of.ts";
 import { Unsupported } from "../../../eval/symbolic/index.ts";
@@ -49,17 +49,12 @@ export function proofModule(model: Model, problem: Problem): ProofModule {
     length: 1,
   };
   const certificate = (conjuncts: readonly string[]): Certificate => statedCertificate(frame, conjuncts, made());
-  const read = (module: Certificate): ReturnType<typeof readCertificate> => {
-    try {
-      return readCertificate(certificateText(module, problem, model), model.host);
-    } catch (error) {
-      if (!(error instanceof UnreadableCertificate)) throw error;
-      throw new Unsupported(`candidate invariants cannot be written for this spec: ${error.errors}`, noSpan);
-    }
-  };
   const parse = (texts: readonly string[]): Parsed => {
     const list = certificate(["TRUE", `<<${[...texts, variables[0].name].join(",\n")}>> = <<>>`]);
-    const { again, claims, constantInit } = read(list);
+    const read = readCertificate(certificateText(list, problem, model), model.host);
+    if (read.kind === "rejected")
+      throw new Unsupported(`candidate invariants cannot be written for this spec: ${read.reason}`, noSpan);
+    const { again, claims, constantInit } = read;
     const { expr } = claims[claims.length - 1];
     invariant(
       expr.kind === "builtin" && expr.arguments[0].kind === "tuple",
