@@ -9,6 +9,7 @@ import { inlineExecutor, type Request, type StrategyExecutor, type Subject, work
 import { failureWarnings, isRefuted } from "./failures.ts";
 import { type Policy, Portfolio } from "./portfolio.ts";
 import { hasWideIntegers } from "./proof/integers/has-wide-integers.ts";
+import { traceByWalks } from "./proof/trace-by-walks.ts";
 import { strengthOf } from "./rank.ts";
 import { bareResult, proofOfResult } from "./result.ts";
 import type { Strategy } from "./strategy.ts";
@@ -38,6 +39,9 @@ export async function runProofPortfolio(subject: Subject, options: ProofPortfoli
       const isErrorReachable = portfolio.attempts.some((a) => a.isErrorReachable === true);
       if (event.kind === "progress") {
         if (event.progress.isErrorReachable === undefined) return run.reporter.step(event.progress);
+        if (!isErrorReachable) portfolio.cancel("walks");
+        else if (!portfolio.attempts.some((a) => a.engine === "walks" && a.isRunning))
+          portfolio.add({ strategy: traceByWalks, options: { seed: requests[0].options.seed } });
         // the veto also replaces a success that was passed on before it
         if (isErrorReachable) onKnown?.(proofOfResult(bareResult(unfinished("incomplete"))));
         return run.reporter.step({ ...event.progress, isErrorReachable });

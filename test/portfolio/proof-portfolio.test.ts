@@ -29,9 +29,9 @@ function requestOf([name, seconds, clauses]: Script): Request {
   return { strategy: { name, delay: 0, weight: 1, run }, options: {} };
 }
 
-async function reportOf(requests: readonly Request[]): Promise<ProveReport> {
+async function reportOf(requests: readonly Request[], invariants: readonly string[] = []): Promise<ProveReport> {
   const text = "---- MODULE Spec ----\nVARIABLE x\nInit == x = 0\nNext == x' = x\n====\n";
-  const model = readModel({ spec: "Spec.tla" }, memoryHost({ "Spec.tla": text }));
+  const model = readModel({ spec: "Spec.tla", invariants }, memoryHost({ "Spec.tla": text }));
   const { problem } = pose(model);
   if (problem === null) return expect.unreachable();
   return runProofPortfolio({ model, problem, run: begin({}) }, { requests });
@@ -53,6 +53,16 @@ test.each([
   const claimant: Request = { strategy: { name: "ic3", delay: 0, weight: 1, run }, options: {} };
   const { verdicts, certificate } = await reportOf([claimant, requestOf(["smaller", 1, 2])]);
   expect([verdicts[0].kind, certificate !== null]).toEqual([expected, expected === "proved"]);
+});
+
+test("guided search finds the trace of a reachable error if the strategy itself is slow to", async () => {
+  const { strategy } = requestOf(["ic3", 100, 1]);
+  const run: Strategy["run"] = (task) => {
+    task.run.reporter.step({ depth: 0, seconds: 0, terms: 0, isErrorReachable: true });
+    return strategy.run(task);
+  };
+  const { verdicts } = await reportOf([{ strategy: { ...strategy, run }, options: {} }], ["x # 0"]);
+  expect(verdicts[0].kind).toBe("violated");
 });
 
 test.each(["ic3", "guards", "houdini"])("a long proof by %s waits for one of any size", async (first) => {

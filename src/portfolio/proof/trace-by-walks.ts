@@ -1,0 +1,26 @@
+import { silentReporter } from "../../eval/verdict/report.ts";
+import { isCounterexample } from "../../eval/verdict/verdict.ts";
+import { tuning } from "../../runtime/index.ts";
+import { resultOfProof } from "../result.ts";
+import type { Strategy } from "../strategy.ts";
+
+/** Guided search for an error that is known to be reachable. The bounded search must refute every shorter trace first,
+ *  which can take far longer than finding one. */
+export const traceByWalks: Strategy = {
+  name: "walks",
+  ...tuning.prove.walks,
+  run: async ({ problem, options: { seed = 1 }, run }) => {
+    const { simulate } = await import("../../engines/simulation/simulate.ts");
+    const limits = {
+      length: tuning.simulate.length,
+      seed,
+      timeoutSeconds: run.left(),
+      signal: run.signal,
+      now: run.now,
+    };
+    const { coverage: _, ...report } = await simulate({ ...problem(), liveness: [] }, limits, silentReporter);
+    if (!isCounterexample(report.verdicts[0])) return resultOfProof(null);
+    run.reporter.note("Guided search found a trace first. It may not be a shortest one.");
+    return resultOfProof({ ...report, certificate: null });
+  },
+};
