@@ -1,0 +1,44 @@
+import fc from "fast-check";
+
+/** The choices that do not change a model's meaning. Lists have an entry for each definition, or for each check. */
+export interface Layout {
+  /** So many definitions move from the module Root to the module Base. */
+  readonly split: number;
+  readonly link: "extends" | "instance" | "named instance";
+  readonly isLinkLocal: boolean;
+  /** An instantiated Base has other names for its variables and for N. */
+  readonly renames: boolean;
+  readonly localNaturals: boolean;
+  readonly local: readonly boolean[];
+  /** The definition has its decoy as its body, and the configuration or an option restores it. */
+  readonly overridden: readonly ("no" | "value" | "replacement" | "option")[];
+  readonly size: "value" | "replacement" | "option" | "option over a value";
+  /** "customary": the configuration names no behaviour. */
+  readonly behaviour: "specification" | "init and next" | "customary" | "options" | "option for next";
+  /** A definition named Next that is not the next-state relation. */
+  readonly otherNext: "none" | "fewer steps" | "parameter";
+  readonly checks: "one section" | "doubled sections" | "properties" | "options" | "expressions";
+  readonly deadlock: "configuration" | "option";
+}
+
+const list = <T>(item: fc.Arbitrary<T>): fc.Arbitrary<T[]> => fc.array(item, { minLength: 32, maxLength: 32 });
+
+/** With `isForTlc`, the configuration alone states the whole model. */
+export function layouts(isForTlc: boolean): fc.Arbitrary<Layout> {
+  const among = <const T>(always: readonly T[], talusOnly: readonly T[]): fc.Arbitrary<T> =>
+    fc.constantFrom(...always, ...(isForTlc ? [] : talusOnly));
+  return fc.record({
+    split: fc.constantFrom(0, 0, 3, 5, 7, 10, 11, 15, 18, 19),
+    link: fc.constantFrom("extends", "instance", "named instance"),
+    isLinkLocal: fc.boolean(),
+    renames: fc.boolean(),
+    localNaturals: fc.boolean(),
+    local: fc.oneof(list(fc.constantFrom(false, false, false, false, false, true)), list(fc.boolean())),
+    overridden: list(among(["no", "no", "no", "no", "value", "replacement"], ["option"])),
+    size: among(["value", "replacement"], ["option", "option over a value"]),
+    behaviour: among(["specification", "init and next"], ["customary", "customary", "options", "option for next"]),
+    otherNext: fc.constantFrom("none", "fewer steps", "parameter"),
+    checks: among(["one section", "doubled sections", "properties"], ["options", "expressions"]),
+    deadlock: among(["configuration"], ["option"]),
+  });
+}
