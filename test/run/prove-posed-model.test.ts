@@ -4,7 +4,8 @@ import type { ModelRequest } from "../../src/frontend/model/index.ts";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
 import { explore } from "../../src/portfolio/commands/explore.ts";
-import { prove, type ProveOptions } from "../../src/portfolio/commands/prove.ts";
+import { prove } from "../../src/portfolio/commands/prove.ts";
+import type { ProveOptions } from "../../src/portfolio/options.ts";
 
 const moduleOf = (name: string, body: string): string => `---- MODULE ${name} ----\n${body}\n====\n`;
 

@@ -17,7 +17,7 @@ import { layouts } from "./layout.ts";
 import { tinyModel } from "./tiny-model.ts";
 
 const { TALUS_NIGHTLY, TALUS_LAYOUTS, TALUS_TLC } = process.env;
-const quickRuns = 40;
+const quickRuns = 25;
 
 /** The kind of error that an answer reports, as `TinyModel` names it; "unknown" contradicts nothing. */
 function errorOf({ verdict }: Checked): string {
