@@ -5,7 +5,7 @@ import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
 import { explore } from "../../src/portfolio/commands/explore.ts";
 import { prove } from "../../src/portfolio/commands/prove.ts";
-import type { ProveOptions } from "../../src/portfolio/options.ts";
+import type { Options } from "../../src/portfolio/options.ts";
 
 const moduleOf = (name: string, body: string): string => `---- MODULE ${name} ----\n${body}\n====\n`;
 
@@ -16,7 +16,7 @@ const filesOf = (body: string, config: string): Record<string, string> => ({
 });
 
 /** The cross-check would hide a wrong proof of a model this small. */
-const options: ProveOptions = { workers: 1, crossCheck: false };
+const options: Options = { workers: 1, crossCheck: false };
 
 const outcomeOf = ({ verdict }: Checked): string =>
   verdict.kind === "unknown" ? `unknown: ${verdict.detail}` : verdict.kind;
@@ -104,7 +104,7 @@ Ends == <>(x = 3)`;
   const safety = "INVARIANT Inv\nPROPERTIES First Grows\nCONSTRAINT Low\nACTION_CONSTRAINT Slow";
 
   /** Proves the model while later reads find `to` in place of `from`, once a note starts with `moment`. */
-  async function edited(from: string, to: string, config: string, more: ProveOptions, moment = ""): Promise<string> {
+  async function edited(from: string, to: string, config: string, more: Options, moment = ""): Promise<string> {
     const cfg = `SPECIFICATION Spec\nCHECK_DEADLOCK FALSE\nCONSTANT Node = {1}\n${config}`;
     let files = filesOf(body, cfg.replace("{1}", more.strategies?.[0] === "smaller" ? "{n1, n2, n3, n4, n5}" : "{1}"));
     const edit = (note: string): void => {

@@ -46,7 +46,12 @@ const strategies = fc.oneof(
 test("no layout of a model changes its verdict", async () => {
   const numRuns = Number(TALUS_LAYOUTS ?? (TALUS_NIGHTLY === undefined ? quickRuns : 10_000));
   const unknown = new Map<string, number>();
-  const inputs = fc.record({ model: tinyModel, layout: layouts(false), strategies, crossCheck: fc.boolean() });
+  const inputs = fc.record({
+    model: tinyModel,
+    layout: layouts(false),
+    strategies,
+    crossCheck: fc.constantFrom(false, false, false, true),
+  });
   await fc.assert(
     fc.asyncProperty(inputs, async ({ model: tiny, layout, strategies: some, crossCheck }) => {
       const laidOut = layOut(tiny, layout);

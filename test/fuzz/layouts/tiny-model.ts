@@ -21,7 +21,7 @@ export const tinyModel: fc.Arbitrary<TinyModel> = fc
   .record({
     error: fc.constantFrom("none", "none", "invariant", "action property", "deadlock", "liveness"),
     size: fc.integer({ min: 2, max: 3 }),
-    goal: fc.constantFrom(null, null, null, ...goals),
+    goal: fc.oneof(fc.constant(null), fc.constant(null), fc.constant(null), fc.constantFrom(...goals)),
     fairness: fc.constantFrom("WF_vars(Advance)", "SF_vars(Advance)", "WF_x(Advance)"),
     constraint: fc.constantFrom("none", "none", "state", "step"),
     stops: fc.boolean(),
