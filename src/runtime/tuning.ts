@@ -117,6 +117,19 @@ export const tuning = {
     conflicts: 500,
     /** Z3 takes no limit on conflicts. A query that is cut off tests nothing, and changes no verdict. */
     z3Seconds: 20,
+    /** Random states in which the formulas of one part of an induction are evaluated: few for a small proof, since
+     *  cold code costs about a millisecond for each, and one more for so many terms. */
+    randomStates: 12,
+    termsPerState: 1000,
+    /** Ticks for that: a fixed amount, and more for each term, so that large formulas get a few states too. */
+    formulaTicks: 400_000,
+    ticksPerTerm: 150,
+    /** Ticks of one explicit evaluation in a random state, where sets may be far denser than in any real one. */
+    randomTicksAtOnce: 200_000,
+    /** Real successors that are kept of one random state. */
+    successors: 128,
+    /** Cases into which the inputs of a step are split to show that none of them has some effect. */
+    cases: 16,
   },
 
   // Engines and solvers

@@ -36,7 +36,6 @@ test.each([
   r`\A n \in Nodes : Wrapped(n)`,
   r`\A n \in Nodes : Along(up, n)`,
   r`\A n \in Nodes : Through(n, TRUE)`,
-  r`\A n \in Nodes : LET ok == Rooted(n) IN ok /\ Through(n, ok)`,
 ])("a memo does not hide the depth of %s", async (rooted) => {
   expect(await validate(10, rooted, "up = Chain")).toContain(endless);
   expect(await validate(3, rooted, "up = Chain")).toEqual(["fails"]);

@@ -14,8 +14,15 @@ export type Probed<T> = T | EvaluationError | undefined;
  *  enumeration, or depend on the order in which elements of different kinds are compared. */
 const definiteErrors: ReadonlySet<string> = new Set("E501 E503 E504 E505 E506 E507 E515 E516 E520".split(" "));
 
-/** Thrown to end a search at its first state. */
-const enough = new Error("one state is enough");
+/** Thrown to end a search early. */
+const enough = new Error("enough states were found");
+
+/** Some successors of a state, in random order. */
+export interface Successors {
+  readonly states: readonly State[];
+  /** There are no others. */
+  readonly isComplete: boolean;
+}
 
 /** The explicit evaluator with random choices, on a counted budget. `level` is the value of TLCGet("level"). */
 export class Probe {
@@ -23,15 +30,17 @@ export class Probe {
   readonly levelled: Levelled;
   #ticksLeft: number = tuning.crossCheck.ticks;
   readonly #tooCostly = new Set<Expr>();
+  readonly #ticksAtOnce: number;
 
-  constructor({ program, checkDeadlock }: Problem) {
+  constructor({ program, checkDeadlock }: Problem, ticksAtOnce: number = tuning.crossCheck.ticksAtOnce) {
+    this.#ticksAtOnce = ticksAtOnce;
     this.levelled = createLevelled(program, { sampler: this.sampler, deadlock: checkDeadlock });
   }
 
   /** Runs an evaluation of `expr`. An expression that has exceeded its budget is not evaluated again. */
   attempt<T>(expr: Expr, run: () => T | EvaluationError): Probed<T> {
     if (this.#ticksLeft <= 0 || this.#tooCostly.has(expr)) return undefined;
-    const { result, ticks } = metered(tuning.crossCheck.ticksAtOnce, () => {
+    const { result, ticks } = metered(this.#ticksAtOnce, () => {
       try {
         return run();
       } catch (error) {
@@ -53,25 +62,40 @@ export class Probe {
   /** Returns a random successor of `state`, or without one a random initial state; null if there certainly is no such state. */
   successor(action: Expr, level: number, state: State | null): Probed<TraceState | null> {
     const { evaluator, atLevel } = this.levelled;
-    const { sampledSets } = this.sampler;
     let found: TraceState | null = null;
-    const visit = (values: State, label: number): never => {
+    atLevel(level);
+    const isComplete = this.#search(action, state, (values, label) => {
       values.forEach(spendSize);
       const { name, span } = evaluator.labels[label];
       found = { values: values.slice(), action: state === null ? null : { name, span, arguments: [] } };
       throw enough;
-    };
-    atLevel(level);
-    const result = this.attempt(action, () => {
+    });
+    return typeof isComplete !== "boolean" ? isComplete : (found ?? (isComplete ? null : undefined));
+  }
+
+  /** Returns all successors of `state`, or some if there are many. */
+  successors(action: Expr, state: State): Probed<Successors> {
+    const states: State[] = [];
+    const isComplete = this.#search(action, state, (values) => {
+      if (states.push(values.slice()) === tuning.crossCheck.successors) throw enough;
+    });
+    return typeof isComplete === "boolean" ? { states, isComplete } : isComplete;
+  }
+
+  /** Returns whether the search has visited all states: it was not ended early, and sampled no set. */
+  #search(action: Expr, state: State | null, visit: (values: State, label: number) => void): Probed<boolean> {
+    const { evaluator } = this.levelled;
+    const { sampledSets } = this.sampler;
+    return this.attempt(action, () => {
       try {
         if (state === null) evaluator.visitInitial(action, visit);
         else evaluator.visitSuccessors(action, state, visit);
+        return this.sampler.sampledSets === sampledSets;
       } catch (error) {
         if (error !== enough) throw error;
+        return false;
       }
-      return found;
     });
-    return result === null && this.sampler.sampledSets > sampledSets ? undefined : result;
   }
 }
 

@@ -1,11 +1,11 @@
-import { deadlineIn, linkedSignal, stopwatch, workwatch } from "../../runtime/index.ts";
+import { deadlineIn, linkedSignal, stopwatch, tuning, workwatch } from "../../runtime/index.ts";
 import { invariant } from "../../base/invariant.ts";
 import { chooseEncoding } from "../../../encodings/index.ts";
 import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
 import { createSolver, isProgram, isSolverName, Lanes, LemmaLog, type Solver } from "../../solver/index.ts";
 import { fewUnfoldings, isUnsupported } from "../../eval/symbolic/index.ts";
 import { createMachine } from "../../eval/unrolling/create-machine.ts";
-import { type Disagreement, type Sample, testInvariant } from "../cross-check/index.ts";
+import { type Disagreement, Probe, type Sample, testInvariant } from "../cross-check/index.ts";
 import type { NamedAction } from "../../eval/problem/named-actions.ts";
 import type { Reporter } from "../../eval/verdict/report.ts";
 import { Induction, type InductionContext } from "./induction.ts";
@@ -51,7 +51,8 @@ export interface InductOptions {
   readonly secondsAlone?: number;
   /** Decides these obligations only; absent: all. */
   readonly share?: Share;
-  /** Real behaviours: if all obligations hold, the candidate must hold in them and the encoding must admit them. */
+  /** Real behaviours: if all obligations hold, the candidate must hold in them and the encoding must admit them.
+   *  With a sample, the formulas are also evaluated in random states. */
   readonly sample?: Sample | undefined;
 }
 
@@ -63,6 +64,8 @@ export interface InductReport {
   /** With `perAction`: whether there is an initial state, and the actions that no state of the candidate allows. */
   readonly hasInitialState: boolean;
   readonly impossible: readonly NamedAction[];
+  /** The random states in which the cross-check evaluated the formulas. */
+  readonly randomStates?: number;
   readonly solver: string;
   readonly stats: { readonly solverSeconds: number; readonly terms: number };
 }
@@ -112,6 +115,7 @@ async function checkWithin(
   // a profile is of one thing at a time
   const size = options.profiler === undefined ? (options.workers ?? 1) : 1;
   const worked = workwatch();
+  const probe = options.sample === undefined ? null : new Probe(problem, tuning.crossCheck.randomTicksAtOnce);
   const run = async <T>(kind: Obligation["kind"], part: (induction: Induction) => Promise<T>): Promise<Part<T>> => {
     const machine = createMachine(problem.program, encoding, { unfoldings }, options.profiler ?? null);
     const { terms } = machine.m;
@@ -122,7 +126,7 @@ async function checkWithin(
       // the witness hears nothing of the others: its models would depend on their number
       more: (isApart): Promise<Solver> => createSolver(solverName, terms, isApart ? { isApart, ...shared } : {}),
     });
-    const induction = new Induction({ problem, machine, solvers, options, reporter, ...clocks });
+    const induction = new Induction({ problem, machine, solvers, options, reporter, probe, ...clocks });
     const { obligations } = induction;
     let result: T | null = null;
     try {
@@ -139,7 +143,8 @@ async function checkWithin(
     return {
       result,
       obligations,
-      lost: induction.lost,
+      disagreement: induction.disagreement,
+      randomStates: induction.randomStates,
       isTruncated: machine.cuts.length > 0,
       solver: solvers.name,
       seconds: solvers.seconds,
@@ -159,13 +164,14 @@ function reportOf(problem: Problem, options: InductOptions, parts: Parts): Induc
   const proved = obligations.every((o) => o.answer === "holds");
   if (proved && options.sample !== undefined) {
     testInvariant(problem, options.sample, options.candidate);
-    for (const { lost } of parts) if (lost !== null) throw lost;
+    for (const { disagreement } of parts) if (disagreement !== null) throw disagreement;
   }
   return {
     obligations,
     proved,
     hasInitialState: parts[0].result ?? true,
     impossible: parts[1].isTruncated ? [] : (parts[1].result ?? []),
+    randomStates: parts.reduce((sum, { randomStates }) => sum + randomStates, 0),
     // one answer without a second one is enough
     solver: parts.map(({ solver }) => solver).find(isProgram) ?? parts[parts.length - 1].solver,
     stats: {
@@ -184,7 +190,8 @@ export interface Part<T> {
   readonly isTruncated: boolean;
   /** Null where something is not supported. */
   readonly result: T | null;
-  readonly lost: Disagreement | null;
+  readonly disagreement: Disagreement | null;
+  readonly randomStates: number;
   readonly obligations: readonly Obligation[];
   readonly solver: string;
   readonly seconds: number;

@@ -7,6 +7,7 @@ import type { Lanes } from "../../solver/lanes.ts";
 import { knowsIntegers } from "../../solver/names.ts";
 import { type Answer, type CheckLimits, type Solver, timeLimitOf } from "../../solver/solver.ts";
 import {
+  type EncodedPredicate,
   type Machine,
   type StateSym,
   type Step,
@@ -27,7 +28,7 @@ import type { Trace } from "../../core/trace/trace.ts";
 import type { Assignment } from "../../../encodings/integer-encoding.ts";
 import { differs } from "../../eval/unrolling/differs.ts";
 import { confirm } from "../../eval/verdict/confirm.ts";
-import { coveringPaths, type Disagreement, lostPath, pathsIn } from "../cross-check/index.ts";
+import { coveringPaths, type Disagreement, lostPath, pathsIn, type Probe, testFormulas } from "../cross-check/index.ts";
 import { type NamedAction, namedActions } from "../../eval/problem/named-actions.ts";
 import type { Reporter } from "../../eval/verdict/report.ts";
 import { splitConjuncts } from "../../eval/problem/split-conjuncts.ts";
@@ -44,6 +45,8 @@ export interface InductionContext {
   readonly solvers: Lanes;
   readonly options: InductOptions;
   readonly reporter: Reporter;
+  /** The explicit evaluator of the cross-check; null where that is off. */
+  readonly probe: Probe | null;
   /** Both are of the whole proof. */
   readonly elapsed: () => number;
   readonly deadline: Deadline;
@@ -90,8 +93,11 @@ interface Asked extends Claim {
 export class Induction {
   /** In the order in which they were asked. */
   readonly obligations: Obligation[] = [];
-  /** A sampled path that the encoding excludes; that is expected where the candidate is not an invariant. */
-  lost: Disagreement | null = null;
+  /** What the cross-check has found. A lost path is expected where the candidate is not an invariant. */
+  disagreement: Disagreement | null = null;
+  /** The random states in which the formulas were cross-checked. */
+  randomStates = 0;
+  readonly #predicates: EncodedPredicate[] = [];
   readonly #cx: InductionContext;
   readonly #steps: Step[] = [];
   #open: Asked[] = [];
@@ -99,6 +105,7 @@ export class Induction {
 
   constructor(context: InductionContext) {
     this.#cx = context;
+    if (context.probe !== null) context.machine.onPredicate = (encoded) => this.#predicates.push(encoded);
   }
 
   /** Init => P, and in k-induction also P after each of the first k - 1 steps. False where there is no initial state. */
@@ -164,6 +171,7 @@ export class Induction {
     }
     await this.settle();
     await this.#crossCheck("anywhere");
+    this.#testFormulas(this.#steps, false);
     if (!options.perAction || (options.share?.rest ?? 0) > 0) return []; // another job looks at the actions
     const impossible: NamedAction[] = [];
     for (const action of namedActions(problem.program, problem.next)) {
@@ -195,14 +203,28 @@ export class Induction {
     await this.#assert(expansion.inputs);
     this.#exclude(expansionTargets(machine, problem, expansion, !options.complete));
     await this.settle();
+    this.#testFormulas([...this.#steps, expansion], options.complete && problem.checkDeadlock);
+  }
+
+  /** Only a success is cross-checked, and not a truncated one: sampled states may be larger. */
+  #isSuccess(): boolean {
+    return this.#cx.machine.cuts.length === 0 && this.obligations.every((o) => o.answer === "holds");
+  }
+
+  #testFormulas(steps: readonly Step[], usesEnabled: boolean): void {
+    const { problem, machine, options, probe } = this.#cx;
+    if (probe === null || this.disagreement !== null || !this.#isSuccess()) return;
+    const hypothesis = splitConjuncts(problem.program, assumedBy(options));
+    const named = [...problem.checks, ...options.safety.flatMap((p) => splitConjuncts(problem.program, p))];
+    const formulas = { machine, steps, predicates: this.#predicates, hypothesis, named, usesEnabled };
+    ({ states: this.randomStates, disagreement: this.disagreement } = testFormulas(problem, formulas, probe));
   }
 
   async #crossCheck(from: "initial" | "anywhere"): Promise<void> {
     const { machine, options, solvers } = this.#cx;
-    if (options.sample === undefined || this.obligations.some((o) => o.answer !== "holds")) return;
-    if (machine.cuts.length > 0) return; // sampled states may be larger
+    if (options.sample === undefined || !this.#isSuccess()) return;
     const states = this.#steps.map((s) => s.state);
-    this.lost = await lostPath(
+    this.disagreement = await lostPath(
       {
         machine,
         states,

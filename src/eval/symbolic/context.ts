@@ -95,8 +95,21 @@ export interface Machine {
   readonly doubts: Doubt[];
   /** Whether something was refused because of `Limits.recursion`. */
   isTooDeep: boolean;
+  /** Whether an unsupported operand was skipped because its value is not needed, so that its errors are not encoded. */
+  omitsErrors: boolean;
+  /** Is told each predicate that is encoded. */
+  onPredicate: (encoded: EncodedPredicate) => void;
   /** What measures the cost of expressions; null: nothing does. */
   readonly profiler: Profiler | null;
+}
+
+/** The formulas for a predicate in a state, or on the step to `next`. */
+export interface EncodedPredicate {
+  readonly expr: Expr;
+  readonly state: StateSym;
+  readonly next: StateSym | null;
+  readonly holds: Term;
+  readonly failures: readonly Failure[];
 }
 
 /** A choice from a set of which only a part was tried. */

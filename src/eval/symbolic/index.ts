@@ -7,7 +7,9 @@
 export {
   type Context,
   type Cut,
+  type EncodedPredicate,
   type Failure,
+  type FailureKind,
   type Limits,
   type Machine,
   type StateSym,

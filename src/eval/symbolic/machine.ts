@@ -35,6 +35,8 @@ export function createMachine(
     exchanges: [],
     isTooDeep: false,
     doubts: [],
+    omitsErrors: false,
+    onPredicate: () => {},
     profiler,
   };
 }

@@ -62,6 +62,7 @@ function evaluateForErrors(cx: Context, e: Expr): void {
     evaluate(cx, e);
   } catch (error) {
     if (!isUnsupported(error)) throw error;
+    cx.machine.omitsErrors = true;
   }
 }
 

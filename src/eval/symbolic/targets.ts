@@ -31,6 +31,7 @@ export function predicate(
 ): Fails & { readonly holds: Term } {
   const cx = rootContext(machine, state, next);
   const holds = evaluateBool(cx, e);
+  machine.onPredicate({ expr: e, state, next, holds, failures: cx.failures });
   return { holds, ...failsBy(machine, cx.failures) };
 }
 

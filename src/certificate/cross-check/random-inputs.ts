@@ -1,0 +1,125 @@
+import type { Sampler } from "../../eval/explicit/index.ts";
+import { spend, ticks } from "../../runtime/index.ts";
+import { Evaluator } from "../../solver/term/evaluate.ts";
+import type { IntegerTerm } from "../../solver/term/integer-table.ts";
+import { nodeKind, not, type Term, type TermTable } from "../../solver/term/term-table.ts";
+
+/** For the node of an input, the terms that must hold where it is true. */
+export type Requirements = ReadonlyMap<number, readonly Term[]>;
+
+/** Collects the constraints of the form `input => term`, such as "the selected action is enabled". */
+export function requirementsIn(terms: TermTable, constraints: readonly Term[]): Requirements {
+  const found = new Map<number, Term[]>();
+  for (const t of constraints) {
+    if ((t & 1) === 0 || terms.kind(t >> 1) !== nodeKind.and) continue;
+    const [a, b] = [terms.first(t >> 1), terms.second(t >> 1)];
+    for (const [input, other] of [
+      [a, b],
+      [b, a],
+    ])
+      if ((input & 1) === 0 && terms.kind(input >> 1) === nodeKind.variable)
+        found.set(input >> 1, [...(found.get(input >> 1) ?? []), not(other)]);
+  }
+  return found;
+}
+
+/** Deeper terms are evaluated without steering, which would overflow the stack. */
+const maxDepth = 400;
+
+/** Nested sums that are searched for an integer input. */
+const maxSumDepth = 6;
+
+/** A random assignment to the inputs of a circuit. Uniform bits hardly ever pick a valid element of each of fifty sets, so
+ *  `steer` walks down from a term and sets the inputs that it meets, like the backtrace of PODEM (Goel, 1981) but without
+ *  backtracking. An input is set once; those that are still free when `model` reads them are drawn then. */
+export class RandomInputs {
+  /** Evaluates terms independently of the steering. */
+  readonly model: Evaluator;
+  readonly #terms: TermTable;
+  readonly #random: Sampler;
+  readonly #requirements: Requirements;
+  /** By node: 0 if it is open, 1 if it is true, 2 if it is false. */
+  readonly #known: Uint8Array;
+  readonly #integers = new Map<number, bigint>();
+
+  constructor(terms: TermTable, requirements: Requirements, random: Sampler) {
+    this.#terms = terms;
+    this.#random = random;
+    this.#requirements = requirements;
+    this.#known = new Uint8Array(terms.size);
+    this.#known[0] = 1;
+    const density = 1 + random.below(7); // in eighths, for both sparse and dense sets
+    this.model = new Evaluator(terms, {
+      boolean: (node) => (this.#known[node] ||= random.below(8) < density ? 1 : 2) === 1,
+      integer: (variable) => this.#setOnce(variable, this.#distance() - this.#distance()),
+    });
+  }
+
+  /** Tries to make `t` true by setting free inputs. Returns whether it is true. Cost: each node is visited once. */
+  steer(t: Term, depth = 0): boolean {
+    const [node, isWanted] = [t >> 1, (t & 1) === 0];
+    if (this.#known[node] === 0) {
+      spend(ticks.termVisit);
+      const value = depth > maxDepth ? this.model.truth(t) === isWanted : this.#steerNode(t, isWanted, depth + 1);
+      this.#known[node] ||= value ? 1 : 2;
+    }
+    return (this.#known[node] === 1) === isWanted;
+  }
+
+  /** Returns the value of the node of `t`, which is `wanted` if possible. */
+  #steerNode(t: Term, wanted: boolean, depth: number): boolean {
+    const [terms, node] = [this.#terms, t >> 1];
+    const toward = (u: Term, value: boolean): boolean => this.steer(value ? u : not(u), depth) === value;
+    const kind = terms.kind(node);
+    if (kind === nodeKind.variable)
+      return wanted && (this.#requirements.get(node) ?? []).every((u) => this.steer(u, depth));
+    if (kind === nodeKind.atom) {
+      this.#steerAtom(node, wanted);
+      return this.model.truth(t) === wanted;
+    }
+    const [a, b, coin] = [terms.first(node), terms.second(node), this.#random.below(2) === 0];
+    if (kind === nodeKind.ite) return toward(toward(a, coin) ? b : terms.third(node), wanted);
+    if (kind === nodeKind.and) return toward(coin ? a : b, wanted) && toward(coin ? b : a, wanted);
+    const first = toward(a, coin);
+    return first !== toward(b, first !== wanted);
+  }
+
+  /** Puts a free integer at or near the boundary of a comparison. */
+  #steerAtom(node: number, wanted: boolean): void {
+    const { relation, a, b } = this.#terms.integers.comparison(this.#terms.first(node));
+    const gap = !wanted ? 1n + this.#distance() : relation === "le" ? -this.#distance() : 0n; // a - b
+    if (!this.#aim(a, () => this.model.value(b) + gap, 0)) this.#aim(b, () => this.model.value(a) - gap, 0);
+  }
+
+  /** Sets a free summand of `i` so that `i` has the target value. Returns false if it finds none. */
+  #aim(i: IntegerTerm, target: () => bigint, depth: number): boolean {
+    spend(ticks.termVisit);
+    const node = this.#terms.integers.node(i);
+    if (node.kind === "variable" && !this.#integers.has(node.variable)) {
+      this.#setOnce(node.variable, target());
+      return true;
+    }
+    if (depth === maxSumDepth) return false;
+    if (node.kind === "ite") return this.#aim(this.model.truth(node.condition) ? node.a : node.b, target, depth + 1);
+    return (
+      node.kind === "add" &&
+      (this.#aim(node.a, () => target() - this.model.value(node.b), depth + 1) ||
+        this.#aim(node.b, () => target() - this.model.value(node.a), depth + 1))
+    );
+  }
+
+  /** Keeps a variable within its range, on which the simplification of terms relies. */
+  #setOnce(variable: number, value: bigint): bigint {
+    const { integers } = this.#terms;
+    const { low, high } = integers.range(integers.variableTerm(variable));
+    const clamped = low !== null && value < low ? low : high !== null && value > high ? high : value;
+    const kept = this.#integers.get(variable) ?? clamped;
+    this.#integers.set(variable, kept);
+    return kept;
+  }
+
+  /** Mostly small, because specs compare with small constants. */
+  #distance(): bigint {
+    return BigInt(this.#random.below(this.#random.below(3) > 0 ? 4 : 2 ** this.#random.below(10)));
+  }
+}

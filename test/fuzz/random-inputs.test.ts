@@ -1,0 +1,50 @@
+// A false alarm of the cross-check ends a correct proof with exit code 255. These specs are full of evaluation errors,
+// mixed kinds, CHOOSE, ENABLED and recursion, and their formulas are compared whether or not anything is inductive.
+import { expect, test } from "vitest";
+import { Probe, testFormulas } from "../../src/certificate/cross-check/index.ts";
+import type { EncodedPredicate } from "../../src/eval/symbolic/index.ts";
+import { initialStep, isUnsupported, nextStep, predicate } from "../../src/eval/symbolic/index.ts";
+import { createMachine } from "../../src/eval/unrolling/create-machine.ts";
+import { pose } from "../../src/frontend/model/index.ts";
+import { memoryHost } from "../../src/frontend/model/memory-host.ts";
+import { readModel } from "../../src/frontend/model/read-model.ts";
+import { mostlyDecided } from "./mostly-decided.ts";
+import { expressionModels, models, type RandomModel } from "./wide/spec.ts";
+
+const runs = process.env.TALUS_NIGHTLY === undefined ? 25 : 1500;
+
+/** Returns whether any state was compared. */
+async function compare({ spec, config }: RandomModel): Promise<boolean> {
+  const { problem } = pose(readModel({ spec: "Spec.tla" }, memoryHost({ "Spec.tla": spec, "Spec.cfg": config })));
+  if (problem === null) return false; // its invariant is a constant FALSE
+  const { program, init, next, checks } = problem;
+  if (init === null || next === null) return false;
+  const machine = createMachine(program, "mixed");
+  const predicates: EncodedPredicate[] = [];
+  machine.onPredicate = (encoded) => predicates.push(encoded);
+  try {
+    const first = initialStep(machine, init);
+    const second = nextStep(machine, next, first.state);
+    const steps = [first, second, nextStep(machine, next, second.state)];
+    for (const { expr, about } of checks) {
+      predicate(machine, expr, first.state, about === "step" ? second.state : null);
+      if (about !== "step") predicate(machine, expr, second.state, null);
+    }
+    const formulas = { machine, steps, predicates, hypothesis: checks, named: [], usesEnabled: true };
+    const { states, disagreement } = testFormulas(problem, formulas, new Probe(problem));
+    expect(disagreement?.message, `${spec}\n${config}`).toBeUndefined();
+    return states > 0;
+  } catch (error) {
+    if (isUnsupported(error)) return false;
+    throw error;
+  }
+}
+
+test.each([
+  ["models", models],
+  ["expressions", expressionModels],
+])(
+  "random inputs raise no false alarm on random %s",
+  (_, arbitrary) => mostlyDecided(arbitrary(), runs, compare),
+  3_600_000,
+);
