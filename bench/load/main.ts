@@ -5,7 +5,7 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { renewPage } from "../../test/cli/guide-page.ts";
-import { type LoadModel, membership, models } from "./models.ts";
+import { inductions, type LoadModel, membership, models } from "./models.ts";
 import { type Measured, runModel } from "./run-model.ts";
 
 type Run = (model: LoadModel, more: readonly string[], talus?: string) => Promise<Measured>;
@@ -42,9 +42,10 @@ export async function main(args: readonly string[], root: string): Promise<numbe
       return { stdout: "", stderr: "" };
     });
   }
-  const chosen = models.filter((model) => new RegExp(values.only ?? "").test(nameOf(model)));
+  const isChosen = (model: LoadModel): boolean => new RegExp(values.only ?? "").test(nameOf(model));
+  const chosen = models.filter(isChosen);
   if (parts.includes("time")) await compareTimes(chosen, run, values.baseline);
-  if (parts.includes("cross-check")) await crossCheckCost(chosen, run);
+  if (parts.includes("cross-check")) await crossCheckCost([...chosen, ...inductions.filter(isChosen)], run);
   const isSame = !parts.includes("load") || (await compareLoads(chosen, run, out));
   const isShortest = !parts.includes("shortest") || (await shortestTraces(run));
   return isSame && isShortest ? 0 : 1;
@@ -119,6 +120,7 @@ async function compareTimes(chosen: readonly LoadModel[], run: Run, baseline: st
 /** Only symbolic successes are cross-checked, so `check` runs its bounded search alone here. */
 async function crossCheckCost(chosen: readonly LoadModel[], run: Run): Promise<void> {
   const ratios: number[] = [];
+  const workRatios: number[] = [];
   for (const model of chosen) {
     const symbolic = model.args[0] === "check" ? ["--engine", "bounded"] : [];
     const checked = await run(model, [...symbolic, "--timeout", "10"]);
@@ -126,6 +128,8 @@ async function crossCheckCost(chosen: readonly LoadModel[], run: Run): Promise<v
     const plain = await run(model, [...symbolic, "--timeout", "10", "--no-cross-check"]);
     console.log(`- ${nameOf(model)}: ${plain.seconds.toFixed(2)} s, cross-checked ${checked.seconds.toFixed(2)} s`);
     ratios.push(checked.seconds / plain.seconds);
+    if (plain.report.stats.workSeconds > 0)
+      workRatios.push(checked.report.stats.workSeconds / plain.report.stats.workSeconds);
   }
-  console.log(`cross-check: median ratio ${median(ratios)}`);
+  console.log(`cross-check: median ratio ${median(ratios)}; of counted work ${median(workRatios)}`);
 }

@@ -73,3 +73,10 @@ export const models: readonly LoadModel[] = [
   ...example("MultiCarElevator", "prove Elevator.tla --config ElevatorSafetySmall.cfg"),
   ...example("byzpaxos", "prove VoteProof.tla"),
 ];
+
+/** Inductions over unbounded integers, for the cost of the cross-check. */
+export const inductions: readonly LoadModel[] = inFolder(
+  "specs",
+  "../bench/integer-proofs/specs",
+  ...["ILease", "ILedger", "ITicket"].map((name) => `induct ${name}.tla --inv Ind --config Safe.cfg`),
+);

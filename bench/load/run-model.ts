@@ -6,7 +6,7 @@ interface Report {
   readonly complete: boolean;
   readonly depth: number;
   readonly anySize?: unknown;
-  readonly stats: { readonly crossCheckedStates?: number };
+  readonly stats: { readonly crossCheckedStates?: number; readonly workSeconds: number };
 }
 
 export interface Measured {
