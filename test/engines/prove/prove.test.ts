@@ -169,25 +169,6 @@ test.each<[string, string, readonly string[], readonly string[], string?]>([
       'unknown: the values of f are of different kinds (1 and "x"), which no TLA+ predicate can distinguish without an error; use a model value for one of them',
     ],
   ],
-  ...[
-    ["{1}", '{"k"}', 'a set with 1 and a set with "k"'],
-    ["{[arg |-> 1]}", '{[arg |-> "k"]}', 'a set with [arg |-> 1] and a set with [arg |-> "k"]'],
-    ["<<{{1}}>>", '<<{{"k"}}>>', 'a set with {1} and a set with {"k"}'],
-    ["(<<1>> :> 0)", '(<<"k">> :> 0)', 'a function of <<1>> and a function of <<"k">>'],
-    ["(3 :> {1}) @@ (5 :> {})", '(3 :> {}) @@ (5 :> {"k"})', 'a set with 1 and a set with "k"'],
-  ].map(([first, second, kinds]): [string, string, string[], string[]] => [
-    `${first} and ${second} in turn`,
-    "x, n",
-    [
-      "INSTANCE TLC",
-      `Init == x = ${first} /\\ n = 0`,
-      `Next == n' = 1 - n /\\ x' = IF n = 0 THEN ${second} ELSE ${first}`,
-      "Inv == n < 2",
-    ],
-    [
-      `unknown: the values of x are of different kinds (${kinds}), which no TLA+ predicate can distinguish without an error; use a model value for one of them`,
-    ],
-  ]),
   [
     "a function of different kinds of keys",
     "f",

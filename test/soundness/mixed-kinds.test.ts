@@ -1,0 +1,46 @@
+import { expect, test } from "vitest";
+import { check, prove } from "../../src/index.ts";
+import { modelOfLines } from "./model-of-lines.ts";
+
+const r = String.raw;
+
+test.each([
+  ["{1}", '{"k"}', 'a set with 1 and a set with "k"'],
+  ["{[arg |-> 1]}", '{[arg |-> "k"]}', 'a set with [arg |-> 1] and a set with [arg |-> "k"]'],
+  ["<<{{1}}>>", '<<{{"k"}}>>', 'a set with {1} and a set with {"k"}'],
+  ["(<<1>> :> 0)", '(<<"k">> :> 0)', 'a function of <<1>> and a function of <<"k">>'],
+  ["(3 :> {1}) @@ (5 :> {})", '(3 :> {}) @@ (5 :> {"k"})', 'a set with 1 and a set with "k"'],
+])("no certificate has a type for %s and %s in turn", async (first, second, kinds) => {
+  const { verdict } = await prove(alternating(first, second));
+  expect(verdict).toMatchObject({ kind: "unknown", detail: expect.stringContaining(kinds) });
+});
+
+test.each([
+  ['{[kind |-> "a", val |-> 1]}', '{[kind |-> "b", val |-> "k"]}'],
+  ['<<{1}, {"k"}>>', "<<{}, {}>>"],
+  ['[a |-> {1}, b |-> {"k"}]', "[a |-> {}, b |-> {}]"],
+])("kinds that are never compared do not prevent a proof: %s and %s", async (first, second) => {
+  expect((await prove(alternating(first, second))).verdict.kind).toBe("proved");
+});
+
+function alternating(first: string, second: string) {
+  const lines = [
+    "VARIABLES x, n",
+    r`Init == x = ${first} /\ n = 0`,
+    r`Next == n' = 1 - n /\ x' = IF n = 0 THEN ${second} ELSE ${first}`,
+    "Inv == n < 2",
+  ];
+  return modelOfLines(lines, "INIT Init NEXT Next INVARIANT Inv");
+}
+
+test("comparing a sequence with a bag is an evaluation error in the bounded search", async () => {
+  const lines = [
+    "VARIABLE items",
+    "Init == items = <<>>",
+    "Next == items' = Append(items, [id |-> 1])",
+    "Grows == [][items' = items @@ ([id |-> 1] :> 1)]_items",
+  ];
+  const model = modelOfLines(lines, "INIT Init NEXT Next PROPERTY Grows");
+  const { verdict } = await check(model, { engines: ["bounded"], length: 3 });
+  expect(verdict).toMatchObject({ kind: "evaluation-error", diagnostic: { code: "E508" } });
+});
