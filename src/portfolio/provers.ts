@@ -39,6 +39,11 @@ export const provers: Readonly<Record<ProofEngineName, (task: Task) => Promise<P
   mining: (task) => overIntegers(task, [0, 1, 2]),
   /** Spacer with only a type invariant. */
   spacer: (task) => overIntegers(task, ["types"]),
+  /** The invariants as they are written, with types where they state none. */
+  inductive: async ({ model, problem, options, run }) => {
+    const { proveAsWritten } = await import("./proof/prove-as-written.ts"); // with the parser
+    return proveAsWritten(model, problem(), engineOptions(model, problem(), options, quietly(run)));
+  },
 };
 
 /** Unless the user has named the strategy, it runs only where integers are wide, so that finite models do not load Z3. */

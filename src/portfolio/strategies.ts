@@ -20,6 +20,7 @@ export const proofStrategies: readonly Strategy<ProofEngineName>[] = [
   ofProof("smaller"),
   ofProof("mining"),
   ofProof("spacer"),
+  ofProof("inductive"),
 ];
 
 /** The code of each strategy is loaded when it starts. */

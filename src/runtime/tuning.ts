@@ -381,6 +381,16 @@ export const tuning = {
     deepSearch: { length: 200, seconds: 90 },
   },
 
+  /** The test whether the invariants are inductive as written. Houdini repeats it later, with a large budget. */
+  asWritten: {
+    /** Encoding Init and one step: a quarter of a work second. */
+    encodingTicks: 10_000_000,
+    /** The search for a counterexample to induction, which is mostly found at once. */
+    query: 0.1,
+    /** Validating the certificate, including about a second to load Z3. */
+    validation: 4,
+  },
+
   // Portfolios
 
   /** When each strategy starts, and its claim on the processors. Later starts spare small models the cold workers. */
@@ -400,6 +410,9 @@ export const tuning = {
      *  first. `mining` also runs Spacer, with lemmas, so Spacer alone helps only where Houdini is slow. */
     mining: { delay: 2.5, weight: 6 },
     spacer: { delay: 10, weight: 2 },
+    /** It ends within a small budget, so it gets the thread. With wide integers it starts at once. On other models IC3
+     *  runs the same test after it has the finite domains, and also finds unreachable actions, so IC3 gets a head start. */
+    inductive: { delay: 0.5, weight: 30 },
   },
 
   check: {
@@ -498,5 +511,9 @@ export const tuning = {
     generalizing: 10,
     /** On a smaller model only a proof for any size is of use, so that search gets much more. */
     generalizingSmaller: 60,
+    /** The state graph for temporal properties. This work is lost on a large model. */
+    stateGraph: { seconds: 2, bytes: 2 ** 28 },
+    /** For the certificate or a shortest lasso of each property that the graph has decided. */
+    afterStateGraph: 3,
   },
 } as const;

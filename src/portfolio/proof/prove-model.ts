@@ -14,8 +14,10 @@ import { recheckInModel } from "../../certificate/validate/recheck-in-model.ts";
 import { proofEngineNames } from "../../answer/engine-names.ts";
 import { type ProofPortfolioOptions, runProofPortfolio } from "../proof-portfolio.ts";
 import { proofStrategies } from "../strategies.ts";
+import type { Strategy } from "../strategy.ts";
+import { untypedVariables } from "../../certificate/induction/candidate-states.ts";
 import { budgetOf, tuning, workwatch } from "../../runtime/index.ts";
-import { startsWide } from "./integers/has-wide-integers.ts";
+import { hasWideIntegers, startsWide } from "./integers/has-wide-integers.ts";
 import { largeConstants } from "./large-constants.ts";
 import type { Options } from "../options.ts";
 
@@ -36,17 +38,31 @@ export async function proveModel(
   run: Run,
   { workers, isForAll = false, onKnown }: ProveModelOptions,
 ): Promise<ProveReport> {
-  const report = await runProofPortfolio({ model, problem, run }, { ...planOf(problem, options, workers), onKnown });
-  const hasSizes = report.verdicts.some((v) => v.kind === "proved" && v.anySize !== undefined);
-  if (options.besideOthers === true || hasSizes) return report; // `check` does not wait for other sizes
+  const plan = planOf(problem, options, workers);
+  const report = await runProofPortfolio({ model, problem, run }, { ...plan, onKnown });
+  if (options.besideOthers === true) return report; // `check` does not wait for other sizes
   const { generalizing: effort, generalizingSmaller } = tuning.prove;
-  const generalizing = workwatch();
-  return forAnySize(model, problem, report, run, effort, async () => {
-    if (options.profile === true || (generalizing() > 1.5 * effort && !isForAll)) return null;
-    const { signal } = budgetOf(run.signal, isForAll ? generalizingSmaller : effort);
-    return proveWithGuards(model, problem, options, { ...quietly(run, workers), signal });
-  });
+  const budget = (): AbortSignal => budgetOf(run.signal, isForAll ? generalizingSmaller : effort).signal;
+  const generalized = async (found: ProveReport): Promise<ProveReport> => {
+    if (found.verdicts.some((v) => v.kind === "proved" && v.anySize !== undefined)) return found;
+    const generalizing = workwatch();
+    return forAnySize(model, problem, found, run, effort, async () => {
+      if (options.profile === true || (generalizing() > 1.5 * effort && !isForAll)) return null;
+      return proveWithGuards(model, problem, options, { ...quietly(run, workers), signal: budget() });
+    });
+  };
+  const best = await generalized(report);
+  const requests = plan.requests.filter(({ strategy }) => strategy.name !== "inductive");
+  const isGeneral = countAnySize(best) === freeSets(problem.program).length;
+  if (report.engine !== "induction" || isGeneral || requests.length === 0 || hasWideIntegers(problem)) return best;
+  // an inferred invariant may hold for more sizes than the written one
+  const rest = { ...run, signal: budget() };
+  const inferred = await generalized(await runProofPortfolio({ model, problem, run: rest }, { ...plan, requests }));
+  return countAnySize(inferred) > countAnySize(best) || isCounterexample(inferred.verdicts[0]) ? inferred : best;
 }
+
+const countAnySize = ({ verdicts }: ProveReport): number =>
+  verdicts.find((v) => v.kind === "proved")?.anySize?.sets.length ?? 0;
 
 /** The strategies that apply, with the threads of each. A second thread goes to the smaller model if there is one, and
  *  otherwise to IC3; a third to the guards. */
@@ -58,13 +74,16 @@ function planOf(problem: Problem, options: Options, workers: number): ProofPortf
   const inWorker = apart === 0 ? undefined : names.includes("smaller") ? "smaller" : "guards";
   const threadsOf = (name: string): number => (name === inWorker ? apart : name === "ic3" ? workers - apart : 1);
   const isChosen = options.strategies !== undefined;
-  const sooner: readonly string[] = startsWide(problem) ? ["houdini", "mining", "spacer"] : [];
+  const isWide = hasWideIntegers(problem);
+  const sooner: readonly string[] = isWide && startsWide(problem) ? ["houdini", "mining", "spacer"] : [];
+  const delayOf = ({ name, delay }: Strategy): number => {
+    if (name === "inductive") return isWide ? 0 : delay;
+    return sooner.includes(name) ? delay - tuning.integerProofs.headStart : delay;
+  };
   const requests = proofStrategies
     .filter(({ name }) => names.includes(name))
     .map((strategy) => ({
-      strategy: sooner.includes(strategy.name)
-        ? { ...strategy, delay: strategy.delay - tuning.integerProofs.headStart }
-        : strategy,
+      strategy: { ...strategy, delay: delayOf(strategy) },
       options: { encoding, seed, crossCheck, besideOthers, isChosen, workers: threadsOf(strategy.name) },
     }));
   return { requests, inWorker };
@@ -149,5 +168,7 @@ export async function sizesOf(
   if (read.kind === "rejected") return null;
   const { again, candidate, claims } = read;
   const named = certificate.constants.map(({ value }) => value.name);
-  return provedSizes(again, candidate, run, { types: claims[0], named, patience });
+  // invariants as written may spread the types over several conjuncts
+  const isSpread = report.engine === "induction" && untypedVariables(again.program, claims[0]).length > 0;
+  return provedSizes(again, candidate, run, { types: isSpread ? candidate : claims[0], named, patience });
 }

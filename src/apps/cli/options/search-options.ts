@@ -39,7 +39,7 @@ export const searchOptions = {
   },
   strategy: {
     value: "NAME,...",
-    text: "proof strategies to run in parallel: ic3, guards, houdini, smaller, mining, spacer (default: all that apply)",
+    text: "proof strategies to run in parallel: ic3, guards, houdini, smaller, mining, spacer, inductive (default: all that apply)",
     default: null,
     repeatable: true,
     commands: ["prove"],

@@ -3,9 +3,10 @@ import { Probe } from "../../../certificate/cross-check/probe.ts";
 import { checksOf } from "../../../core/ir/checks-of.ts";
 import { holdCounters } from "../../../core/ir/hold-counters.ts";
 import type { Problem } from "../../../core/ir/ir.ts";
+import { evaluatedParts, reachable } from "../../../core/ir/reachable.ts";
 import { reaches } from "../../../core/ir/reaches.ts";
 import { isFunction, isInteger, rangeList, type Value } from "../../../core/value/index.ts";
-import { tuning } from "../../../runtime/index.ts";
+import { spend, ticks, tuning } from "../../../runtime/index.ts";
 
 const mentions = (...operators: readonly string[]): ReturnType<typeof reaches> =>
   reaches((e) => e.kind === "builtin" && operators.includes(e.operator));
@@ -26,7 +27,7 @@ export const hasWideIntegers: (problem: Problem) => boolean = remember(
   new WeakMap<Problem, boolean>(),
 );
 
-/** Whether the first steps of that walk already have wide integers. Cheap enough to precede every proof. */
+/** Whether the first steps of that walk already have wide integers. */
 export const startsWide = (problem: Problem): boolean => walk(problem, tuning.integerProofs.shortWalk) === "wide";
 
 function walk(given: Problem, length: number): "wide" | "growing" | "narrow" {
@@ -35,8 +36,12 @@ function walk(given: Problem, length: number): "wide" | "growing" | "narrow" {
   if (init === null || next === null || ![init, next].some((e) => computes(program, e))) return "narrow";
   if ([init, next].some((e) => choosesInfinite(program, e))) return "wide";
   const isInfinite = [init, next].some((e) => mentionsInfinite(program, e));
+  // the evaluator does not count its compilation, which costs about as much as lowering, and more than a short walk
+  for (const root of [init, next])
+    spend([...reachable(root, (e) => evaluatedParts(e, program))].length * ticks.lowering);
   const probe = new Probe(problem);
   const constraints = checksOf(problem, "restriction", "state");
+  const ofSteps = checksOf(problem, "restriction", "step");
   const seen = new Set<Value>();
   let state: readonly Value[] | null = null;
   let [level, max, grownAt, restarts, large, weight] = [0, 0, 0, 0, 0, 0];
@@ -52,6 +57,9 @@ function walk(given: Problem, length: number): "wide" | "growing" | "narrow" {
     const { sampledSets } = probe.sampler;
     const found = probe.successor(state === null ? init : next, level, state);
     const values: readonly Value[] | null = found != null && "values" in found ? found.values : null;
+    const from = state;
+    if (from !== null && values !== null && ofSteps.some((c) => probe.truth(c, level, from, values) === false))
+      continue;
     const before = weight;
     weight = 0;
     values?.forEach(visit);

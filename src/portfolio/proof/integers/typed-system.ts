@@ -9,7 +9,7 @@ import type { Solver } from "../../../solver/index.ts";
 import { FALSE, TRUE } from "../../../solver/term/term-table.ts";
 import { type Cells, cellsOf } from "../../../transforms/integers/cells.ts";
 import { integerHornClauses } from "../../../transforms/integers/horn-clauses.ts";
-import { integerSystem } from "../../../transforms/integers/integer-system.ts";
+import { type IntegerSystem, integerSystem } from "../../../transforms/integers/integer-system.ts";
 import type { StateType } from "../../../transforms/integers/state-type.ts";
 import { typeInvariant } from "../../../transforms/integers/type-text.ts";
 import type { ProofModule } from "./proof-module.ts";
@@ -33,28 +33,16 @@ export function typedSystem(
   solver: Solver,
   signal: AbortSignal,
 ): TypedSystem {
-  const { problem, glossary, parse } = module;
+  const { glossary, parse } = module;
   const conjuncts = typeInvariant(types, glossary);
-  const { program, exprs: items, constantInit } = parse(conjuncts);
-  const own = extensionOf(machine, program);
-  const candidate = { name: "the type invariant", expr: { kind: "and", items, span }, span } as const;
-  const assumed = assumedBy({ candidate, constantInit: constantInit ?? undefined });
-  const { step, holds } = candidateStates(own.machine, assumed, tuning.integerProofs.searchSize);
-  const system = integerSystem(machine, problem, withState(step, own.toSpec(step.state)), holds);
-  const candidateOf = (text: string, expr: Expr, extension: Extension): Candidate => {
-    const [initial, current, next] = [system.initial, system.current, system.next].map(({ state, when }) =>
-      when === FALSE ? TRUE : extension.holds(expr, state),
-    );
-    return { text, initial, current, next };
-  };
-  const type = candidateOf(candidate.name, candidate.expr, own);
+  const { system, type } = systemWithin(module, conjuncts, machine);
   const known = new Map<string, Candidate | null>();
   const add = (texts: readonly string[]): void => {
     const parsed = parse(texts);
     const extension = extensionOf(machine, parsed.program);
     for (const [i, text] of texts.entries()) {
       try {
-        known.set(text, candidateOf(text, parsed.exprs[i], extension));
+        known.set(text, candidateOf(system, text, parsed.exprs[i], extension));
       } catch (error) {
         if (!isUnsupported(error)) throw error;
         known.set(text, null);
@@ -80,4 +68,31 @@ export function typedSystem(
       };
     },
   };
+}
+
+/** Returns the system whose current states are those that satisfy the conjuncts, and their conjunction as a candidate.
+ *  `isTruncated`: they leave a set or sequence unbounded. Throws `Unsupported`. */
+export function systemWithin(
+  { problem, parse }: ProofModule,
+  conjuncts: readonly string[],
+  machine: Machine,
+): { readonly system: IntegerSystem; readonly type: Candidate; readonly isTruncated: boolean } {
+  const { program, exprs: items, constantInit } = parse(conjuncts);
+  const own = extensionOf(machine, program);
+  const candidate = { name: "the type invariant", expr: { kind: "and", items, span }, span } as const;
+  const assumed = assumedBy({ candidate, constantInit: constantInit ?? undefined });
+  const { step, holds } = candidateStates(own.machine, assumed, tuning.integerProofs.searchSize);
+  const system = integerSystem(machine, problem, withState(step, own.toSpec(step.state)), holds);
+  return {
+    system,
+    type: candidateOf(system, candidate.name, candidate.expr, own),
+    isTruncated: own.machine.cuts.length > 0,
+  };
+}
+
+function candidateOf(system: IntegerSystem, text: string, expr: Expr, extension: Extension): Candidate {
+  const [initial, current, next] = [system.initial, system.current, system.next].map(({ state, when }) =>
+    when === FALSE ? TRUE : extension.holds(expr, state),
+  );
+  return { text, initial, current, next };
 }

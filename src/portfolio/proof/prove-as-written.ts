@@ -1,0 +1,105 @@
+import { noSpan as span } from "../../base/span.ts";
+import { sampleOf } from "../../certificate/cross-check/index.ts";
+import { Probe } from "../../certificate/cross-check/probe.ts";
+import { statesWithin } from "../../certificate/cross-check/sample.ts";
+import { untypedVariables } from "../../certificate/induction/candidate-states.ts";
+import { hasLengths } from "../../certificate/invariant/needed-modules.ts";
+import { checksOf } from "../../core/ir/checks-of.ts";
+import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
+import type { ProveOptions, ProveReport } from "../../engines/prover/prove-options.ts";
+import { settledAtFirst } from "../../engines/prover/settled-at-first.ts";
+import { isUnsupported } from "../../eval/symbolic/index.ts";
+import { createMachine } from "../../eval/unrolling/create-machine.ts";
+import { silentReporter } from "../../eval/verdict/report.ts";
+import type { Model } from "../../frontend/model/index.ts";
+import { budgetOf, checkpoint, metered, stopwatch, tuning } from "../../runtime/index.ts";
+import { blastingSolver } from "../../solver/blasting-solver.ts";
+import { not } from "../../solver/term/term-table.ts";
+import { typeOf } from "../../transforms/integers/state-type.ts";
+import { typeInvariant } from "../../transforms/integers/type-text.ts";
+import { statedPredicates } from "../../transforms/predicates/stated-predicates.ts";
+import { hasWideIntegers } from "./integers/has-wide-integers.ts";
+import { type ProofModule, proofModule } from "./integers/proof-module.ts";
+import { systemWithin } from "./integers/typed-system.ts";
+import { reportOf } from "./prove-stated.ts";
+
+/** Proves the problem if its invariants are inductive as written, given types for the variables that they leave open.
+ *  Null otherwise, within the budgets of `tuning.asWritten`. Z3 is loaded only for wide integers, and only if there is
+ *  no counterexample to induction with small ones. `proved` requires that `recheck` validates the text. */
+export async function proveAsWritten(model: Model, posed: Problem, options: ProveOptions): Promise<ProveReport | null> {
+  const seconds = stopwatch();
+  const problem = { ...posed, liveness: [] };
+  const { length } = checksOf(problem, "required", "state");
+  if (length === 0 || problem.program.variables.length === 0) return null;
+  if ((await settledAtFirst(problem, options, silentReporter)) !== null) return null;
+  const module = proofModule(model, problem);
+  const isWide = hasWideIntegers(posed);
+  const types = module.invariants.length < length ? null : missingTypes(module, posed, isWide);
+  if (types === null) return null;
+  const conjuncts = [...new Set([...types, ...module.invariants])];
+  await checkpoint(options.signal);
+  if (!(await mayBeInductive(module, conjuncts, isWide, options.signal))) return null;
+  const certificate = module.certificate(conjuncts);
+  const { signal } = budgetOf(options.signal, tuning.asWritten.validation);
+  const checked = await options.recheck(certificate, {
+    signal,
+    timeoutSeconds: null,
+    encoding: isWide ? "auto" : "bits",
+  });
+  return checked.proved ? { ...reportOf(problem, certificate, checked, seconds()), engine: "induction" } : null;
+}
+
+/** Returns the conjuncts that give each variable a type: none if the invariants do, else a predicate of the spec that
+ *  holds in the sampled states, else the types of those states. Null: IC3 infers better ones, since integers are narrow.
+ *  `posed`: the problem whose sample the cross-check takes too. */
+function missingTypes({ model, glossary }: ProofModule, posed: Problem, isWide: boolean): readonly string[] | null {
+  const { program } = posed;
+  const untypedWith = (...more: readonly NamedExpr[]): readonly string[] => {
+    const items = [...more, ...checksOf(posed, "required", "state")].map(({ expr }) => expr);
+    return untypedVariables(program, { name: "", expr: { kind: "and", items, span }, span }).map((v) => v.name);
+  };
+  const untyped = untypedWith();
+  if (untyped.length === 0) return [];
+  if (model.lowered === null) return null;
+  const states = sampleOf(posed).walks.flatMap(statesWithin);
+  const probe = new Probe(posed);
+  const stated = statedPredicates(model.lowered).find(
+    (p) => untypedWith(p).length === 0 && states.every(({ values }) => probe.truth(p, 1, values) === true),
+  );
+  if (stated !== undefined) return [stated.name];
+  if (!isWide || states.length === 0 || !hasLengths(new Set(model.lowered.names))) return null;
+  const columns = untyped.map((name) => states.map(({ values }) => values[glossary.variables.indexOf(name)]));
+  return typeInvariant(
+    columns.map((values) => typeOf(values, glossary.sets)),
+    { ...glossary, variables: untyped },
+  );
+}
+
+/** One SAT query for a counterexample to induction, or an error in a state of the conjuncts. Wide integers are cut to a few
+ *  bits, so for them it can only refute. */
+async function mayBeInductive(
+  module: ProofModule,
+  conjuncts: readonly string[],
+  isWide: boolean,
+  signal: AbortSignal,
+): Promise<boolean> {
+  const machine = createMachine(module.problem.program, isWide ? "integers" : "bits");
+  const { terms } = machine.m;
+  const solver = blastingSolver(terms, isWide ? "small" : "exact");
+  try {
+    // no signal interrupts the encoding, and a type may have millions of cells
+    const { result } = metered(tuning.asWritten.encodingTicks, () => systemWithin(module, conjuncts, machine));
+    // the validation of a truncated set or sequence needs Z3
+    if (result === undefined || (!isWide && result.isTruncated)) return false;
+    const { system, type } = result;
+    const broken = (["initial", "next"] as const).map((at) => terms.and(system[at].when, not(type[at])));
+    const limits = { signal, workSeconds: tuning.asWritten.query };
+    const { kind } = await solver.check([terms.any([...broken, system.badInitially, system.bad])], limits);
+    return isWide ? kind !== "sat" : kind === "unsat";
+  } catch (error) {
+    if (isUnsupported(error)) return false;
+    throw error;
+  } finally {
+    solver.dispose();
+  }
+}
