@@ -49,12 +49,18 @@ function temporal(verdict: Extract<Verdict, { kind: "holds" }>): string {
   const { temporal: names = [], complete, depth } = verdict;
   if (names.length === 0) return "";
   return complete
-    ? ` ${names.join(", ")} ${names.length === 1 ? "holds" : "hold"} for every fair behaviour${within(verdict)}, checked on the complete state graph.`
+    ? holdsOnGraph(names, verdict)
     : ` No lasso of up to ${steps(depth)}${within(verdict)} violates ${names.join(" or ")}.`;
 }
 
+function holdsOnGraph(names: readonly string[], verdict: Extract<Verdict, { kind: "proved" | "holds" }>): string {
+  if (names.length === 0) return "";
+  return ` ${names.join(", ")} ${names.length === 1 ? "holds" : "hold"} for every fair behaviour${within(verdict)}, checked on the complete state graph.`;
+}
+
 function proof(verdict: Extract<Verdict, { kind: "proved" | "holds" }>): string {
-  return `No error in any reachable state${within(verdict)} (proved without a bound).${provedTemporal(verdict)}`;
+  const onGraph = verdict.kind === "proved" ? holdsOnGraph(verdict.byStateGraph ?? [], verdict) : "";
+  return `No error in any reachable state${within(verdict)} (proved without a bound).${provedTemporal(verdict)}${onGraph}`;
 }
 
 function provedTemporal(verdict: Extract<Verdict, { kind: "proved" | "holds" }>): string {

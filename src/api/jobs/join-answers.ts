@@ -102,6 +102,7 @@ function common(verdicts: readonly Verdict[]): Verdict {
   }
   const temporal = [...new Set(verdicts.flatMap((verdict) => ("temporal" in verdict ? (verdict.temporal ?? []) : [])))];
   const proofs = verdicts.flatMap((verdict) => (verdict.kind === "proved" ? [verdict] : []));
+  const byStateGraph = [...new Set(proofs.flatMap((proof) => proof.byStateGraph ?? []))];
   const restsOn = proofs.find((proof) => proof.restsOn !== undefined)?.restsOn;
   // only "proved" can say what it rests on
   if (proofs.length === verdicts.length || (restsOn !== undefined && depth === Infinity))
@@ -111,6 +112,7 @@ function common(verdicts: readonly Verdict[]): Verdict {
       properties: proofs.flatMap(({ properties }) => properties),
       ...(restsOn === undefined ? {} : { restsOn }),
       ...(temporal.length === 0 ? {} : { temporal }),
+      ...(byStateGraph.length === 0 ? {} : { byStateGraph }),
       ...restriction,
     };
   const searched = verdicts.flatMap((verdict) => (verdict.kind === "holds" ? [verdict] : []));

@@ -77,6 +77,7 @@ function checkedFields(answer: Checked): Partial<Report> {
     reason: details.exported === undefined && details.horn === undefined ? reasonOf(verdict) : null,
     invariant: proof?.invariant ?? null,
     ...(proof?.anySize === undefined || proof.anySize.sets.length === 0 ? {} : { anySize: proof.anySize }),
+    ...(proof?.byStateGraph === undefined ? {} : { byStateGraph: proof.byStateGraph }),
     ...(proof?.restsOn === undefined ? {} : { restsOn: proof.restsOn }),
     complete: isComplete(verdict),
     ...("sampled" in verdict ? { sampled: verdict.sampled } : {}),

@@ -44,8 +44,8 @@ serveSupervisor<CaseOrder, CaseRun, CaseResult>(async (order, { emit }) => {
   const run = {
     found: foundOf(answer),
     engine,
-    // it says nothing about properties with proofs of their own
-    certificate: answer.details.liveness === undefined ? (answer.details.certificate ?? null) : null,
+    // it says nothing about temporal properties
+    certificate: answer.problem?.liveness.length === 0 ? (answer.details.certificate ?? null) : null,
   };
   emit({ ...run, inputs: null });
   const found = await withSize(run.found, answer);

@@ -28,6 +28,8 @@ export type Verdict =
       readonly invariant: string;
       readonly properties: readonly string[];
       readonly temporal?: readonly string[];
+      /** Temporal properties that hold on the complete state graph, and have no certificate. */
+      readonly byStateGraph?: readonly string[];
       readonly anySize?: AnySize;
       /** Present if the certificate was validated for smaller constants only: `anySize` carries it over to the model. */
       readonly restsOn?: "first-order-encoding";
@@ -80,6 +82,12 @@ export interface AnySize {
   readonly sets: readonly string[];
   /** Quorums: any subsets of these that have members in common as those of the configuration do. */
   readonly quorums: readonly string[];
+}
+
+/** Returns the temporal properties that hold according to a verdict, with or without a certificate. */
+export function temporalOf(verdict: Verdict): readonly string[] {
+  if (verdict.kind === "proved") return [...(verdict.temporal ?? []), ...(verdict.byStateGraph ?? [])];
+  return verdict.kind === "holds" ? (verdict.temporal ?? []) : [];
 }
 
 /** The verdicts that come with a counterexample. */

@@ -9,7 +9,7 @@ import type { Certificate } from "../../certificate/invariant/certificate-module
 import type { ProveReport } from "../../engines/prover/prove-options.ts";
 import { judge, type Refusals, refusalsOf } from "../run/judge.ts";
 import { begin } from "../run/options.ts";
-import { withBehaviours, type WithBehaviours } from "../proof/prove-behaviours.ts";
+import { afterCompleteSearch, withBehaviours, type WithBehaviours } from "../proof/prove-behaviours.ts";
 import { proveModel } from "../proof/prove-model.ts";
 import { refused } from "../run/refused.ts";
 import { workersFor } from "../run/workers.ts";
@@ -24,8 +24,8 @@ export async function prove(model: Model, options: Options = {}): Promise<Checke
   const problem = options.besideOthers === true ? posed : asked(model, posed);
   const workers = options.profile === true ? 1 : workersFor(options.workers);
   const refusals = ({ verdicts }: ProveReport): Refusals => {
-    // without a proof, liveness was not checked
-    const liveness = verdicts[0].kind === "holds" ? problem.liveness : [];
+    // without a proof, only the state graph checks liveness
+    const liveness = verdicts[0].kind === "holds" && verdicts[0].temporal === undefined ? problem.liveness : [];
     const { postcondition } = options.besideOthers === true ? { postcondition: null } : problem;
     return { ...refusalsOf({ ...problem, liveness, postcondition }), diagnostics: [] };
   };
@@ -53,13 +53,14 @@ export async function prove(model: Model, options: Options = {}): Promise<Checke
   };
   const report = await proveModel(model, problem, options, run, { workers, onKnown: draft });
   const { certificate } = report;
+  const task = { model, problem, options, run, workers };
   if (certificate === null || !report.verdicts.some((v) => v.kind === "proved"))
-    return answer({ report, certificates: [] }, {});
+    return answer({ report: await afterCompleteSearch(report, task), certificates: [] }, {});
   const theorem = await theoremOfCertificate(certificate, problem, model, report);
   const details = { ...detailsOf(certificate), ...(theorem === null ? {} : { theorem }) };
   if (problem.liveness.length === 0) return answer({ report, certificates: [] }, details);
   run.reporter.note("Safety is proved. Checking the temporal properties.");
-  const whole = await withBehaviours(report, { model, problem, options, run, workers }, (known) =>
+  const whole = await withBehaviours(report, task, (known) =>
     options.onDraft?.(answer(known, details), (run.left() ?? Infinity) * 1000),
   );
   return answer(whole, details);

@@ -2,7 +2,7 @@ import type { Checked, Induction } from "../../answer/index.ts";
 import type { Obligation, ObligationKind, ObligationResult } from "../../answer/obligation.ts";
 import { absurd } from "../../base/invariant.ts";
 import { restrictionText } from "../../eval/verdict/restriction.ts";
-import type { Verdict } from "../../eval/verdict/verdict.ts";
+import { temporalOf, type Verdict } from "../../eval/verdict/verdict.ts";
 import { isOfFirstSteps } from "../../frontend/model/first-steps.ts";
 
 /** The part of one engine's answer that results are read from. Stored answers of every release have it. */
@@ -42,7 +42,7 @@ function resultOf(obligation: Obligation, evidence: Evidence): ObligationResult 
         ? claimOf(verdict)
         : null;
     case "temporal":
-      return success?.temporal?.includes(name) === true ? claimOf(success) : null;
+      return success !== undefined && temporalOf(success).includes(name) ? claimOf(success) : null;
     case "postcondition":
       return success !== undefined && details.search?.whole === true ? proved : null;
     case "possible": // these searches report `unknown` until they have a witness for each

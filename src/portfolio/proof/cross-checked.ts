@@ -1,6 +1,7 @@
 import { freeSets } from "../../eval/first-order/free-sets.ts";
 import { assumptionsHold, sampleBehaviours, sampleOf, testClaim } from "../../certificate/cross-check/index.ts";
 import type { CheckReport } from "../../eval/verdict/report.ts";
+import { temporalOf } from "../../eval/verdict/verdict.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { makeSet, modelValue } from "../../core/value/index.ts";
 import type { Run } from "../run/options.ts";
@@ -11,7 +12,7 @@ export function crossChecked<R extends CheckReport>(problem: Problem, report: R,
   const proof = report.verdicts.find((v) => v.kind === "proved" || (v.kind === "holds" && v.complete));
   if ((proof?.kind !== "proved" && proof?.kind !== "holds") || !run.crossCheck) return report;
   const sample = sampleOf(problem);
-  testClaim(claimed, sample, { temporal: proof.temporal, untaken: report.untaken });
+  testClaim(claimed, sample, { temporal: temporalOf(proof), untaken: report.untaken });
   const larger = enlarged(claimed, proof.kind === "proved" ? (proof.anySize?.sets ?? []) : []);
   if (larger !== null) testClaim(larger, sampleBehaviours(larger), {});
   return { ...report, stats: { ...report.stats, crossCheckedStates: sample.states } };

@@ -1,9 +1,12 @@
 import type { Details } from "../../answer/index.ts";
+import { invariant } from "../../base/invariant.ts";
 import type { Span } from "../../base/span.ts";
 import type { ProveReport } from "../../engines/prover/prove-options.ts";
 import { constraintsOf, restricted } from "../../eval/verdict/restriction.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 import type { Problem } from "../../core/ir/ir.ts";
+import { budgetOf, tuning } from "../../runtime/index.ts";
+import type { GraphResult } from "./liveness-by-graph.ts";
 import type { LivenessResult, LivenessTask } from "./prove-liveness.ts";
 
 /** A report with what is known of whole behaviours, and the proofs of that. */
@@ -12,47 +15,97 @@ export interface WithBehaviours {
   readonly certificates: NonNullable<Details["liveness"]>;
 }
 
-/** Adds the properties about whole behaviours to the report of a model without errors in any reachable state: a
- *  violation, or those that are proved, and an `unknown` for the others. `tell` takes what is known before each property,
- *  for a run that ends there. */
+type Subject = Omit<LivenessTask, "seconds" | "modules">;
+
+/** Adds the temporal properties to the report of a model without errors in any reachable state: a violation, or those
+ *  that hold, and an `unknown` for the others. Where the state graph has decided them, the search for a certificate or a
+ *  shortest lasso gets a small budget. `tell` takes what is known before each property, for a run that ends there. */
 export async function withBehaviours(
   report: ProveReport,
-  task: Omit<LivenessTask, "seconds" | "modules">,
+  task: Subject,
   tell: (known: WithBehaviours) => void,
 ): Promise<WithBehaviours> {
   const { problem, run } = task;
   const { proveLiveness } = await import("./prove-liveness.ts");
   const certificates: NonNullable<Details["liveness"]>[number][] = [];
   const undecided = new Map<string, Undecided>();
-  const known = (from: number): WithBehaviours => {
+  const known = (from: number, graph: GraphResult | null): WithBehaviours => {
+    if (graph?.kind === "violated") return violatedBy(graph.verdict, report);
     const rest = problem.liveness.slice(from).map(({ name, span }) => [name, { ...cutShort, span }] as const);
     const open = new Map<string, Undecided>([...rest, ...undecided]);
-    return { report: together(report, problem, open), certificates: certificates.filter((c) => !open.has(c.proves)) };
+    const certified = certificates.filter((c) => !open.has(c.proves));
+    return { report: together(report, problem, open, graph), certificates: certified };
   };
+  tell(known(0, null));
+  const graph = await byGraph(task);
   for (const [i, property] of problem.liveness.entries()) {
     const { name, span } = property;
-    if (undecided.has(name)) continue;
-    tell(known(i));
-    run.reporter.note(`Looking for a fair behaviour that violates ${name}.`);
+    if (undecided.has(name) || (graph?.kind === "violated" && graph.property !== name)) continue;
+    if (i > 0 || graph !== null) tell(known(i, graph));
+    run.reporter.note(
+      graph?.kind === "holds"
+        ? `${name} holds on the complete state graph. Looking for a certificate.`
+        : `Looking for a fair behaviour that violates ${name}.`,
+    );
     const modules = certificates.map((c) => c.module);
     const left = run.left();
     const seconds = left === null ? null : left / (problem.liveness.length - i);
-    const found = await proveLiveness(property, { ...task, seconds, modules });
+    const { signal } = graph === null ? run : budgetOf(run.signal, tuning.prove.afterStateGraph);
+    const found = await proveLiveness(property, { ...task, run: { ...run, signal }, seconds, modules });
+    if (found.kind === "violated") {
+      invariant(graph?.kind !== "holds", `the state graph has the lasso that violates ${name}`);
+      return violatedBy(found.verdict, report);
+    }
     if (found.kind === "proved") certificates.push(...found.certificates);
-    else if (found.kind === "violated") return { report: { ...report, verdicts: [found.verdict] }, certificates: [] };
     else undecided.set(name, { ...found, span });
   }
-  return known(problem.liveness.length);
+  invariant(graph?.kind !== "violated" || undecided.size > 0, "a temporal property with a lasso has no proof");
+  return known(problem.liveness.length, graph);
 }
 
-/** The report with the properties that are proved, and those that are not decided. */
-function together(report: ProveReport, problem: Problem, undecided: ReadonlyMap<string, Undecided>): ProveReport {
-  const names = [...new Set(problem.liveness.map((p) => p.name))].filter((name) => !undecided.has(name));
-  const verdicts = report.verdicts.map((v) =>
-    v.kind === "proved" && names.length > 0 ? { ...v, temporal: names } : v,
-  );
+/** Adds what the state graph says to the report of a complete search for which no invariant was found. */
+export async function afterCompleteSearch(report: ProveReport, task: Subject): Promise<ProveReport> {
+  const [verdict] = report.verdicts;
+  const { liveness } = task.problem;
+  if (verdict.kind !== "holds" || !verdict.complete || verdict.isProved === true || liveness.length === 0)
+    return report;
+  const graph = await byGraph(task);
+  if (graph === null) return report;
+  if (graph.kind === "violated") return { ...report, verdicts: [graph.verdict] };
+  const temporal = [...new Set(liveness.map(({ name }) => name))];
+  return { ...report, verdicts: [{ ...verdict, temporal }], warnings: [...report.warnings, ...graph.warnings] };
+}
+
+/** In `check` the explicit search builds the graph. Whoever names strategies asks for a proof by them. */
+async function byGraph({ problem, options, run }: Subject): Promise<GraphResult | null> {
+  if (options.besideOthers === true || options.strategies !== undefined) return null;
+  const { livenessByGraph } = await import("./liveness-by-graph.ts");
+  return livenessByGraph(problem, options.seed ?? 1, run);
+}
+
+const violatedBy = (verdict: Verdict, report: ProveReport): WithBehaviours => ({
+  report: { ...report, verdicts: [verdict] },
+  certificates: [],
+});
+
+/** The report with the properties that have certificates. The others hold on the `graph`, or else are not decided. */
+function together(
+  report: ProveReport,
+  problem: Problem,
+  uncertified: ReadonlyMap<string, Undecided>,
+  graph: Extract<GraphResult, { kind: "holds" }> | null,
+): ProveReport {
+  const all = [...new Set(problem.liveness.map((p) => p.name))];
+  const temporal = all.filter((name) => !uncertified.has(name));
+  const byStateGraph = graph === null ? [] : all.filter((name) => uncertified.has(name));
+  const decided = {
+    ...(temporal.length > 0 ? { temporal } : {}),
+    ...(byStateGraph.length > 0 ? { byStateGraph } : {}),
+  };
+  const verdicts = report.verdicts.map((v) => (v.kind === "proved" ? { ...v, ...decided } : v));
+  if (graph !== null) return { ...report, verdicts, warnings: [...report.warnings, ...graph.warnings] };
   const open = constraintsOf(problem);
-  return { ...report, verdicts: [...verdictsOf(undecided).map((v) => restricted(v, open)), ...verdicts] };
+  return { ...report, verdicts: [...verdictsOf(uncertified).map((v) => restricted(v, open)), ...verdicts] };
 }
 
 /** What is known of a property where the run ends without an answer. */

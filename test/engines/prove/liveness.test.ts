@@ -70,7 +70,9 @@ test("what is proved before a property of whole behaviours is told, for a run th
   expect(told).toEqual([
     ["One, Two were not decided: the run was cut short", "proved"],
     undefined,
-    ["Two was not decided: the run was cut short", "proved"],
+    ["proved"], // the state graph has decided both
+    undefined,
+    ["proved"],
     1,
   ]);
 });

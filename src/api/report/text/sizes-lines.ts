@@ -1,14 +1,11 @@
-import type { Verdict } from "../../../eval/verdict/verdict.ts";
+import { temporalOf, type Verdict } from "../../../eval/verdict/verdict.ts";
 
 /** `This also holds for any number of elements in Node and Value, as long as no set is empty.`, where that is known. */
-export function sizesLines({
-  anySize,
-  restsOn,
-  temporal = [],
-}: Extract<Verdict, { kind: "proved" }>): readonly string[] {
+export function sizesLines(proof: Extract<Verdict, { kind: "proved" }>): readonly string[] {
+  const { anySize, restsOn } = proof;
   const trust = restsOn === undefined ? [] : [firstOrderLine];
   if (anySize === undefined || anySize.sets.length === 0) return trust;
-  const subject = temporal.length === 0 ? "This also holds" : "The invariants also hold";
+  const subject = temporalOf(proof).length === 0 ? "This also holds" : "The invariants also hold";
   const quorums = anySize.quorums.map((name) => `any ${name} whose sets intersect as these do`);
   return [
     `${subject} for ${[`any number of elements in ${list(anySize.sets)}`, ...quorums].join(", and ")}, as long as no set is empty.`,

@@ -150,6 +150,9 @@ function proofText(
     liveness.length === 0
       ? "The certificate was validated: it was parsed again and is inductive."
       : "All certificates were validated: they were parsed again and are inductive.",
+    ...(proof.byStateGraph === undefined
+      ? []
+      : [`Checked on the complete state graph, without a certificate: ${proof.byStateGraph.join(", ")}.`]),
     ...shown(proof.invariant, "The inductive invariant"),
     ...liveness.flatMap(({ text, proves }) => shown(text, `The proof of ${proves}`)),
     "",
