@@ -4,8 +4,8 @@ import { withValueOrderOf } from "../frontend/model/value-order.ts";
 import { withExplanation } from "../portfolio/commands/bounded.ts";
 import { begin } from "../portfolio/run/options.ts";
 import { explainCounterexample } from "../analysis/explain/index.ts";
-import type { Check } from "../core/ir/ir.ts";
 import type { Options } from "./options.ts";
+import { problemOfObligation } from "./report/problem-of-obligation.ts";
 
 /** Returns the answer of any command with an explanation of its counterexample, if it has one. Nothing is searched
  *  again. The answer goes to `onDraft` first, so that it survives whatever the explanation costs. */
@@ -22,9 +22,8 @@ async function addExplanation(answer: Checked, options: Options): Promise<Checke
   if (induction === undefined) return withExplanation(answer, problem, options, run);
   const failed = induction.obligations.find((one) => one.answer === "fails");
   if (failed === undefined || verdict.kind !== "violated") return answer;
-  const check: Check = { ...failed.conjunct, name: verdict.property, role: "required", about: "state" };
   const explanation: Details["explanation"] = {
-    explained: explainCounterexample({ ...problem, checks: [check] }, verdict, answer.model.sources),
+    explained: explainCounterexample(problemOfObligation(problem, failed, verdict), verdict, answer.model.sources),
     choices: { kind: "unknown", reason: "a counterexample to induction need not start in an initial state" },
     from: { length: induction.length },
   };

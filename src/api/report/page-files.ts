@@ -1,5 +1,5 @@
 import { verdictOfTrace } from "../../analysis/explain/index.ts";
-import { isCounterexample } from "../../eval/verdict/verdict.ts";
+import { isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
 import { pose } from "../../frontend/model/index.ts";
 import type { Answer, Checked } from "../../answer/answer.ts";
 import type { OutFile } from "./files.ts";
@@ -7,6 +7,8 @@ import { fillPage } from "./fill-page.ts";
 import { graphFiles } from "./graph-files.ts";
 import { toText } from "./text/to-text.ts";
 import { pageOfCounterexample, pageOfTrace, type TracePage } from "./trace-page.ts";
+import { problemOfObligation } from "./problem-of-obligation.ts";
+import type { Problem } from "../../core/ir/ir.ts";
 
 /** The traces of an answer as pages for a browser, each a file that needs nothing else, `Spec_Trace1.html`; and the graph,
  *  where one was made. */
@@ -33,10 +35,12 @@ function pagesOf(answer: Answer): readonly TracePage[] {
 
 function counterexamplesOf({ model, problem, verdict, others, shown, details }: Checked): readonly TracePage[] {
   if (problem === null) return [];
-  const verdicts = details.induction?.obligations.flatMap((o) => o.counterexamples) ?? [verdict, ...others];
   const { explanation } = details;
   const known = explanation !== undefined && "explained" in explanation ? explanation.explained : undefined;
-  return verdicts
-    .filter(isCounterexample)
-    .map((v) => pageOfCounterexample(model, problem, v, shown, known?.verdict === v ? known : undefined));
+  const pagesIn = (about: Problem, v: Verdict): readonly TracePage[] =>
+    isCounterexample(v) ? [pageOfCounterexample(model, about, v, shown, known?.verdict === v ? known : undefined)] : [];
+  if (details.induction === undefined) return [verdict, ...others].flatMap((v) => pagesIn(problem, v));
+  return details.induction.obligations.flatMap((obligation) =>
+    obligation.counterexamples.flatMap((v) => pagesIn(problemOfObligation(problem, obligation, v), v)),
+  );
 }
