@@ -22,6 +22,9 @@ const rules: readonly Rule[] = [
     reason: "on an export: the format and the model determine the encoding",
   },
   { commands: ["merge", "run-job", "worker"], ignores: ["library"], reason: "on jobs, which contain their modules" },
+  { commands: ["init"], ignores: ["const"], reason: "on a generated configuration: edit the values in the file" },
+  { commands: ["translate"], ignores: ["config", "const"], reason: "on a translation" },
+  { commands: ["replay"], ignores: ["no-deadlock"], reason: "on a replay, which does not check for deadlock" },
   { commands: ["worker", "mcp", "lsp"], ignores: ["json"], reason: "on a server" },
   {
     commands: ["explore"],
