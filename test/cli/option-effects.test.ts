@@ -151,8 +151,11 @@ test.each(pairs)("$command --$option is honoured or warned about", async ({ comm
   if (direct !== undefined) return direct();
   const own = examples[`${command} --${option}`];
   const other = own === undefined ? lookUp(testedElsewhere, command, option) : undefined;
-  if (other !== undefined)
-    return expect(readFileSync(new URL(`../${other}`, import.meta.url), "utf8")).toContain(`--${option}`);
+  if (other !== undefined) {
+    const inLibrary = option.replace(/-(\w)/g, (_, letter: string) => letter.toUpperCase());
+    const uses = new RegExp(`--${option}\\b|\\b${inLibrary}[:,]`);
+    return expect(readFileSync(new URL(`../${other}`, import.meta.url), "utf8")).toMatch(uses);
+  }
   const example = lookUp(examples, command, option);
   if (example === undefined) throw new Error("option-examples.ts needs an example");
   const [value, context = ""] = example.split("|");

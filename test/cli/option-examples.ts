@@ -21,6 +21,7 @@ Never == <>(x = 9)
 Step == [][x' < 2]_<<x, y>>
 Choose == N = 1
 Zero == 0
+Unbounded == x \in Int /\ y \in {<<0>>}
 Random == x = RandomElement(0..3) /\ y = <<0>>
 ====`;
 
@@ -115,7 +116,8 @@ export const examples: Readonly<Record<string, string>> = {
   "explore --uniform": "| --simulate --no-deadlock --walks 20",
   "--tlc": "@/none.jar",
   "--solver": "z3",
-  "--encoding": "bits",
+  "--encoding": "bits | --init Unbounded",
+  "induct --encoding": "bits | @/M.tla --inv Unbounded",
   "check --no-cross-check": "| --no-deadlock",
   "explain --no-cross-check": "| --no-deadlock",
   "--seed": "7 | --init Random",
@@ -158,13 +160,14 @@ export const examples: Readonly<Record<string, string>> = {
   "lsp --json": "",
 };
 
-/** Options that the supervisor, the terminal or a server acts on, or that need a long search or a fault, with the test that shows their effect. */
+/** Options that the threads, the supervisor, the terminal or a server acts on, or that need a long search or a fault, with the test that shows their effect. */
 export const testedElsewhere: Readonly<Record<string, string>> = {
   "--timeout": "cli/supervision.test.ts",
   "--memory": "cli/supervision.test.ts",
   "--json": "cli/process.test.ts",
   "--quiet": "cli/process.test.ts",
   "--cluster": "jobs/queue.test.ts",
+  "--eager-threads": "engines/explore/our-specs.test.ts",
   "--disk": "cli/checkpoint.test.ts",
   "--spill": "cli/checkpoint.test.ts",
   "--checkpoint-interval": "cli/checkpoint.test.ts",
