@@ -1,6 +1,7 @@
 import { noSpan, type Span } from "../../base/span.ts";
 import type { Expr, LocalId, Program, VariableId } from "../../core/ir/ir.ts";
-import { FALSE, TRUE, type Term, not } from "../../solver/term/term-table.ts";
+import { FALSE, TRUE, type Term } from "../../solver/term/term-table.ts";
+import { forEach } from "./action-forall.ts";
 import { selection } from "./action-select.ts";
 import { branches, testOfAction, testOfAssigned } from "./action-test.ts";
 import { type VisitBranch, visitBranches } from "./branches.ts";
@@ -11,12 +12,12 @@ import { type Context, type Failure, NeedsWitness, Unsupported, tooDeep, under }
 import { type Binding, type Environment, bindArguments, bindDefinitions, lookup } from "./environment.ts";
 import { equal } from "./equal.ts";
 import { freeLocals } from "../../core/ir/free-locals.ts";
-import { afterChoice, doubt, refuseOrder, reorders } from "./first-choice.ts";
+import { afterChoice } from "./first-choice.ts";
 import { isName } from "../../core/ir/is-name.ts";
 import { mentionsPrime } from "../../core/ir/mentions-prime.ts";
 import { bindVariable } from "./bindings.ts";
 import { evaluate, evaluateBool, primed } from "./evaluate.ts";
-import { elementsOf } from "./expand.ts";
+import { type ElementOrder, elementsIn } from "./element-order.ts";
 import { isOnlyData } from "./is-only-data.ts";
 import { type Inputs, type LabelSym, type Outcome, joinOutcomes, turn } from "./outcome.ts";
 import { assume } from "./path.ts";
@@ -38,6 +39,8 @@ export interface ActionContext {
   readonly underAll?: boolean;
   /** Where failures are kept by the ways on which they are met, if that matters. */
   readonly trail?: FailureScope[];
+  /** Absent where all ways are tried, so that their order does not matter. */
+  readonly order?: ElementOrder;
 }
 
 /** What fails on the way that `turns` tells. */
@@ -207,12 +210,12 @@ function conjunction(ax: ActionContext, items: readonly Expr[], start: Outcome):
 }
 
 /** May outcomes be joined by inputs? */
-function joins(ax: ActionContext): ax is ActionContext & { readonly inputs: Inputs } {
+export function joins(ax: ActionContext): ax is ActionContext & { readonly inputs: Inputs } {
   return ax.inputs !== null && !ax.inputs.sparing;
 }
 
 /** The outcome with the label that the walk has reached, if it has none yet. */
-function named(ax: ActionContext, o: Outcome): Outcome {
+export function named(ax: ActionContext, o: Outcome): Outcome {
   if (ax.label === undefined || o.labels.length > 0) return o;
   return { ...o, labels: [{ guard: TRUE, value: ax.label }] };
 }
@@ -257,7 +260,7 @@ function branch(
       const [element, after] = inputs.along(o, () => pick(at(ax, o), inputs, known, set.span));
       return choose(element, after);
     }
-    return elementsOf(at(inside, o), known, set.span).flatMap((cell, k) => {
+    return elementsIn(ax.order, at(inside, o), known, set.span).flatMap((cell, k) => {
       const path = assume(inside.cx.m.terms, o.path, cell.guard);
       return path === null ? [] : bound(cell.value, turn({ ...o, path }, k));
     });
@@ -303,51 +306,6 @@ export function pickElement(cx: Context, inputs: Inputs, e: Expr): Guarded<Sym> 
   }
   if (written.kind === "map") return { guard, value: evaluate(there, written.body) };
   return { guard: terms.and(guard, evaluateBool(there, written.body)), value: last };
-}
-
-/** TLC goes through the first element of \A, then through the others from the last one down. */
-const inTurn = <T>(cells: readonly T[]): readonly T[] => [...cells.slice(0, 1), ...cells.slice(1).toReversed()];
-
-function forEach(
-  ax: ActionContext,
-  e: Extract<Expr, { kind: "forall" | "exists" }>,
-  start: Outcome,
-): readonly Outcome[] {
-  let outcomes: readonly Outcome[] = [named(ax, start)];
-  const descend = (inside: ActionContext, i: number, o: readonly Outcome[]): readonly Outcome[] => {
-    if (i === e.bindings.length)
-      return o.flatMap((x) => explore({ ...inside, label: undefined, underAll: true }, e.body, x));
-    const { variable, set } = e.bindings[i];
-    let current = o;
-    const cells = elementsOf(at(ax, start), evaluate(at(ax, start), set), set.span);
-    const { failures } = ax.cx;
-    const before = failures.length;
-    const where = (list: readonly Outcome[], t: Term): readonly Outcome[] =>
-      list.flatMap((x) => {
-        const path = assume(ax.cx.m.terms, x.path, t);
-        return path === null ? [] : [{ ...x, path }];
-      });
-    const moving = reorders(ax.cx, cells);
-    for (const cell of inTurn(cells)) {
-      const present = where(current, cell.guard);
-      for (const x of present) bindVariable(at(inside, x), variable, cell.value, set.span); // checks a tuple pattern
-      const { env } = bindVariable({ ...at(inside, start), failures: [] }, variable, cell.value, set.span);
-      const cx = { ...inside.cx, env };
-      if (moving.length > 0 && current !== o) {
-        // in a permuted state this element comes first, and may fail there
-        const asFirst: Context = { ...cx, failures: [] };
-        descend({ cx: asFirst, inputs: ax.inputs, init: ax.init }, i + 1, where(o, cell.guard));
-        for (const f of asFirst.failures) doubt(at(ax, start), moving, f.guard);
-      }
-      current = [...descend({ ...inside, cx }, i + 1, present), ...where(current, not(cell.guard))];
-      if (joins(ax) && current.length > ax.cx.machine.limits.outcomes)
-        current = joinOutcomes(ax.cx, ax.inputs, current);
-    }
-    if (failures.length > before) refuseOrder(ax.cx, cells);
-    return current;
-  };
-  outcomes = descend(ax, 0, outcomes);
-  return outcomes;
 }
 
 /** IF and CASE whose branches may assign. */
@@ -449,7 +407,7 @@ function assignment(ax: ActionContext, e: Extract<Expr, { kind: "builtin" }>, st
     const path = assume(cx.m.terms, o.path, picked.guard);
     return path === null ? [] : [withValue({ ...after, path }, variable, picked.value)];
   }
-  return elementsOf(cx, evaluate(cx, set), e.span).flatMap((cell, k) => {
+  return elementsIn(ax.order, cx, evaluate(cx, set), e.span).flatMap((cell, k) => {
     const path = assume(cx.m.terms, o.path, cell.guard);
     return path === null ? [] : [withValue(turn({ ...o, path }, k), variable, cell.value)];
   });

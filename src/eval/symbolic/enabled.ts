@@ -32,13 +32,16 @@ export function enabled(cx: Context, e: Expr): Term {
   return chosen ?? enabledBy(cx, waysThrough(cx, e, null));
 }
 
-function waysThrough(cx: Context, e: Expr, inputs: Inputs | null): Ways {
+function waysThrough(cx: Context, e: Expr, inputs: Inputs | null, sorts = false): Ways {
   const { variables, unknowns } = cx.machine.program;
   const values = [...variables, ...unknowns].map(() => null);
   const trail: FailureScope[] = [];
-  const ax: ActionContext = { cx: { ...cx, next: values }, inputs, init: false, trail };
+  const order = { sorts, isArbitrary: false };
+  const ax: ActionContext = { cx: { ...cx, next: values }, inputs, init: false, trail, order };
   const start: Outcome = { path: cx.path, values, labels: [], turns: [] };
-  return { outcomes: e.kind === "angle-action" ? changingSteps(ax, e, start) : explore(ax, e, start), trail };
+  const outcomes = e.kind === "angle-action" ? changingSteps(ax, e, start) : explore(ax, e, start);
+  const failures = order.isArbitrary ? trail.flatMap((scope) => scope.failures) : [];
+  return mayFail(cx, failures) ? waysThrough(cx, e, inputs, true) : { outcomes, trail };
 }
 
 function enabledBy(cx: Context, { outcomes, trail }: Ways): Term {
