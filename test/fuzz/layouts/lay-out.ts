@@ -27,7 +27,8 @@ function behaviour(writer: Writer, { goal }: TinyModel, layout: Layout): Partial
   }
   if (layout.otherNext !== "none") {
     const parameters = layout.otherNext === "parameter" ? "(a)" : "";
-    writer.define({ name: "Init", body: "Start" }, { name: "Next", parameters, body: "Types /\\ UNCHANGED vars" });
+    const body = layout.otherNext === "wrong steps" ? "x' = x /\\ y' = ~y" : "UNCHANGED vars";
+    writer.define({ name: "Init", body: "Start" }, { name: "Next", parameters, body });
   }
   switch (form) {
     case "customary":

@@ -16,10 +16,13 @@ export interface Layout {
   /** "customary": the configuration names no behaviour. */
   readonly behaviour: "specification" | "init and next" | "customary" | "options" | "option for next";
   /** A definition named Next that is not the next-state relation. */
-  readonly otherNext: "none" | "fewer steps" | "parameter";
+  readonly otherNext: "none" | "fewer steps" | "wrong steps" | "parameter";
   readonly checks: "one section" | "doubled sections" | "properties" | "options" | "expressions";
   readonly deadlock: "configuration" | "option";
 }
+
+/** The positions of MayFail and MayReset among the definitions. */
+const flags = [3, 4];
 
 const list = <T>(item: fc.Arbitrary<T>): fc.Arbitrary<T[]> => fc.array(item, { minLength: 32, maxLength: 32 });
 
@@ -27,7 +30,7 @@ const list = <T>(item: fc.Arbitrary<T>): fc.Arbitrary<T[]> => fc.array(item, { m
 export function layouts(isForTlc: boolean): fc.Arbitrary<Layout> {
   const among = <const T>(always: readonly T[], talusOnly: readonly T[]): fc.Arbitrary<T> =>
     fc.constantFrom(...always, ...(isForTlc ? [] : talusOnly));
-  return fc.record({
+  const independent = fc.record<Layout>({
     split: fc.constantFrom(0, 0, 3, 5, 7, 10, 11, 15, 18, 19),
     link: fc.constantFrom("extends", "instance", "named instance"),
     isLinkLocal: fc.boolean(),
@@ -37,8 +40,18 @@ export function layouts(isForTlc: boolean): fc.Arbitrary<Layout> {
     overridden: list(among(["no", "no", "no", "no", "value", "replacement"], ["option"])),
     size: among(["value", "replacement"], ["option", "option over a value"]),
     behaviour: among(["specification", "init and next"], ["customary", "customary", "options", "option for next"]),
-    otherNext: fc.constantFrom("none", "fewer steps", "parameter"),
+    otherNext: fc.constantFrom("none", "fewer steps", "wrong steps", "parameter"),
     checks: among(["one section", "doubled sections", "properties"], ["options", "expressions"]),
     deadlock: among(["configuration"], ["option"]),
   });
+  // a LOCAL name that only an override mentions is easily lost, and rare among independent choices
+  const hidden = independent.map(
+    (layout): Layout => ({
+      ...layout,
+      split: Math.min(layout.split, 3),
+      local: layout.local.map((_, i) => flags.includes(i)),
+      overridden: layout.overridden.map((form, i) => (flags.includes(i) ? "value" : form)),
+    }),
+  );
+  return fc.oneof({ weight: 4, arbitrary: independent }, { weight: 1, arbitrary: hidden });
 }

@@ -39,7 +39,7 @@ const textOf = ({ files, request }: LaidOut): string =>
 
 /** On models this small IC3 always wins, so the other strategies also run alone. */
 const strategies = fc.oneof(
-  { weight: 6, arbitrary: fc.constant(undefined) },
+  { weight: 14, arbitrary: fc.constant(undefined) },
   { weight: 2, arbitrary: fc.constantFrom(["guards"] as const, ["houdini"] as const) },
 );
 

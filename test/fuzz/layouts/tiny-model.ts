@@ -26,7 +26,7 @@ export const tinyModel: fc.Arbitrary<TinyModel> = fc
     constraint: fc.constantFrom("none", "none", "state", "step"),
     stops: fc.boolean(),
     // a proof for any size needs Z3, which is slow
-    nodes: fc.oneof({ weight: 30, arbitrary: fc.constant(0) }, { weight: 1, arbitrary: fc.constantFrom(2, 5) }),
+    nodes: fc.oneof({ weight: 100, arbitrary: fc.constant(0) }, { weight: 1, arbitrary: fc.constantFrom(2, 5) }),
   })
   .map((model) => {
     const goal = model.goal ?? (model.error === "liveness" ? goals[0] : null);
@@ -52,6 +52,8 @@ export function definitionsOf(model: TinyModel): readonly TinyDefinition[] {
     decoy: value ? "FALSE" : "TRUE",
   });
   const advance = "x < Limit /\\ x' = Up(x) /\\ y' = y";
+  // an error that a smaller model does not have
+  const crowd = nodes > 4 ? "(\\E a, b, c \\in Node : a # b /\\ a # c /\\ b # c /\\ Node # {a, b, c}) /\\ " : "";
   return [
     { name: "vars", body: "<<x, y>>" },
     { name: "Limit", body: "N", decoy: "1" },
@@ -61,7 +63,11 @@ export function definitionsOf(model: TinyModel): readonly TinyDefinition[] {
     { name: "Start", body: "x = 0 /\\ y = FALSE", decoy: "x = Limit /\\ y = FALSE" },
     { name: "Advance", body: nodes === 0 ? advance : `\\E n \\in Node : ${advance}` },
     { name: "Reset", body: "MayReset /\\ x = 1 /\\ x' = 0 /\\ y' = y", decoy: "x = Limit /\\ UNCHANGED vars" },
-    { name: "Fail", body: "MayFail /\\ x = 2 /\\ y' = TRUE /\\ x' = x", decoy: "x = 1 /\\ y' = TRUE /\\ x' = x" },
+    {
+      name: "Fail",
+      body: `${crowd}MayFail /\\ x = 2 /\\ y' = TRUE /\\ x' = x`,
+      decoy: "x = 1 /\\ y' = TRUE /\\ x' = x",
+    },
     { name: "Stay", body: `x = ${stops ? "Limit + 1" : "Limit"} /\\ UNCHANGED vars` },
     { name: "Steps", body: "Advance \\/ Reset \\/ Fail \\/ Stay", decoy: "Advance \\/ Stay" },
     { name: "Types", body: "x \\in 0..N /\\ y \\in BOOLEAN" },
