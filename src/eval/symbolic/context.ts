@@ -95,7 +95,7 @@ export interface Machine {
   readonly doubts: Doubt[];
   /** Whether something was refused because of `Limits.recursion`. */
   isTooDeep: boolean;
-  /** Whether an unsupported operand was skipped because its value is not needed, so that its errors are not encoded. */
+  /** Whether errors may be missing from the formulas, because an operand or the elements of a huge interval were skipped. */
   omitsErrors: boolean;
   /** Is told each predicate that is encoded. */
   onPredicate: (encoded: EncodedPredicate) => void;

@@ -93,7 +93,9 @@ function memberOfExpression(cx: Context, x: Sym, set: Expr, span: Span): Term {
   const written = comprehensionOf(cx, set);
   if (written === null || written.kind !== "filter") return member(cx, x, evaluate(cx, set), span);
   const [{ variable, set: base }] = written.bindings;
-  if (isListed(cx, evaluate(written.cx, base))) return member(cx, x, evaluate(cx, set), span);
+  const elements = evaluate(written.cx, base);
+  if (isListed(cx, elements)) return member(cx, x, evaluate(cx, set), span);
+  if (isHuge(cx.m, elements)) cx.machine.omitsErrors = true; // TLC lists an interval, and tests every element
   const inBase = memberOfExpression(written.cx, x, base, span);
   const inside = under(written.cx, inBase);
   return inside === null

@@ -67,6 +67,8 @@ export function difference(cx: Context, a: Sym, b: Sym, span: Span): Sym {
 
 function differenceOfTwo(cx: Context, a: Sym, b: Sym, span: Span): Sym {
   requireSet(cx, b, span);
+  // TLC lists an interval, and asks `b` about every element
+  if (isHuge(cx.m, a) && hasLazy(cx, b)) cx.machine.omitsErrors = true;
   if (hasLazy(cx, a)) {
     requireSet(cx, a, span);
     return cx.m.lazy({ kind: "difference", left: a, right: b });
