@@ -1,3 +1,4 @@
+import { certificatePrinter } from "../../src/certificate/invariant/certificate-printer.ts";
 import { expect, test } from "vitest";
 import { silentReporter } from "../../src/eval/verdict/report.ts";
 import { pose, type Model } from "../../src/frontend/model/index.ts";
@@ -24,7 +25,8 @@ async function statedOf(body: readonly string[], more = ""): Promise<readonly un
   const limits = { timeoutSeconds: 60, signal: new AbortController().signal, poll: () => {}, now: () => 0 };
   const own = { ...limits, searching: 1, workers: 1, reporter: silentReporter };
   const { report, lemmas } = await proveByStated(model, problem, {}, own);
-  return [report?.verdicts[0].kind ?? null, ...lemmas];
+  const { print } = certificatePrinter(problem.program);
+  return [report?.verdicts[0].kind ?? null, ...lemmas.map(({ expr }) => print(expr, ""))];
 }
 
 const counter = ["VARIABLE x", "Init == x = 0", "Next == x' = x + 1"];
@@ -62,12 +64,12 @@ test.each<readonly [string, readonly string[], string, readonly unknown[]]>([
     "",
     ["proved", "Type", "Inv"],
   ],
-  ["LOCAL definitions", [...counter, "LOCAL Type == x \\in Int", "Inv == x >= 0"], "", [null]],
+  ["LOCAL definitions", [...counter, "LOCAL Type == x \\in Int", "Inv == x >= 0"], "", ["proved", "x \\in Int", "Inv"]],
   [
     "a conjunct in the words of another module",
     ["VARIABLE x", "INSTANCE Other WITH y <- x", "Init == x = 0", "Next == x' = x + 1", "Inv == x \\in Nat"],
     "",
-    ["proved", "Inv"],
+    ["proved", "Inv", "x >= 0"],
   ],
   [
     "a conjunct whose words mean something else in the root module",
@@ -80,7 +82,7 @@ test.each<readonly [string, readonly string[], string, readonly unknown[]]>([
       "Inv == y < 0",
     ],
     "",
-    ["proved", "Type", "Inv", "y = -1"],
+    ["proved", "Type", "Inv", "x >= 0", "y = -1"],
   ],
   [
     "what holds within a constraint",

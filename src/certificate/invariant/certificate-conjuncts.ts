@@ -1,22 +1,19 @@
+import { extendsList } from "./needed-modules.ts";
+import { certificatePrinter } from "./certificate-printer.ts";
+import type { Expr, Program } from "../../core/ir/ir.ts";
 import { invariant } from "../../base/invariant.ts";
 import type { Certificate } from "./certificate-module.ts";
 import { moduleEnd } from "./module-text.ts";
 
-/** The certificate with more conjuncts, each on one line. */
-export function withMore(certificate: Certificate, conjuncts: readonly string[]): Certificate {
-  const { head, body } = partsOf(certificate);
-  return {
-    ...certificate,
-    text: `${head}${body}${linesOf(conjuncts)}${rule}`,
-    clauses: certificate.clauses + conjuncts.length,
-  };
-}
-
-/** The certificate with these conjuncts alone, as they stand in its text, and with the definitions and constants that they
- *  need. */
-export function withOnly(certificate: Certificate, conjuncts: readonly string[]): Certificate {
-  const { head } = partsOf(certificate);
-  const body = `${linesOf(conjuncts)}${rule}`;
+/** Returns the certificate with these conjuncts alone, and with the definitions and constants that they need. `program` is
+ *  that of the certificate's own text, so they may use its definitions. */
+export function withOnly(certificate: Certificate, program: Program, conjuncts: readonly Expr[]): Certificate {
+  const { print, modules } = certificatePrinter(program);
+  const body = [...conjuncts.map((conjunct) => print(conjunct)), moduleEnd, ""].join("\n");
+  const head = headOf(certificate).replace(
+    /^EXTENDS (.*)$/m,
+    (_, list: string) => `EXTENDS ${extendsList([...list.split(", "), ...modules])}`,
+  );
   const needed = head.replace(/^(\w+) ==\n(?: .*\n|\n(?= ))+\n?/gm, (definition: string, name: string) =>
     isNamed(name, head.replace(definition, "") + body) ? definition : "",
   );
@@ -29,14 +26,9 @@ export function withOnly(certificate: Certificate, conjuncts: readonly string[])
 
 const isNamed = (name: string, text: string): boolean => new RegExp(`\\b${name}\\b`).test(text);
 
-const rule = `${moduleEnd}\n`;
-
-const linesOf = (conjuncts: readonly string[]): string => conjuncts.map((text) => `  /\\ ${text}\n`).join("");
-
-/** The text up to the conjuncts, and these. */
-function partsOf({ text, invariant: name, property }: Certificate): { readonly head: string; readonly body: string } {
+/** The text up to the conjuncts. */
+function headOf({ text, invariant: name, property }: Certificate): string {
   const title = `\n${name} ==\n`;
-  const start = text.indexOf(title) + title.length;
-  invariant(property === null && start >= title.length && text.endsWith(rule), "a certificate ends with its invariant");
-  return { head: text.slice(0, start), body: text.slice(start, -rule.length) };
+  invariant(property === null && text.includes(title), "a certificate ends with its invariant");
+  return text.slice(0, text.indexOf(title) + title.length);
 }

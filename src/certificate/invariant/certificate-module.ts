@@ -1,4 +1,5 @@
-import type { Program, VariableId } from "../../core/ir/ir.ts";
+import { certificatePrinter } from "./certificate-printer.ts";
+import type { Expr, NamedExpr, Program, VariableId } from "../../core/ir/ir.ts";
 import type { Shape } from "../../transforms/finite-domains/shape.ts";
 import type { TransitionSystem } from "../../transforms/finite-domains/transition-system.ts";
 import type { ModelValue } from "../../core/value/value.ts";
@@ -9,11 +10,10 @@ import type { Cube } from "../../transforms/finite-domains/cube.ts";
 import { functionDomains } from "./function-domains.ts";
 import { moduleText } from "./module-text.ts";
 import { NameSupply } from "../../transforms/text/name-supply.ts";
-import { hasLengths, neededModules } from "./needed-modules.ts";
+import { extendsList, hasLengths, neededModules } from "./needed-modules.ts";
 import { namedValues } from "./named-values.ts";
 import { shapeConjuncts } from "./shape-text.ts";
 import type { Names } from "../../transforms/text/value-text.ts";
-import type { NamedDefinition } from "../../transforms/predicates/with-predicates.ts";
 
 /** An inductive invariant as TLA+ text over the spec's own variables. */
 export interface Certificate {
@@ -62,12 +62,12 @@ export interface CertificateContent extends CertificateFrame {
   readonly system: TransitionSystem;
   /** Variables that the system holds still; all that is known of them is the set that they stay in. */
   readonly counters: ReadonlyMap<VariableId, string>;
-  /** Texts of conjuncts that the clauses rely on. */
-  readonly lemmas: readonly string[];
+  /** Conjuncts that the clauses rely on. */
+  readonly lemmas: readonly Expr[];
   /** Cubes without a reachable state, for the shapes. */
   readonly excluded: readonly Cube[];
   /** Definitions for clauses to name: those that none does are left out. */
-  readonly named: readonly NamedDefinition[];
+  readonly named: readonly NamedExpr[];
   /** Null: there is no certificate. */
   readonly conjuncts: (names: Names, supply: NameSupply) => Conjuncts | null;
 }
@@ -117,33 +117,34 @@ export function certificateModule(content: CertificateContent): Certificate | nu
     const numbers = content.counters.get(v.id);
     return numbers === undefined ? shapeConjuncts(program, shown, v.id, shapeNames) : [`${v.name} \\in ${numbers}`];
   });
+  const { print, modules } = certificatePrinter(program, { mayBind: (name) => supply.mayBind(name) });
   const body = [
     `${shapeName} ==${shape.length === 0 ? " TRUE" : ""}`,
     ...shape.flatMap((c) => wrappedLines(`  /\\ ${c}`)),
     "",
     `${own.invariant} ==`,
     `  /\\ ${shapeName}`,
-    ...content.lemmas.map(conjunctText),
+    ...content.lemmas.map((lemma) => print(lemma)),
     ...clauses.flat(),
   ].join("\n");
   const isNamed = ({ name }: { readonly name: string }): boolean => new RegExp(`\\b${name}\\b`).test(body);
   const constants = made().filter(isNamed); // names are also asked for while texts are compared
-  const definitions = [...content.definitions, ...content.named.filter(isNamed).flatMap((d) => d.lines)];
-  return { ...written({ ...content, definitions }, own, constants, body), clauses: clauses.length };
+  const named = content.named.filter(isNamed).flatMap(({ name, expr }) => [`${name} ==`, print(expr, "  ")]);
+  const frame = { ...content, definitions: [...content.definitions, ...named] };
+  return { ...written(frame, own, constants, body, modules), clauses: clauses.length };
 }
 
-const conjunctText = (text: string): string => `  /\\ ${text.replaceAll("\n", "\n    ")}`;
-
-/** The module of an inductive invariant that consists of these texts, which may name some of the `constants`. */
-export function statedCertificate(
-  frame: CertificateFrame,
-  conjuncts: readonly string[],
-  constants: Certificate["constants"] = [],
-): Certificate {
-  const own = certificateNames(frame, new NameSupply(frame.taken));
-  const body = [`${own.invariant} ==`, ...conjuncts.map(conjunctText)].join("\n");
-  const named = constants.filter(({ name }) => new RegExp(`\\b${name}\\b`).test(body));
-  return { ...written(frame, own, named, body), clauses: conjuncts.length };
+/** The module of an inductive invariant that consists of these conjuncts. Values get the names that the spec has for them. */
+export function statedCertificate(frame: CertificateFrame, conjuncts: readonly Expr[]): Certificate {
+  const supply = new NameSupply(frame.taken);
+  const own = certificateNames(frame, supply);
+  const { names, made } = namedValues(frame.program, supply);
+  const { print, modules } = certificatePrinter(frame.program, {
+    nameOf: (value) => names(value, "scalar"),
+    mayBind: (name) => supply.mayBind(name),
+  });
+  const body = [`${own.invariant} ==`, ...conjuncts.map((conjunct) => print(conjunct))].join("\n");
+  return { ...written(frame, own, made(), body, modules), clauses: conjuncts.length };
 }
 
 function written(
@@ -151,12 +152,13 @@ function written(
   own: CertificateNames,
   constants: Certificate["constants"],
   body: string,
+  modules: ReadonlySet<string>,
 ): Omit<Certificate, "clauses"> {
   const { program, taken, length, within, properties, definitions } = frame;
   const { module, invariant, property } = own;
   const lines = [
     ...(frame.about?.head ?? certificateHead({ spec: program.name, length, within, properties })),
-    `EXTENDS ${[program.name, ...neededModules(body, taken)].join(", ")}`,
+    `EXTENDS ${extendsList([program.name, ...neededModules(body, taken), ...modules])}`,
     ...(constants.length === 0 ? [] : ["", `CONSTANTS ${constants.map((c) => c.name).join(", ")}`]),
     "",
     ...(definitions.length === 0 ? [] : [...definitions, ""]),

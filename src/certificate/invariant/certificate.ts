@@ -1,4 +1,4 @@
-import type { Program } from "../../core/ir/ir.ts";
+import type { Expr, NamedExpr, Program } from "../../core/ir/ir.ts";
 import type { TransitionSystem } from "../../transforms/finite-domains/transition-system.ts";
 import type { SetValue, Value } from "../../core/value/value.ts";
 import type { Restriction } from "../../eval/verdict/restriction.ts";
@@ -22,7 +22,6 @@ import { placeOf } from "../../transforms/finite-domains/place.ts";
 import { withLengths } from "./sequence-lengths.ts";
 import { Simplifier } from "./simplify.ts";
 import type { Symmetry } from "../../transforms/symmetry/symmetry-of.ts";
-import type { NamedDefinition } from "../../transforms/predicates/with-predicates.ts";
 import { type Names, valueText } from "../../transforms/text/value-text.ts";
 
 export interface CertificateInput {
@@ -39,9 +38,9 @@ export interface CertificateInput {
   readonly hasTime: () => boolean;
   /** Lines of definitions for invariants that the spec does not define. */
   readonly definitions: readonly string[];
-  readonly named: readonly NamedDefinition[];
-  /** Texts of conjuncts that the clauses rely on. */
-  readonly lemmas: readonly string[];
+  readonly named: readonly NamedExpr[];
+  /** Conjuncts that the clauses rely on. */
+  readonly lemmas: readonly Expr[];
   /** Names that are taken in the root module. */
   readonly taken: ReadonlySet<string>;
   /** What the invariant implies, for the head comment. */

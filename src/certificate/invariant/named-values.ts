@@ -25,8 +25,10 @@ export function namedValues(program: Program, supply: NameSupply): NamedValues {
   const models = new Map<Value, string>();
   const sets = new Map<string, string>();
   const chosen = constantValues(program, mostEvaluations); // quorums, as in {Q \in SUBSET Node : ...}
-  for (const { name, parameters, body, local } of program.definitions) {
-    if (parameters.length > 0 || name.includes("!") || local === true) continue;
+  for (const { id, parameters, body } of program.definitions) {
+    const path = program.namespace.definitions.get(id)?.map((step) => step.name);
+    if (parameters.length > 0 || path === undefined) continue;
+    const name = path.join("!");
     if (body.kind === "literal" && typeof body.value === "object" && body.value.kind === "model") {
       if (!models.has(body.value)) models.set(body.value, name);
       continue;
@@ -35,7 +37,8 @@ export function namedValues(program: Program, supply: NameSupply): NamedValues {
     if (value === null || typeof value !== "object" || value.kind !== "set") continue;
     const key = printValue(value);
     // the shortest name is the one that reads best; of several the first
-    if (key.length + 6 > name.length && (sets.get(key)?.length ?? Infinity) > name.length) sets.set(key, name);
+    if (key.length + 6 > path[path.length - 1].length && (sets.get(key)?.length ?? Infinity) > name.length)
+      sets.set(key, name);
   }
   // written as an element, not as the field of a record
   const strings = new Set(stringSets(program).flatMap(({ elements }) => elements));

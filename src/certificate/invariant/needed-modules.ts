@@ -18,6 +18,10 @@ export function neededModules(body: string, taken: ReadonlySet<string>): readonl
     .map(({ name }) => name);
 }
 
+/** Returns the list after EXTENDS, without redundant modules. */
+export const extendsList = (modules: readonly string[]): string =>
+  [...new Set(modules)].filter((name) => name !== "Naturals" || !modules.includes("Integers")).join(", ");
+
 /** Can the length of a sequence be written as `Len(q) >= 2`? */
 export const hasLengths = (taken: ReadonlySet<string>): boolean =>
   ![...ofIntegers, ...ofSequences, ">="].some((name) => taken.has(name));

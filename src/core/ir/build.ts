@@ -26,6 +26,29 @@ export const local = ({ id, name }: Pick<BoundVariable, "id" | "name">): Expr =>
 /** Returns `f[argument]`. */
 export const select = (f: Expr, argument: Expr): Expr => ({ kind: "select", function: f, argument, span });
 
+/** Returns `f.key` for a string, and `f[key]` for any other value. */
+export const field = (f: Expr, key: Value): Expr =>
+  typeof key === "string"
+    ? { kind: "select", function: f, argument: literal(key), isField: true, span }
+    : select(f, literal(key));
+
+/** Joins one or more operands by an associative operator, grouped to the left throughout. */
+export function chain(operator: "+" | "*" | "\\union", operands: readonly Expr[]): Expr {
+  const flat = (e: Expr): readonly Expr[] =>
+    e.kind === "builtin" && e.operator === operator
+      ? e.arguments.flatMap((x) => (x.kind === "lambda" ? [] : flat(x)))
+      : [e];
+  return operands.flatMap(flat).reduce((left, right) => call(operator, left, right));
+}
+
+export const conditional = (condition: Expr, then: Expr, otherwise: Expr): Expr => ({
+  kind: "if",
+  condition,
+  then,
+  else: otherwise,
+  span,
+});
+
 /** Returns the flattened conjunction or disjunction; that of one item is the item. */
 export function junction(kind: "and" | "or", parts: readonly Expr[]): Expr {
   const items = parts.flatMap((part) => (part.kind === kind ? part.items : [part]));

@@ -7,7 +7,8 @@ export function sameExpression(a: Argument, b: Argument, locals: Map<LocalId, Lo
   return referenceOf(a) === referenceOf(b) && sameNode(a, b, locals, (x, y) => sameExpression(x, y, locals));
 }
 
-function referenceOf(e: Argument): number | null {
+/** The definition, variable or unknown that a node refers to. */
+export function referenceOf(e: Argument): number | null {
   if (e.kind === "apply") return e.definition;
   if (e.kind === "variable") return e.variable;
   return e.kind === "replaced" ? e.unknown : null;

@@ -29,7 +29,7 @@ function partsOf(e: Argument): readonly Argument[] {
 
 /** Everything that distinguishes nodes of one kind, except their references, values and children. Equal labels mean that
  *  the bound locals and the children correspond by position. */
-function labelOf(e: Argument): string {
+export function labelOf(e: Argument): string {
   switch (e.kind) {
     case "builtin":
     case "temporal":

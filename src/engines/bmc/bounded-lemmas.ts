@@ -19,7 +19,7 @@ export function withLemmas(
   let asserted = 0;
   let lemmas: Lemmas | null | undefined;
   const assert = ({ program, exprs }: Lemmas): void => {
-    const { holds } = extensionOf(machine, program);
+    const holds = extensionOf(machine, program);
     for (; asserted < steps.length; asserted++)
       for (const expr of exprs) {
         try {

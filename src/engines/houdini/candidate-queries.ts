@@ -1,3 +1,4 @@
+import type { Expr } from "../../core/ir/ir.ts";
 import type { Value } from "../../core/value/index.ts";
 import { decodeState } from "../../eval/symbolic/index.ts";
 import { tuning } from "../../runtime/index.ts";
@@ -7,7 +8,7 @@ import type { IntegerSystem } from "../../transforms/integers/integer-system.ts"
 
 /** A state predicate, with the conditions that it holds in each of the three states of a system. */
 export interface Candidate {
-  readonly text: string;
+  readonly expr: Expr;
   readonly initial: Term;
   readonly current: Term;
   readonly next: Term;

@@ -28,7 +28,7 @@ export interface ProveOptions extends Omit<CheckOptions, "length" | "maxErrors">
   readonly workers?: number;
   /** What clauses may speak of besides the variables. */
   readonly predicates?: readonly Predicate[];
-  /** Invariants that are inductive by themselves, by their texts. Proofs rely on them. */
+  /** Invariants that are inductive by themselves, and printable. Proofs rely on them. */
   readonly lemmas?: readonly NamedExpr[];
   /** How certificates say invariants that are expressions of the request. */
   readonly expressions?: Pick<WrittenExpressions, "definitions" | "nameOf">;

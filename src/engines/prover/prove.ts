@@ -292,7 +292,7 @@ class Proof {
       variables: this.#problem.program.variables,
       counters: this.#counters,
       definitions: this.#expressions().definitions,
-      lemmas: (this.#options.lemmas ?? []).map(({ name }) => name),
+      lemmas: (this.#options.lemmas ?? []).map(({ expr }) => expr),
       taken: this.#taken(),
       properties: provedNames(this.#problem),
       within: constraintsOf(this.#problem),

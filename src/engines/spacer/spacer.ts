@@ -1,26 +1,27 @@
+import type { Expr } from "../../core/ir/ir.ts";
 import { tuning } from "../../runtime/index.ts";
 import { quantifiedSolver } from "../../solver/index.ts";
 import type { Cell } from "../../transforms/integers/cells.ts";
-import { solutionText } from "./solution-text.ts";
+import { solutionConjuncts } from "./solution-conjuncts.ts";
 
 /** Without inlining and slicing, the solution is a quantifier-free formula over all arguments. Global guidance
  *  (Krishnan et al., CAV'20) keeps Spacer from enumerating the values of a counter. */
 const settings = ["xform.inline_linear false", "xform.inline_eager false", "xform.slice false", "spacer.global true"];
 
 /** Solves Horn clauses over these cells with Z3's Spacer (Komuravelli, Gurfinkel, Chaki, CAV'14). Returns the conjuncts
- *  of the invariant in TLA+, which are not validated; null if there is none, or Spacer finds none. */
+ *  of the invariant, which are not validated; null if there is none, or Spacer finds none. */
 export async function spacer(
   clauses: readonly string[],
   cells: readonly Cell[],
   signal: AbortSignal,
-): Promise<readonly string[] | null> {
+): Promise<readonly Expr[] | null> {
   const solver = await quantifiedSolver(signal);
   try {
     const model = await solver.solveHorn(
       [...settings.map((s) => `(set-option :fp.${s})`), ...clauses],
       tuning.integerProofs.spacer,
     );
-    return model === null ? null : solutionText(model, cells);
+    return model === null ? null : solutionConjuncts(model, cells);
   } finally {
     solver.dispose();
   }

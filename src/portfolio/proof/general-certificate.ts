@@ -1,9 +1,9 @@
 import { freeSets } from "../../eval/first-order/free-sets.ts";
 import { partForAll } from "../../eval/first-order/part-for-all.ts";
 import { inductivePart } from "../../engines/houdini/inductive-part.ts";
-import { withMore, withOnly } from "../../certificate/invariant/certificate-conjuncts.ts";
+import { withOnly } from "../../certificate/invariant/certificate-conjuncts.ts";
 import type { Certificate } from "../../certificate/invariant/certificate-module.ts";
-import { effectTexts } from "../../transforms/predicates/effect-texts.ts";
+import { effectLemmas } from "../../transforms/predicates/effect-lemmas.ts";
 import { statedPredicates } from "../../transforms/predicates/stated-predicates.ts";
 import { splitConjuncts } from "../../eval/problem/split-conjuncts.ts";
 import { createEvaluator } from "../../eval/explicit/index.ts";
@@ -13,7 +13,6 @@ import { quantifiedSolver } from "../../solver/index.ts";
 import { certificateText } from "../../certificate/validate/certificate-text.ts";
 import type { Run } from "../run/options.ts";
 import { shareOfRun } from "../run/share-of-run.ts";
-import { withTexts } from "../../transforms/text/with-texts.ts";
 
 /** An invariant for any number of elements of these sets, made from one for the sizes of the configuration. That one may
  *  name the members of a quorum; the predicates that the spec states, and the guards of its actions, speak of the quorum
@@ -27,18 +26,16 @@ export async function generalCertificate(
   patience: number,
   run: Pick<Run, "signal" | "left">,
 ): Promise<Certificate | null> {
-  const { lowered } = model;
-  if (lowered === null || problem.next === null || certificate.property !== null) return null;
-  const effects = effectTexts(problem.program, problem.next, model.sources);
-  const readable = (await withTexts(model, effects)).lowered;
-  const names = statedPredicates(lowered).map(({ name }) => name);
-  const isFree = (text: string): boolean => readable?.find(text) != null && !clashes(certificate, text);
-  const texts = [...names, ...effects.filter(isFree)];
+  if (certificate.property !== null) return null;
   const { readCertificate } = await import("../../certificate/validate/read-certificate.ts"); // with the parser
-  const wide = withMore(certificate, texts);
-  const read = readCertificate(certificateText(wide, problem, model), model.host);
-  if (read.kind === "rejected") return null;
-  const { again, claims } = read;
+  const read = readCertificate(certificateText(certificate, problem, model), model.host);
+  if (read.kind === "rejected" || read.model.lowered === null || read.again.next === null) return null;
+  const { again, candidate } = read;
+  const claims = [
+    ...read.claims,
+    ...statedPredicates(read.model.lowered, again).filter(({ span }) => span.file !== candidate.span.file),
+    ...effectLemmas(again.program, read.again.next).map((expr) => ({ ...candidate, expr })),
+  ];
   const { seconds, signal, isOver } = shareOfRun(run, patience);
   const inductive = await inductivePart(again, claims, { safety: [], signal, workers: 1, timeoutSeconds: seconds });
   if (inductive === null) return null;
@@ -48,18 +45,9 @@ export async function generalCertificate(
   const solver = await quantifiedSolver(signal);
   try {
     const part = await partForAll(again, known, free, createEvaluator(again.program), solver.refutes, isOver);
-    if (part === null) return null;
-    return withOnly(
-      wide,
-      part.map(({ span }) => wide.text.slice(span.start, span.end)),
-    );
+    const conjuncts = part?.map(({ expr }) => expr);
+    return conjuncts === undefined ? null : withOnly(certificate, again.program, conjuncts);
   } finally {
     solver.dispose();
   }
-}
-
-/** Does the text have a bound variable, or anything else, by a name that the certificate defines? */
-function clashes({ text: whole, constants }: Certificate, text: string): boolean {
-  const defined = [...whole.matchAll(/^(\w+) ==/gm)].map(([, name]) => name);
-  return [...defined, ...constants.map(({ name }) => name)].some((name) => new RegExp(`\\b${name}\\b`).test(text));
 }

@@ -3,9 +3,8 @@ import { sampleOf } from "../../certificate/cross-check/index.ts";
 import { Probe } from "../../certificate/cross-check/probe.ts";
 import { statesWithin } from "../../certificate/cross-check/sample.ts";
 import { untypedVariables } from "../../certificate/induction/candidate-states.ts";
-import { hasLengths } from "../../certificate/invariant/needed-modules.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
-import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
+import type { Expr, NamedExpr, Problem } from "../../core/ir/ir.ts";
 import type { ProveOptions, ProveReport } from "../../engines/prover/prove-options.ts";
 import { settledAtFirst } from "../../engines/prover/settled-at-first.ts";
 import { isUnsupported } from "../../eval/symbolic/index.ts";
@@ -16,7 +15,7 @@ import { budgetOf, checkpoint, metered, stopwatch, tuning } from "../../runtime/
 import { blastingSolver } from "../../solver/blasting-solver.ts";
 import { not } from "../../solver/term/term-table.ts";
 import { typeOf } from "../../transforms/integers/state-type.ts";
-import { typeInvariant } from "../../transforms/integers/type-text.ts";
+import { typeInvariant } from "../../transforms/integers/type-invariant.ts";
 import { statedPredicates } from "../../transforms/predicates/stated-predicates.ts";
 import { hasWideIntegers } from "./integers/has-wide-integers.ts";
 import { type ProofModule, proofModule } from "./integers/proof-module.ts";
@@ -36,7 +35,7 @@ export async function proveAsWritten(model: Model, posed: Problem, options: Prov
   const isWide = hasWideIntegers(posed);
   const types = module.invariants.length < length ? null : missingTypes(module, posed, isWide);
   if (types === null) return null;
-  const conjuncts = [...new Set([...types, ...module.invariants])];
+  const conjuncts = [...types, ...module.invariants.map(({ expr }) => expr)];
   await checkpoint(options.signal);
   if (!(await mayBeInductive(module, conjuncts, isWide, options.signal))) return null;
   const certificate = module.certificate(conjuncts);
@@ -52,26 +51,26 @@ export async function proveAsWritten(model: Model, posed: Problem, options: Prov
 /** Returns the conjuncts that give each variable a type: none if the invariants do, else a predicate of the spec that
  *  holds in the sampled states, else the types of those states. Null: IC3 infers better ones, since integers are narrow.
  *  `posed`: the problem whose sample the cross-check takes too. */
-function missingTypes({ model, glossary }: ProofModule, posed: Problem, isWide: boolean): readonly string[] | null {
+function missingTypes({ model, glossary }: ProofModule, posed: Problem, isWide: boolean): readonly Expr[] | null {
   const { program } = posed;
-  const untypedWith = (...more: readonly NamedExpr[]): readonly string[] => {
+  const untypedWith = (...more: readonly NamedExpr[]): readonly number[] => {
     const items = [...more, ...checksOf(posed, "required", "state")].map(({ expr }) => expr);
-    return untypedVariables(program, { name: "", expr: { kind: "and", items, span }, span }).map((v) => v.name);
+    return untypedVariables(program, { name: "", expr: { kind: "and", items, span }, span }).map((v) => v.id);
   };
   const untyped = untypedWith();
   if (untyped.length === 0) return [];
   if (model.lowered === null) return null;
   const states = sampleOf(posed).walks.flatMap(statesWithin);
   const probe = new Probe(posed);
-  const stated = statedPredicates(model.lowered).find(
+  const stated = statedPredicates(model.lowered, posed).find(
     (p) => untypedWith(p).length === 0 && states.every(({ values }) => probe.truth(p, 1, values) === true),
   );
-  if (stated !== undefined) return [stated.name];
-  if (!isWide || states.length === 0 || !hasLengths(new Set(model.lowered.names))) return null;
-  const columns = untyped.map((name) => states.map(({ values }) => values[glossary.variables.indexOf(name)]));
+  if (stated !== undefined) return [stated.expr];
+  if (!isWide || states.length === 0) return null;
+  const columns = untyped.map((v) => states.map(({ values }) => values[v]));
   return typeInvariant(
     columns.map((values) => typeOf(values, glossary.sets)),
-    { ...glossary, variables: untyped },
+    { ...glossary, variables: untyped.map((v) => glossary.variables[v]) },
   );
 }
 
@@ -79,7 +78,7 @@ function missingTypes({ model, glossary }: ProofModule, posed: Problem, isWide: 
  *  bits, so for them it can only refute. */
 async function mayBeInductive(
   module: ProofModule,
-  conjuncts: readonly string[],
+  conjuncts: readonly Expr[],
   isWide: boolean,
   signal: AbortSignal,
 ): Promise<boolean> {
@@ -87,6 +86,7 @@ async function mayBeInductive(
   const { terms } = machine.m;
   const solver = blastingSolver(terms, isWide ? "small" : "exact");
   try {
+    conjuncts.forEach(module.textOf); // a standard operator in a type may be overridden
     // no signal interrupts the encoding, and a type may have millions of cells
     const { result } = metered(tuning.asWritten.encodingTicks, () => systemWithin(module, conjuncts, machine));
     // the validation of a truncated set or sequence needs Z3

@@ -106,20 +106,19 @@ export async function proveByProgress(
   task: LivenessTask,
 ): Promise<ProveReport | null> {
   const { lowered, sources } = task.model;
-  const types = lowered === null ? null : finiteTypes(lowered, sources, createEvaluator(lowered.program));
+  const types = lowered === null ? null : finiteTypes(lowered, task.problem, createEvaluator(lowered.program));
   if (lowered === null || types === null) return null;
   const scope = { lowered, sources, variables: [...types.keys()], taken: new Set(watched.names) };
   const progress = progressLines(watched.monitor, task.problem, types, scope, watched.names);
   const more = progress === null ? null : watched.withLines(progress.lines);
   if (progress === null || more === null) return null;
-  // the sets were copied as text, and a name from an instantiated module may denote an infinite set here
-  if (finiteTypes(more.lowered, more.sources, createEvaluator(more.lowered.program)) === null) return null;
+  // the proof rests on the finiteness of the sets as they were parsed
+  if (finiteTypes(more.lowered, more.problem, createEvaluator(more.lowered.program)) === null) return null;
   const names = [...watched.names, ...more.lowered.names];
   const options = optionsOf(watched, property, task, [...watched.lines, ...progress.lines], names);
-  const stated = statedPredicates(more.lowered);
-  const nothing = (): Promise<readonly string[]> => Promise.resolve([]);
-  const { report, lemmas } = await proveStated(more.problem, stated, nothing, options, silentReporter);
-  return lemmas.includes(progress.types) ? report : null;
+  const stated = statedPredicates(more.lowered, more.problem);
+  const { report, lemmas } = await proveStated(more.problem, stated, options, silentReporter);
+  return lemmas.some(({ name }) => name === progress.types) ? report : null;
 }
 
 /** What a proof of a monitor is told; `lines`: what stands in its module before the invariant. */

@@ -1,9 +1,9 @@
 import type { ProveReport, ProveOptions as EngineProveOptions } from "../../engines/prover/prove-options.ts";
 import { prove } from "../../engines/prover/prove.ts";
 import { type Reporter, silentReporter } from "../../eval/verdict/report.ts";
-import type { Problem } from "../../core/ir/ir.ts";
+import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
 import { type Model, writtenExpressions } from "../../frontend/model/index.ts";
-import { type Guarded, guardPredicates } from "../../transforms/predicates/guard-predicates.ts";
+import { guardPredicates } from "../../transforms/predicates/guard-predicates.ts";
 import type { EngineOptions, Run } from "../run/options.ts";
 import { recheckInModel } from "../../certificate/validate/recheck-in-model.ts";
 import type { Options } from "../options.ts";
@@ -26,17 +26,17 @@ export function quietly({ signal, now, left, reporter: { step } }: Run, workers 
   return { signal, now, timeoutSeconds: left(), poll: () => {}, reporter, searching: workers, workers };
 }
 
-/** One search for a proof of the model as it is. `guarded`: what its clauses may speak of besides the variables. */
+/** One search for a proof of the model as it is. `guarded`: predicates for its clauses, and known invariants. */
 export function proveOneWay(
   model: Model,
   problem: Problem,
   options: Options,
-  guarded: Guarded | null,
+  guarded: Pick<EngineProveOptions, "predicates" | "lemmas"> | null,
   own: OneWayOptions,
 ): Promise<ProveReport> {
   return prove(
-    { ...(guarded?.problem ?? problem), liveness: [] },
-    { ...engineOptions(model, problem, options, own), predicates: guarded?.predicates, lemmas: guarded?.lemmas },
+    { ...problem, liveness: [] },
+    { ...engineOptions(model, problem, options, own), ...guarded },
     own.reporter,
   );
 }
@@ -69,8 +69,9 @@ export async function proveWithGuards(
   problem: Problem,
   options: Options,
   own: OneWayOptions,
-  lemmas: readonly string[] = [],
+  lemmas: readonly NamedExpr[] = [],
 ): Promise<ProveReport | null> {
-  const guarded = await guardPredicates(model, problem, lemmas);
-  return guarded === null || own.signal.aborted ? null : proveOneWay(model, problem, options, guarded, own);
+  const predicates = guardPredicates(problem);
+  if (predicates.length + lemmas.length === 0 || own.signal.aborted) return null;
+  return proveOneWay(model, problem, options, { predicates, lemmas }, own);
 }

@@ -1,5 +1,6 @@
+import { isPrintable } from "../../frontend/print/index.ts";
 import { deadlineIn, stopwatch } from "../../runtime/index.ts";
-import type { Expr, NamedExpr, Problem, Program } from "../../core/ir/ir.ts";
+import type { NamedExpr, Problem, Program } from "../../core/ir/ir.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
 import type { InductReport } from "../../certificate/induction/check-inductive.ts";
 import { inductivePart } from "../../engines/houdini/inductive-part.ts";
@@ -17,18 +18,15 @@ import { settledAtFirst } from "../../engines/prover/settled-at-first.ts";
 export interface StatedResult {
   /** Null: they do not imply all that is asked. */
   readonly report: ProveReport | null;
-  /** Texts of conjuncts that together are inductive. */
-  readonly lemmas: readonly string[];
+  /** Printable conjuncts that together are inductive. */
+  readonly lemmas: readonly NamedExpr[];
 }
 
 /** Tries to prove the problem by what its spec says of single states, as far as that is inductive. Numbers need no bits
- *  then: they may be large, or have no bound. `proved` is said only after the certificate's text was checked by `recheck`.
- *  `textsOf`: how a certificate can say conjuncts of definitions that it cannot name as a whole; without those that it
- *  cannot say. */
+ *  then: they may be large, or have no bound. `proved` is said only after the certificate's text was checked by `recheck`. */
 export async function proveStated(
   problem: Problem,
   stated: readonly NamedExpr[],
-  textsOf: (conjuncts: readonly Expr[]) => Promise<readonly string[]>,
   options: ProveOptions,
   reporter: Reporter,
 ): Promise<StatedResult> {
@@ -40,8 +38,7 @@ export async function proveStated(
   const safety = checksOf(problem, "required", "state");
   const part = await inductivePart(problem, stated, { safety, signal, workers, timeoutSeconds: left() });
   if (part === null) return nothing;
-  const { names, others } = namesOf(problem.program, stated, part.conjuncts);
-  const lemmas = [...names, ...(others.length === 0 ? [] : await textsOf(others))];
+  const lemmas = regrouped(problem.program, stated, part.conjuncts);
   if (!part.isProof) return { report: null, lemmas };
   const certificate = certificateOf(problem, lemmas, options);
   // Z3 compares sums at once, and bits one by one
@@ -49,7 +46,7 @@ export async function proveStated(
   return { report: checked.proved ? reportOf(problem, certificate, checked, seconds()) : null, lemmas };
 }
 
-function certificateOf(problem: Problem, conjuncts: readonly string[], options: ProveOptions): Certificate {
+function certificateOf(problem: Problem, conjuncts: readonly NamedExpr[], options: ProveOptions): Certificate {
   const { program } = problem;
   const { variables } = program;
   return statedCertificate(
@@ -63,7 +60,7 @@ function certificateOf(problem: Problem, conjuncts: readonly string[], options: 
       about: options.about,
       length: 1,
     },
-    conjuncts,
+    conjuncts.map(({ expr }) => expr),
   );
 }
 
@@ -94,23 +91,16 @@ export function reportOf(
   };
 }
 
-/** The names of definitions that consist of conjuncts of `part`, and the conjuncts that are in none. */
-function namesOf(
-  program: Program,
-  stated: readonly NamedExpr[],
-  part: readonly NamedExpr[],
-): { readonly names: readonly string[]; readonly others: readonly Expr[] } {
+/** Returns the stated predicates that consist of conjuncts of `part`, and the printable conjuncts that are in none. */
+function regrouped(program: Program, stated: readonly NamedExpr[], part: readonly NamedExpr[]): readonly NamedExpr[] {
   const holds = new Set(part.map(({ expr }) => expr));
   const others = new Set(holds);
-  const names: string[] = [];
-  const found = stated.map(({ name, ...one }) => ({
-    name,
-    items: splitConjuncts(program, { name, ...one }).map(({ expr }) => expr),
-  }));
-  for (const { name, items } of found.sort((a, b) => b.items.length - a.items.length)) {
+  const whole: NamedExpr[] = [];
+  const found = stated.map((one) => ({ one, items: splitConjuncts(program, one).map(({ expr }) => expr) }));
+  for (const { one, items } of found.sort((a, b) => b.items.length - a.items.length)) {
     if (!items.every((item) => holds.has(item)) || !items.some((item) => others.has(item))) continue;
-    names.push(name);
+    whole.push(one);
     for (const item of items) others.delete(item);
   }
-  return { names, others: [...others] };
+  return [...whole, ...part.filter(({ expr }) => others.has(expr) && isPrintable(program, expr))];
 }

@@ -1,19 +1,20 @@
+import type { Expr } from "../../core/ir/ir.ts";
+import { call, conditional, field, junction, literal, select } from "../../core/ir/build.ts";
 import { makeRecord, makeTuple, type Value } from "../../core/value/index.ts";
-import { selectText, valueText } from "../text/value-text.ts";
 import type { Glossary } from "./glossary.ts";
 import type { StateType, Variant } from "./state-type.ts";
-import { variantTest } from "./type-text.ts";
+import { variantTest } from "./type-invariant.ts";
 
-/** An integer or Boolean part of the state, as a TLA+ expression that is defined in every state of the types. */
+/** An integer or Boolean part of the state, as an expression that is defined in every state of the types. */
 export interface Cell {
-  readonly text: string;
+  readonly expr: Expr;
   readonly sort: "Int" | "Bool";
 }
 
 export interface Cells {
   readonly cells: readonly Cell[];
   /** The sets and sequences that have no cells. If there are none, states with equal cells are equal. */
-  readonly omitted: readonly string[];
+  readonly omitted: readonly Expr[];
 }
 
 /** A set with more possible elements has no cells. */
@@ -21,44 +22,44 @@ const maxElements = 128;
 
 /** Splits a state of these types into cells. */
 export function cellsOf(types: readonly StateType[], glossary: Glossary): Cells {
-  const { names } = glossary;
   const cells: Cell[] = [];
-  const omitted: string[] = [];
-  const bit = (...conjuncts: string[]): unknown => cells.push({ sort: "Bool", text: conjuncts.join(" /\\ ") });
-  const number = (text: string, when: readonly string[]): unknown =>
-    cells.push({ sort: "Int", text: when.length === 0 ? text : `(IF ${when.join(" /\\ ")} THEN ${text} ELSE 0)` });
-  const visit = (text: string, type: StateType, when: readonly string[]): void => {
+  const omitted: Expr[] = [];
+  const bit = (...conjuncts: Expr[]): unknown => cells.push({ sort: "Bool", expr: junction("and", conjuncts) });
+  const number = (e: Expr, when: readonly Expr[]): unknown =>
+    cells.push({ sort: "Int", expr: when.length === 0 ? e : conditional(junction("and", when), e, literal(0)) });
+  const visit = (e: Expr, type: StateType, when: readonly Expr[]): void => {
     for (const variant of type) {
-      const test = variantTest(text, variant, type, glossary);
+      const test = variantTest(e, variant, type);
       if (test.length > 0) bit(...when, ...test);
-      split(text, variant, [...when, ...test]);
+      split(e, variant, [...when, ...test]);
     }
   };
-  const split = (text: string, variant: Variant, when: readonly string[]): unknown => {
+  const split = (e: Expr, variant: Variant, when: readonly Expr[]): unknown => {
     switch (variant.kind) {
       case "finite":
-        if (variant.values.elements.every((v) => typeof v === "boolean")) return bit(...when, text);
-        return variant.values.elements.forEach((v) => bit(...when, `${text} = ${valueText(v, names)}`));
+        if (variant.values.elements.every((v) => typeof v === "boolean")) return bit(...when, e);
+        return variant.values.elements.forEach((v) => bit(...when, call("=", e, literal(v))));
       case "integers":
-        return number(text, when);
+        return number(e, when);
       case "set": {
         const elements = valuesOf(variant.element);
-        if (elements === null) return omitted.push(text);
-        return elements.forEach((v) => bit(...when, `${valueText(v, names)} \\in ${text}`));
+        if (elements === null) return omitted.push(e);
+        return elements.forEach((v) => bit(...when, call("\\in", literal(v), e)));
       }
       case "sequence":
-        number(`Len(${text})`, when);
+        number(call("Len", e), when);
         // the type invariant bounds only sequences that are always present
-        if (variant.maxLength === null || when.length > 0) return omitted.push(text);
-        for (let i = 1; i <= variant.maxLength; i++) visit(`${text}[${i}]`, variant.item, [`Len(${text}) >= ${i}`]);
+        if (variant.maxLength === null || when.length > 0) return omitted.push(e);
+        for (let i = 1; i <= variant.maxLength; i++)
+          visit(field(e, i), variant.item, [call("\\geq", call("Len", e), literal(i))]);
         return;
       case "record":
-        return variant.keys.forEach((key, i) => visit(selectText(text, key, names), variant.fields[i], when));
+        return variant.keys.forEach((key, i) => visit(field(e, key), variant.fields[i], when));
       case "function":
-        for (const key of variant.keys.elements.map((k) => valueText(k, names))) {
-          const present = variant.isPartial ? [...when, `${key} \\in DOMAIN ${text}`] : when;
+        for (const key of variant.keys.elements.map(literal)) {
+          const present = variant.isPartial ? [...when, call("\\in", key, call("DOMAIN", e))] : when;
           if (variant.isPartial) bit(...present);
-          visit(`${text}[${key}]`, variant.range, present);
+          visit(select(e, key), variant.range, present);
         }
         return;
     }

@@ -1,4 +1,7 @@
-import type { Expr, Problem } from "../../core/ir/ir.ts";
+import type { Lowered } from "../../frontend/lower/index.ts";
+import { localLimit } from "../../core/ir/shift-locals.ts";
+import { call, literal } from "../../core/ir/build.ts";
+import type { BoundVariable, Expr, LocalId, Problem } from "../../core/ir/ir.ts";
 import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
 import { levelOf } from "../../frontend/lower/levels.ts";
 import { isInteger, type SetValue, type Value } from "../../core/value/index.ts";
@@ -6,19 +9,20 @@ import { createEvaluator } from "../../eval/explicit/index.ts";
 import { unenumerated } from "../../eval/first-order/unenumerated.ts";
 import { constantValues } from "../../eval/problem/constant-values.ts";
 import type { NameSupply } from "../text/name-supply.ts";
-import type { Names } from "../text/value-text.ts";
 
 /** The parts of a spec from which candidate invariants are written. */
 export interface Glossary {
-  readonly variables: readonly string[];
+  readonly variables: readonly Expr[];
   /** Small constant sets of scalars, smallest first. */
   readonly sets: readonly SetValue[];
-  /** Positive constants, with their texts. */
-  readonly numbers: ReadonlyMap<bigint, string>;
+  /** Positive constants, by name if they have one. */
+  readonly numbers: ReadonlyMap<bigint, Expr>;
   /** The spec multiplies or divides by a value that is not constant. */
   readonly isNonlinear: boolean;
-  readonly names: Names;
-  readonly supply: NameSupply;
+  /** Returns a standard set, or the definition that overrides it. */
+  readonly standard: (name: "Nat" | "Int" | "Seq", ...args: readonly Expr[]) => Expr;
+  /** Returns a variable to bind within `scope`, named after a letter or a set. Its id depends only on the depth. */
+  readonly bound: (after: string | Expr, scope: readonly BoundVariable[]) => BoundVariable;
 }
 
 const maxSetSize = 12;
@@ -26,13 +30,18 @@ const maxNumbers = 8;
 const maxEvaluations = 20_000;
 
 /** Collects the constants that Init, Next and the checks mention. */
-export function glossaryOf({ program, init, next, checks }: Problem, names: Names, supply: NameSupply): Glossary {
+export function glossaryOf(
+  { program, init, next, checks }: Problem,
+  overridden: Lowered["overridden"],
+  textOf: (e: Expr) => string,
+  supply: NameSupply,
+): Glossary {
   const roots = [...checks.map((c) => c.expr), next, init].filter((e) => e !== null);
   const parts = [...new Set(roots.flatMap((root) => [...reachable(root, (e) => evaluatedParts(e, program))]))];
   const [constant, isLarge] = [constantValues(program, maxEvaluations), unenumerated(createEvaluator(program))];
   const valueOf = (e: Expr): Value | null => (levelOf(program, e) > 0 || isLarge(e) ? null : constant(e));
   const sets = new Set<SetValue>();
-  const numbers = new Map<bigint, string>();
+  const numbers = new Map<bigint, Expr>();
   const inConstants = new Set<unknown>();
   for (const e of parts) {
     const definition = e.kind === "apply" && e.arguments.length === 0 ? program.definitions[e.definition] : null;
@@ -40,9 +49,9 @@ export function glossaryOf({ program, init, next, checks }: Problem, names: Name
     const value = expr === null || inConstants.has(e) ? null : valueOf(expr);
     if (expr === null || value === null) continue;
     for (const part of reachable(expr)) if (part.kind === "literal") inConstants.add(part);
-    const isVisible = definition !== null && definition.local !== true && /^\w+$/.test(definition.name);
+    const isVisible = e.kind === "apply" && program.namespace.definitions.has(e.definition);
     if (isInteger(value) && value > 1 && numbers.size < maxNumbers && !numbers.has(BigInt(value)))
-      numbers.set(BigInt(value), isVisible ? definition.name : String(value));
+      numbers.set(BigInt(value), isVisible ? e : literal(value));
     if (typeof value === "object" && value.kind === "set" && value.elements.length <= maxSetSize)
       if (value.elements.every((v) => typeof v !== "object" || v.kind === "model")) sets.add(value);
   }
@@ -53,5 +62,24 @@ export function glossaryOf({ program, init, next, checks }: Problem, names: Name
       e.arguments.every((a) => a.kind !== "lambda" && valueOf(a) === null),
   );
   const bySize = [...sets].sort((a, b) => a.elements.length - b.elements.length);
-  return { variables: program.variables.map((v) => v.name), sets: bySize, numbers, isNonlinear, names, supply };
+  const firstId = localLimit(program, roots);
+  return {
+    variables: program.variables.map(({ id, span }) => ({ kind: "variable", variable: id, span })),
+    sets: bySize,
+    numbers,
+    isNonlinear,
+    standard(name, ...args) {
+      const definition = overridden.find(({ entry }) => entry.name.text === name)?.replacement ?? null;
+      const own = call(name, ...args);
+      return definition === null ? own : { kind: "apply", definition, arguments: args, span: own.span };
+    },
+    bound(after, scope) {
+      const wish = typeof after === "string" ? after : textOf(after).replace(/^(\w+!)+/, "");
+      const name = supply.bound(
+        wish,
+        scope.map((outer) => outer.name),
+      );
+      return { id: (firstId + scope.length) as LocalId, name, tuple: null }; // the brand's constructor
+    },
+  };
 }

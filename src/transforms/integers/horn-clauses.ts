@@ -1,35 +1,25 @@
+import { holdsIn } from "../../eval/unrolling/holds-in.ts";
 import { invariant } from "../../base/invariant.ts";
-import type { Expr } from "../../core/ir/ir.ts";
 import { equal } from "../../eval/symbolic/equal.ts";
 import { evaluate, rootContext, type StateSym } from "../../eval/symbolic/index.ts";
-import type { Extension } from "../../eval/unrolling/extension.ts";
 import { SmtLibText } from "../../solver/smtlib-text.ts";
 import { FALSE, type Term } from "../../solver/term/term-table.ts";
 import type { Cell } from "./cells.ts";
 import type { IntegerSystem } from "./integer-system.ts";
 
-/** A cell with its parsed text. */
-export interface ParsedCell extends Cell {
-  readonly expr: Expr;
-}
-
 /** Returns the system as constrained Horn clauses in SMT-LIB, over a relation `reachable` on the cells; they are satisfiable
  *  if nothing bad is reachable. Preconditions: the machine has the "integers" encoding, and the type invariant together
  *  with `lemmas`, a condition on the current state, is inductive. Parts of the state without cells are arbitrary in each step. */
-export function integerHornClauses(
-  system: IntegerSystem,
-  cells: readonly ParsedCell[],
-  extension: Extension,
-  lemmas: Term,
-): readonly string[] {
-  const { m } = system.machine;
+export function integerHornClauses(system: IntegerSystem, cells: readonly Cell[], lemmas: Term): readonly string[] {
+  const { machine } = system;
+  const { m } = machine;
   const argumentsIn = (state: StateSym): readonly Argument[] =>
     cells.map(({ sort, expr }) => {
       if (sort === "Bool") {
         const bit = m.terms.fresh("cell");
-        return { name: `b${bit >> 1}`, sort, definition: m.terms.iff(bit, extension.holds(expr, state)) };
+        return { name: `b${bit >> 1}`, sort, definition: m.terms.iff(bit, holdsIn(machine, expr, state)) };
       }
-      const cx = rootContext(extension.machine, extension.toOwn(state), null);
+      const cx = rootContext(machine, state, null);
       const { value } = m.integers.fresh("cell", { low: null, high: null });
       return { name: `i${value}`, sort, definition: equal(cx, m.integer(value), evaluate(cx, expr), expr.span) };
     });

@@ -1,22 +1,29 @@
+import { makeInteger } from "../../core/value/index.ts";
+import type { Expr } from "../../core/ir/ir.ts";
+import { call, chain, literal } from "../../core/ir/build.ts";
 import { spend, ticks } from "../../runtime/index.ts";
 
-/** A sum of terms with their coefficients. The empty text stands for 1. */
-export type Linear = readonly (readonly [text: string, coefficient: bigint])[];
+/** A sum of terms with their coefficients. Null stands for 1. */
+export type Linear = readonly (readonly [term: Expr | null, coefficient: bigint])[];
 
 const magnitude = (n: bigint): bigint => (n < 0n ? -n : n);
 
-/** Returns the text of a term as a factor of a product. */
-export const asFactor = (text: string): string => (/ [-+] /.test(text) ? `(${text})` : text);
+export type Relation = "=" | "#" | "<" | ">" | "\\leq" | "\\geq";
+
+/** Returns the sum; that of no terms is 0. */
+export function sumOf(sum: Linear): Expr {
+  const terms = sum.map(([e, c]) => {
+    const factor = literal(makeInteger(c));
+    return e === null ? factor : c === 1n ? e : chain("*", [factor, e]);
+  });
+  return terms.length === 0 ? literal(0) : chain("+", terms);
+}
 
 /** Returns `sum relation 0` with positive coefficients on both sides. */
-export function comparisonText(sum: Linear, relation: string): string {
-  const side = (sign: bigint): string =>
-    sum
-      .filter(([, c]) => c * sign > 0n)
-      .toSorted(([a], [b]) => Number(a === "") - Number(b === ""))
-      .map(([text, c]) => (text === "" ? `${c * sign}` : c === sign ? text : `${c * sign} * ${asFactor(text)}`))
-      .join(" + ") || "0";
-  return `${side(1n)} ${relation} ${side(-1n)}`;
+export function comparison(sum: Linear, relation: Relation): Expr {
+  const ordered = sum.toSorted(([a], [b]) => Number(a === null) - Number(b === null));
+  const side = (sign: bigint): Expr => sumOf(ordered.flatMap(([e, c]) => (c * sign > 0n ? [[e, c * sign]] : [])));
+  return call(relation, side(1n), side(-1n));
 }
 
 /** Returns a basis of the vectors that are orthogonal to all rows: the linear equalities among the columns (Karr, 1976;

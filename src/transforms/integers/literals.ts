@@ -1,13 +1,14 @@
+import type { Expr } from "../../core/ir/ir.ts";
+import { call, chain, literal } from "../../core/ir/build.ts";
 import { equalValues, isElement, type Value } from "../../core/value/index.ts";
 import { spend, ticks } from "../../runtime/index.ts";
-import { valueText } from "../text/value-text.ts";
 import type { Glossary } from "./glossary.ts";
 import { elementsIn, isNumeric, numberIn, type Operand, type Row, type Scope } from "./scopes.ts";
 import { isSubset } from "./state-type.ts";
 
 /** A formula over the operands of a scope. */
 export interface Literal {
-  readonly text: string;
+  readonly expr: Expr;
   readonly uses: number;
   /** A bit for each row of the scope in which it is true. */
   readonly rows: Int32Array;
@@ -17,7 +18,7 @@ export interface Literal {
 
 /** An integer operand, with its value in each row. */
 export interface Column {
-  readonly text: string;
+  readonly expr: Expr;
   readonly uses: number;
   readonly values: readonly bigint[];
 }
@@ -43,43 +44,46 @@ export function columnsOf({ binders, operands, rows }: Scope): readonly Column[]
     .toSorted((a, b) => a.uses - b.uses)
     .slice(-maxColumns);
   spend(numeric.length * rows.length * ticks.explicitStep);
-  return numeric.map(({ text, uses, at }) => ({ text, uses, values: rows.map((row) => numberIn(at(row))) }));
+  return numeric.map(({ expr, uses, at }) => ({ expr, uses, values: rows.map((row) => numberIn(at(row))) }));
 }
 
 /** Returns the tests of finite operands, each followed by its negation. */
-export function finiteLiterals(scope: Scope, { names, sets }: Glossary): readonly Literal[] {
+export function finiteLiterals(scope: Scope, { sets }: Glossary): readonly Literal[] {
   const found: Literal[] = [];
-  const add = (text: string, negated: string, uses: number, holds: (row: Row) => boolean): void => {
-    found.push({ text, uses, rows: rowsWhere(scope, holds) });
-    found.push({ text: negated, uses, rows: rowsWhere(scope, (row) => !holds(row)) });
+  const add = (expr: Expr, negated: Expr, uses: number, holds: (row: Row) => boolean): void => {
+    found.push({ expr, uses, rows: rowsWhere(scope, holds) });
+    found.push({ expr: negated, uses, rows: rowsWhere(scope, (row) => !holds(row)) });
   };
-  const compare = (a: Operand, text: string, uses: number, at: (row: Row) => Value): void =>
-    add(`${a.text} = ${text}`, `${a.text} # ${text}`, a.uses | uses, (row) => equalValues(a.at(row), at(row)));
+  const compare = (a: Operand, expr: Expr, uses: number, at: (row: Row) => Value): void =>
+    add(call("=", a.expr, expr), call("#", a.expr, expr), a.uses | uses, (row) => equalValues(a.at(row), at(row)));
   const domains = scope.operands.flatMap(({ type: [t] }) => (t?.kind === "function" ? [t.keys] : []));
   for (const [i, a] of scope.operands.entries()) {
     const [type, more] = a.type;
     if (type?.kind !== "finite" || (type.values.elements.length === 1 && more === undefined)) continue;
     const { elements } = type.values;
     if (elements.every((v) => typeof v === "boolean") && more === undefined) {
-      add(a.text, `~${a.text}`, a.uses, (row) => a.at(row) === true);
+      add(a.expr, call("~", a.expr), a.uses, (row) => a.at(row) === true);
       continue;
     }
     // processes are interchangeable, so none is singled out
     const isProcess = (v: Value): boolean => (typeof v === "object" ? sets : domains).some((set) => isElement(v, set));
     for (const v of elements.length === 2 && more === undefined && !elements.some(isProcess) ? [elements[0]] : elements)
-      if (!isProcess(v)) compare(a, valueText(v, names), 0, () => v);
+      if (!isProcess(v)) compare(a, literal(v), 0, () => v);
     for (const [j, b] of scope.operands.entries()) {
       const [other] = b.type[0]?.kind === "set" && b.type.length === 1 ? b.type[0].element : j > i ? b.type : [];
       if (other?.kind !== "finite" || !(isSubset(type.values, other.values) || isSubset(other.values, type.values)))
         continue;
       const isMember = (row: Row): boolean => elementsIn(b.at(row)).some((v) => equalValues(v, a.at(row)));
       if (b.type[0].kind === "set")
-        add(`${a.text} \\in ${b.text}`, `${a.text} \\notin ${b.text}`, a.uses | b.uses, isMember);
-      else if (other.values.elements.length > 1) compare(a, b.text, b.uses, b.at);
+        add(call("\\in", a.expr, b.expr), call("\\notin", a.expr, b.expr), a.uses | b.uses, isMember);
+      else if (other.values.elements.length > 1) compare(a, b.expr, b.uses, b.at);
     }
   }
   return found;
 }
+
+const [zero, one] = [0, 1].map(literal);
+const atMost = (left: Expr, ...summands: readonly Expr[]): Expr => call("\\leq", left, chain("+", summands));
 
 /** Returns bounds on the columns, their differences and their sums. In each chain, a literal implies the next. */
 export function comparisonChains(
@@ -90,47 +94,46 @@ export function comparisonChains(
   const constants = [...numbers].sort(([a], [b]) => (a < b ? -1 : 1));
   const whole = 2 ** scope.binders.length - 1;
   const chains: Literal[][] = [];
-  type Bound = readonly [limit: bigint, text: string, isUnguarded?: boolean];
+  type Bound = readonly [limit: bigint, expr: Expr, isUnguarded?: boolean];
   const add = (uses: number, valueAt: (i: number) => bigint, bounds: readonly Bound[]): void => {
     const values = scope.rows.map((_, i) => valueAt(i));
     const useful = bounds.filter(([, , isUnguarded]) => isUnguarded !== true || uses === whole);
     chains.push(
-      useful.map(([limit, text, isUnguarded]) => ({
-        text,
+      useful.map(([limit, expr, isUnguarded]) => ({
+        expr,
         uses,
         isUnguarded,
         rows: rowsWhere(scope, (_, i) => values[i] <= limit),
       })),
     );
   };
-  const upTo = (left: string): readonly Bound[] => constants.map(([c, text]) => [c, `${left} ${text}`, true]);
+  const upTo = (left: Expr, ...right: readonly Expr[]): readonly Bound[] =>
+    constants.map(([c, named]) => [c, atMost(left, ...right, named), true]);
   for (const [k, a] of columns.entries()) {
-    add(a.uses, (i) => a.values[i], [[0n, `${a.text} <= 0`], [1n, `${a.text} <= 1`, true], ...upTo(`${a.text} <=`)]);
-    const lower = constants.toReversed().map(([c, text]): Bound => [-c, `${a.text} >= ${text}`, true]);
+    add(a.uses, (i) => a.values[i], [[0n, atMost(a.expr, zero)], [1n, atMost(a.expr, one), true], ...upTo(a.expr)]);
     add(a.uses, (i) => -a.values[i], [
-      ...lower,
-      [-1n, `${a.text} > 0`],
-      [0n, `${a.text} >= 0`],
-      [1n, `${a.text} + 1 >= 0`, true],
+      ...constants.toReversed().map(([c, named]): Bound => [-c, call("\\geq", a.expr, named), true]),
+      [-1n, call(">", a.expr, zero)],
+      [0n, call("\\geq", a.expr, zero)],
+      [1n, call("\\geq", call("+", a.expr, one), zero), true],
     ]);
     for (const [j, b] of columns.entries()) {
       const uses = a.uses | b.uses;
       if (a === b || (uses !== whole && scope.binders.length > 1)) continue;
-      const atMost = `${a.text} <= ${b.text}`;
       add(uses, (i) => a.values[i] - b.values[i], [
-        [-1n, `${a.text} < ${b.text}`],
-        [0n, atMost],
-        [1n, `${atMost} + 1`, true],
-        ...upTo(`${atMost} +`),
+        [-1n, call("<", a.expr, b.expr)],
+        [0n, atMost(a.expr, b.expr)],
+        [1n, atMost(a.expr, b.expr, one), true],
+        ...upTo(a.expr, b.expr),
       ]);
       if (j < k) continue;
       if (a.uses !== b.uses && a.uses !== 0)
-        add(uses, (i) => (a.values[i] === b.values[i] ? 1n : 0n), [[0n, `${a.text} # ${b.text}`]]);
+        add(uses, (i) => (a.values[i] === b.values[i] ? 1n : 0n), [[0n, call("#", a.expr, b.expr)]]);
       if (columns.length > maxSummands || scope.binders.length > 1) continue;
-      const sum = `${a.text} + ${b.text} <=`;
+      const sum = chain("+", [a.expr, b.expr]);
       add(uses, (i) => a.values[i] + b.values[i], upTo(sum));
       for (const c of columns.filter((other) => other !== a && other !== b))
-        add(uses | c.uses, (i) => a.values[i] + b.values[i] - c.values[i], [[0n, `${sum} ${c.text}`, true]]);
+        add(uses | c.uses, (i) => a.values[i] + b.values[i] - c.values[i], [[0n, atMost(sum, c.expr), true]]);
     }
   }
   return chains;

@@ -1,13 +1,16 @@
+import type { Expr } from "../../core/ir/ir.ts";
+import { expressionKey } from "../../core/ir/expression-key.ts";
+import { bind, call, chain, implication } from "../../core/ir/build.ts";
 import { spend } from "../../runtime/index.ts";
 import type { Glossary } from "./glossary.ts";
-import { asFactor, comparisonText, nullSpace } from "./linear.ts";
+import { comparison, nullSpace } from "./linear.ts";
 import { type Column, columnsOf, comparisonChains, finiteLiterals, type Literal, rowsWhere } from "./literals.ts";
 import { type Row, type Scope, scopesOf } from "./scopes.ts";
 import type { StateType } from "./state-type.ts";
 
-/** A state predicate from the text of the spec. */
+/** A state predicate of the spec. */
 export interface Stated {
-  readonly text: string;
+  readonly expr: Expr;
   readonly holdsIn: (state: Row) => boolean;
 }
 
@@ -31,24 +34,24 @@ export function mineCandidates(
   stated: readonly Stated[],
   glossary: Glossary,
   maxPremises: number,
-): readonly string[] {
+): readonly Expr[] {
   const found = scopesOf(types, states, glossary).flatMap((scope) => {
-    const own = (scope.binders.length === 0 ? stated : []).map(({ text, holdsIn }) => ({
-      text,
+    const own = (scope.binders.length === 0 ? stated : []).map(({ expr, holdsIn }) => ({
+      expr,
       uses: 0,
       rows: rowsWhere(scope, holdsIn),
     }));
-    return clausesIn(scope, own, glossary, maxPremises).map(({ literals, conclusion }) => ({
-      text: clauseText(scope, literals, conclusion),
-      size: 2 * literals.length + scope.binders.length,
+    return clausesIn(scope, own, glossary, maxPremises).map((clause) => ({
+      expr: clauseOf(scope, clause),
+      size: 2 * clause.literals.length + scope.binders.length,
     }));
   });
-  return [...new Set(found.sort((a, b) => a.size - b.size).map(({ text }) => text))];
+  return [...new Map(found.sort((a, b) => a.size - b.size).map(({ expr }) => [expressionKey(expr), expr])).values()];
 }
 
 interface Clause {
   readonly literals: readonly Literal[];
-  readonly conclusion: string;
+  readonly conclusion: Expr;
 }
 
 function implies(a: Pick<Literal, "rows">, b: Pick<Literal, "rows">): boolean {
@@ -67,11 +70,11 @@ function clausesIn(
   const finite = finiteLiterals(scope, glossary).slice(0, maxGuards);
   const columns = columnsOf(scope);
   const chains = [...stated.map((literal) => [literal]), ...comparisonChains(scope, columns, glossary)];
-  const terms = [{ text: "", uses: 0, values: scope.rows.map(() => 1n) }, ...columns];
-  const keys = scope.operands.filter((o) => o.isKey === true).map((o) => o.text);
-  const distinct = finite.find(({ text }) => text === keys.join(" # "));
-  const guards = finite.filter(({ text }) => text !== keys.join(" = "));
-  const equalities = new Map<Premise, readonly Pick<Literal, "text" | "uses">[]>();
+  const keys = scope.operands.filter((o) => o.isKey === true).map((o) => o.expr);
+  const [same, different] = [call("=", ...keys), call("#", ...keys)].map(expressionKey);
+  const distinct = finite.find(({ expr }) => expressionKey(expr) === different);
+  const guards = finite.filter(({ expr }) => expressionKey(expr) !== same);
+  const equalities = new Map<Premise, readonly Pick<Literal, "expr" | "uses">[]>();
   return premisesOf(scope, guards, distinct, maxPremises).flatMap((premise) => {
     const { literals, weaker, uses } = premise;
     const isUnguarded = literals.length === 0;
@@ -81,12 +84,12 @@ function clausesIn(
       .flatMap((chain) => chain.find((l) => (isUnguarded || l.isUnguarded !== true) && implies(premise, l)) ?? [])
       .filter((l) => !weaker.some((other) => implies(other, l)));
     const products = isUnguarded && glossary.isNonlinear ? productsOf(columns) : [];
-    const equal = literals.length > 1 ? [] : equalitiesUnder(premise, [...terms, ...products], glossary);
+    const equal = literals.length > 1 ? [] : equalitiesUnder(premise, scope, [...columns, ...products], glossary);
     equalities.set(premise, equal);
-    const known = weaker.flatMap((other) => equalities.get(other) ?? []).map(({ text }) => text);
-    return [...equal.filter(({ text }) => !known.includes(text)), ...strongest]
+    const known = weaker.flatMap((other) => equalities.get(other) ?? []).map(({ expr }) => expressionKey(expr));
+    return [...equal.filter(({ expr }) => !known.includes(expressionKey(expr))), ...strongest]
       .filter((l) => (l.uses | uses) === whole)
-      .map(({ text }) => ({ literals, conclusion: text }));
+      .map(({ expr }) => ({ literals, conclusion: expr }));
   });
 }
 
@@ -98,7 +101,7 @@ function premisesOf(
   max: number,
 ): readonly Premise[] {
   const ordered = [...guards.filter((g) => g === distinct), ...guards.filter((g) => g !== distinct)];
-  const keyOf = (literals: readonly Literal[]): string => literals.map(({ text }) => text).join("\n");
+  const keyOf = (literals: readonly Literal[]): string => literals.map(({ expr }) => expressionKey(expr)).join("\n");
   const found = new Map<string, Premise>([
     ["", { literals: [], weaker: [], uses: 0, rows: rowsWhere(scope, () => true) }],
   ]);
@@ -123,20 +126,21 @@ function premisesOf(
 function productsOf(columns: readonly Column[]): readonly Column[] {
   return (columns.length > maxFactors ? [] : columns).flatMap((a, k) =>
     columns.slice(k).map((b) => ({
-      text: `${asFactor(a.text)} * ${asFactor(b.text)}`,
+      expr: chain("*", [a.expr, b.expr]),
       uses: a.uses | b.uses,
       values: a.values.map((n, i) => n * b.values[i]),
     })),
   );
 }
 
-/** The first term is the constant 1. */
 function equalitiesUnder(
   { rows }: Premise,
-  terms: readonly Column[],
+  scope: Scope,
+  columns: readonly Column[],
   { numbers }: Glossary,
-): readonly Pick<Literal, "text" | "uses">[] {
-  const chosen = [...terms[0].values.keys()].filter((i) => (rows[i >> 5] >> i) & 1);
+): readonly Pick<Literal, "expr" | "uses">[] {
+  const terms = [{ expr: null, uses: 0, values: scope.rows.map(() => 1n) }, ...columns];
+  const chosen = [...scope.rows.keys()].filter((i) => (rows[i >> 5] >> i) & 1);
   const isPlausible = (c: bigint): boolean => c * c <= maxCoefficient ** 2n || numbers.has(c) || numbers.has(-c);
   return nullSpace(
     terms.map(({ values }) => values),
@@ -144,29 +148,24 @@ function equalitiesUnder(
   )
     .filter((vector) => vector.slice(1).every(isPlausible))
     .map((vector) => ({
-      text: comparisonText(
-        vector.map((c, i) => [terms[i].text, c]),
+      expr: comparison(
+        vector.map((c, i) => [terms[i].expr, c]),
         "=",
       ),
       uses: vector.reduce((uses, c, i) => (c === 0n ? uses : uses | terms[i].uses), 0),
     }));
 }
 
-function clauseText({ binders }: Scope, literals: readonly Literal[], conclusion: string): string {
-  let [prefix, pending] = ["", [] as readonly string[]];
-  for (const [i, { bound, premises, uses }] of binders.entries()) {
-    if (bound !== null) {
-      // the set may be defined only under the premises so far
-      if (uses !== 0 && pending.length > 0) [prefix, pending] = [`${prefix}${pending.join(" /\\ ")} => `, []];
-      const tail = ` \\in ${bound.set} : `;
-      const isSameSet = i > 0 && prefix.endsWith(tail);
-      prefix = isSameSet
-        ? `${prefix.slice(0, -tail.length)}, ${bound.name}${tail}`
-        : `${prefix}\\A ${bound.name}${tail}`;
-    }
-    pending = [...pending, ...premises];
-  }
-  const premise = [...pending, ...literals.map(({ text }) => text)].join(" /\\ ");
-  if (premise === "") return `${prefix}${conclusion}`;
-  return `${prefix}${premise} => ${/=>|\n|\\equiv/.test(conclusion) ? `(${conclusion})` : conclusion}`;
+/** Returns the clause under the binders from `first` on; `pending` are the premises of earlier ones. */
+function clauseOf(scope: Scope, clause: Clause, first = 0, pending: readonly Expr[] = []): Expr {
+  if (first === scope.binders.length)
+    return implication([...pending, ...clause.literals.map(({ expr }) => expr)], clause.conclusion);
+  const { bound, premises, uses } = scope.binders[first];
+  // the set may be defined only under the premises so far
+  const [outside, inside] = bound !== null && uses !== 0 ? [pending, []] : [[], pending];
+  const body = clauseOf(scope, clause, first + 1, [...inside, ...premises]);
+  if (bound === null) return body;
+  const isSameSet = body.kind === "forall" && expressionKey(body.bindings[0].set) === expressionKey(bound.set);
+  const whole = isSameSet ? bind("forall", [bound, ...body.bindings], body.body) : bind("forall", [bound], body);
+  return implication(outside, whole);
 }

@@ -1,3 +1,6 @@
+import type { Binding, BoundVariable, Expr } from "../../core/ir/ir.ts";
+import { expressionKey } from "../../core/ir/expression-key.ts";
+import { call, chain, field, literal, local, select } from "../../core/ir/build.ts";
 import { invariant } from "../../base/invariant.ts";
 import {
   applyFunction,
@@ -9,18 +12,17 @@ import {
   type Value,
 } from "../../core/value/index.ts";
 import { spend, ticks } from "../../runtime/index.ts";
-import { selectText, valueText } from "../text/value-text.ts";
 import { valuesOf } from "./cells.ts";
 import type { Glossary } from "./glossary.ts";
 import { isOfVariant, isSubset, type StateType } from "./state-type.ts";
-import { setText, variantTest } from "./type-text.ts";
+import { finiteSet, variantTest } from "./type-invariant.ts";
 
 /** The values of the variables, and then of the binders of a scope. */
 export type Row = readonly Value[];
 
 /** An expression that is defined throughout a scope. */
 export interface Operand {
-  readonly text: string;
+  readonly expr: Expr;
   readonly type: StateType;
   /** Bit i is set if it depends on binder i. */
   readonly uses: number;
@@ -42,8 +44,8 @@ interface Binder {
   /** Equal for binders over the same values. */
   readonly key: string;
   /** Null: it only narrows an operand to one variant of its type. */
-  readonly bound: { readonly name: string; readonly set: string } | null;
-  readonly premises: readonly string[];
+  readonly bound: Binding | null;
+  readonly premises: readonly Expr[];
   readonly operands: readonly Operand[];
   readonly values: (row: Row) => readonly Value[];
   /** The earlier binders that it depends on. */
@@ -61,8 +63,8 @@ const natural: StateType = [{ kind: "integers", isNatural: true }];
 /** Returns the scopes with up to two binders, and more where each depends on all earlier ones; smallest first.
  *  Precondition: the states have these types. */
 export function scopesOf(types: readonly StateType[], states: readonly Row[], glossary: Glossary): readonly Scope[] {
-  const roots = types.map((type, v): Operand => ({ text: glossary.variables[v], type, uses: 0, at: (row) => row[v] }));
-  const scopes: Scope[] = [{ binders: [], operands: closure(roots, glossary), rows: states }];
+  const roots = types.map((type, v): Operand => ({ expr: glossary.variables[v], type, uses: 0, at: (row) => row[v] }));
+  const scopes: Scope[] = [{ binders: [], operands: closure(roots), rows: states }];
   const seen = new Set<string>();
   for (const scope of scopes) {
     const { length } = scope.binders;
@@ -85,7 +87,7 @@ export function scopesOf(types: readonly StateType[], states: readonly Row[], gl
           .map((v) => [...row, v]),
       );
       spend(rows.length * ticks.state);
-      scopes.push({ binders, operands: closure([...roots, ...binders.flatMap((b) => b.operands)], glossary), rows });
+      scopes.push({ binders, operands: closure([...roots, ...binders.flatMap((b) => b.operands)]), rows });
     }
   }
   return scopes;
@@ -101,7 +103,7 @@ export const isNumeric = ([only, other]: StateType): boolean =>
   other === undefined &&
   (only?.kind === "integers" || (only?.kind === "finite" && only.values.elements.every(isInteger)));
 
-function select(f: Value, key: Value): Value {
+function valueAt(f: Value, key: Value): Value {
   const value = isFunction(f) ? applyFunction(f, key) : undefined;
   invariant(value !== undefined, "a state has the type that was inferred from it");
   return value;
@@ -110,80 +112,75 @@ function select(f: Value, key: Value): Value {
 function bindersOver(whole: Operand, scope: Scope, glossary: Glossary): readonly Binder[] {
   const index = scope.binders.length;
   const at = (row: Row): Value => row[glossary.variables.length + index];
-  const fresh = (wish: string): string =>
-    glossary.supply.bound(
-      wish,
-      scope.binders.flatMap((b) => b.bound?.name ?? []),
-    );
+  const outer = scope.binders.flatMap((b) => b.bound?.variable ?? []);
+  const fresh = (after: string | Expr): BoundVariable => glossary.bound(after, outer);
   const uses = whole.uses | (1 << index);
-  const byVariant = (bound: Binder["bound"], type: StateType, values: Binder["values"]): readonly Binder[] =>
-    type.map((variant, i) => ({
-      key: `${whole.text} ${i}`,
+  const byVariant = (bound: Binder["bound"], type: StateType, values: Binder["values"]): readonly Binder[] => {
+    const expr = bound === null ? whole.expr : local(bound.variable);
+    return type.map((variant, i) => ({
+      key: `${expressionKey(whole.expr)} ${i}`,
       bound,
       uses: whole.uses,
-      premises: variantTest(bound?.name ?? whole.text, variant, type, glossary),
-      operands: [{ text: bound?.name ?? whole.text, type: [variant], uses, at }],
+      premises: variantTest(expr, variant, type),
+      operands: [{ expr, type: [variant], uses, at }],
       values: (row) => values(row).filter((v) => isOfVariant(v, variant)),
     }));
+  };
   if (whole.type.length !== 1)
     return byVariant(null, whole.type, (row) => [whole.at(row)]).filter((_, i) => whole.type[i].kind !== "finite");
   const [only] = whole.type;
   if (only.kind === "set")
-    return byVariant({ name: fresh(whole.text), set: whole.text }, only.element, (row) => elementsIn(whole.at(row)));
+    return byVariant({ variable: fresh(whole.expr), set: whole.expr }, only.element, (row) =>
+      elementsIn(whole.at(row)),
+    );
   if (only.kind !== "function" && only.kind !== "sequence") return [];
   const isTotal = only.kind === "function" && !only.isPartial;
-  const set = isTotal ? setText(only.keys, glossary) : `DOMAIN ${whole.text}`;
-  const name = fresh(isTotal ? set : "i");
-  const binder = { key: set, bound: { name, set }, premises: [], values: (row: Row) => keysIn(whole.at(row)) };
+  const set = isTotal ? finiteSet(only.keys) : call("DOMAIN", whole.expr);
+  const bound = { variable: fresh(isTotal ? set : "i"), set };
+  const expr = local(bound.variable);
+  const binder = { key: expressionKey(set), bound, premises: [], values: (row: Row) => keysIn(whole.at(row)) };
   const key: Operand =
     only.kind === "function"
-      ? {
-          text: name,
-          type: [{ kind: "finite", values: only.keys }],
-          uses: isTotal ? 1 << index : uses,
-          at,
-          isKey: true,
-        }
-      : { text: name, type: natural, uses, at };
+      ? { expr, type: [{ kind: "finite", values: only.keys }], uses: isTotal ? 1 << index : uses, at, isKey: true }
+      : { expr, type: natural, uses, at };
   if (isTotal) return [{ ...binder, uses: 0, operands: [key] }];
   const type = only.kind === "function" ? only.range : only.item;
-  const item: Operand = { text: `${whole.text}[${name}]`, type, uses, at: (row) => select(whole.at(row), at(row)) };
-  const twin = scope.binders.findIndex((b) => b.key === set);
+  const item: Operand = { expr: select(whole.expr, expr), type, uses, at: (row) => valueAt(whole.at(row), at(row)) };
+  const twin = scope.binders.findIndex((b) => b.key === binder.key);
   if (twin < 0 || only.kind === "function") return [{ ...binder, uses: whole.uses, operands: [key, item] }];
   const earlier = scope.binders[twin].operands[0];
   const values = (row: Row): readonly Value[] => binder.values(row).slice(Number(earlier.at(row)));
-  return [{ ...binder, uses: whole.uses, operands: [key, item], premises: [`${earlier.text} < ${name}`], values }];
+  return [{ ...binder, uses: whole.uses, operands: [key, item], premises: [call("<", earlier.expr, expr)], values }];
 }
 
 /** Adds the fields, lengths, sizes and sums of the operands, and the values of functions at the others. */
-function closure(roots: readonly Operand[], glossary: Glossary): readonly Operand[] {
+function closure(roots: readonly Operand[]): readonly Operand[] {
   const expand = (operand: Operand, keys: readonly Operand[]): readonly Operand[] => [
     operand,
-    ...partsOf(operand, keys, glossary).flatMap((part) => expand(part, keys)),
+    ...partsOf(operand, keys).flatMap((part) => expand(part, keys)),
   ];
   const keys = roots.flatMap((root) => expand(root, []));
   return roots.flatMap((root) => expand(root, keys));
 }
 
-function partsOf({ text, type, uses, at }: Operand, keys: readonly Operand[], glossary: Glossary): readonly Operand[] {
+function partsOf({ expr, type, uses, at }: Operand, keys: readonly Operand[]): readonly Operand[] {
   if (type.length !== 1) return [];
   const [only] = type;
-  const { names } = glossary;
-  const count = (own: string, of: (v: Value) => Value): Operand => ({
-    text: own,
+  const count = (own: Expr, of: (v: Value) => Value): Operand => ({
+    expr: own,
     type: natural,
     uses,
     at: (row) => of(at(row)),
   });
-  if (only.kind === "sequence") return [count(`Len(${text})`, (v) => keysIn(v).length)];
+  if (only.kind === "sequence") return [count(call("Len", expr), (v) => keysIn(v).length)];
   if (only.kind === "set")
-    return valuesOf(only.element) === null ? [] : [count(`Cardinality(${text})`, (v) => elementsIn(v).length)];
+    return valuesOf(only.element) === null ? [] : [count(call("Cardinality", expr), (v) => elementsIn(v).length)];
   if (only.kind === "record")
     return only.keys.map((key, i) => ({
-      text: selectText(text, key, names),
+      expr: field(expr, key),
       type: only.fields[i],
       uses,
-      at: (row) => select(at(row), key),
+      at: (row) => valueAt(at(row), key),
     }));
   if (only.kind !== "function" || only.isPartial) return [];
   const applied = keys
@@ -192,15 +189,15 @@ function partsOf({ text, type, uses, at }: Operand, keys: readonly Operand[], gl
     )
     .map(
       (key): Operand => ({
-        text: `${text}[${key.text}]`,
+        expr: select(expr, key.expr),
         type: only.range,
         uses: uses | key.uses,
-        at: (row) => select(at(row), key.at(row)),
+        at: (row) => valueAt(at(row), key.at(row)),
       }),
     );
   if (!isNumeric(only.range) || only.keys.elements.length > maxInstances || uses !== 0) return applied;
-  const terms = only.keys.elements.map((key) => `${text}[${valueText(key, names)}]`);
+  const terms = only.keys.elements.map((key) => select(expr, literal(key)));
   const sum = (f: Value): Value =>
     makeInteger((isFunction(f) ? rangeList(f) : []).reduce((s: bigint, v) => s + numberIn(v), 0n));
-  return [...applied, { ...count(terms.join(" + "), sum), isSum: true }];
+  return [...applied, { ...count(chain("+", terms), sum), isSum: true }];
 }

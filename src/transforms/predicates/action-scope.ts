@@ -1,55 +1,39 @@
-import type { Sources } from "../../core/diagnostic/index.ts";
 import { freeLocals } from "../../core/ir/free-locals.ts";
-import type { Binding, Definition, Expr, LocalId, Program } from "../../core/ir/ir.ts";
-import { reachable } from "../../core/ir/reachable.ts";
+import type { Binding, Expr, LocalId, Program } from "../../core/ir/ir.ts";
+import { substitute } from "../../core/ir/substitute.ts";
 
-/** A bound variable as the text of an action has it, with the text of its set. */
-export interface Bound {
-  readonly name: string;
-  readonly set: string;
+/** The bound variables and parameters of an action that range over named sets. */
+export type ActionScope = ReadonlyMap<LocalId, Binding>;
+
+/** Returns the scope within `\E x \in S`. */
+export function withBindings(bindings: readonly Binding[], scope: ActionScope): ActionScope {
+  const isName = (set: Expr): boolean =>
+    set.kind === "variable" ||
+    (set.kind === "builtin" ? set.arguments.length === 0 : set.kind === "apply" && freeLocals(set).size === 0);
+  const named = bindings.filter(({ variable, set }) => variable.tuple === null && isName(set));
+  return new Map([...scope, ...named.map((binding) => [binding.variable.id, binding] as const)]);
 }
 
-/** The bound variables of an action whose sets have names. */
-export type ActionScope = ReadonlyMap<LocalId, Bound>;
-
-/** The scope within `\E x \in S`. */
-export function withBindings(
+/** Returns the body of the action that `e` applies, with its scope; null if it is recursive. */
+export function unfoldAction(
   program: Program,
-  sources: Sources,
-  bindings: readonly Binding[],
-  scope: ActionScope,
-): ActionScope {
-  const inner = new Map(scope);
-  for (const { variable, set } of bindings) {
-    const { file, start, end } = set.span;
-    const text = sources.get(file)?.slice(start, end) ?? "";
-    if (variable.tuple === null && freeLocals(set).size === 0 && /^\w+$/.test(text) && !namesLocal(program, set))
-      inner.set(variable.id, { name: variable.name, set: text });
-    else inner.delete(variable.id);
+  e: Extract<Expr, { kind: "apply" }>,
+  outer: ActionScope,
+): { readonly body: Expr; readonly scope: ActionScope } | null {
+  const { parameters, recursive, captured, body } = program.definitions[e.definition];
+  const scope = new Map<LocalId, Binding>();
+  const ofInstances = new Map<LocalId, Expr>();
+  for (const [i, { id, name }] of parameters.entries()) {
+    const given = e.arguments[i];
+    const known = given.kind === "local" ? outer.get(given.id) : undefined;
+    if (known !== undefined) scope.set(id, { variable: { id, name, tuple: null }, set: known.set });
+    if (i < captured && given.kind !== "lambda" && freeLocals(given).size === 0) ofInstances.set(id, given);
   }
-  return inner;
+  return recursive ? null : { body: substitute(body, ofInstances), scope };
 }
 
-/** The scope of the definition that a part of an action applies; null where its text says nothing to the root module. */
-export function scopeOfCall(
-  { name, parameters, recursive, captured }: Definition,
-  { arguments: given }: Extract<Expr, { kind: "apply" }>,
-  scope: ActionScope,
-): ActionScope | null {
-  if (recursive || captured > 0 || !/^\w+$/.test(name)) return null;
-  const inner = new Map<LocalId, Bound>();
-  parameters.forEach((parameter, i) => {
-    const arg = given[i];
-    const known = arg.kind === "local" ? scope.get(arg.id) : undefined;
-    if (known !== undefined) inner.set(parameter.id, { name: parameter.name, set: known.set });
-  });
-  return inner;
+/** Returns the bindings of these locals; null if one has none. */
+export function bindingsIn(scope: ActionScope, locals: Iterable<LocalId>): readonly Binding[] | null {
+  const found = [...locals].map((id) => scope.get(id));
+  return found.every((binding) => binding !== undefined) ? found : null;
 }
-
-/** Does the text name a LOCAL definition, which the module of a certificate does not see? */
-export const namesLocal = (program: Program, e: Expr): boolean =>
-  [...reachable(e)].some((part) => part.kind === "apply" && program.definitions[part.definition].local === true);
-
-/** `n, m \in Node, v \in Value` as the text of a quantifier has it, one by one. */
-export const boundText = (bound: readonly Bound[]): string =>
-  bound.map(({ name, set }) => `${name} \\in ${set}`).join(", ");

@@ -1,6 +1,6 @@
-import type { Sources } from "../../core/diagnostic/index.ts";
+import { printExpression } from "../../frontend/print/index.ts";
 import { EvaluationError, type Evaluator } from "../../eval/explicit/index.ts";
-import type { Expr, VariableId } from "../../core/ir/ir.ts";
+import type { Expr, Problem, VariableId } from "../../core/ir/ir.ts";
 import type { Lowered } from "../../frontend/lower/lowered.ts";
 import { levelOf } from "../../frontend/lower/levels.ts";
 import { splitConjuncts } from "../../eval/problem/split-conjuncts.ts";
@@ -10,7 +10,7 @@ import { statedPredicates } from "./stated-predicates.ts";
  *  where some variable has none. Whether the variable keeps to it is not known. */
 export function finiteTypes(
   lowered: Lowered,
-  sources: Sources,
+  problem: Problem,
   evaluator: Evaluator,
 ): ReadonlyMap<string, string> | null {
   const { program } = lowered;
@@ -25,13 +25,13 @@ export function finiteTypes(
       throw error;
     }
   };
-  for (const { expr } of statedPredicates(lowered).flatMap((one) => splitConjuncts(program, one))) {
+  for (const { expr } of statedPredicates(lowered, problem).flatMap((one) => splitConjuncts(program, one))) {
     if (expr.kind !== "builtin" || expr.operator !== "\\in") continue;
     const [left, set] = expr.arguments;
     if (left.kind !== "variable" || set.kind === "lambda" || levelOf(program, set) > 0) continue;
-    const { file, start, end } = set.span;
-    const text = sources.get(file)?.slice(start, end) ?? "";
-    if (text === "" || text.includes("\n") || !isFinite(set)) continue;
+    const printed = printExpression(program, set, { width: Infinity });
+    const text = printed.kind === "printed" && printed.modules.length === 0 ? printed.text : null;
+    if (text === null || text.includes("\n") || !isFinite(set)) continue;
     const known = found.get(left.variable);
     if (known === undefined || text.length < known.length) found.set(left.variable, text);
   }

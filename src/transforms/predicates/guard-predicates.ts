@@ -1,41 +1,47 @@
-import { guardTexts } from "./guard-texts.ts";
+import { bind } from "../../core/ir/build.ts";
+import { freeLocals } from "../../core/ir/free-locals.ts";
+import type { Expr, Problem } from "../../core/ir/ir.ts";
+import { mentionedVariables } from "../../core/ir/mentioned-variables.ts";
+import { mentionsPrime } from "../../core/ir/mentions-prime.ts";
+import { printExpression } from "../../frontend/print/index.ts";
+import { type ActionScope, bindingsIn, unfoldAction, withBindings } from "./action-scope.ts";
 import type { Predicate } from "./with-predicates.ts";
-import type { Expr, NamedExpr, Problem } from "../../core/ir/ir.ts";
-import { problemDifference } from "../../core/ir/problem-difference.ts";
-import { type Model, pose } from "../../frontend/model/index.ts";
-import { withTexts } from "../text/with-texts.ts";
 
-/** A problem with what the guards of its actions say, for a proof to speak of, and with what is known of it. */
-export interface Guarded {
-  readonly problem: Problem;
-  readonly predicates: readonly Predicate[];
-  readonly lemmas: readonly NamedExpr[];
-}
+/** More predicates cost more than they help. */
+const maxGuards = 16;
+const maxBound = 3;
 
-/** The problem of a model with the guards of its actions as predicates; null where none can be said by themselves, and
- *  nothing is known. `lemmas`: texts of what is. */
-export async function guardPredicates(
-  model: Model,
-  posed: Problem,
-  lemmas: readonly string[],
-): Promise<Guarded | null> {
-  const { program, next } = posed;
-  const texts = next === null ? [] : guardTexts(program, next, model.sources);
-  if (texts.length === 0 && lemmas.length === 0) return null;
-  const extended = await withTexts(model, [...texts.map(({ text }) => text), ...lemmas]);
-  const { problem } = pose(extended);
-  if (problem === null || problemDifference(posed, problem) !== null) return null;
-  const applied = (text: string): readonly Expr[] => {
-    const definition = extended.lowered?.find(text) ?? null;
-    return definition === null
-      ? []
-      : [{ kind: "apply", definition: definition.id, arguments: [], span: definition.span }];
+/** Returns the guards of the actions as closed, printable expressions, such as `[n \in Node |-> \E Q \in Quorum : Q
+ *  \subseteq votes[n]]`. A clause over single votes says little; an action waits for a quorum. The bound variables of a
+ *  guard become arguments, except at most one, which is quantified. */
+export function guardPredicates({ program, next }: Problem): readonly Predicate[] {
+  const found = new Map<string, Predicate>(); // by text, since several actions may have the same guard
+
+  const guard = (e: Expr, scope: ActionScope, action: string): void => {
+    const bound = bindingsIn(scope, freeLocals(e).keys());
+    if (bound === null || bound.length > maxBound || mentionedVariables(program, e).size === 0) return;
+    for (const hidden of [[], ...bound.map((one) => [one])]) {
+      const keys = bound.filter((one) => !hidden.includes(one));
+      const expr = bind("function", keys, bind("exists", hidden, e));
+      const printed = found.size < maxGuards ? printExpression(program, expr) : null;
+      if (printed?.kind === "printed" && !found.has(printed.text))
+        found.set(printed.text, { wish: `Can${action}`, expr });
+    }
   };
-  return {
-    problem,
-    predicates: texts.flatMap(({ action, text }) =>
-      applied(text).map((expr) => ({ wish: `Can${action}`, expr, text })),
-    ),
-    lemmas: lemmas.flatMap((text) => applied(text).map((expr) => ({ name: text, expr, span: expr.span }))),
+
+  const walk = (e: Expr, scope: ActionScope, action: string, depth: number): void => {
+    if (depth > 20) return;
+    if (!mentionsPrime(program, e)) return guard(e, scope, action);
+    if (e.kind === "exists") return walk(e.body, withBindings(e.bindings, scope), action, depth + 1);
+    if (e.kind === "apply") {
+      const inner = unfoldAction(program, e, scope);
+      const name = /^(?:\w+!)*(\w+)$/.exec(program.definitions[e.definition].name)?.[1] ?? action;
+      return inner === null ? undefined : walk(inner.body, inner.scope, name, depth + 1);
+    }
+    const parts = e.kind === "and" || e.kind === "or" ? e.items : e.kind === "if" ? [e.then, e.else] : [];
+    for (const part of parts) walk(part, scope, action, depth + 1);
   };
+
+  if (next !== null) walk(next, new Map(), "Act", 0);
+  return [...found.values()];
 }

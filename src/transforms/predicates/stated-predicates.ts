@@ -1,15 +1,22 @@
+import { reference } from "../../core/ir/build.ts";
+import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
 import { nonBooleanKind } from "../../frontend/config/non-boolean.ts";
-import type { NamedExpr } from "../../core/ir/ir.ts";
-import type { Lowered } from "../../frontend/lower/lowered.ts";
+import { type Lowered, reachableDefinitions } from "../../frontend/lower/index.ts";
+import { isPrintable } from "../../frontend/print/index.ts";
 
-/** What the spec says of single states: its definitions without parameters that are formulas, and that a module which
- *  extends the spec can name. */
-export function statedPredicates(lowered: Lowered): readonly NamedExpr[] {
-  return lowered.names.flatMap((name): readonly NamedExpr[] => {
-    const definition = /^\w+$/.test(name) ? lowered.find(name) : null;
-    if (definition === null || definition.level !== 1 || definition.local === true || definition.recursive) return [];
-    const { id, body, parameters, span } = definition;
-    if (parameters.length > 0 || nonBooleanKind(lowered.program, body) !== null) return [];
-    return [{ name, expr: { kind: "apply", definition: id, arguments: [], span }, span }];
+/** Returns the printable state predicates that are defined without parameters, in the root module or in an instance that
+ *  Next uses. Other instances, such as the target of a refinement, describe another system. */
+export function statedPredicates({ program }: Lowered, problem: Problem): readonly NamedExpr[] {
+  const { definitions } = problem.program;
+  const instanceOf = (name: string): string | null => /^((?:\w+!)*)\w+$/.exec(name)?.[1] ?? null;
+  const used = [...reachableDefinitions(definitions, problem.next === null ? [] : [problem.next])];
+  const instances = new Set(["", ...used.flatMap((id) => instanceOf(definitions[id].name) ?? [])]);
+  return program.definitions.flatMap((definition): readonly NamedExpr[] => {
+    const { name, level, parameters, recursive, instance, body, span } = definition;
+    const path = instanceOf(name);
+    if (level !== 1 || parameters.length > 0 || recursive || instance?.isVariable === true) return [];
+    if (path === null || !instances.has(path) || span.file.startsWith("<")) return [];
+    const expr = reference(definition);
+    return nonBooleanKind(program, body) === null && isPrintable(program, expr) ? [{ name, expr, span }] : [];
   });
 }

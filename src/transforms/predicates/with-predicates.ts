@@ -1,4 +1,4 @@
-import type { Expr, Program, Variable, VariableId } from "../../core/ir/ir.ts";
+import type { Expr, NamedExpr, Program, Variable, VariableId } from "../../core/ir/ir.ts";
 import { evaluate, isUnsupported, type Machine, rootContext } from "../../eval/symbolic/index.ts";
 import type { Sym } from "../../eval/symbolic/sym.ts";
 import { emptyShape, grow, type Shape } from "../finite-domains/shape.ts";
@@ -13,20 +13,13 @@ export interface Predicate {
   /** A name for it, if that is not taken. */
   readonly wish: string;
   readonly expr: Expr;
-  readonly text: string;
-}
-
-/** Lines that define a name. */
-export interface NamedDefinition {
-  readonly name: string;
-  readonly lines: readonly string[];
 }
 
 export interface WithPredicates {
   readonly system: TransitionSystem;
   /** The program with a variable for each predicate, so that clauses can be written as for any other. */
   readonly program: Program;
-  readonly definitions: readonly NamedDefinition[];
+  readonly definitions: readonly NamedExpr[];
 }
 
 /** More state bits than this, or than the system has, make each question harder than they help. */
@@ -43,10 +36,10 @@ export async function withPredicates(
 ): Promise<WithPredicates> {
   const { m } = machine;
   const variables: Variable[] = [...program.variables];
-  const definitions: NamedDefinition[] = [];
+  const definitions: NamedExpr[] = [];
   const supply = new NameSupply(taken);
   let result = system;
-  for (const { wish, expr, text } of predicates) {
+  for (const { wish, expr } of predicates) {
     const values = valuesOf(machine, system, expr);
     if (values === null) continue;
     const shape = await grow(m, emptyShape, values.current, TRUE, () => Promise.resolve(true));
@@ -58,7 +51,7 @@ export async function withPredicates(
     if (isSaid || added > Math.max(leastBits, system.bits.length)) continue;
     const name = supply.global(wish);
     variables.push({ id, name, span: expr.span });
-    definitions.push({ name, lines: [`${name} ==`, ...text.split("\n").map((line) => `  ${line}`)] });
+    definitions.push({ name, expr, span: expr.span });
     result = {
       ...result,
       // in front, where unsatisfiable cores look first

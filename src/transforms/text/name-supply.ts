@@ -24,10 +24,15 @@ export class NameSupply {
     for (let n = 0; ; n++) {
       const letter = letters[(start + n) % letters.length];
       const name = n < letters.length ? letter : `${letter}${Math.floor(n / letters.length)}`;
-      if (this.#isGlobal(name) || scope.includes(name)) continue;
-      this.#bound.add(name);
-      return name;
+      if (!scope.includes(name) && this.mayBind(name)) return name;
     }
+  }
+
+  /** Whether `name` may be bound; no global gets it afterwards. */
+  mayBind(name: string): boolean {
+    if (this.#isGlobal(name)) return false;
+    this.#bound.add(name);
+    return true;
   }
 
   #isGlobal(name: string): boolean {

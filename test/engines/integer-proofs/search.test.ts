@@ -1,6 +1,7 @@
+import { call, literal } from "../../../src/core/ir/build.ts";
 import { expect, test } from "vitest";
 import { sampleOf } from "../../../src/certificate/cross-check/index.ts";
-import { solutionText } from "../../../src/engines/spacer/solution-text.ts";
+import { solutionConjuncts } from "../../../src/engines/spacer/solution-conjuncts.ts";
 import { pose } from "../../../src/frontend/model/index.ts";
 import { hasWideIntegers } from "../../../src/portfolio/proof/integers/has-wide-integers.ts";
 import { type ProofModule, proofModule } from "../../../src/portfolio/proof/integers/proof-module.ts";
@@ -8,7 +9,7 @@ import { cellsOf } from "../../../src/transforms/integers/cells.ts";
 import { mineCandidates } from "../../../src/transforms/integers/mine-candidates.ts";
 import { type Row, scopesOf } from "../../../src/transforms/integers/scopes.ts";
 import { typeOf } from "../../../src/transforms/integers/state-type.ts";
-import { typeInvariant } from "../../../src/transforms/integers/type-text.ts";
+import { typeInvariant } from "../../../src/transforms/integers/type-invariant.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";
 
 function moduleOf(first: string, next: string): ProofModule {
@@ -49,13 +50,12 @@ test.each([
   ["TRUE", "FALSE", "x \\in BOOLEAN", "x => n = 0"],
   ["<<>>", "(p :> n) @@ x", "x \\in UNION {[d -> Nat] : d \\in SUBSET P}", "\\A i \\in DOMAIN x : x[i] < n"],
 ])("from %s by %s, mining suggests %s and %s", (first, next, type, lemma) => {
-  const { problem, glossary, parse } = moduleOf(first, `\\E p \\in P : n' = n + 1 /\\ x' = ${next}`);
+  const { problem, glossary, textOf } = moduleOf(first, `\\E p \\in P : n' = n + 1 /\\ x' = ${next}`);
   const states = sampleOf(problem).walks.flatMap((walk) => walk.states.slice(0, 9).map(({ values }) => values));
   const types = typesOf(states, glossary);
-  const cells = cellsOf(types, glossary).cells.map(({ text }) => text);
-  const texts = [...typeInvariant(types, glossary), ...mineCandidates(types, states, [], glossary, 1), ...cells];
-  expect(texts).toEqual(expect.arrayContaining([type, lemma]));
-  expect(parse(texts).exprs).toHaveLength(texts.length);
+  const cells = cellsOf(types, glossary).cells.map(({ expr }) => expr);
+  const exprs = [...typeInvariant(types, glossary), ...mineCandidates(types, states, [], glossary, 1), ...cells];
+  expect(exprs.map(textOf)).toEqual(expect.arrayContaining([type, lemma]));
 });
 
 test("mining nests at most four quantifiers over a function into the subsets of its domain", () => {
@@ -66,14 +66,17 @@ test("mining nests at most four quantifiers over a function into the subsets of 
 });
 
 test.each([
-  ["(let ((a!1 (+ x (* (- 3) y)))) (and (not (>= a!1 11)) (not b)))", ["x <= 3 * y + 10", 'pc # "in"']],
-  ["(or (= (mod (+ x 1) 2) 0) (not b))", ['pc = "in" => ((x + 1) % 2) = 0']],
-  ["(and (exists ((z Int)) (= x z)) (= b (<= x (- y))))", ['(pc = "in" <=> x + y <= 0)']],
+  ["(let ((a!1 (+ x (* (- 3) y)))) (and (not (>= a!1 11)) (not b)))", ["x <= 3 * n + 10", 'x # "in"']],
+  ["(or (= (mod (+ x 1) 2) 0) (not b))", ['x = "in" => (x + 1) % 2 = 0']],
+  ["(and (exists ((z Int)) (= x z)) (= b (<= x (- y))))", ['x = "in" <=> x + n <= 0']],
 ])("Spacer's solution %s is written in TLA+", (body, conjuncts) => {
+  const { glossary, textOf } = moduleOf("0", "UNCHANGED <<n, x>>");
+  const [n, x] = glossary.variables;
   const cells = [
-    { text: "x", sort: "Int" },
-    { text: "y", sort: "Int" },
-    { text: 'pc = "in"', sort: "Bool" },
+    { expr: x, sort: "Int" },
+    { expr: n, sort: "Int" },
+    { expr: call("=", x, literal("in")), sort: "Bool" },
   ] as const;
-  expect(solutionText(`((define-fun reachable ((x Int) (y Int) (b Bool)) Bool ${body}))`, cells)).toEqual(conjuncts);
+  const model = `((define-fun reachable ((x Int) (y Int) (b Bool)) Bool ${body}))`;
+  expect(solutionConjuncts(model, cells).map(textOf)).toEqual(conjuncts);
 });

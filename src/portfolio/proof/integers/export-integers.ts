@@ -12,15 +12,17 @@ export async function exportIntegers(
   problem: Problem,
   signal: AbortSignal,
 ): Promise<{ readonly text: string; readonly cells: number } | string> {
-  const search = new InvariantSearch(proofModule(model, problem), signal);
+  const module = proofModule(model, problem);
+  const search = new InvariantSearch(module, signal);
   try {
     const typed = (await search.houdini("types"))?.typed;
     if (typed === undefined) return "no inductive type invariant was found";
     if (typed.queries.system.omitsDeadlock)
       return "deadlock depends on a choice from an infinite or very large set; export with --no-deadlock";
     const { cells, omitted, clauses } = typed.hornClauses([]);
-    if (omitted.length > 0) return `${omitted[0]} may have too many elements for a fixed number of cells`;
-    const legend = cells.map(({ text }, i) => `; argument ${i}: ${text}`);
+    if (omitted.length > 0)
+      return `${module.textOf(omitted[0])} may have too many elements for a fixed number of cells`;
+    const legend = cells.map(({ expr }, i) => `; argument ${i}: ${module.textOf(expr)}`);
     return { text: [...legend, ...clauses, "(check-sat)", ""].join("\n"), cells: cells.length };
   } catch (error) {
     if (isUnsupported(error) || error instanceof SolverUnavailable) return error.message;

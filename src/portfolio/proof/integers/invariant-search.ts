@@ -1,24 +1,23 @@
-import { noSpan } from "../../../base/span.ts";
+import type { Expr } from "../../../core/ir/ir.ts";
+import { expressionKey } from "../../../core/ir/expression-key.ts";
+import { statedPredicates } from "../../../transforms/predicates/stated-predicates.ts";
 import { remember } from "../../../base/remember.ts";
 import { sampleOf } from "../../../certificate/cross-check/index.ts";
 import { Probe } from "../../../certificate/cross-check/probe.ts";
 import { statesWithin } from "../../../certificate/cross-check/sample.ts";
-import { hasLengths } from "../../../certificate/invariant/needed-modules.ts";
 import { hashOf } from "../../../core/value/state-map.ts";
 import type { Candidate } from "../../../engines/houdini/candidate-queries.ts";
 import { spacer } from "../../../engines/spacer/spacer.ts";
-import { decodeState, initialStep, type Machine, Unsupported } from "../../../eval/symbolic/index.ts";
+import { decodeState, initialStep, type Machine } from "../../../eval/symbolic/index.ts";
 import { createMachine } from "../../../eval/unrolling/create-machine.ts";
-import { reordered } from "../../../eval/unrolling/extension.ts";
 import { checkpoint, tuning } from "../../../runtime/index.ts";
 import { autoSolver } from "../../../solver/auto-solver.ts";
 import type { Solver } from "../../../solver/index.ts";
 import { mineCandidates, type Stated } from "../../../transforms/integers/mine-candidates.ts";
 import type { Row } from "../../../transforms/integers/scopes.ts";
 import { type StateType, typeOf } from "../../../transforms/integers/state-type.ts";
-import { statedTexts } from "../../../transforms/integers/stated-texts.ts";
-import { typeInvariant } from "../../../transforms/integers/type-text.ts";
-import { withTexts } from "../../../transforms/text/with-texts.ts";
+import { statedCandidates } from "../../../transforms/integers/stated-candidates.ts";
+import { typeInvariant } from "../../../transforms/integers/type-invariant.ts";
 import type { ProofModule } from "./proof-module.ts";
 import { type TypedSystem, typedSystem } from "./typed-system.ts";
 
@@ -56,13 +55,10 @@ export class InvariantSearch {
   /** Returns the largest inductive set of candidates. Null: `budget` has ended,
    *  or the solver cannot decide the type invariant. */
   async houdini(templates: Templates, budget: AbortSignal = this.#signal): Promise<Inductive | null> {
-    const { glossary, model } = this.#module;
-    const taken = new Set(model.lowered?.names);
-    if (!hasLengths(taken)) throw new Unsupported("the spec redefines an operator of Integers or Sequences", noSpan);
-    const canCount = !taken.has("Cardinality") && !taken.has("IsFiniteSet");
+    const { glossary } = this.#module;
     const states = await this.#reachableStates();
     const dropped = new Set<string>();
-    let texts: readonly string[] = [];
+    let exprs: readonly Expr[] = [];
     for (let [round, widenings] = [0, 0]; !budget.aborted && states.length > 0; round++) {
       const types = glossary.variables.map((_, v) =>
         typeOf(
@@ -72,17 +68,16 @@ export class InvariantSearch {
       );
       const typed = this.#systemFor(types);
       if (templates !== "types" && round < maxMiningRounds + widenings) {
-        this.#stated ??= await this.#statedPredicates();
-        texts = mineCandidates(types, states, this.#stated, glossary, templates);
+        this.#stated ??= this.#statedPredicates();
+        exprs = mineCandidates(types, states, this.#stated, glossary, templates);
       }
-      texts = texts.filter((text) => !dropped.has(text) && (canCount || !text.includes("Cardinality(")));
-      texts = texts.slice(0, tuning.integerProofs.candidates);
+      exprs = exprs.filter((expr) => !dropped.has(expressionKey(expr))).slice(0, tuning.integerProofs.candidates);
       await checkpoint(this.#signal);
-      const lemmas = typed.candidates(texts);
+      const lemmas = typed.candidates(exprs);
       const found = await typed.queries.refute(lemmas);
       if (found.broken.size === 0) return { typed, lemmas };
       if (found.broken.has(typed.queries.type) && (found.states.length === 0 || ++widenings > maxWidenings)) break;
-      for (const { text } of found.broken) dropped.add(text);
+      for (const { expr } of found.broken) dropped.add(expressionKey(expr));
       states.push(...found.states);
     }
     return null;
@@ -97,7 +92,8 @@ export class InvariantSearch {
   }
 
   #systemFor(types: readonly StateType[]): TypedSystem {
-    if (this.#typed?.conjuncts.join() === typeInvariant(types, this.#module.glossary).join()) return this.#typed;
+    const key = typeInvariant(types, this.#module.glossary).map(expressionKey).join();
+    if (this.#typed?.conjuncts.map(expressionKey).join() === key) return this.#typed;
     this.#typed = typedSystem(this.#module, types, this.#machine, this.#solver, this.#signal);
     return this.#typed;
   }
@@ -116,19 +112,14 @@ export class InvariantSearch {
     return answer.kind === "sat" ? [decodeState(this.#machine.m, state, null, answer.model).values] : [];
   }
 
-  async #statedPredicates(): Promise<readonly Stated[]> {
-    const { model, problem, invariants, parse } = this.#module;
-    const wanted = statedTexts(model, problem);
-    const { lowered } = await withTexts(model, wanted);
-    const texts = [...new Set([...invariants, ...wanted.filter((text) => lowered?.find(text) != null)])];
-    const { program, exprs } = parse(texts);
-    const probe = new Probe({ ...problem, program });
-    return exprs.map((expr, i) => {
-      const predicate = { name: texts[i], expr, span: expr.span };
+  #statedPredicates(): readonly Stated[] {
+    const { model, problem, invariants } = this.#module;
+    const stated = model.lowered === null ? [] : statedPredicates(model.lowered, problem);
+    const probe = new Probe(problem);
+    return [...invariants.map(({ expr }) => expr), ...statedCandidates(problem, stated)].map((expr) => {
+      const predicate = { name: "a candidate", expr, span: expr.span };
       // the solver decides where the explicit evaluator cannot
-      const holdsIn = (state: Row): boolean =>
-        (probe.truth(predicate, 1, reordered(state, problem.program, program)) ?? true) === true;
-      return { text: texts[i], holdsIn: remember(holdsIn) };
+      return { expr, holdsIn: remember((state: Row) => (probe.truth(predicate, 1, state) ?? true) === true) };
     });
   }
 

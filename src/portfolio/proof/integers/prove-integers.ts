@@ -96,7 +96,7 @@ class IntegerProof {
   async #certify({ typed, lemmas }: Inductive, engine: string): Promise<ProveReport | null> {
     const { signal, recheck } = this.#options;
     const validate = async (some: readonly Candidate[]): Promise<ProveReport | null> => {
-      const certificate = this.#module.certificate([...typed.conjuncts, ...some.map(({ text }) => text)]);
+      const certificate = this.#module.certificate([...typed.conjuncts, ...some.map(({ expr }) => expr)]);
       const limits = {
         signal: budgetOf(signal, tuning.integerProofs.validation).signal,
         timeoutSeconds: null,

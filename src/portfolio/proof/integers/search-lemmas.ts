@@ -1,3 +1,7 @@
+import type { Certificate } from "../../../certificate/invariant/certificate-module.ts";
+import { readCertificate } from "../../../certificate/validate/read-certificate.ts";
+import { certificateText } from "../../../certificate/validate/certificate-text.ts";
+import { expressionKey } from "../../../core/ir/expression-key.ts";
 import { recheckInModel } from "../../../certificate/validate/recheck-in-model.ts";
 import { checksOf } from "../../../core/ir/checks-of.ts";
 import type { Problem } from "../../../core/ir/ir.ts";
@@ -20,7 +24,8 @@ export async function searchLemmas(model: Model, problem: Problem, run: Run): Pr
   const module = proofModule(model, problem);
   const { signal } = budgetOf(run.signal, tuning.integerProofs.houdiniForLemmas);
   const search = new InvariantSearch(module, signal);
-  let texts: readonly string[] = [];
+  let lemmas = new Set<string>();
+  let certificate: Certificate | null = null;
   try {
     let found: Inductive | null = null;
     for (const stage of [0, 1, "spacer"] as const) {
@@ -29,17 +34,19 @@ export async function searchLemmas(model: Model, problem: Problem, run: Run): Pr
       if (found === null) break;
       const { queries, conjuncts } = found.typed;
       const proof = await queries.minimalProof(found.lemmas);
-      texts = [...conjuncts, ...(proof ?? (await queries.irredundant(found.lemmas))).map(({ text }) => text)];
-      if (proof === null) continue;
-      texts = [...new Set([...texts, ...module.invariants])];
-      break;
+      const own = (proof ?? (await queries.irredundant(found.lemmas))).map(({ expr }) => expr);
+      const implied = proof === null ? [] : module.invariants.map(({ expr }) => expr);
+      const all = new Map([...conjuncts, ...own, ...implied].map((expr) => [expressionKey(expr), expr]));
+      certificate = module.certificate([...all.values()]);
+      lemmas = new Set(all.keys());
+      if (proof !== null) break;
     }
   } catch (error) {
     if (!isUnsupported(error)) throw error;
   } finally {
     search.dispose();
   }
-  if (texts.length === 0 || run.signal.aborted) return null;
+  if (certificate === null || run.signal.aborted) return null;
   const limits = {
     signal: budgetOf(run.signal, tuning.integerProofs.validation).signal,
     timeoutSeconds: run.left(),
@@ -47,10 +54,12 @@ export async function searchLemmas(model: Model, problem: Problem, run: Run): Pr
     encoding: "integers",
     isLemma: true,
   };
-  if (!(await recheckInModel(module.certificate(texts), problem, model, limits, silentReporter)).proved) return null;
-  const proved = module.invariants.filter((name) => texts.includes(name));
+  if (!(await recheckInModel(certificate, problem, model, limits, silentReporter)).proved) return null;
+  const proved = module.invariants.filter(({ expr }) => lemmas.has(expressionKey(expr))).map(({ name }) => name);
   run.reporter.note(
-    `Proved ${texts.length} lemmas${proved.length === 0 ? "" : `, including ${proved.join(", ")}`}. The search assumes them.`,
+    `Proved ${lemmas.size} lemmas${proved.length === 0 ? "" : `, including ${proved.join(", ")}`}. The search assumes them.`,
   );
-  return module.parse(texts);
+  // the search assumes what was validated, so that the printer is not trusted
+  const read = readCertificate(certificateText(certificate, problem, model), model.host);
+  return read.kind === "rejected" ? null : { program: read.again.program, exprs: read.claims.map(({ expr }) => expr) };
 }

@@ -1,5 +1,7 @@
+import type { Expr } from "../../core/ir/ir.ts";
+import { call, chain, conditional, implication, junction, literal } from "../../core/ir/build.ts";
 import type { Cell } from "../../transforms/integers/cells.ts";
-import { comparisonText, type Linear } from "../../transforms/integers/linear.ts";
+import { comparison, type Linear, type Relation, sumOf } from "../../transforms/integers/linear.ts";
 
 type SExpr = string | readonly SExpr[];
 
@@ -8,8 +10,8 @@ type Tree = Cell | { readonly operator: string; readonly operands: readonly Tree
 
 class Untranslatable extends Error {}
 
-/** Returns the conjuncts of `reachable` in a model of Z3 as TLA+ texts, without those that use unknown operators. */
-export function solutionText(model: string, cells: readonly Cell[]): readonly string[] {
+/** Returns the conjuncts of `reachable` in a model of Z3, without those that use unknown operators. */
+export function solutionConjuncts(model: string, cells: readonly Cell[]): readonly Expr[] {
   const definition = parse(model)
     .flat()
     .find((e) => e[0] === "define-fun" && e[1] === "reachable");
@@ -17,7 +19,7 @@ export function solutionText(model: string, cells: readonly Cell[]): readonly st
   const parameters = new Map([...definition[2]].map((parameter, i) => [parameter[0], cells[i]]));
   return operandsOf("and", expand(definition[4], parameters), true).flatMap(([conjunct, sign]) => {
     try {
-      return [clauseText(conjunct, sign)];
+      return [clauseOf(conjunct, sign)];
     } catch (error) {
       if (error instanceof Untranslatable) return [];
       throw error;
@@ -49,81 +51,79 @@ type Signed = readonly [formula: Tree, isPositive: boolean];
 
 /** Flattens a conjunction or a disjunction, through negations. */
 function operandsOf(junction: "and" | "or", e: Tree, sign: boolean): readonly Signed[] {
-  if ("text" in e) return [[e, sign]];
+  if ("expr" in e) return [[e, sign]];
   if (e.operator === "not") return operandsOf(junction, e.operands[0], !sign);
   const isSame = e.operator === ((junction === "and") === sign ? "and" : "or");
   return isSame ? e.operands.flatMap((x) => operandsOf(junction, x, sign)) : [[e, sign]];
 }
 
 /** A clause reads best as an implication, with the Boolean cells among its premises. */
-function clauseText(e: Tree, sign: boolean): string {
-  const rank = ([x, s]: Signed): number => ("text" in x ? Number(s) : 2);
+function clauseOf(e: Tree, sign: boolean): Expr {
+  const rank = ([x, s]: Signed): number => ("expr" in x ? Number(s) : 2);
   const literals = operandsOf("or", e, sign).toSorted((a, b) => rank(a) - rank(b));
-  const premises = literals.slice(0, -1).map(([x, s]) => formulaText(x, !s));
-  const conclusion = formulaText(...literals[literals.length - 1]);
-  return premises.length === 0 ? conclusion : `${premises.join(" /\\ ")} => ${conclusion}`;
+  const premises = literals.slice(0, -1).map(([x, s]) => formulaOf(x, !s));
+  return implication(premises, formulaOf(...literals[literals.length - 1]));
 }
 
-const negations: Readonly<Record<string, string>> = { "<=": ">", ">=": "<", "<": ">=", ">": "<=", "=": "#" };
+/** The relations of SMT-LIB, each with its negation. */
+const relations: ReadonlyMap<string, readonly [Relation, Relation]> = new Map([
+  ["<=", ["\\leq", ">"]],
+  [">=", ["\\geq", "<"]],
+  ["<", ["<", "\\geq"]],
+  [">", [">", "\\leq"]],
+  ["=", ["=", "#"]],
+]);
 
 const isNumber = (e: Tree): boolean =>
-  "text" in e
+  "expr" in e
     ? e.sort === "Int"
     : e.operator === "ite"
       ? isNumber(e.operands[1])
       : /^(\d+|[-+*]|mod|div)$/.test(e.operator);
 
-function formulaText(e: Tree, sign: boolean): string {
-  if ("text" in e) {
-    if (sign) return e.text.includes("/\\") ? `(${e.text})` : e.text;
-    return /^\S+ = \S+$/.test(e.text)
-      ? e.text.replace(" = ", " # ")
-      : e.text.includes(" ")
-        ? `~(${e.text})`
-        : `~${e.text}`;
+function formulaOf(e: Tree, sign: boolean): Expr {
+  if ("expr" in e) {
+    const { expr } = e;
+    if (sign) return expr;
+    return expr.kind === "builtin" && expr.operator === "=" ? { ...expr, operator: "#" } : call("~", expr);
   }
   const { operator, operands } = e;
   const [a, b, c] = operands;
-  if (operator === "true" || operator === "false") return (operator === "true") === sign ? "TRUE" : "FALSE";
-  if (operator === "not") return formulaText(a, !sign);
-  if (operator === "and" || operator === "or")
-    return `(${operands.map((x) => formulaText(x, sign)).join((operator === "and") === sign ? " /\\ " : " \\/ ")})`;
-  if (operator === "ite")
-    return `(IF ${formulaText(a, true)} THEN ${formulaText(b, sign)} ELSE ${formulaText(c, sign)})`;
-  if (!Object.hasOwn(negations, operator) || operands.length !== 2) throw new Untranslatable();
-  if (!isNumber(a)) return `(${formulaText(a, true)} <=> ${formulaText(b, sign)})`;
+  if (operator === "true" || operator === "false") return literal((operator === "true") === sign);
+  if (operator === "not") return formulaOf(a, !sign);
+  if (operator === "and" || operator === "or") {
+    const items = operands.map((x) => formulaOf(x, sign));
+    return junction((operator === "and") === sign ? "and" : "or", items);
+  }
+  if (operator === "ite") return conditional(formulaOf(a, true), formulaOf(b, sign), formulaOf(c, sign));
+  const relation = relations.get(operator)?.[sign ? 0 : 1];
+  if (relation === undefined || operands.length !== 2) throw new Untranslatable();
+  if (!isNumber(a)) return call("<=>", formulaOf(a, true), formulaOf(b, sign));
   const sum = [...linear(a, 1n), ...linear(b, -1n)];
-  const relation = sign ? operator : negations[operator];
   // Spacer negates its cubes, so that `x <= 10` arrives as `x < 11`
   const shift = relation === "<" ? 1n : relation === ">" ? -1n : 0n;
-  const constant = sum.reduce((total, [text, k]) => (text === "" ? total + k : total), 0n);
-  const terms = sum.filter(([text]) => text !== "");
+  const constant = sum.reduce((total, [term, k]) => (term === null ? total + k : total), 0n);
+  const terms = sum.filter(([term]) => term !== null);
   return constant * shift < 0n
-    ? comparisonText([...terms, ["", constant + shift]], `${relation}=`)
-    : comparisonText([...terms, ["", constant]], relation);
+    ? comparison([...terms, [null, constant + shift]], relation === "<" ? "\\leq" : "\\geq")
+    : comparison([...terms, [null, constant]], relation);
 }
 
 function linear(e: Tree, factor: bigint): Linear {
-  if ("text" in e) return [[e.text, factor]];
+  if ("expr" in e) return [[e.expr, factor]];
   const { operator, operands } = e;
   const [a, b, c] = operands;
-  if (/^\d+$/.test(operator)) return [["", factor * BigInt(operator)]];
+  if (/^\d+$/.test(operator)) return [[null, factor * BigInt(operator)]];
   if (operator === "+") return operands.flatMap((x) => linear(x, factor));
   if (operator === "-") return operands.flatMap((x, i) => linear(x, i === 0 && b !== undefined ? factor : -factor));
-  if (operator === "ite") return [[`(IF ${formulaText(a, true)} THEN ${termText(b)} ELSE ${termText(c)})`, factor]];
+  if (operator === "ite") return [[conditional(formulaOf(a, true), termOf(b), termOf(c)), factor]];
   if (operator === "mod" || operator === "div")
-    return [[`(${termText(a)} ${operator === "mod" ? "%" : "\\div"} ${termText(b)})`, factor]];
+    return [[call(operator === "mod" ? "%" : "\\div", termOf(a), termOf(b)), factor]];
   if (operator !== "*") throw new Untranslatable();
-  const [[text, k], more] = linear(a, 1n);
-  return text === "" && more === undefined && c === undefined
+  const [[term, k], more] = linear(a, 1n);
+  return term === null && more === undefined && c === undefined
     ? linear(b, factor * k)
-    : [[operands.map(termText).join(" * "), factor]];
+    : [[chain("*", operands.map(termOf)), factor]];
 }
 
-function termText(e: Tree): string {
-  const parts = linear(e, 1n).map(([text, k]) =>
-    k === 1n && text !== "" ? text : `${k < 0n ? `(${k})` : k}${text && ` * ${text}`}`,
-  );
-  const sum = parts.join(" + ");
-  return sum.includes(" ") ? `(${sum})` : sum;
-}
+const termOf = (e: Tree): Expr => sumOf(linear(e, 1n));

@@ -1,0 +1,88 @@
+import { bind, call, field, junction, select } from "../../core/ir/build.ts";
+import { freeLocals } from "../../core/ir/free-locals.ts";
+import type { Expr, LocalId, Program } from "../../core/ir/ir.ts";
+import { mentionsPrime } from "../../core/ir/mentions-prime.ts";
+import { reachable } from "../../core/ir/reachable.ts";
+import { substitute } from "../../core/ir/substitute.ts";
+import { printExpression } from "../../frontend/print/index.ts";
+import { type ActionScope, bindingsIn, unfoldAction, withBindings } from "./action-scope.ts";
+
+/** More candidates, or guards with more nodes, cost more than they help. */
+const maxLemmas = 40;
+const maxGuardSize = 40;
+
+/** Returns printable candidate invariants which say that an action's guards still hold wherever its effect does: `\A v
+ *  \in Value : v \in decision => \E Q \in Quorum : <<Q, v>> \in decide`. They quantify over quorums, whereas a search on
+ *  state bits names the members. */
+export function effectLemmas(program: Program, next: Expr): readonly Expr[] {
+  const found = new Map<string, Expr>(); // by text, since several actions may give the same
+
+  const claim = (effect: Expr, chosen: readonly Expr[], guards: readonly Expr[], scope: ActionScope): void => {
+    const known = new Set(freeLocals(effect).keys());
+    const conclusion = junction("and", chosen);
+    const others = [...freeLocals(conclusion).keys()].filter((id) => !known.has(id));
+    const values = new Map(others.flatMap((id) => valuesOf(id, guards, known).map((value) => [id, value] as const)));
+    const open = others.filter((id) => !values.has(id));
+    const [all, some] = [bindingsIn(scope, known), bindingsIn(scope, open)];
+    if (all === null || some === null || found.size >= maxLemmas) return;
+    const lemma = bind("forall", all, call("=>", effect, bind("exists", some, substitute(conclusion, values))));
+    const printed = printExpression(program, lemma);
+    if (printed.kind === "printed") found.set(printed.text, lemma);
+  };
+
+  /** Claims each guard alone, and together those that have a local which the effect lacks. */
+  const claims = (effect: Expr, guards: readonly Expr[], scope: ActionScope): void => {
+    const plain = guards.filter((guard) => [...reachable(guard)].length <= maxGuardSize && !isDefinition(guard));
+    for (const guard of plain) claim(effect, [guard], guards, scope);
+    const open = plain.filter((guard) => [...freeLocals(guard).keys()].some((id) => !freeLocals(effect).has(id)));
+    if (open.length > 1) claim(effect, open, guards, scope);
+  };
+
+  const walk = (e: Expr, scope: ActionScope, guards: readonly Expr[], depth: number): void => {
+    if (depth > 20 || !mentionsPrime(program, e)) return;
+    if (e.kind === "exists") return walk(e.body, withBindings(e.bindings, scope), guards, depth + 1);
+    if (e.kind === "apply") {
+      const inner = unfoldAction(program, e, scope);
+      return inner === null ? undefined : walk(inner.body, inner.scope, [], depth + 1);
+    }
+    if (e.kind !== "and" && e.kind !== "or") return effectsOf(e).forEach((effect) => claims(effect, guards, scope));
+    const own = e.kind === "and" ? e.items.filter((item) => !mentionsPrime(program, item)) : [];
+    for (const item of e.items) walk(item, scope, [...guards, ...own], depth + 1);
+  };
+
+  walk(next, new Map(), [], 0);
+  return [...found.values()];
+}
+
+/** Returns what an assignment makes true: `v \in decision` for `decision' = decision \union {v}`. */
+function effectsOf(e: Expr): readonly Expr[] {
+  if (e.kind !== "builtin" || e.operator !== "=") return [];
+  const [left, right] = e.arguments;
+  if (left.kind !== "prime" || left.body.kind !== "variable" || right.kind === "lambda") return [];
+  if (right.kind !== "except") return effectsAt(left.body, right);
+  const at = (f: Expr, key: Expr): Expr => (key.kind === "literal" ? field(f, key.value) : select(f, key));
+  return right.updates.flatMap(({ path, value }) => effectsAt(path.reduce(at, left.body), value));
+}
+
+function effectsAt(place: Expr, value: Expr): readonly Expr[] {
+  if (value.kind === "literal") return [call("=", place, value)];
+  if (value.kind !== "builtin" || value.operator !== "\\union") return [];
+  return value.arguments.flatMap((part) =>
+    part.kind === "set" ? part.elements.map((x) => call("\\in", x, place)) : [],
+  );
+}
+
+/** Returns `e` of the first guard `x = e` that defines the local in terms of `known`, if there is one. */
+function valuesOf(id: LocalId, guards: readonly Expr[], known: ReadonlySet<LocalId>): readonly Expr[] {
+  return guards
+    .flatMap((guard) => (guard.kind === "builtin" && guard.operator === "=" ? [guard.arguments] : []))
+    .flatMap((sides) =>
+      sides.filter((_, i) => sides.some((one, j) => j !== i && one.kind === "local" && one.id === id)),
+    )
+    .flatMap((e) => (e.kind !== "lambda" && [...freeLocals(e).keys()].every((local) => known.has(local)) ? [e] : []))
+    .slice(0, 1);
+}
+
+/** Whether a guard defines a local, as `vs = votes[n]` does. */
+const isDefinition = (guard: Expr): boolean =>
+  guard.kind === "builtin" && guard.operator === "=" && guard.arguments.some(({ kind }) => kind === "local");
