@@ -6,6 +6,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 
 import { basename, dirname, join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { type Ran, runCase } from "../corpus/run-case.ts";
+import { wrapperOf } from "./wrapper.ts";
 
 interface Protocol {
   readonly name: string;
@@ -38,11 +39,12 @@ export async function main(args: readonly string[], root: string): Promise<numbe
   const text = { type: "string" } as const;
   const { values } = parseArgs({
     args: [...args],
-    options: { checkout: text, only: text, timeout: text, out: text, talus: text, tlapm: text },
+    options: { checkout: text, only: text, timeout: text, out: text, talus: text, tlapm: text, instance: text },
   });
-  if (values.checkout === undefined) {
+  const { instance } = values;
+  if (values.checkout === undefined || (instance !== undefined && instance !== "named" && instance !== "renaming")) {
     console.log(
-      "usage: node bench/run.js protocols --checkout DIR [--only REGEX] [--timeout S (60)] [--out DIR] [--talus FILE] [--tlapm FILE]",
+      "usage: node bench/run.js protocols --checkout DIR [--only REGEX] [--timeout S (60)] [--out DIR] [--talus FILE] [--tlapm FILE] [--instance named|renaming]",
     );
     return 64;
   }
@@ -66,7 +68,12 @@ export async function main(args: readonly string[], root: string): Promise<numbe
     writeFileSync(file, config);
     const proof = join(out, name.replace("/", "-"));
     const options = ["--config", file, ...(values.tlapm === undefined ? [] : ["--out", proof])];
-    const ran = await runCase({ command: "prove", ...one, options }, limits);
+    const spec = instance === undefined ? one.spec : join(out, "Wrapper.tla");
+    if (instance !== undefined) {
+      writeFileSync(spec, wrapperOf(join(one.directory, one.spec), config, instance));
+      options.push("--library", one.directory);
+    }
+    const ran = await runCase({ command: "prove", ...one, spec, options }, limits);
     console.log(rowOf(name, ran, values.tlapm === undefined ? "" : obligations(resolve(values.tlapm), one, proof)));
   }
   return 0;
