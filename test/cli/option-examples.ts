@@ -100,7 +100,7 @@ export const examples: Readonly<Record<string, string>> = {
   "split --engine": "explore",
   "--strategy": "houdini",
   "--mutant": "1 | @/M.tla",
-  "--threshold": "100 | @/M.tla",
+  "--threshold": "100 | @/M.tla --next Jump --no-deadlock",
   "--parts": "1",
   "--continue": "| --inv Few",
   "--max-error": "2 | --inv Few",
