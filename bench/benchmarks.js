@@ -13,7 +13,7 @@ export const benchmarks = {
   "integer-proofs": { about: "proofs over unbounded integers" },
   ic3: { about: "IC3 with and without counterexamples to generalization" },
   load: { about: "the portfolio's answers and times, idle and under load" },
-  engines: { about: "the portfolio against each engine alone" },
+  engines: { about: "plain check beside the best of its engines" },
   workers: { about: "speed-up from threads" },
   jobs: { about: "queue overhead and worker utilization" },
   explore: {

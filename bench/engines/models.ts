@@ -1,62 +1,92 @@
-/** A model of a public repository, or a text of our own. */
-export interface PublicModel {
-  readonly from: "examples" | "cases" | "specs" | "own";
-  readonly spec: string;
-  readonly config?: string;
+export type Engine = "bounded" | "explore" | "walks" | "proof";
+
+/** One row of the benchmark. */
+export interface Row {
+  readonly name: string;
+  /** "held-out" rows are never used for tuning. No engine decides an "undecided" one. */
+  readonly set: "development" | "held-out" | "undecided";
+  /** Relative to this project if it begins with "./", and else to the checkouts. */
+  readonly folder: string;
+  readonly args: readonly string[];
+  /** The engine that gives the strongest answer soonest, by the part `screen`. */
+  readonly best: Engine;
 }
 
-const bank = `---- MODULE Bank ----
-EXTENDS Naturals
-Accounts == {"a", "b", "c"}
-VARIABLE balance
-Init == balance = [a \\in Accounts |-> 10]
-Transfer(from, to, amount) ==
-  /\\ balance[from] >= amount
-  /\\ balance' = [balance EXCEPT ![from] = @ - amount, ![to] = @ + amount]
-Next == \\E from, to \\in Accounts, amount \\in 1..5 : from # to /\\ Transfer(from, to, amount)
-Total == balance["a"] + balance["b"] + balance["c"] = 30
-Covered == \\A a \\in Accounts : balance[a] >= 0
-====
-`;
+const examples = "Examples/specifications";
+const studies = "specula-case-studies-0545df7";
+const own = "./bench/engines/specs";
+const wide = "./bench/integers/specs";
+const unbounded = "./bench/integer-proofs/specs";
 
-/** Texts of our own, written where the run happens. */
-export const ownFiles: Readonly<Record<string, string>> = {
-  "Bank.tla": bank,
-  "Bank.cfg": "INIT Init\nNEXT Next\nINVARIANTS Total Covered\n",
-};
+type Line = readonly [name: string, folder: string, args: string, best: Engine];
 
-const example = (spec: string, config?: string): PublicModel => ({
-  from: "examples",
-  spec: `specifications/${spec}`,
-  config,
-});
-const industry = (spec: string, config: string): PublicModel => ({ from: "cases", spec, config });
+const development: readonly Line[] = [
+  // finite, with safety properties only
+  ["btree", `${examples}/btree`, "btree.tla", "explore"],
+  ["SlushSmall", `${examples}/SlushProtocol`, "Slush.tla --config SlushSmall.cfg", "explore"],
+  ["Tiles", own, "Tiles.tla", "explore"],
+  ["LamportMutex", `${examples}/lamport_mutex`, "MCLamportMutex.tla", "explore"],
+  ["Disruptor", `${examples}/Disruptor`, "Disruptor_MPMC.tla", "explore"],
+  ["Chameneos", `${examples}/Chameneos`, "Chameneos.tla", "explore"],
+  ["Bakery", `${examples}/Bakery-Boulangerie`, "MCBakery.tla", "explore"],
+  ["GameOfLife", `${examples}/GameOfLife`, "GameOfLife.tla", "explore"],
+  // finite, with liveness
+  ["Allocator", `${examples}/allocator`, "AllocatorImplementation.tla", "explore"],
+  ["Elevator", `${examples}/MultiCarElevator`, "Elevator.tla --config ElevatorLivenessMedium.cfg", "explore"],
+  ["CRDT", `${examples}/FiniteMonotonic`, "MCCRDT.tla", "explore"],
+  ["nbacg", `${examples}/nbacg_guer01`, "nbacg_guer01.tla", "explore"],
+  ["MSQueue", own, "MSQueue.tla", "explore"],
+  // bugs
+  [
+    "membership-bug",
+    "./specs/cluster-membership",
+    "ClusterMembership.tla --config ClusterMembership_Buggy.cfg",
+    "bounded",
+  ],
+  ["SlidingPuzzles", `${examples}/SlidingPuzzles`, "SlidingPuzzles.tla", "explore"],
+  ["BlockingQueue", "BlockingQueue-2fa4839", "BlockingQueue.tla --no-deadlock", "explore"],
+  ["braft-1", `${studies}/braft/spec`, "MC.tla --config MC-bug1.cfg", "walks"],
+  ["dragonboat-3", `${studies}/dragonboat/spec`, "MC.tla --config MC-bug3.cfg", "walks"],
+  ["libgomp", `${studies}/libgomp/spec`, "MC.tla --config MC_hunt_detach_deadlock.cfg", "walks"],
+  // proofs
+  ["membership", "./specs/cluster-membership", "ClusterMembership.tla", "proof"],
+  ["Multi-Paxos", "universal-sync-f992ed3/paxos/spec", "MultiPaxos.tla", "proof"],
+  ["Turns", own, "Turns.tla", "proof"],
+  // wide integers
+  ["Vault", wide, "Vault.tla --inv Safe --no-deadlock", "walks"],
+  ["Wallet", wide, "Wallet.tla --inv Inv --no-deadlock", "bounded"],
+  ["Tape", own, "Tape.tla --inv Fits --length 20", "bounded"],
+  ["Ledger-bug", "./specs/integers", "Ledger.tla --config Ledger_Buggy.cfg", "bounded"],
+  // infinite
+  ["Group", own, "Group.tla --inv Good", "proof"],
+  ["Tally", own, "Tally.tla --inv Good", "proof"],
+  ["Ticket", unbounded, "Ticket.tla --config Safe.cfg", "proof"],
+  ["Lease", "./specs/integers", "Lease.tla", "proof"],
+];
 
-/** Small models that one engine or another decides within a second, then models whose states nobody has counted, then real
- *  bugs (repository specula-org/specula-case-studies). */
-export const models: readonly PublicModel[] = [
-  { from: "own", spec: "Bank.tla" },
-  example("MissionariesAndCannibals/MissionariesAndCannibals.tla"),
-  example("DiningPhilosophers/DiningPhilosophers.tla"),
-  example("ewd840/EWD840.tla"),
-  example("transaction_commit/TwoPhase.tla"),
-  example("CoffeeCan/CoffeeCan.tla", "CoffeeCan100Beans.cfg"),
-  example("Prisoners/Prisoners.tla"),
-  example("Prisoners_Single_Switch/Prisoner.tla"),
-  example("DieHard/DieHard.tla"),
-  { from: "specs", spec: "cluster-membership/ClusterMembership.tla" },
-  { from: "specs", spec: "multi-paxos/MultiPaxos.tla" },
-  example("MultiCarElevator/Elevator.tla", "ElevatorSafetyLarge.cfg"),
-  example("MultiPaxos-SMR/MultiPaxos_MC.tla"),
-  example("aba-asyn-byz/aba_asyn_byz.tla"),
-  example("bosco/bosco.tla"),
-  example("byzpaxos/PConProof.tla"),
-  industry("dragonboat/spec/MC.tla", "MC.cfg"),
-  industry("braft/spec/MC.tla", "MC.cfg"),
-  industry("besu-qbft/spec/MC.tla", "MC.cfg"),
-  industry("dragonboat/spec/MC.tla", "MC-bug1.cfg"),
-  industry("dragonboat/spec/MC.tla", "MC-bug3.cfg"),
-  industry("autobahn/spec/MC.tla", "MC_hunt_guards.cfg"),
-  industry("braft/spec/MC.tla", "MC-bug1.cfg"),
-  industry("braft/spec/MC.tla", "MC-bug3.cfg"),
+const heldOut: readonly Line[] = [
+  ["Nano", `${examples}/NanoBlockchain`, "MCNano.tla --config MCNanoMedium.cfg", "explore"],
+  ["MultiPaxos-SMR", `${examples}/MultiPaxos-SMR`, "MultiPaxos_MC.tla --config MultiPaxos_MC_small.cfg", "explore"],
+  ["Barriers", `${examples}/barriers`, "Barriers.tla", "explore"],
+  ["SingleLaneBridge", `${examples}/SingleLaneBridge`, "MC.tla", "explore"],
+  ["VoteProof", `${examples}/byzpaxos`, "VoteProof.tla", "explore"],
+  ["braft-2", `${studies}/braft/spec`, "MC.tla --config MC-bug2.cfg", "walks"],
+  ["besu-qbft", `${studies}/besu-qbft/spec`, "MC.tla --config MC_hunt_mc5.cfg", "walks"],
+  ["our Multi-Paxos", "./specs/multi-paxos", "MultiPaxos.tla --config MultiPaxos_1round.cfg", "proof"],
+  ["Offer", wide, "Offer.tla --inv Inv --no-deadlock", "bounded"],
+  ["Stamps", unbounded, "Stamps.tla --config Safe.cfg", "proof"],
+];
+
+const undecided: readonly Line[] = [
+  ["Counters", own, "Counters.tla --inv Irrational", "bounded"],
+  ["dragonboat", `${studies}/dragonboat/spec`, "MC.tla --config MC.cfg", "bounded"],
+];
+
+const rowsOf = (set: Row["set"], lines: readonly Line[]): readonly Row[] =>
+  lines.map(([name, folder, args, best]) => ({ name, set, folder, args: args.split(" "), best }));
+
+export const rows: readonly Row[] = [
+  ...rowsOf("development", development),
+  ...rowsOf("held-out", heldOut),
+  ...rowsOf("undecided", undecided),
 ];
