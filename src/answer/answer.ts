@@ -117,6 +117,8 @@ export interface Details {
   readonly engines?: readonly EngineSummary[];
   /** Of `check` with several engines, where there is a counterexample: whether none has fewer steps; false: not known. */
   readonly isShortest?: boolean;
+  /** Of an incomplete `check` with several engines and no `length`. */
+  readonly completion?: Completion;
   /** Where a liveness property is violated: why the fairness allows the behaviour. */
   readonly fair?: WhyFair;
   /** Where a property that asks for TLCGet("queue") is violated: what keeps the spec from following its log. */
@@ -173,6 +175,13 @@ export interface GraphPlaces {
     readonly y: number;
     readonly points: readonly (readonly [number, number])[];
   })[];
+}
+
+/** The command that is most likely to complete an answer; "check" stands for a longer run. */
+export interface Completion {
+  readonly command: "explore" | "prove" | "check";
+  /** Of the whole explicit search. It errs on the low side. */
+  readonly forecast?: { readonly states: number; readonly seconds: number };
 }
 
 /** How far an engine came in a run of several. */

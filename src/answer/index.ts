@@ -5,6 +5,7 @@ export type {
   Checked,
   CommandName,
   Compared,
+  Completion,
   Covered,
   Details,
   EngineSummary,

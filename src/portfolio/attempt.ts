@@ -1,18 +1,24 @@
 import type { EngineName } from "../answer/index.ts";
+import { mergeObligations, type Obligation } from "../answer/obligation.ts";
 import { isDisagreement } from "../certificate/cross-check/disagreement.ts";
-import type { StepProgress } from "../eval/verdict/report.ts";
+import type { Forecast, StepProgress } from "../eval/verdict/report.ts";
 import type { Counterexample } from "../eval/verdict/verdict.ts";
 import { isUnlistable } from "../eval/explicit/index.ts";
 import type { Result } from "./result.ts";
 import type { Failure, StrategyEvent } from "./strategy.ts";
 import { compareResults, skipsStates, type Strength, strengthOf, traceLength, violatesLiveness } from "./rank.ts";
+import { coversBehaviours, traits } from "./traits.ts";
 
 /** The events of one strategy so far. */
 export interface Attempt<Name extends string = EngineName> {
   readonly engine: Name;
   readonly isRunning: boolean;
+  /** It has ended once, and now looks for a shorter trace. */
+  readonly isRestarted?: boolean;
   /** The best of its answers: it may be asked again for a shorter trace, and may go on beyond the bound. */
   readonly answer: Result | null;
+  /** The obligations that its partial results have proved. */
+  readonly proved: readonly Obligation[];
   /** An error that it has met beyond the bound. */
   readonly beyond?: Counterexample;
   /** It knows that an error is reachable, perhaps without a trace; see `vetoProofs`. */
@@ -20,6 +26,11 @@ export interface Attempt<Name extends string = EngineName> {
   readonly failure: Failure | null;
   /** The latest that it has told. */
   readonly progress: StepProgress | null;
+  /** Its report after its last finished step. Unlike `progress`, that of a parallel search does not depend on timing. */
+  readonly lastStep: StepProgress | null;
+  readonly forecast: Forecast | null;
+  /** Its own work seconds at its last event. */
+  readonly spent: number;
   /** Steps that it has finished without an error; -1 for none. */
   readonly depth: number;
   /** The work seconds that it took for each number of steps. */
@@ -30,20 +41,26 @@ export interface Attempt<Name extends string = EngineName> {
   readonly seconds: number;
 }
 
-/** `hasView`: a VIEW or a hidden input may hide states from the explicit search. */
-export function newAttempt<Name extends string>(engine: Name, hasView = false): Attempt<Name> {
-  const isThorough = engine === "bounded" || (engine === "explore" && !hasView);
+/** Returns the attempt of a strategy that does not work step by step. */
+export function bareAttempt<Name extends string>(engine: Name): Attempt<Name> {
+  const unknown = { answer: null, failure: null, progress: null, lastStep: null, forecast: null };
   return {
     engine,
     isRunning: true,
-    answer: null,
-    failure: null,
-    progress: null,
+    ...unknown,
+    proved: [],
     depth: -1,
     finished: [],
-    isThorough,
+    isThorough: false,
     seconds: 0,
+    spent: 0,
   };
+}
+
+/** Returns the attempt of a strategy of `check`. `hasView`: a VIEW or a hidden input may merge states. */
+export function newAttempt(engine: EngineName, hasView = false): Attempt {
+  const { covers } = traits[engine];
+  return { ...bareAttempt(engine), isThorough: covers === "behaviours" || (covers === "states" && !hasView) };
 }
 
 /** Returns the attempt after an event at `seconds` of the schedule; `spent`: the strategy's own work seconds. */
@@ -54,18 +71,16 @@ export function afterEvent<Name extends string>(
   spent = seconds,
 ): Attempt<Name> {
   switch (event.kind) {
-    case "progress": {
-      const { done, depth, unit, isErrorReachable } = event.progress;
-      if (isErrorReachable !== undefined) return { ...state, progress: event.progress, isErrorReachable };
-      const isStep = done === true && unit !== "frame";
-      if (!isStep || depth <= state.depth) return { ...state, progress: event.progress };
-      const finished = [...state.finished, ...Array.from({ length: depth - state.depth }, () => spent)];
-      return { ...state, progress: event.progress, depth, finished };
+    case "progress":
+      return afterProgress(state, event.progress, spent);
+    case "bound": {
+      const { verdict, obligations = [], details } = event.answer;
+      const proofs = skipsStates(verdict) ? [] : obligations.filter(({ result }) => result.status === "proved");
+      const known = { ...state, proved: mergeObligations([state.proved, proofs], "strongest") };
+      return strengthOf(verdict) === "unknown"
+        ? { ...known, beyond: details.beyond ?? state.beyond }
+        : { ...known, answer: event.answer, seconds: isViolated(state) ? state.seconds : seconds };
     }
-    case "bound":
-      return strengthOf(event.answer.verdict) === "unknown"
-        ? { ...state, beyond: event.answer.details.beyond ?? state.beyond }
-        : { ...state, answer: event.answer, seconds: isViolated(state) ? state.seconds : seconds };
     case "answer": {
       const { answer } = event;
       const { verdict } = answer;
@@ -87,12 +102,28 @@ export function afterEvent<Name extends string>(
   }
 }
 
+function afterProgress<Name extends string>(
+  state: Attempt<Name>,
+  progress: StepProgress,
+  spent: number,
+): Attempt<Name> {
+  const { done, depth, unit, forecast = state.forecast, isErrorReachable = state.isErrorReachable } = progress;
+  const told = { ...state, progress, forecast, isErrorReachable, spent };
+  if (done !== true || unit === "frame" || depth <= state.depth) return told;
+  const finished = [...state.finished, ...Array.from({ length: depth - state.depth }, () => spent)];
+  return { ...told, depth, finished, lastStep: progress };
+}
+
 const isViolated = ({ answer }: Attempt<string>): boolean =>
   answer !== null && strengthOf(answer.verdict) === "violated";
 
 /** Whether the strategy is a guided search that still finds new cells. */
 export const isGrowing = ({ isRunning, progress }: Attempt): boolean =>
   isRunning && progress?.coverage?.guided?.isGrowing === true;
+
+/** Returns the steps up to which some strategy has seen all behaviours; -1 for none. */
+export const depthOf = (states: readonly Attempt[]): number =>
+  Math.max(-1, ...states.filter((s) => s.isThorough).map((s) => s.depth));
 
 /** Whether the engine has found no error up to a bound. */
 export const isBounded = ({ answer }: Attempt): boolean => answer !== null && strengthOf(answer.verdict) === "bounded";
@@ -119,7 +150,7 @@ export function ranked<Name extends string>(
 
 /** Returns the attempts that have found an error of the spec, the best first. */
 export function violationsIn(states: readonly Attempt[]): readonly Attempt[] {
-  const bounded = states.find(({ engine }) => engine === "bounded");
+  const bounded = states.find(coversBehaviours);
   return ranked(states, "violated").filter((state) => state === bounded || !mayDoWithoutList(state, bounded, states));
 }
 
@@ -137,7 +168,8 @@ function mayDoWithoutList({ answer }: Attempt, bounded: Attempt | undefined, sta
  *  support. */
 export function refusalIn(states: readonly Attempt[]): Result | undefined {
   return states
-    .flatMap(({ engine, answer }) => (engine === "bounded" && answer?.verdict.kind === "error" ? [answer] : []))
+    .filter(coversBehaviours)
+    .flatMap(({ answer }) => (answer?.verdict.kind === "error" ? [answer] : []))
     .at(0);
 }
 
@@ -146,6 +178,6 @@ export function refusalIn(states: readonly Attempt[]): Result | undefined {
 export function isShortest(found: Attempt, states: readonly Attempt[]): boolean {
   const length = lengthOf(found);
   // the explicit search does not look for loops step by step
-  const thorough = states.filter((s) => s.isThorough && (s.engine === "bounded" || !isLiveness(found)));
+  const thorough = states.filter((s) => s.isThorough && (coversBehaviours(s) || !isLiveness(found)));
   return length === 0 || thorough.some((s) => s.engine === found.engine || s.depth >= length - 1);
 }

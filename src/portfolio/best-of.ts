@@ -1,9 +1,10 @@
 import type { EngineSummary } from "../answer/index.ts";
 import type { Verdict } from "../eval/verdict/verdict.ts";
 import { type Result, bareResult } from "./result.ts";
-import { type Attempt, ranked, isShortest, refusalIn, violationsIn } from "./attempt.ts";
+import { type Attempt, depthOf, ranked, isShortest, refusalIn, violationsIn } from "./attempt.ts";
 import { findingsOf } from "./findings-of.ts";
 import { hasSeenAll } from "./end-of-run.ts";
+import { onlyFindsViolations } from "./traits.ts";
 
 /** Why a run ended while strategies were at work: the clock, Ctrl-C, or its counted budget. */
 type Cut = "timeout" | "interrupted" | "budget";
@@ -25,17 +26,17 @@ export function bestOf(states: readonly Attempt[], cut: Cut): Result {
   const best = violated ?? complete ?? ranked(states, "bounded").at(0);
   const answer = asFarAsSeen(best?.answer ?? undecided(states, cut), states);
   const shortest = violated === undefined ? {} : { isShortest: isShortest(violated, states) };
-  const walks = states.find(({ engine }) => engine === "walks");
+  const walks = states.find(onlyFindsViolations);
   const coverage = walks?.answer?.details.coverage ?? walks?.progress?.coverage;
   return {
     ...answer,
-    warnings: violated === undefined ? findingsOf(answer, states) : answer.warnings,
+    warnings: findingsOf(answer, violated === undefined ? states : null),
     details: {
       ...answer.details,
       ...shortest,
       ...(coverage === undefined || (violated ?? complete) !== undefined ? {} : { coverage }),
       ...(beyond === undefined ? {} : { beyond }),
-      engines: states.map(summaryOf),
+      engines: states.map((state) => summaryOf(state, cut)),
     },
   };
 }
@@ -49,16 +50,11 @@ function asFarAsSeen(answer: Result, states: readonly Attempt[]): Result {
   return { ...answer, verdict: { ...verdict, depth }, depth };
 }
 
-/** Steps up to which some engine has seen all behaviours; -1 for none. */
-function depthOf(states: readonly Attempt[]): number {
-  return Math.max(-1, ...states.filter((s) => s.isThorough).map((s) => s.depth));
-}
-
 /** What is known where no engine has decided anything: the first reason that one gives, and the steps that the best of
  *  them has finished. */
 function undecided(states: readonly Attempt[], cut: Cut): Result {
   const depth = depthOf(states);
-  const first = states.find((s) => s.engine !== "walks" && s.answer !== null)?.answer;
+  const first = states.find((s) => !onlyFindsViolations(s) && s.answer !== null)?.answer;
   // all engines reject the same temporal formulas, so prefer one that has also covered every reachable state
   const complete = states.find((s) => hasSeenAll(s) && rejectsFormula(s.answer))?.answer;
   const given = rejectsFormula(first) ? (complete ?? first) : first;
@@ -82,7 +78,9 @@ function reasonOf(states: readonly Attempt[], cut: Cut): Unknown {
     : { ...unknown, reason: "incomplete", detail: failure?.message ?? "no engine decided this model" };
 }
 
-function summaryOf({ engine, answer, failure, progress, depth, seconds }: Attempt): EngineSummary {
+function summaryOf(state: Attempt, cut: Cut): EngineSummary {
+  const { engine, answer, failure, depth, seconds } = state;
+  const progress = cut === "budget" ? (state.lastStep ?? state.progress) : state.progress;
   const { search, walks } = answer?.details ?? {};
   const { generated, distinct } = { distinct: 0, ...(search ?? walks ?? progress?.states ?? { generated: 0 }) };
   return {

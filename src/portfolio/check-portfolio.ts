@@ -1,19 +1,23 @@
 import { type EngineName, headline } from "../answer/index.ts";
-import type { Reporter } from "../eval/verdict/report.ts";
-import { defaultLength, type Run } from "./run/options.ts";
+import type { Forecast, Reporter } from "../eval/verdict/report.ts";
 import { tuning } from "../runtime/index.ts";
-import { type Attempt, isBounded, isGrowing, isShortest, lengthOf, newAttempt, violationsIn } from "./attempt.ts";
-import { checkWeight, guidedWeight } from "./check-weight.ts";
-import { endOfRun } from "./end-of-run.ts";
+import { type Attempt, isBounded, isShortest, lengthOf, newAttempt, violationsIn } from "./attempt.ts";
+import { endOfRun, findsMoreErrors, type Goal } from "./end-of-run.ts";
 import type { Request, StrategyExecutor } from "./executors.ts";
+import { phaseOf } from "./phase-of.ts";
 import { type Policy, Portfolio } from "./portfolio.ts";
-import type { StrategyEvent } from "./strategy.ts";
+import type { Run } from "./run/options.ts";
+import { isLast, type StrategyEvent } from "./strategy.ts";
+import { coversBehaviours, coversStates, isProver, traits } from "./traits.ts";
 
-export interface CheckPortfolioOptions {
+export interface CheckPortfolio {
   /** The strategies with their options, in the order of the table. */
   readonly requests: readonly Request<EngineName>[];
+  readonly goal: Goal;
   /** Whether a VIEW or a hidden input may hide states from the explicit search. */
   readonly hidesStates: boolean;
+  /** From an unfinished trial of the explicit search. */
+  readonly forecast?: Forecast | null;
   readonly executor: StrategyExecutor<EngineName>;
   readonly workers: number;
   readonly run: Pick<Run, "signal" | "left" | "reporter">;
@@ -22,31 +26,37 @@ export interface CheckPortfolioOptions {
 }
 
 /** Runs the strategies of `check` until `endOfRun`, and returns what each has found. */
-export function runCheckPortfolio(options: CheckPortfolioOptions): Promise<readonly Attempt[]> {
-  const { requests, run, workers } = options;
-  const length = requests.find((r) => r.options.length !== undefined)?.options.length ?? defaultLength;
-  const [report, shorten] = [progressReporter(run.reporter), traceShortener(requests, run.reporter)];
-  // a user who gives a length has said how far to look
-  const isOpenEnded = length === defaultLength && requests.every((r) => r.options.bound === undefined);
-  const isGuided = (attempts: readonly Attempt[]): boolean => isOpenEnded && attempts.some(isGrowing);
+export function runCheckPortfolio(given: CheckPortfolio): Promise<readonly Attempt[]> {
+  const { requests, goal, run, workers, forecast = null } = given;
+  const { weights, delays, hopeless } = tuning.check;
+  const [report, shorten] = [progressReporter(run.reporter), traceShortener(given)];
+  const threadsOf = (attempts: readonly Attempt[]): number => attempts.find(coversStates)?.forecast?.threads ?? 1;
   const policy: Policy<EngineName> = {
-    endsAt: ({ attempts }) => endOfRun(attempts, length, run.left() !== null, isGuided(attempts)),
-    weight: ({ attempts, seconds }, { name }) =>
-      (isGuided(attempts) ? guidedWeight : checkWeight)(name, attempts, seconds, length),
+    endsAt: ({ attempts }) => endOfRun(attempts, goal),
+    weight: ({ attempts, seconds }, name) => weights[phaseOf(attempts, goal, seconds)][name],
+    elasticThreads: ({ attempts }, name) => (traits[name].threads === "elastic" ? threadsOf(attempts) : undefined),
+    // a search that cannot use its share must not wait until the others have used it up
+    processors: ({ attempts, seconds }) => {
+      if (phaseOf(attempts, goal, seconds) !== "converging") return Infinity;
+      const total = Object.values(weights.converging).reduce((sum, weight) => sum + weight, 0);
+      return (threadsOf(attempts) * total) / weights.converging.explore;
+    },
     react: (portfolio, attempt, event) => {
       if ("answer" in event) {
-        if (event.kind === "bound" && isBounded(attempt)) portfolio.cancel("bounded"); // it has the same answer
-        if (policy.endsAt(portfolio) > portfolio.seconds) options.onResult(portfolio.attempts);
+        if (event.kind === "bound" && isBounded(attempt))
+          for (const { engine } of portfolio.attempts.filter(coversBehaviours)) portfolio.cancel(engine); // same answer
+        if (policy.endsAt(portfolio) > portfolio.seconds) given.onResult(portfolio.attempts);
       }
-      if (event.kind !== "progress" && event.kind !== "note") shorten(portfolio);
+      if (event.kind !== "progress" && event.kind !== "note") shorten(portfolio, attempt, event);
       report(portfolio.attempts, attempt, event);
     },
   };
-  const portfolio = new Portfolio(options.executor, policy, workers, run);
+  const portfolio = new Portfolio(given.executor, policy, workers, run);
+  const isUrgent = workers >= requests.length || (forecast?.seconds ?? 0) > hopeless;
   for (const request of requests) {
-    const { name, delay } = request.strategy;
-    const soonest = workers < requests.length ? delay : Math.min(delay, tuning.scheduler.round);
-    portfolio.add(request, newAttempt(name, options.hidesStates), soonest);
+    const { name } = request.strategy;
+    const delay = isUrgent ? Math.min(delays[name], tuning.scheduler.round) : delays[name];
+    portfolio.add(request, delay, newAttempt(name, given.hidesStates));
   }
   return portfolio.run();
 }
@@ -70,28 +80,32 @@ function progressReporter(reporter: Reporter): (all: readonly Attempt[], from: A
   };
 }
 
-/** After a violation that may not be a shortest one, restarts the idle strategies below its length. */
-function traceShortener(
-  requests: readonly Request<EngineName>[],
-  reporter: Reporter,
-): (portfolio: Portfolio<EngineName>) => void {
+/** After a violation, restarts idle strategies: below its length if it may not be a shortest one, and at its length for
+ *  further counterexamples. */
+function traceShortener({ requests, goal, run }: CheckPortfolio): Policy<EngineName>["react"] {
   const limits = new Map<EngineName, number>();
+  const finished = new Set<EngineName>();
   let shortest = Infinity;
-  return (portfolio) => {
+  return (portfolio, from, event) => {
+    if (isLast(event)) finished.add(from.engine);
     const { attempts } = portfolio;
     const [found] = violationsIn(attempts);
-    if (found?.answer == null || isShortest(found, attempts)) return;
-    const length = lengthOf(found);
-    if (length < shortest) reporter.note(`${headline(found.answer.verdict)} Looking for a shorter trace.`);
+    if (found?.answer == null) return;
+    const [length, isSettled] = [lengthOf(found), isShortest(found, attempts)];
+    if (!isSettled && length < shortest)
+      run.reporter.note(`${headline(found.answer.verdict)} Looking for a shorter trace.`);
     shortest = length;
-    portfolio.cancel("proof");
     for (const [i, attempt] of attempts.entries()) {
       const { engine, isRunning, failure, depth } = attempt;
-      const isUseful = engine === "walks" || (engine === "bounded" && depth < length - 1);
+      if (isProver(attempt) && attempt !== found) portfolio.cancel(engine);
+      const wantsMore = findsMoreErrors(attempt, goal) && attempt !== found;
+      const isUseful = wantsMore || (!isSettled && traits[engine].shortens && depth < length - 1);
       if (isRunning || failure !== null || !isUseful || limits.get(engine) === length) continue;
       limits.set(engine, length);
-      const options = { ...requests[i].options, length: length - 1, walkLength: length - 1, seed: length };
-      portfolio.add({ ...requests[i], options }, attempt, 0);
+      const steps = wantsMore ? length : length - 1;
+      const options = { ...requests[i].options, length: steps, walkLength: steps, seed: length };
+      const start = finished.delete(engine) ? "again" : "first";
+      portfolio.add({ ...requests[i], options, start }, 0, { ...attempt, isRestarted: true });
     }
   };
 }

@@ -68,7 +68,10 @@ function obligationsOf(
   const listOf = (answer: Result): readonly Obligation[] => answer.obligations ?? decideObligations(asked, answer);
   const isViolated = strengthOf(best.verdict) === "violated";
   const isRefuted = isViolated || best.details.beyond !== undefined;
-  const answers = states.flatMap((s) => (s.answer === null || (isRefuted && isInexact(s)) ? [] : listOf(s.answer)));
+  const answers = states.flatMap((s) => [
+    ...(s.answer === null || (isRefuted && isInexact(s)) ? [] : listOf(s.answer)),
+    ...(s.failure?.failure === "bug" ? [] : s.proved),
+  ]);
   const progress = states
     .filter((s) => s.isThorough && (s.isRunning || s.failure !== null))
     .flatMap(({ depth }) =>

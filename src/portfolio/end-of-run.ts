@@ -1,25 +1,44 @@
-import { type Attempt, isBounded, isInexact, isShortest, refusalIn, violationsIn } from "./attempt.ts";
-import { strengthOf } from "./rank.ts";
 import { unmet } from "../answer/obligation.ts";
 import { tuning } from "../runtime/index.ts";
+import {
+  type Attempt,
+  depthOf,
+  isBounded,
+  isGrowing,
+  isInexact,
+  isShortest,
+  refusalIn,
+  violationsIn,
+} from "./attempt.ts";
 import { isRefuted } from "./failures.ts";
+import { strengthOf } from "./rank.ts";
+import { coversBehaviours, coversStates, isProver, onlyFindsViolations, traits } from "./traits.ts";
+
+/** What the user has said about the effort of `check`. */
+export interface Goal {
+  /** The steps that must be covered. */
+  readonly length: number;
+  /** "all": no length was written, so a complete answer is worth waiting for. "length": the written length is the
+   *  question. "beyond": longer behaviours count too. */
+  readonly asksFor: "all" | "length" | "beyond";
+  readonly hasTimeLimit: boolean;
+  readonly maxErrors: number;
+}
 
 /** Returns the second of the schedule at which `check` ends: 0 for now, `Infinity` for not yet. It ends with a complete
  *  answer, with a shortest counterexample, or when all strategies have. Otherwise they get the whole time limit if there
- *  is one, else a counted budget after the search to `length` steps, which is longer while `isGuided`: guided search
- *  still finds new cells. */
-export function endOfRun(states: readonly Attempt[], length: number, hasTimeLimit: boolean, isGuided = false): number {
-  const { minBeyondBound, maxBeyondBound, maxShortening, maxGuided } = tuning.check;
-  const violations = violationsIn(states);
+ *  is one, and else a counted budget, which is longer while one of them makes progress. */
+export function endOfRun(states: readonly Attempt[], goal: Goal): number {
+  const end = endOfBudget(states, goal);
+  const isOpen = end > 0 && goal.asksFor === "all" && violationsIn(states).length === 0;
+  return isOpen ? Math.max(end, ...states.map((state) => patienceFor(state, end))) : end;
+}
+
+/** `endOfRun` without the wait for strategies that make progress. */
+export function endOfBudget(states: readonly Attempt[], goal: Goal): number {
+  const { minBeyondBound, maxBeyondBound, minNicety } = tuning.check;
   if (states.every((s) => !s.isRunning) || refusalIn(states) !== undefined) return 0;
-  if (violations.length > 0) {
-    const first = Math.min(...violations.map((v) => v.seconds));
-    if (isShortest(violations[0], states)) return 0;
-    // a trace within the bound is worth the whole budget; beyond it, as much again as the first trace took
-    const thorough = states.filter((s) => s.isThorough);
-    const isBoundOpen = thorough.some((s) => s.isRunning) && thorough.every((s) => s.depth < length);
-    return first + (isBoundOpen ? maxShortening : Math.min(first, maxShortening));
-  }
+  if (violationsIn(states).length > 0) return endOfShortening(states, goal);
   // a success that was reported as a partial result must not outlive its refutation
   if (states.some(isRefuted) && states.some((s) => s.answer !== null && strengthOf(s.answer.verdict) !== "unknown"))
     return 0;
@@ -28,26 +47,69 @@ export function endOfRun(states: readonly Attempt[], length: number, hasTimeLimi
   // with an error beyond the bound, no engine can say more than that the bound holds
   if (states.some((s) => s.beyond !== undefined) && states.some((s) => isBounded(s) && !isInexact(s))) return 0;
   // what is undecided is more than states, in which alone walks find errors
-  if (states.some(hasSeenAll) && states.every((s) => !s.isRunning || s.engine === "walks")) return 0;
+  if (states.some(hasSeenAll) && states.every((s) => !s.isRunning || onlyFindsViolations(s))) return 0;
   // an explicit search that has ended without a complete answer was a sample, or has stopped at the bound
-  const searched = states.find((s) => s.engine === "explore" && !s.isRunning && isBounded(s));
-  if (hasTimeLimit && (searched === undefined || !isInexact(searched))) return Infinity;
-  const bounded = states.find((s) => s.engine === "bounded") ?? searched ?? lastBesideWalks(states);
+  const searched = states.find((s) => coversStates(s) && !s.isRunning && isBounded(s));
+  if (goal.hasTimeLimit && (searched === undefined || !isInexact(searched))) return Infinity;
+  const bounded = states.find(coversBehaviours) ?? searched ?? lastToEnd(states);
   if (bounded === undefined || bounded.isRunning) return Infinity;
-  const rest = states.some(isBounded) && !awaitsSearch ? Math.max(minBeyondBound, bounded.seconds) : maxBeyondBound;
-  return Math.max(bounded.seconds + Math.min(maxBeyondBound, rest), isGuided ? maxGuided : 0);
+  const least = goal.asksFor === "length" ? minNicety : minBeyondBound;
+  const rest = states.some(isBounded) && !awaitsSearch ? Math.max(least, bounded.seconds) : maxBeyondBound;
+  return bounded.seconds + Math.min(maxBeyondBound, rest);
 }
 
-/** The strategy that ended last, once only the walks are left: they never end by themselves. */
-function lastBesideWalks(states: readonly Attempt[]): Attempt | undefined {
-  const others = states.filter((s) => s.engine !== "walks");
+/** The end of a run that has a counterexample. */
+function endOfShortening(states: readonly Attempt[], goal: Goal): number {
+  const { minNicety, maxShortening } = tuning.check;
+  const violations = violationsIn(states);
+  const first = Math.min(...violations.map((v) => v.seconds));
+  const isBoundOpen = depthOf(states) < goal.length;
+  if (states.some((s) => s.isRunning && findsMoreErrors(s, goal)))
+    return isBoundOpen ? Infinity : first + maxShortening;
+  if (isShortest(violations[0], states)) return 0;
+  const isAsked = goal.asksFor !== "all" && isBoundOpen && states.some((s) => s.isThorough && s.isRunning);
+  return (
+    first +
+    (isAsked || violations.some(isMinimizing) ? maxShortening : Math.min(maxShortening, Math.max(minNicety, first)))
+  );
+}
+
+/** Whether a strategy has yet to finish minimizing its first counterexample. */
+export const isMinimizing = (state: Attempt): boolean =>
+  state.isRunning &&
+  state.isRestarted !== true &&
+  state.answer !== null &&
+  strengthOf(state.answer.verdict) === "violated";
+
+/** Whether several counterexamples are wanted, and this strategy is the one to find them. */
+export const findsMoreErrors = (state: Pick<Attempt, "engine">, { maxErrors }: Pick<Goal, "maxErrors">): boolean =>
+  maxErrors > 1 && traits[state.engine].honours.includes("maxErrors") && !onlyFindsViolations(state);
+
+/** The second until which the progress of a strategy keeps an undecided run going; `end`: that of its budget. */
+function patienceFor(state: Attempt, end: number): number {
+  const { maxGuided, converging, growing, finiteProof, otherProof } = tuning.check.patience;
+  if (!state.isRunning) return 0;
+  if (isGrowing(state)) return maxGuided;
+  if (isProver(state)) {
+    const { progress, spent } = state;
+    const isFinite = progress?.unit === "frame" && progress.depth > 0;
+    return spent >= finiteProof.work ? 0 : isFinite ? finiteProof.until : otherProof * end;
+  }
+  if (state.forecast === null) return 0;
+  const { fits, until } = state.forecast.trend === "converging" ? converging : growing;
+  return state.forecast.seconds <= fits ? until : 0;
+}
+
+/** The strategy that ended last, once only those are left that never end by themselves. */
+function lastToEnd(states: readonly Attempt[]): Attempt | undefined {
+  const others = states.filter((s) => !onlyFindsViolations(s));
   return others.some((s) => s.isRunning) ? undefined : others.sort((a, b) => a.seconds - b.seconds).at(-1);
 }
 
 /** Whether the explicit search is still at work on an obligation that no other engine can decide. */
 function needsExplicitSearch(states: readonly Attempt[]): boolean {
   const isOpen = states.some(({ answer }) => unmet(answer?.obligations).some(({ kind }) => kind === "postcondition"));
-  return isOpen && states.some((s) => s.engine === "explore" && s.isRunning);
+  return isOpen && states.some((s) => coversStates(s) && s.isRunning);
 }
 
 /** Whether the engine has found no error in any reachable state, and cannot decide something besides. */
@@ -60,5 +122,5 @@ function isComplete({ answer }: Attempt, states: readonly Attempt[]): boolean {
   if (answer === null || strengthOf(answer.verdict) !== "complete") return false;
   const { verdict } = answer;
   const isViewed = "within" in verdict && verdict.within?.some((r) => r.kind === "VIEW") === true;
-  return !isViewed || !states.some((s) => s.engine === "bounded" && s.isRunning);
+  return !isViewed || !states.some((s) => coversBehaviours(s) && s.isRunning);
 }

@@ -4,7 +4,7 @@ import { withholdEnvironment } from "../core/outside/index.ts";
 import type { Run } from "./run/options.ts";
 import type { Executor } from "../runtime/executor.ts";
 import { uncounted } from "../runtime/index.ts";
-import { runInWorker } from "../runtime/run-in-worker.node.ts";
+import { TaskWorker } from "../runtime/run-in-worker.node.ts";
 import { type Body, runInline } from "../runtime/run-inline.ts";
 import { revived } from "./result.ts";
 import { emitEvents, type Strategy, type StrategyEvent } from "./strategy.ts";
@@ -14,6 +14,13 @@ import type { PlainOptions } from "./options.ts";
 export interface Request<Name extends string = string> {
   readonly strategy: Strategy<Name>;
   readonly options: PlainOptions;
+  /** The processors that it occupies; default 1. */
+  readonly threads?: number;
+  /** The limit of its worker's heap, if not the executor's. */
+  readonly megabytes?: number;
+  /** "first": keep its worker, in case it is restarted. "again": its last start has ended by itself, so the worker is as
+   *  warm in every run, and can be reused without a change to the counted work. */
+  readonly start?: "first" | "again";
 }
 
 export type StrategyExecutor<Name extends string = string> = Executor<Request<Name>, StrategyEvent>;
@@ -52,9 +59,11 @@ const deathEvent = (failure: "memory" | "bug", message: string): StrategyEvent =
   message,
 });
 
-/** Runs each strategy of the table in a worker with a copy of the model, and a heap of `megabytes`. */
-export function workerExecutor(model: ModelCopy, megabytes: number): StrategyExecutor {
-  return ({ strategy: { name }, options }, listener) => {
+/** Runs each strategy of the table in a worker with a copy of the model, and a heap of `megabytes`. If a request has a
+ *  `start`, the caller must call `end` after the run. */
+export function workerExecutor(model: ModelCopy, megabytes: number): StrategyExecutor & { end(): Promise<void> } {
+  const kept = new Map<string, TaskWorker<StrategyEvent>>();
+  const execute: StrategyExecutor = ({ strategy: { name }, options, start, ...own }, listener) => {
     const data: WorkerRequest = { name, model, options };
     const emit = (event: StrategyEvent, at?: number): void => {
       if (!("answer" in event)) return listener.emit(event, at);
@@ -62,6 +71,13 @@ export function workerExecutor(model: ModelCopy, megabytes: number): StrategyExe
       // load decides which inline task has the thread when a message arrives
       listener.emit({ kind: event.kind, answer: uncounted(() => revived(event.answer)) }, at);
     };
-    return runInWorker({ entry: "strategy-worker", data, megabytes, onDeath: deathEvent }, { ...listener, emit });
+    if (start !== "again") void kept.get(name)?.end();
+    const worker = (start === "again" ? kept.get(name) : undefined) ?? new TaskWorker<StrategyEvent>();
+    if (start !== undefined) kept.set(name, worker);
+    const task = { entry: "strategy-worker", data, megabytes: own.megabytes ?? megabytes, onDeath: deathEvent };
+    return worker.run({ ...task, staysWarm: start !== undefined }, { ...listener, emit });
   };
+  return Object.assign(execute, {
+    end: async () => void (await Promise.all([...kept.values()].map((one) => one.end()))),
+  });
 }

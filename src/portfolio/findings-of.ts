@@ -10,14 +10,18 @@ export const ofModel: ReadonlySet<string> = new Set(["W601", "W602", "W605", "W6
 /** Findings about actions that were not taken, which engines only know together. */
 const ofActions: ReadonlySet<string> = new Set(["W603", "W608"]);
 
-/** What the answer `best` says about the model, with the signs that the other engines found that nothing could go
- *  wrong. */
-export function findingsOf(best: Result, states: readonly Attempt[]): readonly Diagnostic[] {
+/** Findings that one engine does not check something, which another may. */
+const ofEngine: ReadonlySet<string> = new Set(["W304", "E601"]);
+
+/** Returns the findings of the answer `best` about the model, with the other engines' signs that the check is vacuous.
+ *  `states` is null for a counterexample, beside which those do not matter. */
+export function findingsOf(best: Result, states: readonly Attempt[] | null): readonly Diagnostic[] {
+  const own = best.warnings.filter(({ code }) => !ofEngine.has(code));
+  if (states === null) return own;
   const answers = states.flatMap(({ answer }) => (answer === null ? [] : [answer]));
   const untaken = answers.flatMap(({ details }) => (details.untaken === undefined ? [] : [details.untaken]));
   return [
-    // W304: what one engine does not check, another may have
-    ...best.warnings.filter(({ code }) => !ofActions.has(code) && code !== "W304"),
+    ...own.filter(({ code }) => !ofActions.has(code)),
     ...answers.flatMap(({ warnings }) => warnings.filter(({ code }) => ofModel.has(code))),
     ...untakenFindings(untakenByAll(untaken)),
   ];

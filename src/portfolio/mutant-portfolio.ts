@@ -38,11 +38,12 @@ async function decide(model: Model, options: MutantOptions): Promise<Checked> {
   const posed = pose(model, checkAbilities);
   const { problem } = posed;
   if (problem === null) return refused("check", model, posed.diagnostics, run);
+  const goal = { length: defaultLength, asksFor: "all", hasTimeLimit: true, maxErrors: 1 } as const;
   const isOver = (attempts: readonly Attempt[]): boolean =>
-    violationsIn(attempts).length > 0 || endOfRun(attempts, defaultLength, true) === 0;
+    violationsIn(attempts).length > 0 || endOfRun(attempts, goal) === 0;
   const policy: Policy<EngineName> = {
     endsAt: ({ attempts }) => (isOver(attempts) ? 0 : workSeconds),
-    weight: ({ seconds }, { name }) => (name === lead || seconds < hunt ? 1 : besideLead[name]),
+    weight: ({ seconds }, name) => (name === lead || seconds < hunt ? 1 : besideLead[name]),
     react: () => {},
   };
   const portfolio = new Portfolio(inlineExecutor({ model, problem, run }), policy, 1, run);
@@ -51,6 +52,7 @@ async function decide(model: Model, options: MutantOptions): Promise<Checked> {
     crossCheck,
     memoryMegabytes: memoryMegabytes && memoryMegabytes / checkStrategies.length,
     workers: 1,
+    diskMegabytes: 0,
     walks: Infinity,
     minimize: "quick",
     besideOthers: true,
@@ -59,6 +61,6 @@ async function decide(model: Model, options: MutantOptions): Promise<Checked> {
   };
   const delays = { explore: 0, walks: 0, proof: hunt, bounded: lead === "bounded" ? hunt : workSeconds / 2 };
   for (const strategy of checkStrategies)
-    portfolio.add({ strategy, options: plain }, newAttempt(strategy.name, hidesStates(problem)), delays[strategy.name]);
+    portfolio.add({ strategy, options: plain }, delays[strategy.name], newAttempt(strategy.name, hidesStates(problem)));
   return conclude(model, posed, await portfolio.run(), run);
 }

@@ -2,9 +2,9 @@ import { invariant } from "../base/invariant.ts";
 import type { Run } from "./run/options.ts";
 import { deadlineIn } from "../runtime/index.ts";
 import { Scheduler } from "../runtime/scheduler.ts";
-import { afterEvent, type Attempt, newAttempt } from "./attempt.ts";
+import { afterEvent, type Attempt, bareAttempt } from "./attempt.ts";
 import type { Request, StrategyExecutor } from "./executors.ts";
-import { isLast, type Strategy, type StrategyEvent } from "./strategy.ts";
+import { isLast, type StrategyEvent } from "./strategy.ts";
 import { vetoProofs } from "./veto-proofs.ts";
 
 /** The decisions of a portfolio. They may read the attempts and the time of the schedule, and never a clock. */
@@ -12,7 +12,11 @@ export interface Policy<Name extends string> {
   /** Returns the second of the schedule at which the run is over: 0 for now, `Infinity` for not yet. */
   readonly endsAt: (portfolio: Portfolio<Name>) => number;
   /** Returns the present weight of a strategy. */
-  readonly weight: (portfolio: Portfolio<Name>, strategy: Strategy<Name>) => number;
+  readonly weight: (portfolio: Portfolio<Name>, name: Name) => number;
+  /** Returns the threads that an elastic strategy can use now; undefined for one that keeps those of its options. */
+  readonly elasticThreads?: (portfolio: Portfolio<Name>, name: Name) => number | undefined;
+  /** Returns the processors whose work the next round waits for; default: all. */
+  readonly processors?: (portfolio: Portfolio<Name>) => number;
   /** Called after each event; may start and cancel strategies. */
   readonly react: (portfolio: Portfolio<Name>, attempt: Attempt<Name>, event: StrategyEvent) => void;
 }
@@ -31,7 +35,8 @@ export class Portfolio<Name extends string> {
     workers: number,
     run: Pick<Run, "signal" | "left">,
   ) {
-    this.#scheduler = new Scheduler({ workers, signal: run.signal, deadline: deadlineIn(run.left()) });
+    const processors = (): number => policy.processors?.(this) ?? Infinity;
+    this.#scheduler = new Scheduler({ workers, processors, signal: run.signal, deadline: deadlineIn(run.left()) });
     this.#executor = executor;
     this.#policy = policy;
   }
@@ -45,14 +50,17 @@ export class Portfolio<Name extends string> {
     return this.#scheduler.seconds;
   }
 
-  /** Schedules a strategy. `attempt`: what is known of it, from an earlier start or from the model. */
-  add(request: Request<Name>, attempt = newAttempt(request.strategy.name), delay = request.strategy.delay): void {
+  /** Schedules a strategy after so many seconds. `attempt`: what is known of it, from an earlier start or from the model. */
+  add(request: Request<Name>, delay: number, attempt = bareAttempt(request.strategy.name)): void {
     const { strategy } = request;
+    const elasticThreads = (): number | undefined => this.#policy.elasticThreads?.(this, strategy.name);
     this.#attempts.set(strategy.name, { ...attempt, isRunning: true });
     const cancel = this.#scheduler.add({
       delay,
       start: (listener) => this.#executor(request, listener),
-      weight: () => this.#policy.weight(this, strategy),
+      weight: () => this.#policy.weight(this, strategy.name),
+      threads: () => elasticThreads() ?? request.threads ?? 1,
+      isElastic: elasticThreads() !== undefined,
       onEvent: (event, at) => this.#receive(strategy.name, event, at),
     });
     this.#cancels.set(strategy.name, cancel);

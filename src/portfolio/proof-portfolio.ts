@@ -12,11 +12,15 @@ import { hasWideIntegers } from "./proof/integers/has-wide-integers.ts";
 import { traceByWalks } from "./proof/trace-by-walks.ts";
 import { strengthOf } from "./rank.ts";
 import { bareResult, proofOfResult } from "./result.ts";
-import type { Strategy } from "./strategy.ts";
+import type { ProofStrategy } from "./strategy.ts";
+
+export interface ProofRequest extends Request {
+  readonly strategy: ProofStrategy;
+}
 
 export interface ProofPortfolioOptions {
   /** The first is the main strategy: where nothing is decided, its reason or its failure is that of the run. */
-  readonly requests: readonly Request[];
+  readonly requests: readonly ProofRequest[];
   /** The strategy that gets a worker, if the model can be copied. The others share this thread, and its parser. */
   readonly inWorker?: string | undefined;
   /** Takes each complete search and each proof, while a better result is still being sought. */
@@ -33,7 +37,8 @@ export async function runProofPortfolio(subject: Subject, options: ProofPortfoli
   };
   const policy: Policy<string> = {
     endsAt: ({ attempts }) => endOfProof(attempts),
-    weight: ({ attempts }, strategy) => weightOf(strategy, attempts),
+    weight: ({ attempts }, name) =>
+      weightOf(requests.find((r) => r.strategy.name === name)?.strategy ?? traceByWalks, attempts),
     react: (portfolio, attempt, event) => {
       if (event.kind === "note") return run.reporter.note(event.text);
       const isErrorReachable = portfolio.attempts.some((a) => a.isErrorReachable === true);
@@ -41,7 +46,7 @@ export async function runProofPortfolio(subject: Subject, options: ProofPortfoli
         if (event.progress.isErrorReachable === undefined) return run.reporter.step(event.progress);
         if (!isErrorReachable) portfolio.cancel("walks");
         else if (!portfolio.attempts.some((a) => a.engine === "walks" && a.isRunning))
-          portfolio.add({ strategy: traceByWalks, options: { seed: requests[0].options.seed } });
+          portfolio.add({ strategy: traceByWalks, options: { seed: requests[0].options.seed } }, 0);
         // the veto also replaces a success that was passed on before it
         if (isErrorReachable) onKnown?.(proofOfResult(bareResult(unfinished("incomplete"))));
         return run.reporter.step({ ...event.progress, isErrorReachable });
@@ -52,18 +57,18 @@ export async function runProofPortfolio(subject: Subject, options: ProofPortfoli
       const mining = requests.find(({ strategy }) => strategy.name === "mining");
       if (mining !== undefined && isUnbounded(attempt) && !hasWideIntegers(subject.problem)) {
         portfolio.cancel("mining");
-        portfolio.add({ ...mining, options: { ...mining.options, isChosen: true } });
+        portfolio.add({ ...mining, options: { ...mining.options, isChosen: true } }, mining.strategy.delay);
       }
       // Houdini would not shorten an invariant, and guards need the finite domains that IC3 has failed to find.
       portfolio.cancel(isDecided(attempt) ? "houdini" : "guards");
     },
   };
   const portfolio = new Portfolio(executor, policy, inWorker === undefined ? 1 : 2, run);
-  for (const request of requests) portfolio.add(request);
+  for (const request of requests) portfolio.add(request, request.strategy.delay);
   return bestProof(await portfolio.run(), subject);
 }
 
-function weightOf({ name, weight }: Strategy<string>, attempts: readonly Attempt<string>[]): number {
+function weightOf({ name, weight }: ProofStrategy, attempts: readonly Attempt<string>[]): number {
   if (name === "guards" && attempts[0].progress?.hasOpenDomains === true) return tuning.prove.idleGuards;
   // an invariant in the spec's own words reads better than a mined one
   if (name === "mining" && attempts.some((a) => a.engine === "houdini" && a.isRunning && a.answer === null)) return 1;

@@ -44,6 +44,6 @@ function decides(event: LastEvent): boolean {
 export function afterTurn(executor: StrategyExecutor, turn: Promise<void>): StrategyExecutor {
   return (request, listener) => {
     const running = executor(request, listener);
-    return { ...running, allow: (seconds) => void turn.then(() => running.allow(seconds)) };
+    return { ...running, allow: (seconds, threads) => void turn.then(() => running.allow(seconds, threads)) };
   };
 }

@@ -9,7 +9,7 @@ import type { WorkerRequest } from "./executors.ts";
 import { checkStrategies, proofStrategies } from "./strategies.ts";
 import { emitEvents, type StrategyEvent } from "./strategy.ts";
 
-/** Runs the strategy that `workerExecutor` has started this worker for. `disk` is null in a browser. */
+/** Runs the strategy that `workerExecutor` gives this worker. `disk` is null in a browser. */
 export function serveStrategy(disk: FileHost | null): void {
   serveTask<WorkerRequest, StrategyEvent>(({ name, model: copy, options }, emit) =>
     emitEvents(emit, (reporter, onPartial) => {

@@ -2,7 +2,7 @@ import type { EngineName, ProofEngineName } from "../answer/engine-names.ts";
 import { engines } from "./commands/engines.ts";
 import { tuning } from "../runtime/index.ts";
 import { resultOf, resultOfProof } from "./result.ts";
-import type { Strategy, Task } from "./strategy.ts";
+import type { ProofStrategy, Strategy, Task } from "./strategy.ts";
 
 /** The strategies of `check`. Their order decides between equally good results. */
 export const checkStrategies: readonly Strategy<EngineName>[] = [
@@ -13,7 +13,7 @@ export const checkStrategies: readonly Strategy<EngineName>[] = [
 ];
 
 /** The strategies of `prove`, which together are the strategy "proof" of `check`. */
-export const proofStrategies: readonly Strategy<ProofEngineName>[] = [
+export const proofStrategies: readonly ProofStrategy<ProofEngineName>[] = [
   ofProof("ic3"),
   ofProof("guards"),
   ofProof("houdini"),
@@ -32,11 +32,12 @@ function ofCommand(name: EngineName): Strategy<EngineName> {
       onProgress: reporter.step,
       onNote: reporter.note,
       onBound: (answer) => onPartial(resultOf(answer)),
+      onDraft: (answer) => onPartial(resultOf(answer)),
     }).then(resultOf);
-  return { name, ...tuning.strategies[name], run };
+  return { name, run };
 }
 
-function ofProof(name: ProofEngineName): Strategy<ProofEngineName> {
+function ofProof(name: ProofEngineName): ProofStrategy<ProofEngineName> {
   const run: Strategy["run"] = async (task) => resultOfProof(await (await import("./provers.ts")).provers[name](task));
   return { name, ...tuning.strategies[name], run };
 }

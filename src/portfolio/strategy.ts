@@ -20,11 +20,15 @@ export interface Task {
 /** Reductions and one engine: a row of the strategy table. */
 export interface Strategy<Name extends string = string> {
   readonly name: Name;
+  readonly run: (task: Task) => Promise<Result>;
+}
+
+/** A strategy of `prove`. */
+export interface ProofStrategy<Name extends string = string> extends Strategy<Name> {
   /** Seconds of the schedule before it starts. */
   readonly delay: number;
   /** Its claim on the processors, relative to the others of its portfolio. */
   readonly weight: number;
-  readonly run: (task: Task) => Promise<Result>;
 }
 
 /** Why a strategy has no result. `error`: what it threw, if it did. */

@@ -8,9 +8,7 @@ import type { Result } from "./result.ts";
  *  reachable. It does not know which obligation fails until it has the trace, so the veto covers all of them. */
 export function vetoProofs<Name extends string>(attempts: readonly Attempt<Name>[]): readonly Attempt<Name>[] {
   if (!attempts.some((attempt) => attempt.isErrorReachable === true)) return attempts;
-  return attempts.map((attempt) =>
-    attempt.answer === null ? attempt : { ...attempt, answer: vetoed(attempt.answer) },
-  );
+  return attempts.map((attempt) => ({ ...attempt, proved: [], answer: attempt.answer && vetoed(attempt.answer) }));
 }
 
 const detail = "one strategy found that an error is reachable, but has no trace for it; another found no error";

@@ -12,8 +12,8 @@ export interface Listener<Event> {
 export interface Running {
   /** Whether it shares the scheduler's thread: such tasks take turns, and never run ahead. */
   readonly isInline: boolean;
-  /** Lets it work until it has done so many work seconds; it may overshoot. */
-  readonly allow: (seconds: number) => void;
+  /** Lets it work until it has done so many work seconds; it may overshoot. `threads`: those that it may use now. */
+  readonly allow: (seconds: number, threads?: number) => void;
   /** Ends it. An inline task may still emit what it knows before this resolves. */
   readonly stop: () => Promise<void>;
 }

@@ -4,5 +4,6 @@
 // Files named `*.node.ts` need Node and are imported directly.
 export { type Budget, budgetOf, checkpoint, every, linkedSignal, workwatch } from "./budget.ts";
 export { type Deadline, deadlineIn, epochSeconds, repeatEvery, stopwatch, timeoutSignal } from "./clock.ts";
+export { ThreadGrant, threadGrant } from "./thread-grant.ts";
 export { ticks, tuning } from "./tuning.ts";
 export { metered, muteWork, spend, spendSeconds, ticksPerSecond, ticksSpent, uncounted } from "./work.ts";

@@ -6,29 +6,34 @@ declare const self: Port & { readonly name: string; readonly location: { readonl
 
 const workerName = "talus-task";
 
-/** Runs a task in a web worker with the script of this one, which must call `serveTask`. A page without COOP and COEP
+/** Runs each task in a web worker with the script of this one, which must call `serveTask`. A page without COOP and COEP
  *  has no shared memory, so the worker is never paused: it runs ahead, which changes no outcome. */
-export function runInWorker<Event>(task: WorkerTask<Event>, listener: Listener<Event>): Running {
-  const inbox = new WorkerInbox(task, listener);
-  let worker: Port | undefined;
-  const stop = async (): Promise<void> => {
-    inbox.close();
-    worker?.terminate();
-  };
-  const allow = (seconds: number): void => {
-    if (seconds === 0 || worker !== undefined || inbox.isClosed) return;
-    worker = startWebWorker(self.location.href, workerName);
-    worker.onmessage = ({ data }: { readonly data: WorkerMessage<Event> }) => {
-      inbox.receive(data);
-      if (inbox.isClosed) void stop();
+export class TaskWorker<Event> {
+  run(task: WorkerTask<Event>, listener: Listener<Event>): Running {
+    const inbox = new WorkerInbox(task, listener);
+    let worker: Port | undefined;
+    const stop = async (): Promise<void> => {
+      inbox.close();
+      worker?.terminate();
     };
-    worker.onerror = ({ message = "a web worker did not start" }) => inbox.died("bug", message);
-    worker.postMessage(task.data);
-  };
-  return { isInline: false, allow, stop };
+    const allow = (seconds: number): void => {
+      if (seconds === 0 || worker !== undefined || inbox.isClosed) return;
+      worker = startWebWorker(self.location.href, workerName);
+      worker.onmessage = ({ data }: { readonly data: WorkerMessage<Event> }) => {
+        inbox.receive(data);
+        if (inbox.isClosed) void stop();
+      };
+      worker.onerror = ({ message = "a web worker did not start" }) => inbox.died("bug", message);
+      worker.postMessage(task.data);
+    };
+    return { isInline: false, allow, stop };
+  }
+
+  /** No worker outlives its task. */
+  async end(): Promise<void> {}
 }
 
-/** Runs the task if `runInWorker` has started this web worker; does nothing in any other. */
+/** Runs the task if a `TaskWorker` has started this web worker; does nothing in any other. */
 export function serveTask<Data, Event>(body: WorkerBody<Data, Event>): void {
   if (self.name !== workerName) return;
   self.onmessage = ({ data }) =>

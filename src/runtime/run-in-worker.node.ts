@@ -1,49 +1,89 @@
 import { parentPort, type Worker, workerData } from "node:worker_threads";
 import type { Listener, Running } from "./executor.ts";
-import { startWorker } from "./start-worker.node.ts";
 import { isOutOfMemory } from "./is-out-of-memory.ts";
+import { Leftovers } from "./leftovers.node.ts";
+import { startWorker } from "./start-worker.node.ts";
+import { adoptGrant, ThreadGrant } from "./thread-grant.ts";
 import { reportTask, type WorkerBody, WorkerInbox, type WorkerMessage, type WorkerTask } from "./worker-protocol.ts";
 
 interface Start<Data> {
   readonly data: Data;
-  /** One shared word: the worker waits inside `spend` while it is `paused`. */
-  readonly gate: Int32Array;
+  /** The memory of a `ThreadGrant`: the worker waits inside `spend` while it has no thread. */
+  readonly grant: Int32Array;
 }
 
-const [paused, open] = [0, 1];
+/** A worker thread that runs tasks one after the other. Its code and its solvers stay warm between them. */
+export class TaskWorker<Event> {
+  readonly #grant = new ThreadGrant();
+  readonly #leftovers = new Leftovers();
+  #worker: Worker | undefined;
+  #inbox: WorkerInbox<Event> | undefined;
+  #isIdle = true;
 
-/** Runs a task in a worker thread, which starts when it is first allowed to work. */
-export function runInWorker<Event>(task: WorkerTask<Event>, listener: Listener<Event>): Running {
-  const gate = new Int32Array(new SharedArrayBuffer(4));
-  const inbox = new WorkerInbox(task, listener);
-  let worker: Worker | undefined;
-  const stop = async (): Promise<void> => {
-    inbox.close();
+  /** Runs a task, from when it is first allowed to work. Stopping an unfinished one ends the thread; the next gets a new
+   *  one. Precondition: the task before has been stopped or has ended. */
+  run(task: WorkerTask<Event>, listener: Listener<Event>): Running {
+    const inbox = new WorkerInbox(task, listener);
+    const allow = (seconds: number, threads = 1): void => {
+      if (inbox.isClosed) return;
+      this.#grant.set(seconds > 0 ? threads : 0);
+      if (seconds > 0 && this.#inbox !== inbox) this.#start(task, inbox);
+    };
+    const stop = async (): Promise<void> => {
+      inbox.close();
+      if (this.#inbox === inbox && !this.#isIdle) await this.end();
+    };
+    return { isInline: false, allow, stop };
+  }
+
+  /** Ends the thread, and removes the processes and files that it has left. */
+  async end(): Promise<void> {
+    const worker = this.#worker;
+    this.#inbox?.close();
+    this.#worker = undefined;
     await worker?.terminate();
-  };
-  const start = (): Worker =>
-    startWorker(task.entry, { data: task.data, gate } satisfies Start<unknown>, { megabytes: task.megabytes })
+    this.#leftovers.remove();
+  }
+
+  #start(task: WorkerTask<Event>, inbox: WorkerInbox<Event>): void {
+    [this.#inbox, this.#isIdle] = [inbox, false];
+    if (this.#worker !== undefined) return this.#worker.postMessage(task.data);
+    const start: Start<unknown> = { data: task.data, grant: this.#grant.memory };
+    const worker = startWorker(task.entry, start, { megabytes: task.megabytes });
+    const died = (cause: "memory" | "bug", message: string): void => {
+      if (this.#worker !== worker) return;
+      this.#worker = undefined;
+      this.#inbox?.died(cause, message);
+    };
+    this.#worker = worker
       .on("message", (message: WorkerMessage<Event>) => {
-        inbox.receive(message);
-        if (inbox.isClosed) void stop(); // a solver's threads would keep it alive
+        if (message.kind === "leftover") this.#leftovers.note(message);
+        if (this.#worker !== worker) return;
+        this.#isIdle ||= message.kind === "ended";
+        this.#inbox?.receive(message);
+        if (message.kind === "ended" && task.staysWarm !== true) void this.end();
       })
-      .on("error", (error) => inbox.died(isOutOfMemory(error) ? "memory" : "bug", error.message))
-      .on("exit", (code) => inbox.died("bug", `a worker ended with code ${code} and no result`));
-  const allow = (seconds: number): void => {
-    Atomics.store(gate, 0, seconds > 0 ? open : paused);
-    if (seconds === 0 || inbox.isClosed) return;
-    Atomics.notify(gate, 0);
-    worker ??= start();
-  };
-  return { isInline: false, allow, stop };
+      .on("error", (error) => died(isOutOfMemory(error) ? "memory" : "bug", error.message))
+      .on("exit", (code) => died("bug", `a worker ended with code ${code} and no result`));
+  }
 }
 
-/** The entry of a worker that `runInWorker` has started. */
+/** The entry of a `TaskWorker`. */
 export function serveTask<Data, Event>(body: WorkerBody<Data, Event>): void {
-  const { data, gate }: Start<Data> = workerData;
-  reportTask<Event>(
-    (emit) => body(data, emit),
-    (message) => parentPort?.postMessage(message),
-    () => Atomics.wait(gate, 0, paused),
-  );
+  const start: Start<Data> = workerData;
+  const grant = new ThreadGrant(start.grant);
+  adoptGrant(grant);
+  const serve = (data: Data): void =>
+    reportTask<Event>(
+      (emit) => body(data, emit),
+      (message) => {
+        parentPort?.postMessage(message);
+        // not sooner: a task that waits for nothing must end the thread, or its scheduler would wait forever
+        if (message.kind === "ended") parentPort?.once("message", serve);
+      },
+      () => {
+        while (!grant.admits(0));
+      },
+    );
+  serve(start.data);
 }

@@ -10,13 +10,20 @@ export interface Entry<Event> {
   readonly delay: number;
   /** Returns its claim on the processors, relative to the others; above 0. */
   readonly weight: () => number;
+  /** Returns the threads that it can use; default 1. */
+  readonly threads?: () => number;
+  /** It follows its `ThreadGrant`, and counts the work of all its threads. Otherwise it always occupies all of them, and
+   *  counts the work of one. */
+  readonly isElastic?: boolean;
   /** `at`: the work seconds after which the task emitted it. */
   readonly onEvent: (event: Event, at: number) => void;
 }
 
 export interface SchedulerOptions {
-  /** Tasks that may work at the same time. */
+  /** Threads that may work at the same time. */
   readonly workers: number;
+  /** Returns the processors whose work is owed in this round, if not all. Tasks may run ahead on the others. */
+  readonly processors?: () => number;
   readonly signal: AbortSignal;
   readonly deadline: Deadline;
 }
@@ -28,6 +35,8 @@ interface Task<Event> {
   /** Work seconds that it has reported, and that it owes by the end of the round. */
   worked: number;
   owed: number;
+  /** Its processors in this round. */
+  share: number;
   hasEnded: boolean;
   readonly pending: { readonly event: Event; readonly at: number }[];
 }
@@ -55,7 +64,8 @@ export class Scheduler<Event> {
   /** Adds a task, also during a run; returns a function that cancels it. */
   add(entry: Entry<Event>): () => void {
     const startsAt = this.seconds + entry.delay;
-    const task: Task<Event> = { entry, startsAt, running: null, worked: 0, owed: 0, hasEnded: false, pending: [] };
+    const unstarted = { running: null, worked: 0, owed: 0, share: 1, hasEnded: false };
+    const task: Task<Event> = { entry, startsAt, ...unstarted, pending: [] };
     this.#tasks.add(task);
     return () => {
       if (this.#tasks.delete(task) && task.running !== null) this.#cancelled.push(task.running);
@@ -108,7 +118,8 @@ export class Scheduler<Event> {
     const apart = this.#started.filter((task) => !task.running?.isInline);
     owe(inline, 1);
     // With one worker the schedule is that of two, at half the speed: the search is as thorough.
-    owe(apart, Math.max(2, this.#options.workers) - Math.min(1, inline.length));
+    const processors = Math.max(2, this.#options.workers) - Math.min(1, inline.length);
+    owe(apart, Math.min(processors, this.#options.processors?.() ?? Infinity));
   }
 
   #start(task: Task<Event>): void {
@@ -141,10 +152,13 @@ export class Scheduler<Event> {
   #dispatch(): void {
     const working = this.#started.filter((task) => task.worked < Infinity);
     const inline = working.find((task) => task.running?.isInline && owesWork(task));
-    const free = this.#options.workers - (inline === undefined ? 0 : 1);
-    const lead = (task: Task<Event>): number => (task.worked - task.owed) / task.entry.weight();
-    const apart = working.filter((task) => !task.running?.isInline).sort((a, b) => lead(a) - lead(b));
-    for (const [rank, task] of apart.entries()) task.running?.allow(rank < free ? Infinity : 0);
+    let free = this.#options.workers - (inline === undefined ? 0 : 1);
+    const lead = (task: Task<Event>): number => (task.worked - task.owed) / paceOf(task);
+    for (const task of working.filter((one) => !one.running?.isInline).sort((a, b) => lead(a) - lead(b))) {
+      const threads = Math.min(free, task.entry.isElastic === true ? Math.ceil(task.share) : threadsOf(task));
+      task.running?.allow(threads > 0 ? Infinity : 0, threads);
+      free -= threads;
+    }
     inline?.running?.allow(inline.owed);
   }
 
@@ -169,15 +183,22 @@ export class Scheduler<Event> {
 
 const owesWork = <Event>(task: Task<Event>): boolean => task.worked < task.owed;
 
-/** Divides one round of so many processors by weight. No task can use more than one; the others share its surplus. */
+const threadsOf = <Event>({ entry }: Task<Event>): number => entry.threads?.() ?? 1;
+
+/** The work seconds that a task owes for each second of the schedule. */
+const paceOf = <Event>(task: Task<Event>): number => task.share / (task.entry.isElastic === true ? 1 : threadsOf(task));
+
+/** Divides one round of so many processors by weight. No task gets more than its threads; the others share its surplus. */
 function owe<Event>(tasks: readonly Task<Event>[], processors: number): void {
-  const weighed = tasks.map((task) => ({ task, weight: task.entry.weight() })).sort((a, b) => b.weight - a.weight);
+  const weighed = tasks
+    .map((task) => ({ task, weight: task.entry.weight(), threads: threadsOf(task) }))
+    .sort((a, b) => b.weight / b.threads - a.weight / a.threads);
   let total = weighed.reduce((sum, { weight }) => sum + weight, 0);
   let left = processors;
-  for (const { task, weight } of weighed) {
-    const share = Math.min(1, (left * weight) / total);
-    task.owed += share * tuning.scheduler.round;
-    left -= share;
+  for (const { task, weight, threads } of weighed) {
+    task.share = Math.min(threads, (left * weight) / total);
+    task.owed += paceOf(task) * tuning.scheduler.round;
+    left -= task.share;
     total -= weight;
   }
 }

@@ -8,27 +8,34 @@ export function dedicateThread(): void {
   isDedicated = true;
 }
 
-/** Runs a task in this thread for so many work seconds, to save a small one the start of a worker. Returns a way to
- *  start it that replays its events, or null if it needs more. It is abandoned by an exception from `spend`, which
- *  would hit unrelated work too, so the result is always null in a thread that is not dedicated. */
+/** The events of a trial, and whether they are all of the task's. */
+export interface Trial<Event> {
+  readonly events: readonly Event[];
+  readonly isFinished: boolean;
+}
+
+/** Runs a task in this thread for so many work seconds, to save a small one the start of a worker. It is abandoned by an
+ *  exception from `spend`, which would hit unrelated work too, so it does not start in a thread that is not dedicated. */
 export async function trial<Event>(
   seconds: number,
   body: (emit: (event: Event) => void) => Promise<void>,
-): Promise<((listener: Listener<Event>) => Running) | null> {
-  if (!isDedicated) return null;
+): Promise<Trial<Event>> {
+  const events: Event[] = [];
+  if (!isDedicated) return { events, isFinished: false };
   const outer = currentAccount();
   const own = new Account(outer);
   const isSpent = (): boolean => own.ticks > seconds * ticksPerSecond;
   own.observers.add(() => {
     if (isSpent()) throw new OutOfWork();
   });
-  const events: Event[] = [];
   switchTo(own);
-  await body((event) => events.push(event)).finally(() => switchTo(outer));
-  if (isSpent()) return null;
-  return (listener) => {
-    for (const event of events) listener.emit(event, 0);
-    listener.ended();
-    return { isInline: true, allow: () => {}, stop: async () => {} };
-  };
+  await body((event) => isSpent() || events.push(event)).finally(() => switchTo(outer));
+  return { events, isFinished: !isSpent() };
+}
+
+/** Starts a task that only repeats the events of its finished trial. */
+export function replayTrial<Event>({ events }: Trial<Event>, listener: Listener<Event>): Running {
+  for (const event of events) listener.emit(event, 0);
+  listener.ended();
+  return { isInline: true, allow: () => {}, stop: async () => {} };
 }

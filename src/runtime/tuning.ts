@@ -165,6 +165,17 @@ export const tuning = {
     maxViolations: 100,
   },
 
+  forecast: {
+    /** The part of all levels that is averaged in one window. */
+    window: 1 / 6,
+    /** Windows whose sizes differ by less than this part count as equal. */
+    tolerance: 0.05,
+    /** Finite models have plateaus too, but rarely one that is still flat at this depth. */
+    steadyLevels: 200,
+    /** The growth of an infinite model slows down too: by twice the least rate, if it is polynomial. */
+    slowing: 3,
+  },
+
   disk: {
     /** Of the memory budget: the fingerprint table, the index of its file, the queue with the predecessors, and one
      *  round. The rest is for the heaps. */
@@ -393,13 +404,8 @@ export const tuning = {
 
   // Portfolios
 
-  /** When each strategy starts, and its claim on the processors. Later starts spare small models the cold workers. */
+  /** When each strategy of `prove` starts, and its claim on the processors. */
   strategies: {
-    /** Explicit search and walks find something early or not at all. Walks wait a round for the trial's answer. */
-    explore: { delay: 0, weight: 0.35 },
-    walks: { delay: 0.05, weight: 0.35 },
-    bounded: { delay: 0.8, weight: 1 },
-    proof: { delay: 1, weight: 1 },
     /** IC3 finds most proofs, and most of those within a second. */
     ic3: { delay: 0, weight: 1 },
     guards: { delay: 1, weight: 0.33 },
@@ -418,25 +424,65 @@ export const tuning = {
   check: {
     /** The explicit search first runs this long without a worker: about the cost of starting one. */
     trial: 0.15,
-    /** All weights are equal for this long, in which walks and the explicit search find most of their errors. */
+    /** Its cost per state is sampled for this long before it takes further threads. */
+    sample: 0.2,
+    /** When each strategy starts. Later starts spare small models the cold workers; walks wait a round for the trial's
+     *  answer. Nothing waits for a hopeless explicit search, or if there are threads for all. */
+    delays: { explore: 0, walks: 0.05, bounded: 0.8, proof: 1 },
+    /** The claims on the processors in each phase. */
+    weights: {
+      /** Walks and the explicit search find most of their errors early. */
+      opening: { bounded: 1, explore: 1, walks: 1, proof: 1 },
+      searching: { bounded: 1, explore: 0.5, walks: 0.5, proof: 1 },
+      /** The explicit search has far too many states, or guided search still finds new ones. */
+      hopeless: { bounded: 1, explore: 0.15, walks: 0.8, proof: 1 },
+      /** The explicit search will reach the bound long before the bounded one. */
+      explicitAhead: { bounded: 0.05, explore: 1, walks: 0.4, proof: 0.5 },
+      beyondBound: { bounded: 0.2, explore: 0.5, walks: 0.4, proof: 1 },
+      /** The run goes on for the sake of guided search. */
+      guided: { bounded: 0.2, explore: 0.5, walks: 2, proof: 2 },
+      /** The explicit search may end soon, but its levels still grow as those of an infinite model do. */
+      promising: { bounded: 0.4, explore: 1.2, walks: 0.2, proof: 1 },
+      /** It will end soon: it gets four fifths of the processors. */
+      converging: { bounded: 0.25, explore: 6, walks: 0.25, proof: 1 },
+      /** A violation is known. The proof is cancelled then. */
+      minimizing: { bounded: 1, explore: 0.2, walks: 1, proof: 0.1 },
+      shortening: { bounded: 1, explore: 0.7, walks: 0.3, proof: 0.1 },
+    },
     equalFor: 1.5,
     /** By then both searches have shown how their steps grow. */
     forecastAfter: 3,
     /** The forecast is rough, so the bounded search yields only if it needs this many times as long. */
     farBehind: 1.5,
-    /** Weights where the explicit search will reach the bound first, and after it has. */
-    explicitLeads: { explore: 1, proof: 0.33, walks: 0.05, bounded: 0.05 },
-    proofLeads: { proof: 1, explore: 0.5, walks: 0.2, bounded: 0.2 },
+    /** The explicit search leads once it needs at most this many times the run so far: the others have had their chance. */
+    lead: 3,
+    /** A forecast beyond this is hopeless. */
+    hopeless: 3600,
+    /** An incomplete answer advises the explicit search if its forecast is within a day. */
+    worthAdvising: 86_400,
+    /** By then most complete answers are known. */
+    guidedAfter: 10,
     /** After the bound, the others get as long again, within these: a user waits for a stronger answer, but not long. */
     minBeyondBound: 5,
     maxBeyondBound: 60,
-    /** While its coverage grows, guided search keeps an undecided run going until here, and leads the extra time. */
-    maxGuided: 55,
-    guidedLeads: { walks: 2, proof: 1, explore: 0.5, bounded: 0.2 },
-    /** Its least weight from `after` on, by when most complete answers are known: about half a processor of two. */
-    guidedShare: { after: 10, weight: 0.7 },
+    /** For showing that no trace is shorter, and for looking beyond a written length: as long again, and at least this. */
+    minNicety: 2,
     /** For a shorter trace. The error is known by then, so the wait must be short. */
     maxShortening: 10,
+    /** Until which second an undecided run waits for a strategy that makes progress. */
+    patience: {
+      /** Guided search, while its coverage grows. */
+      maxGuided: 55,
+      /** The explicit search, while the rest of its forecast fits: past its largest level, and before. */
+      converging: { fits: 600, until: 1200 },
+      growing: { fits: 300, until: 90 },
+      /** IC3 decides a finite system in the end, so it gets this much work. */
+      finiteProof: { work: 55, until: 90 },
+      /** Any other proof lengthens the run by this factor. */
+      otherProof: 1.5,
+    },
+    /** Of the memory budget, for the states of the explicit search: while it grows, and once it is likely to end. */
+    statesShare: { growing: 1 / 4, converging: 3 / 4 },
   },
 
   /** A client that announces roots and does not list them delays each call by this much. */

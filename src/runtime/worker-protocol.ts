@@ -18,6 +18,8 @@ export interface WorkerTask<Event> {
   /** Plain data for it. */
   readonly data: unknown;
   readonly megabytes: number;
+  /** Keep the thread after the task, for another one. Its owner must end it. */
+  readonly staysWarm?: boolean;
   /** Returns the last event of a worker that has died. */
   readonly onDeath: (cause: "memory" | "bug", message: string) => Event;
 }
@@ -32,13 +34,18 @@ export function reportTask<Event>(
   wait: () => void,
 ): void {
   const [worked, isDue] = [workwatch(), every()];
-  currentAccount().observers.add(() => {
+  const { observers } = currentAccount();
+  const report = (): void => {
     if (!isDue()) return;
     send({ kind: "worked", seconds: worked() });
     wait();
-  });
+  };
+  observers.add(report);
   watchLeftovers((leftover, exists) => send({ kind: "leftover", leftover, exists }));
-  void run((event) => send({ kind: "event", event, at: worked() })).then(() => send({ kind: "ended" }));
+  void run((event) => send({ kind: "event", event, at: worked() })).then(() => {
+    observers.delete(report);
+    send({ kind: "ended" });
+  });
 }
 
 /** The scheduler's side of a worker. Nothing reaches the listener after the task has ended, or `close` was called. */

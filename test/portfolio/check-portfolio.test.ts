@@ -1,173 +1,9 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import type { EngineName } from "../../src/answer/index.ts";
-import { noSpan } from "../../src/base/span.ts";
-import { noCoverage } from "../../src/eval/verdict/coverage.ts";
-import { silentReporter } from "../../src/eval/verdict/report.ts";
-import type { Verdict } from "../../src/eval/verdict/verdict.ts";
-import { bestOf } from "../../src/portfolio/best-of.ts";
-import { isLast, type StrategyEvent } from "../../src/portfolio/strategy.ts";
-import type { Result } from "../../src/portfolio/result.ts";
-import { runCheckPortfolio } from "../../src/portfolio/check-portfolio.ts";
-import type { StrategyExecutor } from "../../src/portfolio/executors.ts";
-import { checkStrategies } from "../../src/portfolio/strategies.ts";
-import { linkedSignal, tuning } from "../../src/runtime/index.ts";
+import { tuning } from "../../src/runtime/index.ts";
+import { type Outcome, run, type Script, slow } from "./scripted-check.ts";
 
 beforeEach(() => void vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "performance"] }));
 afterEach(() => void vi.useRealTimers());
-
-/** What engines tell, and after how many seconds: `step 3` (no error up to 3 steps), `bounded 10`, `all 7`, `proved`,
- *  `passed 10` (no error up to 10 steps, and it goes on), `wrong 5` (an error after 5 steps), `unlisted 5` (after 5 steps a set was asked for that cannot be listed), `unknown`, `memory`. Where an engine is asked again, it goes on in its list. */
-type Script = Readonly<Partial<Record<EngineName, readonly (readonly [number, string])[]>>>;
-
-function verdictOf(text: string): Verdict {
-  const [what, number = "0"] = text.split(" ");
-  const depth = Number(number);
-  const state = { values: [], action: null };
-  switch (what) {
-    case "bounded":
-    case "passed":
-      return { kind: "holds", depth, complete: false };
-    case "all":
-      return { kind: "holds", depth, complete: true };
-    case "viewed":
-      return { kind: "holds", depth, complete: true, within: [{ kind: "VIEW", name: "V" }] };
-    case "sampled":
-      return { kind: "holds", depth, complete: false, sampled: "random values" };
-    case "refused":
-      return { kind: "error", diagnostics: [] };
-    case "proved":
-      return { kind: "proved", invariant: "", properties: [] };
-    case "undecided": // a property of whole behaviours
-      return { kind: "unknown", depth, reason: "incomplete", detail: "", otherwise: "no error" };
-    case "unlisted": // Nat, say
-      return {
-        kind: "evaluation-error",
-        in: "next",
-        property: null,
-        diagnostic: { code: "E514", severity: "error", message: "", span: noSpan },
-        trace: { variables: [], states: Array.from({ length: depth + 1 }, () => state) },
-      };
-    case "loop":
-    case "wrong": {
-      const trace = { variables: [], states: Array.from({ length: depth + 1 }, () => state) };
-      const of = what === "loop" ? "liveness" : "invariant";
-      return { kind: "violated", of, property: "Inv", conjunct: null, trace };
-    }
-    default:
-      return { kind: "unknown", depth: -1, reason: "incomplete", detail: text };
-  }
-}
-
-function eventOf(text: string): StrategyEvent {
-  const [what, number] = text.split(" ");
-  if (what === "step")
-    return { kind: "progress", progress: { depth: Number(number), done: true, seconds: 0, terms: 0 } };
-  if (what === "reachable")
-    return { kind: "progress", progress: { depth: 0, seconds: 0, terms: 0, isErrorReachable: true } };
-  if (what === "growing" || what === "levelled") {
-    const coverage = { ...noCoverage, guided: { cells: 1, isGrowing: what === "growing" } };
-    return { kind: "progress", progress: { depth: 0, seconds: 0, terms: 0, coverage } };
-  }
-  if (what === "memory" || what === "bug") return { kind: "failure", failure: what, message: "" };
-  const error = verdictOf(`wrong ${number}`);
-  const answer: Result = {
-    kind: "checked",
-    command: "check",
-    verdict: verdictOf(text),
-    others: [],
-    depth: 0,
-    engine: "an engine",
-    solver: null,
-    warnings: [],
-    stats: {},
-    details: {},
-  };
-  // an error beyond the bound; an error that a job found in a part; a proof that leaves the postcondition open
-  if (what === "beyond" && "trace" in error)
-    return { kind: "bound", answer: { ...answer, details: { beyond: error } } };
-  if (what === "part") return { kind: "answer", answer: { ...answer, verdict: error, details: { isShortest: false } } };
-  if (text === "proved partly") {
-    const open = {
-      kind: "postcondition",
-      name: "P",
-      required: true,
-      result: { status: "unchecked", reason: "" },
-    } as const;
-    return { kind: "answer", answer: { ...answer, obligations: [open] } };
-  }
-  return { kind: what === "passed" ? "bound" : "answer", answer };
-}
-
-interface Outcome {
-  readonly verdict: string;
-  readonly seconds: number;
-  readonly asked: readonly string[];
-}
-
-async function run(
-  script: Script,
-  limit: number | null = null,
-  interrupt = Infinity,
-  hasView = false,
-  bound?: number,
-): Promise<Outcome> {
-  const left = Object.fromEntries(Object.entries(script).map(([engine, lines]) => [engine, [...lines]]));
-  const asked: string[] = [];
-  const { round, warmUp } = tuning.scheduler;
-  let seconds = 0;
-  const running = new Set<() => void>();
-  // Each strategy has a processor, and works exactly as fast as the schedule.
-  const executor: StrategyExecutor = ({ strategy: { name }, options: { length, walkLength } }, listener) => {
-    const lines = left[name] ?? [];
-    const began = seconds + warmUp;
-    asked.push(`${name} ${length ?? walkLength ?? ""}`.trim());
-    const work = () => {
-      while (running.has(work) && lines.length > 0 && lines[0][0] <= seconds + 2 * round) {
-        const [[at, text]] = lines.splice(0, 1);
-        listener.emit(eventOf(text), at - began);
-        if (isLast(eventOf(text))) running.delete(work);
-      }
-      listener.worked(seconds + 2 * round - began);
-      if (!running.has(work)) listener.ended();
-    };
-    running.add(work);
-    return { isInline: false, allow: () => {}, stop: async () => void running.delete(work) };
-  };
-  const abort = new AbortController();
-  const afterRound = async () => {
-    seconds += round;
-    vi.advanceTimersByTime(round * 1000);
-    if (seconds >= interrupt) abort.abort();
-    for (const work of running) work();
-  };
-  const attempts = await runCheckPortfolio({
-    requests: checkStrategies.map((strategy) => ({
-      strategy,
-      options: strategy.name === "bounded" ? { length: 10, bound } : {},
-    })),
-    hidesStates: hasView,
-    executor,
-    workers: 4,
-    run: { signal: linkedSignal(abort.signal, abort.signal, afterRound), left: () => limit, reporter: silentReporter },
-    onResult: () => {},
-  });
-  const { verdict, details } = bestOf(attempts, abort.signal.aborted ? "interrupted" : "timeout");
-  const steps = "trace" in verdict ? verdict.trace.states.length - 1 : "depth" in verdict ? verdict.depth : "";
-  const reason = verdict.kind === "unknown" ? ` ${verdict.reason}` : "";
-  const longer = details.isShortest === false ? " or fewer" : "";
-  return {
-    verdict: `${verdict.kind}${reason} ${steps}${longer}`.trim(),
-    seconds: Math.round(seconds),
-    asked: asked.slice(4),
-  };
-}
-
-const slow: Script = {
-  bounded: [[300, "bounded 10"]],
-  explore: [[300, "memory"]],
-  walks: [[300, "unknown"]],
-  proof: [[300, "unknown"]],
-};
 
 test.each<{ readonly what: string; readonly script: Script; readonly verdict: string; readonly seconds: number }>([
   { what: "the bounded search wins", script: { bounded: [[4, "wrong 7"]] }, verdict: "violated 7", seconds: 4 },
@@ -314,7 +150,12 @@ test.each<{ readonly what: string; readonly script: Script; readonly verdict: st
   },
   {
     what: "a set that only the bounded search can do without",
-    script: { explore: [[1, "unlisted 3"]], walks: [[1, "unlisted 20"]], bounded: [[3, "bounded 10"]] },
+    script: {
+      explore: [[1, "unlisted 3"]],
+      walks: [[1, "unlisted 20"]],
+      bounded: [[3, "bounded 10"]],
+      proof: [[8, "unknown"]],
+    },
     verdict: "holds 10",
     seconds: 8,
   },
@@ -331,11 +172,11 @@ test.each<{ readonly what: string; readonly script: Script; readonly verdict: st
     seconds: 3,
   },
 ])("without an error: $what", async ({ script, verdict, seconds }) => {
-  expect(await run({ ...slow, ...script })).toEqual({ verdict, seconds, asked: [] });
+  expect(await run({ ...slow, proof: [[1, "unknown"]], ...script })).toEqual({ verdict, seconds, asked: [] });
 });
 
 test("growing coverage extends only an undecided run without a length, and up to a cap", async () => {
-  const growing: Script = { ...slow, bounded: [[1, "bounded 10"]], walks: [[1, "growing"]] };
+  const growing: Script = { ...slow, bounded: [[1, "bounded 10"]], walks: [[1, "growing"]], proof: [[1, "unknown"]] };
   const outcomes = [
     await run(growing),
     await run({
@@ -348,7 +189,7 @@ test("growing coverage extends only an undecided run without a length, and up to
     await run({ ...growing, proof: [[3, "proved"]] }),
     await run(growing, null, Infinity, false, 10),
   ];
-  expect(outcomes.map(({ seconds }) => seconds)).toEqual([tuning.check.maxGuided, 20, 3, 6]);
+  expect(outcomes.map(({ seconds }) => seconds)).toEqual([tuning.check.patience.maxGuided, 20, 3, 3]);
 });
 
 test("a VIEW hides states from the explicit search, whose steps then say nothing", async () => {
@@ -392,12 +233,22 @@ test.each<{ readonly what: string; readonly script: Script; readonly outcome: Ou
         [4, "bounded 6"],
       ],
     },
-    outcome: { verdict: "violated 7 or fewer", seconds: 13, asked: ["bounded 6"] },
+    outcome: { verdict: "violated 7 or fewer", seconds: 6, asked: ["bounded 6"] },
   },
   {
-    what: "a trace within the bound is worth the whole budget",
+    what: "showing that no trace is shorter gets two seconds",
     script: { bounded: [[9, "wrong 7"]], walks: [[1, "wrong 64"]] },
-    outcome: { verdict: "violated 7", seconds: 9, asked: ["walks 63"] },
+    outcome: { verdict: "violated 64 or fewer", seconds: 3, asked: ["walks 63"] },
+  },
+  {
+    what: "a trace that is being minimized is waited for",
+    script: {
+      walks: [
+        [1, "found 64"],
+        [7, "wrong 20"],
+      ],
+    },
+    outcome: { verdict: "violated 20 or fewer", seconds: 7, asked: [] },
   },
   {
     what: "beyond the bound, as long again and no longer",
@@ -483,4 +334,123 @@ test("an error that is known to be reachable vetoes a complete search, with or w
   });
   expect((await run(ending("wrong 20"))).verdict).toMatch(/^violated 20/);
   expect((await run(ending("memory"))).verdict).toMatch(/^unknown/);
+});
+
+const settled: Script = { ...slow, bounded: [[1, "bounded 10"]], proof: [[1, "unknown"]] };
+
+test.each<readonly [what: string, script: Script, verdict: string, seconds: number]>([
+  [
+    "a converging search",
+    {
+      explore: [
+        [2, "forecast 500 converging"],
+        [200, "all 40"],
+      ],
+    },
+    "holds 40",
+    200,
+  ],
+  [
+    "no search beyond ten minutes",
+    {
+      explore: [
+        [2, "forecast 700 converging"],
+        [200, "all 40"],
+      ],
+    },
+    "holds 10",
+    6,
+  ],
+  [
+    "a growing search that may end",
+    {
+      explore: [
+        [2, "forecast 100 growing"],
+        [60, "all 40"],
+      ],
+    },
+    "holds 40",
+    60,
+  ],
+  [
+    "a growing search, for a while",
+    {
+      explore: [
+        [2, "forecast 100 growing"],
+        [200, "all 40"],
+      ],
+    },
+    "holds 10",
+    90,
+  ],
+  [
+    "a search until it loses its forecast",
+    {
+      explore: [
+        [2, "forecast 9 converging"],
+        [20, "forecast"],
+      ],
+    },
+    "holds 10",
+    20,
+  ],
+  [
+    "IC3 on a finite system",
+    {
+      proof: [
+        [2, "frame 3"],
+        [50, "proved"],
+      ],
+    },
+    "proved",
+    50,
+  ],
+  [
+    "IC3 until it has had its work",
+    {
+      proof: [
+        [2, "frame 3"],
+        [60, "frame 4"],
+        [80, "proved"],
+      ],
+    },
+    "holds 10",
+    60,
+  ],
+  ["another proof, half as long again", { proof: [[50, "proved"]] }, "holds 10", 9],
+])("the run waits for %s", async (_, script, verdict, seconds) => {
+  expect(await run({ ...settled, ...script })).toEqual({ verdict, seconds, asked: [] });
+});
+
+test("beyond a written length, the run waits two seconds or as long again, whatever converges", async () => {
+  const script: Script = {
+    ...settled,
+    explore: [
+      [1, "forecast 20 converging"],
+      [20, "all 40"],
+    ],
+  };
+  const late: Script = { ...script, bounded: [[4, "bounded 10"]] };
+  const outcomes = [await run(script, null, Infinity, false, 10), await run(late, null, Infinity, false, 10)];
+  expect(outcomes.map(({ seconds }) => seconds)).toEqual([3, 8]);
+  expect((await run(script, 30, Infinity, false, 10)).verdict).toBe("holds 40");
+});
+
+test("under a written length, a shorter trace is worth the whole budget", async () => {
+  const script: Script = { ...slow, bounded: [[9, "wrong 7"]], walks: [[1, "wrong 9"]] };
+  expect(await run(script, null, Infinity, false, 10)).toMatchObject({ verdict: "violated 7", seconds: 9 });
+});
+
+test("for several counterexamples the run waits for the bounded search, and restarts it at a longer trace", async () => {
+  const near: Script = { ...slow, explore: [[1, "wrong 4"]], bounded: [[30, "wrong 4"]] };
+  const far: Script = {
+    ...slow,
+    explore: [[2, "wrong 14"]],
+    bounded: [
+      [1, "bounded 10"],
+      [5, "wrong 14"],
+    ],
+  };
+  expect(await run(near, null, Infinity, false, undefined, 2)).toMatchObject({ seconds: 30, asked: [] });
+  expect(await run(far, null, Infinity, false, undefined, 2)).toMatchObject({ seconds: 5, asked: ["bounded 14"] });
 });

@@ -21,3 +21,32 @@ test("the trace of a worker costs no work in the task that has the thread when i
   );
   expect([verdicts, ticksSpent() - before]).toEqual([["violated"], 0]);
 });
+
+test("a restarted strategy has its warm worker, and the same counted work after each such restart", async () => {
+  const lines = ["VARIABLE x", "Init == x = 0", "Next == \\E n \\in 1..3 : x' = x + n", "P == x * x # 49"];
+  const copy = copyOf(modelOfLines(lines, "INIT Init NEXT Next INVARIANT P"));
+  invariant(copy !== null, "the model can be copied");
+  const executor = workerExecutor(copy, 512);
+  let workers = 0;
+  const count = () => workers++;
+  process.on("worker", count);
+  const workOf = (start: "first" | "again") =>
+    new Promise<number>((ended) => {
+      let work = 0;
+      const emit = (_: unknown, at = 0): void => {
+        work = at;
+      };
+      const listener = { emit, worked: () => {}, ended: () => ended(work) };
+      executor({ strategy: checkStrategies[0], options: {}, start }, listener).allow(Infinity);
+    });
+  const [cold, warm, coldAgain, warmAgain] = [
+    await workOf("first"),
+    await workOf("again"),
+    await workOf("first"),
+    await workOf("again"),
+  ];
+  await executor.end();
+  process.off("worker", count);
+  expect(workers).toBe(2);
+  expect([coldAgain, warmAgain]).toEqual([cold, warm]);
+});

@@ -5,6 +5,7 @@ import { toText } from "../../src/index.ts";
 import { fileOfAnswer, readJob } from "../../src/api/jobs/index.ts";
 import { jobStarter } from "../../src/api/jobs/start-jobs.ts";
 import { afterEvent, isShortest, newAttempt } from "../../src/portfolio/attempt.ts";
+import { goalOf } from "../../src/portfolio/plan-check.ts";
 import { endOfRun } from "../../src/portfolio/end-of-run.ts";
 import { bareResult } from "../../src/portfolio/result.ts";
 import { counterModel, splitAndMerge } from "./counter-model.ts";
@@ -57,6 +58,7 @@ test("merges and sweeps say when a proof rests on the first-order encoding", asy
 
 test("walks get a finite budget once every other strategy has given up", () => {
   const proof = afterEvent(newAttempt("proof"), { kind: "answer", answer: bareResult(unknown("unsupported")) }, 1);
-  expect(endOfRun([newAttempt("walks"), newAttempt("proof")], 10, false)).toBe(Infinity);
-  expect(endOfRun([newAttempt("walks"), proof], 10, false)).toBeLessThan(Infinity);
+  const goal = goalOf({});
+  expect(endOfRun([newAttempt("walks"), newAttempt("proof")], goal)).toBe(Infinity);
+  expect(endOfRun([newAttempt("walks"), proof], goal)).toBeLessThan(Infinity);
 });

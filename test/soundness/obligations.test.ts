@@ -36,30 +36,30 @@ const stopped = "not checked (the run stopped at an error)";
 
 test.each<[string, (model: Model) => Promise<Checked>, string]>([
   ["INVARIANT Low PROPERTY Live POSTCONDITION Right", check, "0 Low, Live, no deadlock, Right: proved"],
-  ["POSTCONDITION Right", prove, `20 no deadlock: proved; Right: ${needsSearch}`],
+  ["POSTCONDITION Right", prove, `20 Right: ${needsSearch}; no deadlock: proved`],
   [
     "POSTCONDITION Wrong",
     (m) => check(m, { engines: ["proof", "bounded"] }),
-    `20 no deadlock: proved; Wrong: ${needsSearch}`,
+    `20 Wrong: ${needsSearch}; no deadlock: proved`,
   ],
-  ["POSTCONDITION Wrong", explore, `10 no deadlock: ${stopped}; Wrong: violated`],
-  ["POSTCONDITION Right", (m) => explore(m, { depth: 1 }), `20 no deadlock: holds to depth 1; Right: ${needsSearch}`],
+  ["POSTCONDITION Wrong", explore, `10 Wrong: violated; no deadlock: ${stopped}`],
+  ["POSTCONDITION Right", (m) => explore(m, { depth: 1 }), `20 Right: ${needsSearch}; no deadlock: holds to depth 1`],
   [
     "PROPERTIES Live Trivial",
     (m) => check(m, { engines: ["bounded"], length: 4 }),
     "0 Live, Trivial, no deadlock: holds to depth 4",
   ],
-  ["INVARIANTS Low Nine", explore, `12 Low, no deadlock: ${stopped}; Nine: violated`],
+  ["INVARIANTS Low Nine", explore, `12 Nine: violated; Low, no deadlock: ${stopped}`],
   [
     "INVARIANT Low",
     (m) => induct(m, { candidate: ["Type"] }),
     "0 inductiveness of Type, Low: proved; no deadlock: not checked (not part of the induction)",
   ],
-  [both, (m) => sweep(m, [["N=3"], ["N=4"]], {}, explore), `12 Type, no deadlock: ${stopped}; Low: violated`],
+  [both, (m) => sweep(m, [["N=3"], ["N=4"]], {}, explore), `12 Low: violated; Type, no deadlock: ${stopped}`],
   [
     `${both} POSTCONDITION Wrong`,
     (m) => splitAndMerge(m, { engines: ["proof"] }),
-    `20 Type, Low, no deadlock: proved; Wrong: ${needsSearch}`,
+    `20 Wrong: ${needsSearch}; Type, Low, no deadlock: proved`,
   ],
   [
     `${both} POSTCONDITION Right`,
@@ -103,7 +103,7 @@ test.each<[string, (text: string) => string]>([
   const answer = await splitAndMerge(model(both), { engines: ["bounded"], length: 2 }, (files) =>
     files.set(name, damage(files.get(name) ?? "")),
   );
-  expect(told(answer)).toBe("20 Type, no deadlock: holds to depth 2; Low: not checked (a job has no result)");
+  expect(told(answer)).toBe("20 Low: not checked (a job has no result); Type, no deadlock: holds to depth 2");
 });
 
 test("a list of jobs that lacks a check is no success", async () => {
@@ -111,7 +111,7 @@ test("a list of jobs that lacks a check is no success", async () => {
     const run = JSON.parse(files.get("run.json") ?? "");
     files.set("run.json", JSON.stringify({ ...run, jobs: run.jobs.slice(0, 1) }));
   });
-  expect(told(answer)).toBe("20 Type: holds to depth 2; Low, no deadlock: not checked (no engine decided it)");
+  expect(told(answer)).toBe("20 Low, no deadlock: not checked (no engine decided it); Type: holds to depth 2");
 });
 
 test("a job that the cross-check refutes fails the merge", async () => {
@@ -150,6 +150,6 @@ test("a run that is cut short keeps its list and its constraints", () => {
     order,
   );
   expect(text).toContain(
-    "Type, no deadlock: holds to depth 4 within CONSTRAINT Low; Live: not checked (memory ran out)",
+    "Live: not checked (memory ran out); Type, no deadlock: holds to depth 4 within CONSTRAINT Low",
   );
 });

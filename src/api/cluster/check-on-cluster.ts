@@ -1,6 +1,6 @@
 import type { Checked } from "../../answer/index.ts";
 import type { Model } from "../../frontend/model/index.ts";
-import { check, type CheckOptions, isForBounded } from "../check.ts";
+import { check, type CheckOptions, needsThisMachine } from "../check.ts";
 import { whenReady } from "./when-ready.ts";
 import { bundleOf } from "../jobs/bundle.ts";
 import { jobStarter } from "../jobs/start-jobs.ts";
@@ -14,7 +14,7 @@ import { leaveQueue } from "./leave-queue.ts";
  *  as without `url`, with a warning (W751). */
 export async function checkOnCluster(model: Model, options: CheckOptions, url: string): Promise<Checked> {
   if (model.lowered === null) return check(model, options);
-  if (isForBounded(options)) return alone(await check(model, options), url, forThisMachine);
+  if (needsThisMachine(options)) return alone(await check(model, options), url, forThisMachine);
   const deadline = deadlineIn(options.timeoutSeconds ?? null);
   const bundle = bundleOf(model);
   const joining = joinOrReason(url, bundle, (text) => options.onNote?.(text));

@@ -1,6 +1,6 @@
 import type { Checked } from "../../answer/index.ts";
 import type { Model } from "../../frontend/model/index.ts";
-import { isForBounded } from "../check.ts";
+import { needsThisMachine } from "../check.ts";
 import { induct, type InductOptions } from "../induct.ts";
 import type { Result } from "../../portfolio/result.ts";
 import { bundleOf } from "../jobs/bundle.ts";
@@ -17,7 +17,7 @@ import { leaveQueue } from "./leave-queue.ts";
 /** Checks an induction here and, obligation by obligation, on the workers of a queue; who is done first answers. Without the
  *  queue, the answer is the same as without `url`, with a warning (W751). */
 export async function inductOnCluster(model: Model, options: InductOptions, url: string): Promise<Checked> {
-  if (isForBounded(options)) return alone(await induct(model, options), url, forThisMachine);
+  if (needsThisMachine(options)) return alone(await induct(model, options), url, forThisMachine);
   const deadline = deadlineIn(options.timeoutSeconds ?? null);
   const bundle = bundleOf(model, [], options);
   const joining = joinOrReason(url, bundle, (text) => options.onNote?.(text));

@@ -1,7 +1,7 @@
 import type { Checked } from "../../answer/index.ts";
 import { Slots } from "../../base/slots.ts";
 import type { Model } from "../../frontend/model/index.ts";
-import { check, type CheckOptions, isForBounded } from "../check.ts";
+import { check, type CheckOptions, needsThisMachine } from "../check.ts";
 import { begin } from "../../portfolio/run/options.ts";
 import { type Combination, sweep } from "../sweep.ts";
 import { bundleOf } from "../jobs/bundle.ts";
@@ -23,7 +23,7 @@ export async function sweepOnCluster(
   options: CheckOptions,
   url: string,
 ): Promise<Checked> {
-  if (isForBounded(options)) return alone(await sweep(model, combinations, options, check), url, forThisMachine);
+  if (needsThisMachine(options)) return alone(await sweep(model, combinations, options, check), url, forThisMachine);
   const run = begin(options);
   const bundle = bundleOf(model, combinations);
   const joined = await joinOrReason(url, bundle, (text) => options.onNote?.(text));

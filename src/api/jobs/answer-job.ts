@@ -29,7 +29,7 @@ export async function answerJob(
 
 /** Asks about a model what the job does. */
 export async function askEngine({ engine, options }: Job, model: Model, listeners: Options = {}): Promise<Checked> {
-  const common = { ...options, ...listeners, workers: 1 }; // other jobs have the other processors
+  const common = { ...options, ...listeners, workers: 1, diskMegabytes: 0 }; // other jobs have the other processors
   const { workSeconds } = options;
   if (engine !== "induction" && workSeconds !== undefined) {
     const { checkMutant } = await import("../../portfolio/mutant-portfolio.ts");

@@ -2,7 +2,7 @@ import { engineNames } from "../../answer/index.ts";
 import type { OutFile } from "../report/index.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import { readModel } from "../../frontend/model/read-model.ts";
-import { ordersFor } from "../check.ts";
+import { optionsOf } from "../../portfolio/plan-check.ts";
 import { type Combination, withConstants } from "../sweep.ts";
 import { type Bundle, bundleOf } from "./bundle.ts";
 import { type Induction, inductionOf, type Job, newJob, optionsFor } from "./job.ts";
@@ -59,9 +59,8 @@ function jobsOf(model: Model, bundle: Bundle, options: Options): readonly Job[] 
     const told = { ...induction, ...(encoding === undefined ? {} : { encoding }), timeoutSeconds, ...memory };
     return spread(newJob({ bundle: bundle.hash, request, engine: "induction", options: told }), split, parts);
   }
-  const orders = ordersFor({ ...options, seed });
   return engines.flatMap((engine): readonly Job[] => {
-    const told = { ...optionsFor(orders[engine], timeoutSeconds), ...memory };
+    const told = { ...optionsFor(optionsOf(engine, { ...options, seed }, 1), timeoutSeconds), ...memory };
     const job = newJob({ bundle: bundle.hash, request, engine, options: told });
     return engine === "walks"
       ? Array.from({ length: parts }, (_, i) => ({ ...job, options: { ...told, walks, seed: seed + i } }))

@@ -194,6 +194,7 @@ function detailFields({ details, model }: Checked): Partial<Report> {
     ...(sweep === undefined ? {} : { sweep: sweep.map(sweptJson) }),
     ...(engines === undefined ? {} : { engines: engines.map(engineJson) }),
     ...(details.coverage === undefined ? {} : { coverage: coverageJson(details.coverage) }),
+    ...(details.completion === undefined ? {} : { completion: details.completion }),
     ...(isShortest === undefined ? {} : { shortest: isShortest }),
     ...(fair === undefined ? {} : { fairness: fairnessSentences(fair) }),
     ...(induction === undefined ? {} : { obligations: obligationsJson(induction), missing: induction.missing }),

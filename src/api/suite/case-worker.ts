@@ -24,6 +24,7 @@ serveSupervisor<CaseOrder, CaseRun, CaseResult>(async (order, { emit }) => {
     engines[engine](model, {
       timeoutSeconds: order.timeoutSeconds,
       memoryMegabytes: order.memoryMegabytes,
+      diskMegabytes: 0,
       onDraft: (draft) => {
         if (isCounterexample(draft.verdict)) emit({ found: foundOf(draft), engine, inputs: null, certificate: null });
       },

@@ -47,7 +47,7 @@ async function search(model: Model, { length, maxErrors, view }: ApalacheRequest
   let early: Checked | undefined;
   const last = await check(model, {
     ...options,
-    ...(maxErrors > 1 ? { maxErrors, view } : { engines: ["bounded", "explore", "walks"] }),
+    ...(maxErrors > 1 ? { maxErrors, view, engines: ["bounded"] } : { engines: ["bounded", "explore", "walks"] }),
     length,
     looksBeyond: false,
     findVacuous: false,

@@ -3,6 +3,7 @@ import { commandLine, type GivenOption, optionsOfRequest } from "../../api/repor
 import { inDirectory } from "../../base/path.ts";
 import { tuning } from "../../runtime/index.ts";
 import { codeExamples } from "./codes/code-examples.ts";
+import { forecastText } from "./forecast-text.ts";
 import { takesOption } from "./options.ts";
 import type { Settings } from "./settings.ts";
 import { longerTimeout, unknownAdvice } from "./unknown-advice.ts";
@@ -29,6 +30,8 @@ function followUp(answer: Answer, settings: Asked): string {
     return `To re-run one mutant: ${commandLine("mutate", [request.spec], [...given, ["mutant", "N"]])}`;
   if (request.mutation !== undefined) return isCounterexample(answer.verdict) ? afterTrace(answer, given, null) : "";
   if (isCounterexample(answer.verdict)) return afterTrace(answer, given, settings.out);
+  const completion = completionAdvice(answer, given);
+  if (completion !== null) return completion;
   if (isWorthMoreTime(answer)) {
     const command = answer.command === "simulate" ? "simulate" : "check";
     const longest = answer.details.coverage?.longest ?? 0;
@@ -38,6 +41,19 @@ function followUp(answer: Answer, settings: Asked): string {
   }
   if (answer.verdict.kind === "unknown") return unknownAdvice(answer, answer.verdict, settings.options);
   return afterBound(answer, given);
+}
+
+/** The command that is most likely to complete a portfolio's answer; null if that is a longer run, or if something else
+ *  than effort is missing. */
+function completionAdvice(answer: Checked, given: readonly GivenOption[]): string | null {
+  const { verdict, model, details } = answer;
+  const { command = "check", forecast } = details.completion ?? {};
+  const lacksEffort = verdict.kind === "holds" || (verdict.kind === "unknown" && verdict.reason === "timeout");
+  if (command === "check" || !lacksEffort || !takesAll(command, given)) return null;
+  const line = commandLine(command, [model.request.spec], given);
+  return forecast === undefined
+    ? `To look for a proof for longer: ${line}`
+    : `To check every reachable state (forecast: at least ${forecastText(forecast)}): ${line}`;
 }
 
 /** Whether more walks are the best next step: coverage is growing, and nothing else keeps the verdict open. */

@@ -1,5 +1,5 @@
 import { type Answer, exitCodeOf } from "../../answer/index.ts";
-import { filesOf, type OutFile, pageFiles, type Report, toJson, toText } from "../../api/report/index.ts";
+import { filesOf, type OutFile, pageFiles, type Report, toJson, toText, verdictsText } from "../../api/report/index.ts";
 import { directoryOf } from "../../base/path.ts";
 import { renderDiagnostics } from "../../core/diagnostic/index.ts";
 import { nextCommand } from "./next-command.ts";
@@ -14,6 +14,8 @@ export interface Outcome {
   readonly messages: string;
   /** The answer, for stdout; ends with a line break. */
   readonly text: string;
+  /** The beginning of `text` that shows the counterexample of a portfolio. */
+  readonly counterexample?: string;
   readonly json: Report;
   readonly files: readonly OutFile[];
   /** Where the files go; null: they are not wanted. */
@@ -48,6 +50,9 @@ export function outcomeOf(answer: Answer, order: RunOrder, now: number): Outcome
       files: settings.out !== null,
       ...(settings.markdown ? { markdown: { date: new Date(startedAt) } } : {}),
     }),
+    ...(answer.kind === "checked" && answer.details.isShortest !== undefined && answer.details.sweep === undefined
+      ? { counterexample: verdictsText(answer, { color, width, full: settings.full }) }
+      : {}),
     json: toJson(timed),
     files:
       directory === null ? [] : isPageOnly ? pageFiles(answer) : filesOf(answer, new Date(startedAt), new Date(now)),

@@ -1,6 +1,7 @@
 import { paintFor } from "../../core/diagnostic/index.ts";
 import { epochMilliseconds } from "../../runtime/clock.ts";
 import { repeatEvery } from "../../runtime/timers.node.ts";
+import { forecastText } from "./forecast-text.ts";
 import { formatCount } from "../../base/format-count.ts";
 import type { Reporter, StateProgress, StepProgress } from "../../api/options.ts";
 
@@ -97,13 +98,20 @@ type Running = Map<string | undefined, StepProgress>;
 
 function update(running: Running, progress: StepProgress): void {
   if (progress.ended === true) running.delete(progress.engine);
-  else running.set(progress.engine, progress);
+  else
+    running.set(progress.engine, {
+      ...progress,
+      forecast: progress.forecast === undefined ? running.get(progress.engine)?.forecast : progress.forecast,
+    });
 }
 
 /** One engine in full; several briefly, so that four fit into 80 columns. */
 function statusLine(running: readonly StepProgress[], { now, startedAt, length }: ProgressOptions): string {
   const seconds = (now() - startedAt) / 1000;
   const named = ({ engine }: StepProgress, text: string): string => (engine === undefined ? text : `${engine} ${text}`);
+  // while a portfolio waits for the explicit search, its forecast matters more than the others' progress
+  const leader = running.find(({ engine, forecast }) => engine !== undefined && forecast?.trend === "converging");
+  if (leader !== undefined) return named(leader, describe({ ...leader, seconds }, length));
   if (running.length === 1) return named(running[0], describe({ ...running[0], seconds }, length));
   const compact = new Intl.NumberFormat("en", { notation: "compact" }).format;
   const brief = ({ states, phase, unit = "step", depth }: StepProgress): string =>
@@ -128,13 +136,20 @@ function describe(progress: StepProgress, length: number): string {
   return parts.join(" · ");
 }
 
+/** Nobody needs a forecast of a shorter search. */
+const secondsWithoutForecast = 3;
+
 /** Progress of a search through states, which has no bound to come near to. */
 function describeStates(
-  { depth, seconds, phase }: StepProgress,
+  { depth, seconds, phase, engine, forecast }: StepProgress,
   { generated, distinct, queue }: StateProgress,
 ): string {
   // of random walks
   if (phase !== undefined) return `${phase} · ${formatCount(generated)} states generated · ${seconds.toFixed(1)} s`;
+  if (engine !== undefined && forecast?.trend === "converging" && seconds >= secondsWithoutForecast) {
+    const rest = forecastText({ states: forecast.states, seconds: forecast.seconds / forecast.threads });
+    return `step ${depth} · ${formatCount(distinct)} distinct · forecast: ${rest} left · ${seconds.toFixed(1)} s`;
+  }
   const rate = seconds > 0 ? ` (${formatCount(Math.round(distinct / seconds))}/s)` : "";
   return [
     `step ${depth}`,

@@ -9,6 +9,7 @@ import {
 import { exitCodes } from "../../answer/exit-code.ts";
 import type { CommandName } from "../../answer/index.ts";
 import type { Settings } from "./settings.ts";
+import { EarlyCounterexample } from "./early-counterexample.ts";
 import type { Outcome } from "./outcome.ts";
 import { liveProgress, lineProgress, noProgress, type Progress } from "./progress.ts";
 import { runSupervised } from "./run-supervised.ts";
@@ -39,19 +40,27 @@ export async function runCommand(
     return present(unanswered(order, { kind: "error", diagnostics: [blocked] }), settings, terminal);
   }
   const progress = progressFor(settings, terminal, order.startedAt);
+  const early = new EarlyCounterexample(terminal);
+  const isWatched = command === "check" && progress !== noProgress && terminal.live && terminal.columns() < Infinity;
   const stopping = (): void => {
     progress.note("Stopping; press Ctrl-C again to stop immediately.");
     progress.end();
   };
   signals.soon.addEventListener("abort", stopping, { once: true });
   const quiet = (): void => {
+    early.end();
     progress.end();
     signals.soon.removeEventListener("abort", stopping);
   };
   try {
-    const outcome = await runSupervised(order, progress, signals);
+    const outcome = await runSupervised(
+      order,
+      progress,
+      signals,
+      isWatched ? (draft) => early.offer(draft) : undefined,
+    );
     quiet();
-    const code = present(outcome, settings, terminal);
+    const code = present(early.rest(outcome), settings, terminal);
     process.exitCode = code;
     const page = outcome.files.find(({ name }) => name.endsWith(".html"))?.name;
     if (settings.open && page !== undefined) await openPage(join(settings.out ?? ".", page), terminal);

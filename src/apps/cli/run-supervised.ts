@@ -8,7 +8,12 @@ import type { Reporter } from "../../api/options.ts";
 
 /** Runs a command in a supervised child process. If a limit or Ctrl-C kills it, the outcome is its last partial result,
  *  else `unknown` up to the last step that it finished. Throws `InternalError` for a bug of Talus. */
-export async function runSupervised(order: RunOrder, reporter: Reporter, signals: Signals): Promise<Outcome> {
+export async function runSupervised(
+  order: RunOrder,
+  reporter: Reporter,
+  signals: Signals,
+  onDraft?: (outcome: Outcome) => void,
+): Promise<Outcome> {
   let known: KnownSoFar = { depth: -1, terms: 0, states: null, solver: null, profile: null };
   const { options } = order.settings;
   const ending = await supervise<RunMessage, Outcome>("run-worker", order, {
@@ -19,6 +24,7 @@ export async function runSupervised(order: RunOrder, reporter: Reporter, signals
     onEvent: (message) => {
       if (message.kind === "note") return reporter.note(message.text);
       if (message.kind === "step") reporter.step(message.progress);
+      if (message.kind === "draft") onDraft?.(message.outcome);
       known = learn(known, message);
     },
   });

@@ -1,9 +1,9 @@
-import { every, spend, ticks, tuning } from "../../runtime/index.ts";
+import { every, spend, ticks, tuning, workwatch } from "../../runtime/index.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import { Asymmetry } from "../../eval/explicit/index.ts";
 import { isOutOfMemory } from "../../runtime/is-out-of-memory.ts";
 import { LimitReached, type Limits } from "../../eval/verdict/limits.ts";
-import type { Reporter } from "../../eval/verdict/report.ts";
+import type { Forecast, Reporter } from "../../eval/verdict/report.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 import type { Aspect } from "../../search/aspect.ts";
 import { addCounts, type Counts, type SearchStatistics } from "../../search/counters.ts";
@@ -12,6 +12,7 @@ import type { ExploreOptions } from "./explore-options.ts";
 import { exitVerdict, isExitRequested } from "../../search/exit-request.ts";
 import type { Finding } from "../../search/finding.ts";
 import { rebuildTrace } from "../../search/rebuild-trace.ts";
+import { LevelSizes } from "./level-sizes.ts";
 import { SearchThreads } from "./search-threads.ts";
 import { type Edges, StateGraph } from "./state-graph.ts";
 import { StateStore } from "./state-store.ts";
@@ -50,7 +51,9 @@ export class BreadthFirstSearch {
   /** Steps from an initial state to the states of the level; -1 until all initial states are known. */
   #steps = -1;
   readonly #isReportDue = every(tuning.progress);
-  readonly #isLevelReportDue = every(tuning.progress);
+  readonly #levels = new LevelSizes();
+  /** Unlike `every`, it follows the flat rate of a parallel search. */
+  #sinceLevelReport = workwatch();
 
   constructor(tools: SearchTools, settings: BreadthFirstSettings, reporter: Reporter) {
     const note = (text: string): void => reporter.note(text);
@@ -155,7 +158,10 @@ export class BreadthFirstSearch {
       this.#threads.rate?.chargeUpTo(total); // the whole level, wherever a violation has ended it
       if (found !== null) return found;
       const isLast = this.#store.queued === 0 || this.#steps === depth;
-      if (this.#steps <= tuning.bfs.reportedLevels || isLast || this.#isLevelReportDue()) this.#tell(true);
+      if (this.#steps <= tuning.bfs.reportedLevels || isLast || this.#sinceLevelReport() >= tuning.progress) {
+        this.#sinceLevelReport = workwatch();
+        this.#tell(true);
+      }
       const seen = await observe();
       if (seen !== null) return seen;
     }
@@ -168,6 +174,7 @@ export class BreadthFirstSearch {
   #beginLevel(edges: readonly Edges[]): void {
     spend(ticks.level);
     this.#store.beginLevel();
+    this.#levels.add(this.#store.queued);
     if (this.#settings.wantsGraph) this.graph.grow(edges, this.#store.current.batches);
     this.#steps++;
   }
@@ -180,12 +187,33 @@ export class BreadthFirstSearch {
       this.#store.trim();
       const findings = await this.#threads.expandRound(this.#steps, edges);
       if (findings.length > 0) return this.#conclude(shortest(findings));
+      this.#yieldMemory();
       const { limit } = this.#threads;
       if (limit !== null || this.#settings.checkpoints?.isDue() === true) this.#save();
       if (limit !== null) throw limit;
     }
     this.#beginLevel(edges);
     return null;
+  }
+
+  /** In a portfolio, only a search that is likely to end may take the memory of the others, and fill the disk. */
+  #yieldMemory(): void {
+    const { bytesWhileGrowing = Infinity, disk } = this.#settings;
+    if (this.#bytes + (disk?.peakBytes ?? 0) <= bytesWhileGrowing) return;
+    if ((this.#levels.forecast()?.trend ?? "growing") === "growing") throw new LimitReached("memory");
+  }
+
+  /** The forecast after a level. Within one it would depend on timing, except while one thread expands the initial
+   *  states, which may be most of all. Undefined: there is nothing new, or a checkpoint has lost the earlier levels. */
+  #forecast(isLevelDone: boolean): Forecast | null | undefined {
+    const { distinct, expanded } = this.#tools.facts.shared;
+    const isFirst = this.#steps === 0 && expanded > 0 && this.#threads.rate === null;
+    if (this.#saved !== null || !(isLevelDone || isFirst)) return undefined;
+    const size = isLevelDone ? this.#store.queued : this.#levels.total;
+    const found = this.#levels.forecast(isLevelDone ? undefined : ((distinct - size) * size) / expanded);
+    if (found === null) return null;
+    const seconds = (found.states - expanded) * this.#threads.secondsPerState;
+    return { ...found, seconds, threads: this.#threads.threadsFor(size) };
   }
 
   #save(): void {
@@ -247,6 +275,7 @@ export class BreadthFirstSearch {
       terms: 0,
       done,
       states: { generated, distinct, queue: distinct - expanded },
+      forecast: this.#forecast(done),
     });
   }
 }

@@ -1,3 +1,4 @@
+import type { ThreadGrant } from "../../runtime/index.ts";
 import type { Profiler } from "../../core/profile/index.ts";
 import type { Value } from "../../core/value/value.ts";
 import type { CheckReport } from "../../eval/verdict/report.ts";
@@ -17,6 +18,10 @@ export interface ExploreOptions {
   readonly secondsAlone?: number;
   /** Share every level, from the first on and in small batches. It is slower, and tests the threads on small models. */
   readonly eagerThreads?: boolean;
+  /** In a portfolio: how many of the `workers` may work. The work of all of them is then counted. */
+  readonly grant?: ThreadGrant;
+  /** In a portfolio: the limit of memory and disk together, unless the levels are slowing or converging. */
+  readonly bytesWhileGrowing?: number;
   /** Makes the threads besides the one that `explore` is called in; without it everything happens there. */
   readonly startHelper?: StartHelper;
   readonly seed: number;

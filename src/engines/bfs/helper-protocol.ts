@@ -14,6 +14,8 @@ export interface HelperStart {
   readonly thread: number;
   readonly threads: number;
   readonly memory: SharedMemory;
+  /** The memory of the search's `ThreadGrant`, if it has one. */
+  readonly grant: Int32Array | undefined;
   readonly set: SetMemory;
   readonly seed: number;
   readonly aspect: Aspect;

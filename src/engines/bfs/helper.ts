@@ -1,4 +1,5 @@
 import { type MessagePort, receiveMessageOnPort } from "node:worker_threads";
+import { ThreadGrant } from "../../runtime/index.ts";
 import { invariant } from "../../base/invariant.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { aspectOf } from "../../search/aspect.ts";
@@ -20,6 +21,9 @@ import { symmetryGroup } from "../../transforms/symmetry/symmetry.ts";
 /** Unwinds the evaluation of a helper when the search was stopped while it waited for room, or listed successors. */
 class Stopped {}
 
+/** Milliseconds between two looks at the round by a helper that has no processor. */
+const pollMilliseconds = 2;
+
 /** Serves the coordinator of a search on `port`, for as long as the thread lives: expands batches of states, level by
  *  level. */
 export function runHelper(problem: Problem, start: HelperStart, port: MessagePort, now: () => number): void {
@@ -36,6 +40,7 @@ class Helper {
   readonly #explorer: Explorer;
   readonly #facts: Facts;
   readonly #maxOutputBytes: number;
+  readonly #isAdmitted: () => boolean;
   readonly #dataFiles = new Map<string, string>();
   #limit: Extract<HelperReply, { kind: "level" }>["limit"] = null;
 
@@ -53,6 +58,8 @@ class Helper {
     this.#set = new FingerprintSet(start.wantsGraph, openReader);
     this.#set.attach(start.set);
     this.#maxOutputBytes = start.maxOutputBytes;
+    const grant = start.grant && new ThreadGrant(start.grant);
+    this.#isAdmitted = () => grant?.admits(thread, pollMilliseconds) ?? true;
     this.#codec = new StateCodec(thread, threads, { maxSize: start.maxDictionarySize });
     this.#explorer = new Explorer({
       tools,
@@ -108,7 +115,7 @@ class Helper {
     const shared = this.#shared;
     const explorer = this.#explorer;
     try {
-      for (let i = shared.claim(); i < batches.length; i = shared.claim()) {
+      for (let i = this.#claim(batches.length); i < batches.length; i = this.#claim(batches.length)) {
         explorer.open(batches[i]);
         while (explorer.left > 0) {
           if (shared.roomWanted) this.#waitForRoom();
@@ -128,6 +135,16 @@ class Helper {
       shared.stop();
     }
     return null;
+  }
+
+  /** Takes the next of so many batches, once this thread may work; returns `count` or more if none is left. */
+  #claim(count: number): number {
+    const shared = this.#shared;
+    while (!this.#isAdmitted()) {
+      if (shared.roomWanted) this.#waitForRoom();
+      if (shared.isRoundOver || shared.claim(0) >= count) return count;
+    }
+    return shared.claim();
   }
 
   /** Asks for room in the set of fingerprints, and waits until the coordinator has made it. */

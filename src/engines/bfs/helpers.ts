@@ -61,6 +61,10 @@ export class Helpers {
     return this.#helpers.length > 0;
   }
 
+  get size(): number {
+    return this.#helpers.length;
+  }
+
   /** Helpers that have read the spec. */
   get ready(): number {
     return this.#helpers.filter((h) => h.ready).length;

@@ -45,6 +45,10 @@ export class SearchThreads {
   readonly #worked = workwatch();
   #failure: unknown = null;
   #initialStates = 0;
+  /** The work seconds before the first state was expanded. */
+  #initialWork = 0;
+  /** Helpers in this round; null if its level is too small to share. */
+  #sharers: number | null = null;
   #lateLooks = 0;
   #attemptsAtRoom = 0;
   #unmute = (): void => {};
@@ -85,7 +89,18 @@ export class SearchThreads {
     } finally {
       this.#collectOwn();
       this.#initialStates = this.#store.queued;
+      this.#initialWork = this.#worked();
     }
+  }
+
+  /** The counted work of expanding one state, on average. */
+  get secondsPerState(): number {
+    return (this.#worked() - this.#initialWork) / Math.max(1, this.#shared.expanded);
+  }
+
+  /** Returns the threads that a level of this size can keep busy. */
+  threadsFor(size: number): number {
+    return size >= worthSharing && this.#settings.startHelper !== undefined ? this.#settings.workers : 1;
   }
 
   /** Expands states from the front of the queue, which are `steps` from an initial state; returns the errors that end
@@ -95,12 +110,13 @@ export class SearchThreads {
     const { eagerThreads = false } = this.#settings;
     const isLarge = eagerThreads || store.current.size >= worthSharing;
     helpers.learn(0, store.codec.news());
-    if (isLarge) this.#startHelpers();
+    if (isLarge) this.#beginSharing();
     if (eagerThreads) await helpers.whenReady();
     helpers.throwIfCrashed();
     const batches = store.takeRound();
     const isShared = isLarge && helpers.ready > 0;
-    shared.beginLevel(isShared ? helpers.ready : 0);
+    this.#sharers = isLarge ? helpers.ready : null;
+    shared.beginLevel(this.#sharers ?? 0);
     const fail = (error: unknown): readonly never[] => this.#fail(error);
     const others = isShared ? helpers.expand(steps, batches).catch(fail) : [];
     // this thread would finish a small level before any helper wakes up
@@ -169,7 +185,8 @@ export class SearchThreads {
       if (checkpoints === undefined || !(error instanceof LimitReached)) throw error;
       this.limit = error;
     }
-    if (this.limit !== null || checkpoints?.isDue() === true) this.#shared.endRound();
+    if (this.rate !== null) this.#startHelpers();
+    if (this.limit !== null || checkpoints?.isDue() === true || this.#mayGainThreads) this.#shared.endRound();
     this.#hooks.progress();
   }
 
@@ -190,20 +207,57 @@ export class SearchThreads {
     this.#hooks.progress();
   }
 
+  /** Whether a new round would have more threads than this one. The edges of a graph need whole batches. */
+  get #mayGainThreads(): boolean {
+    const { grant, wantsGraph } = this.#settings;
+    if (grant === undefined || wantsGraph || this.#sharers === null) return false;
+    return this.rate === null ? this.#isSharingDue : this.helpers.ready > this.#sharers;
+  }
+
+  /** Under a grant the rate decides the search's share of a portfolio, so it must come from expanding states. */
+  get #isSharingDue(): boolean {
+    const { workers, startHelper, secondsAlone = 0, grant, eagerThreads } = this.#settings;
+    const sample = this.#worked() - (grant === undefined ? 0 : this.#initialWork);
+    return startHelper !== undefined && workers > 1 && (eagerThreads === true || sample >= secondsAlone);
+  }
+
+  /** Changes to the flat rate at a counted point, whether or not a helper may work yet. */
+  #beginSharing(): void {
+    if (this.rate === null) {
+      if (!this.#isSharingDue) return;
+      const { workers, grant } = this.#settings;
+      const { expanded } = this.#shared;
+      const ofOneThread = this.#worked() / Math.max(1, expanded, this.#initialStates) / workers;
+      this.rate = new FlatRate(grant === undefined ? ofOneThread : this.secondsPerState, expanded);
+      this.#unmute = muteWork();
+    }
+    this.#startHelpers();
+  }
+
   #startHelpers(): void {
-    const { workers, startHelper, seed, aspect, wantsGraph, maxViolations, checkpoints } = this.#settings;
-    if (this.helpers.started || startHelper === undefined || workers === 1) return;
-    const { eagerThreads, secondsAlone = 0 } = this.#settings;
-    if (eagerThreads !== true && this.#worked() < secondsAlone) return;
-    const { expanded, memory } = this.#shared;
+    const { workers, startHelper, seed, aspect, wantsGraph, maxViolations, checkpoints, grant } = this.#settings;
     const { set, maxOutputBytes, maxDictionarySize } = this.#store;
-    this.rate = new FlatRate(this.#worked() / Math.max(1, expanded, this.#initialStates) / workers, expanded);
-    this.#unmute = muteWork();
-    const common = { threads: workers, memory, set: set.memory, seed, aspect, wantsGraph, maxViolations, eagerThreads };
-    const storage = { maxOutputBytes, maxDictionarySize, recordsDataFiles: checkpoints !== undefined };
+    const { memory } = this.#shared;
+    const { eagerThreads } = this.#settings;
     const hasLegacyFingerprints = checkpoints?.saved?.hasLegacyFingerprints === true;
-    for (let thread = 1; thread < workers; thread++)
-      this.helpers.start(startHelper({ ...common, ...storage, hasLegacyFingerprints, thread }), thread);
+    const wanted = Math.min(workers, grant?.most ?? workers);
+    for (let thread = this.helpers.size + 1; startHelper !== undefined && thread < wanted; thread++) {
+      const common = {
+        threads: workers,
+        memory,
+        set: set.memory,
+        seed,
+        aspect,
+        wantsGraph,
+        maxViolations,
+        eagerThreads,
+      };
+      const storage = { maxOutputBytes, maxDictionarySize, recordsDataFiles: checkpoints !== undefined };
+      this.helpers.start(
+        startHelper({ ...common, ...storage, hasLegacyFingerprints, grant: grant?.memory, thread }),
+        thread,
+      );
+    }
   }
 
   /** Waits through the event loop: a helper that has run out of memory never parks, and only an event reports that. */

@@ -59,6 +59,8 @@ export interface StepProgress {
   readonly solver?: string;
   /** Of a search through states: how many so far. */
   readonly states?: StateProgress;
+  /** Of an explicit search, at points that do not depend on timing. Null: it has none now. */
+  readonly forecast?: Forecast | null;
   /** Of walks: how much they have seen. */
   readonly coverage?: Coverage;
   /** True when the step is finished: no violation up to and including `depth`. */
@@ -71,6 +73,19 @@ export interface StepProgress {
   readonly engine?: string;
   /** In a portfolio: this engine has stopped, and reports no more. */
   readonly ended?: true;
+}
+
+/** The levels of a search grow, grow ever more slowly, or have passed their peak. */
+export type Trend = "growing" | "slowing" | "converging";
+
+/** An estimate of a whole explicit search. Until it converges, the truth is likely to be larger. */
+export interface Forecast {
+  readonly states: number;
+  /** Work seconds that are left, in all threads together. */
+  readonly seconds: number;
+  readonly trend: Trend;
+  /** Threads that the search can keep busy. */
+  readonly threads: number;
 }
 
 /** What an explicit search has done so far. */

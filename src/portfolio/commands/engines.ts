@@ -10,8 +10,8 @@ export const engines: Readonly<Record<EngineName, (model: Model, options: Option
     const { explore } = await import("./explore.ts");
     return withinBound(
       options,
-      (own) => explore(model, { ...own, diskMegabytes: 0 }),
-      (own) => explore(model, { ...own, diskMegabytes: 0, depth: own.bound }),
+      (own) => explore(model, own),
+      (own) => explore(model, { ...own, depth: own.bound }),
     );
   },
   walks: async (model, options) => {

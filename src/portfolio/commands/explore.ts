@@ -1,4 +1,4 @@
-import { tuning } from "../../runtime/index.ts";
+import { threadGrant, tuning } from "../../runtime/index.ts";
 import { withoutChecks } from "../../core/ir/checks-of.ts";
 import type { Checked, Details, StateGraph } from "../../answer/index.ts";
 import { explore as exploreProblem } from "../../engines/bfs/explore.ts";
@@ -55,6 +55,13 @@ async function searchIn(
 ): Promise<Checked> {
   const { memoryMegabytes = defaultMegabytes() } = options;
   const workers = workersFor(options.workers, memoryMegabytes);
+  const bytes = (share: number): number => Math.floor(share * memoryMegabytes * 2 ** 20);
+  const { growing, converging } = tuning.check.statesShare;
+  const grant = options.eagerThreads === true ? undefined : threadGrant();
+  const resources =
+    grant !== undefined
+      ? { grant, secondsAlone: tuning.check.sample, memoryBytes: bytes(converging), bytesWhileGrowing: bytes(growing) }
+      : { secondsAlone: options.workers === undefined ? tuning.secondsAlone : 0, memoryBytes: bytes(1) };
   const startHelper = startExploreHelper(model, Math.max(tuning.memory.minHeap, memoryMegabytes / workers));
   const { onBound, length: steps = defaultLength } = options;
   const refusals = refusalsOf({
@@ -71,7 +78,7 @@ async function searchIn(
         ...common,
         depth: options.depth ?? null,
         workers: common.profiler === undefined && startHelper !== undefined ? workers : 1,
-        secondsAlone: options.workers === undefined ? tuning.secondsAlone : 0,
+        ...resources,
         eagerThreads: options.eagerThreads,
         startHelper,
         disk,
@@ -80,7 +87,6 @@ async function searchIn(
         maxViolations: options.continue === true ? (options.maxErrors ?? tuning.bfs.maxViolations) : undefined,
         onViolations: (partial) => options.onDraft?.(answer(partial, {}), (run.left() ?? Infinity) * 1000),
         seed: options.seed ?? 1,
-        memoryBytes: Math.floor(memoryMegabytes * 2 ** 20),
         ...(onBound === undefined
           ? {}
           : { bound: { steps, tell: (seen) => onBound(answer(judge(seen, refusals), {}, true)) } }),

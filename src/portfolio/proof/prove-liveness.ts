@@ -18,8 +18,7 @@ import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import type { Run } from "../run/options.ts";
 import { type WatchedModel, watchedModels } from "./watched-model.ts";
-import type { Request } from "../executors.ts";
-import { runProofPortfolio } from "../proof-portfolio.ts";
+import { type ProofRequest, runProofPortfolio } from "../proof-portfolio.ts";
 import { resultOfProof } from "../result.ts";
 import type { Strategy } from "../strategy.ts";
 import { deadlineIn, tuning } from "../../runtime/index.ts";
@@ -85,7 +84,7 @@ function proveWatched(watched: WatchedModel, property: NamedExpr, task: Liveness
     ic3: (own: LivenessTask) => prove(problem, optionsOf(watched, property, own, lines, names), own.run.reporter),
     houdini: (own: LivenessTask) => proveByProgress(watched, property, own),
   };
-  const requests = (["ic3", "houdini"] as const).map((name): Request => {
+  const requests = (["ic3", "houdini"] as const).map((name): ProofRequest => {
     const run: Strategy["run"] = (own) => provers[name]({ ...task, run: own.run }).then(resultOfProof);
     return { strategy: { name, ...tuning.strategies[name], run }, options: {} };
   });

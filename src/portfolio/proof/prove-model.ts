@@ -14,7 +14,7 @@ import { recheckInModel } from "../../certificate/validate/recheck-in-model.ts";
 import { proofEngineNames } from "../../answer/engine-names.ts";
 import { type ProofPortfolioOptions, runProofPortfolio } from "../proof-portfolio.ts";
 import { proofStrategies } from "../strategies.ts";
-import type { Strategy } from "../strategy.ts";
+import type { ProofStrategy } from "../strategy.ts";
 import { untypedVariables } from "../../certificate/induction/candidate-states.ts";
 import { budgetOf, tuning, workwatch } from "../../runtime/index.ts";
 import { hasWideIntegers, startsWide } from "./integers/has-wide-integers.ts";
@@ -76,7 +76,7 @@ function planOf(problem: Problem, options: Options, workers: number): ProofPortf
   const isChosen = options.strategies !== undefined;
   const isWide = hasWideIntegers(problem);
   const sooner: readonly string[] = isWide && startsWide(problem) ? ["houdini", "mining", "spacer"] : [];
-  const delayOf = ({ name, delay }: Strategy): number => {
+  const delayOf = ({ name, delay }: ProofStrategy): number => {
     if (name === "inductive") return isWide ? 0 : delay;
     return sooner.includes(name) ? delay - tuning.integerProofs.headStart : delay;
   };

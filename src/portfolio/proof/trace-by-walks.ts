@@ -2,11 +2,11 @@ import { silentReporter } from "../../eval/verdict/report.ts";
 import { isCounterexample } from "../../eval/verdict/verdict.ts";
 import { tuning } from "../../runtime/index.ts";
 import { resultOfProof } from "../result.ts";
-import type { Strategy } from "../strategy.ts";
+import type { ProofStrategy } from "../strategy.ts";
 
 /** Guided search for an error that is known to be reachable. The bounded search must refute every shorter trace first,
  *  which can take far longer than finding one. */
-export const traceByWalks: Strategy = {
+export const traceByWalks: ProofStrategy = {
   name: "walks",
   ...tuning.prove.walks,
   run: async ({ problem, options: { seed = 1 }, run }) => {

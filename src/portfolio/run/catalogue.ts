@@ -125,6 +125,21 @@ export const runCatalogue = {
     text: (p: { bound: number; error: string }) => `the spec has an error beyond --length ${p.bound}: ${p.error}`,
     hint: "--beyond-length makes it the verdict and shows the trace; --json has the trace under 'beyond'",
   },
+  W732: {
+    severity: "warning",
+    text: (p: { option: string }) => `--${p.option} selects the bounded search alone; the other engines did not run`,
+    hint: "omit it to run all engines, or add --engine bounded to confirm the choice",
+  },
+  W733: {
+    severity: "warning",
+    text: (p: { option: string; engines: string }) => `--${p.option} has no effect with --engine ${p.engines}`,
+    hint: "--engine bounded supports it",
+  },
+  W734: {
+    severity: "warning",
+    text: () => "only one counterexample is shown: the bounded search, which looks for more, did not reach its length",
+    hint: "talus simulate --max-error N and talus explore --continue find several deep errors",
+  },
   W714: {
     severity: "warning",
     text: (p: { names: readonly string[] }) => `cannot infer a sample value for ${p.names.join(", ")}`,

@@ -8,7 +8,7 @@ import { runDiagnostic } from "./catalogue.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import { deadlineIn, tuning } from "../../runtime/index.ts";
 import type { Checkpoint, Checkpoints } from "../../engines/bfs/disk/checkpoint.ts";
-import { DiskFolder } from "../../engines/bfs/disk/disk-folder.node.ts";
+import { canSpill, DiskFolder } from "../../engines/bfs/disk/disk-folder.node.ts";
 import { DiskFailure } from "../../engines/bfs/disk/disk.ts";
 import { accessing } from "../../engines/bfs/disk/file-access.node.ts";
 import { lockFolder } from "../../engines/bfs/disk/lock-folder.node.ts";
@@ -34,7 +34,7 @@ export function openStorage(model: Model, problem: Problem, request: StorageRequ
     const reason = folder === undefined ? "no checkpoint folder is given" : "the model has temporal properties";
     if (request.resume === true) throw new CannotResume(reason);
     const diagnostics = folder === undefined ? [] : [runDiagnostic("W780", { reason }, noSpan)];
-    if (maxBytes === 0) return { problem, diagnostics };
+    if (maxBytes === 0 || (request.besideOthers === true && !canSpill())) return { problem, diagnostics };
     if (parent !== undefined) accessing(parent, () => requireWritable(parent));
     const disk = new DiskFolder({ parent }, maxBytes);
     return { problem, diagnostics, disk, close: () => cleanUp(disk, request, () => disk.close()) };

@@ -1,10 +1,10 @@
 import { paintFor } from "../../../core/diagnostic/index.ts";
-import type { EngineSummary } from "../../../answer/answer.ts";
+import type { Checked, EngineSummary } from "../../../answer/answer.ts";
 import type { EngineName } from "../../../answer/engine-names.ts";
 import { steps } from "../../../answer/headline.ts";
 import type { Style } from "./style.ts";
 import { formatCount } from "../../../base/format-count.ts";
-import type { Coverage } from "../../../eval/verdict/coverage.ts";
+import type { Verdict } from "../../../eval/verdict/verdict.ts";
 import { coverageText } from "./walks-text.ts";
 
 const names: Readonly<Record<EngineName, string>> = {
@@ -14,15 +14,18 @@ const names: Readonly<Record<EngineName, string>> = {
   proof: "proof",
 };
 
-/** What each engine of a run has found out, a line each; below a counterexample only whether there may be a shorter
- *  one. */
+/** What each engine of a run has found out, a line each. A complete answer lists only the engine that gave it, and a
+ *  counterexample only whether there may be a shorter one. */
 export function enginesText(
-  engines: readonly EngineSummary[],
-  isShortest: boolean | undefined,
+  all: readonly EngineSummary[],
+  { verdict, others, details: { isShortest, beyond, coverage } }: Checked,
   { color, brief = false }: Style & { readonly brief?: boolean },
-  hasLonger = false,
-  coverage?: Coverage,
 ): string {
+  const hasLonger = beyond !== undefined;
+  const winner = all.find(
+    (one) => one.verdict?.kind === (others.find(isComplete) ?? verdict).kind && isComplete(one.verdict),
+  );
+  const engines = isComplete(verdict) && winner !== undefined ? [winner] : all;
   const { faint } = paintFor(color);
   if (isShortest === true) return "";
   if (isShortest === false) {
@@ -39,6 +42,9 @@ export function enginesText(
     .join("");
 }
 
+const isComplete = (verdict: Verdict | null): boolean =>
+  verdict?.kind === "proved" || (verdict?.kind === "holds" && verdict.complete);
+
 /** Whether the depth of an engine speaks for all behaviours. */
 function isExhaustive({ verdict }: EngineSummary): boolean {
   if (verdict?.kind !== "holds" && verdict?.kind !== "unknown") return true;
@@ -49,14 +55,13 @@ function finding({ engine, verdict, depth, states, walks, failure }: EngineSumma
   const upTo = depth < 0 ? "no depth completed" : `no error up to ${steps(depth)}`;
   const unfinished = { memory: "out of memory", nesting: "the spec is nested too deeply", bug: "internal error" };
   const end = failure === null ? "" : `; ${unfinished[failure]}`;
-  const isComplete = verdict?.kind === "holds" && verdict.complete;
   switch (engine) {
     case "bounded":
-      return isComplete ? `all behaviours end or repeat within ${steps(depth)}` : `${upTo}${end}`;
+      return isComplete(verdict) ? `all behaviours end or repeat within ${steps(depth)}` : `${upTo}${end}`;
     case "explore":
       if (verdict !== null && "sampled" in verdict)
         return `${formatCount(states?.distinct ?? 0)} states, not exhaustive${end}`;
-      if (isComplete && states !== null) return `all ${formatCount(states.distinct)} reachable states`;
+      if (isComplete(verdict) && states !== null) return `all ${formatCount(states.distinct)} reachable states`;
       return states === null ? `${upTo}${end}` : `${formatCount(states.distinct)} states, ${upTo}${end}`;
     case "walks":
       return states === null
@@ -64,8 +69,7 @@ function finding({ engine, verdict, depth, states, walks, failure }: EngineSumma
         : `${walks === null ? "" : `${formatCount(walks)} ${walks === 1 ? "walk" : "walks"}, `}${formatCount(states.generated)} states${hasLonger ? "" : ", no error"}${end}`;
     case "proof":
       if (verdict?.kind === "unknown" && verdict.otherwise === "no error") return `safety only${end}`;
-      return verdict?.kind === "proved"
-        ? "an inductive invariant"
-        : `${verdict === null ? "not finished" : "none found"}${end}`;
+      if (verdict?.kind === "proved") return "an inductive invariant";
+      return isComplete(verdict) ? "all reachable states" : `${verdict === null ? "not finished" : "none found"}${end}`;
   }
 }

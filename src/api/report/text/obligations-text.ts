@@ -1,17 +1,21 @@
 import { absurd } from "../../../base/invariant.ts";
 import type { Obligation } from "../../../answer/obligation.ts";
 
-/** One line with all obligations, grouped by result: `Checks: TypeOK, no deadlock: proved; Safe: violated.` Empty where
- *  there are none. */
+/** One line with all obligations, grouped by result, the worst first: `Checks: Safe: violated; TypeOK, no deadlock: proved.`
+ *  Empty where there are none. */
 export function obligationsText(obligations: readonly Obligation[]): string {
   const groups = new Map<string, readonly Obligation[]>();
-  for (const one of obligations) {
+  for (const one of obligations.toSorted((a, b) => rankOf(a) - rankOf(b))) {
     const result = resultText(one);
     groups.set(result, [...(groups.get(result) ?? []), one]);
   }
   const parts = [...groups].map(([result, group]) => `${namesOf(group, obligations).join(", ")}: ${result}`);
   return parts.length === 0 ? "" : `Checks: ${parts.join("; ").replaceAll(/\s+/g, " ")}.\n`;
 }
+
+/** An obligation that the command is not about comes last. */
+const rankOf = ({ required, result }: Obligation): number =>
+  ["violated", required ? "unchecked" : "", "holds", "proved", "unchecked"].indexOf(result.status);
 
 /** Several assumptions are counted, since most have no name. A name that also has another result gets its kind. */
 function namesOf(group: readonly Obligation[], all: readonly Obligation[]): readonly string[] {

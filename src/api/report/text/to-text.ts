@@ -116,8 +116,7 @@ function mainText(answer: Checked, options: TextOptions): string {
       ? `${text}\nNot explained: ${explanation.refused}.\n`
       : `${text}\n${explanationText(explanation, options, model.sources)}\n`;
   if (problem?.init === null) return text;
-  if (details.engines !== undefined)
-    return `${text}${enginesText(details.engines, details.isShortest, options, details.beyond !== undefined, details.coverage)}`;
+  if (details.engines !== undefined) return `${text}${enginesText(details.engines, answer, options)}`;
   if (search !== undefined) {
     const lines = stateReport(search, {
       coverage: options.coverage === true,

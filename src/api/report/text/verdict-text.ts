@@ -35,7 +35,7 @@ function verdictText(verdict: Verdict, index: number, answer: Checked, style: St
   const { end } = answer.details;
   const title = index > 0 && trace !== null ? `Counterexample ${index + 1}: ` : "";
   const lines = [
-    `${title}${toneOf(verdict, paint)(sentence(verdict, answer))}`,
+    `${title}${(answer.details.completion === undefined ? toneOf(verdict, paint) : paint.warning)(sentence(verdict, answer))}`,
     ...(index === 0 ? beyondLines(answer, paint) : []),
     ...reasonLines(verdict, answer.model.sources, style),
     ...(index === 0 && answer.details.fair !== undefined
@@ -58,7 +58,8 @@ function beyondLines({ details: { beyond } }: Checked, paint: Paint): readonly s
   return beyond === undefined ? [] : [paint.warning(`Warning, beyond the bound: ${headline(beyond)}`)];
 }
 
-function sentence(verdict: Verdict, { problem }: Checked): string {
+function sentence(verdict: Verdict, { problem, details }: Checked): string {
+  if (verdict.kind === "holds" && details.completion !== undefined) return `Incomplete. ${headline(verdict)}`;
   if (verdict.kind !== "holds" || problem?.init !== null) return headline(verdict, { brief: true });
   return problem.program.assumptions.length === 0
     ? "Nothing was checked."

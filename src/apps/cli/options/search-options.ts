@@ -31,7 +31,7 @@ export const searchOptions = {
   },
   engine: {
     value: "NAME,...",
-    text: "engines to run in parallel: bounded, explore, walks, proof (default: all)",
+    text: "engines to run in parallel: bounded, explore, walks, proof (default: all; with --solver or --profile, bounded)",
     default: null,
     repeatable: true,
     commands: ["check", "explain", "split"],

@@ -146,6 +146,17 @@ function temporaryFolder(parent: string): string {
   return path;
 }
 
+/** Whether the default place for spilled states is a writable folder. */
+export function canSpill(): boolean {
+  try {
+    const parent = defaultParent();
+    fs.accessSync(parent, fs.constants.W_OK);
+    return fs.statSync(parent).isDirectory();
+  } catch {
+    return false;
+  }
+}
+
 /** Many Linux systems keep /tmp in memory, where spilling would gain nothing. */
 function defaultParent(): string {
   const tmpfs = 0x01021994;

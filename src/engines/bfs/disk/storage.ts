@@ -32,6 +32,8 @@ export interface StorageRequest extends StorageOptions {
   readonly seed: number;
   readonly depth?: number;
   readonly continue?: boolean;
+  /** The user has not asked for this search in particular, so without a writable disk it stays in memory. */
+  readonly besideOthers?: boolean;
   readonly onNote?: (text: string) => void;
 }
 

@@ -1,7 +1,9 @@
 import { expect, test } from "vitest";
 import type { EngineName } from "../../src/answer/index.ts";
 import { type Attempt, newAttempt } from "../../src/portfolio/attempt.ts";
-import { checkWeight } from "../../src/portfolio/check-weight.ts";
+import { phaseOf } from "../../src/portfolio/phase-of.ts";
+import { goalOf } from "../../src/portfolio/plan-check.ts";
+import { tuning } from "../../src/runtime/index.ts";
 
 /** A search that took so many processor seconds for each number of steps. */
 const search = (engine: EngineName, finished: readonly number[], hasView = false): Attempt => ({
@@ -40,8 +42,22 @@ test.each<{ readonly what: string; readonly states: readonly Attempt[]; readonly
     first: "bounded",
   },
 ])("$what", ({ states, first }) => {
-  const lead = (seconds: number) =>
-    checkWeight("bounded", states, seconds, 10) - checkWeight("explore", states, seconds, 10);
+  const lead = (seconds: number) => {
+    const weights = tuning.check.weights[phaseOf(states, goalOf({}), seconds)];
+    return weights.bounded - weights.explore;
+  };
   expect(lead(5) > 0 ? "bounded" : "explore").toBe(first);
   expect(lead(0.5)).toBe(0); // too early
+});
+
+test.each([
+  ["converging", 20, 5, "converging"],
+  ["slowing", 20, 5, "converging"],
+  ["growing", 20, 5, "promising"],
+  ["converging", 200, 5, "searching"],
+  ["converging", 200, 50, "converging"],
+  ["growing", 1e6, 0.5, "hopeless"],
+] as const)("levels that are %s with %d work seconds left, at second %d: %s", (trend, left, seconds, phase) => {
+  const explore = { ...search("explore", [0.1]), forecast: { states: 1, seconds: left, trend, threads: 2 } };
+  expect(phaseOf([search("bounded", [0.1]), explore], goalOf({}), seconds)).toBe(phase);
 });

@@ -1,0 +1,45 @@
+import { wrapWords } from "../../core/diagnostic/index.ts";
+import { deadlineIn } from "../../runtime/clock.ts";
+import type { Outcome } from "./outcome.ts";
+import type { Terminal } from "./terminal.ts";
+
+/** A run that ends this soon after its first counterexample shows only its last one. */
+const graceSeconds = 0.3;
+
+/** Shows a person the counterexample of `check` while the run still looks for a shorter one. */
+export class EarlyCounterexample {
+  readonly #terminal: Terminal;
+  #latest = "";
+  #shown = "";
+  #cancel: (() => void) | undefined;
+
+  constructor(terminal: Terminal) {
+    this.#terminal = terminal;
+  }
+
+  /** Takes a partial result. */
+  offer({ counterexample }: Outcome): void {
+    if (counterexample === undefined) return;
+    this.#latest = counterexample;
+    this.#cancel ??= deadlineIn(graceSeconds).onExpiry(() => {
+      this.#shown = this.#latest;
+      this.#terminal.overwrite("");
+      this.#terminal.print(wrapWords(this.#shown, this.#terminal.columns()));
+    });
+  }
+
+  /** Shows nothing from now on. */
+  end(): void {
+    this.#cancel?.();
+  }
+
+  /** Returns the final outcome without the text that is on the screen already. */
+  rest(outcome: Outcome): Outcome {
+    const { text } = outcome;
+    if (this.#shown === "") return outcome;
+    return {
+      ...outcome,
+      text: text.startsWith(this.#shown) ? text.slice(this.#shown.length) : `\nFinal result:\n${text}`,
+    };
+  }
+}

@@ -1,0 +1,43 @@
+import { tuning } from "../runtime/index.ts";
+import { type Attempt, isBounded, isGrowing, violationsIn } from "./attempt.ts";
+import { endOfBudget, type Goal, isMinimizing } from "./end-of-run.ts";
+import { coversBehaviours, coversStates } from "./traits.ts";
+
+/** A row of `tuning.check.weights`, which says what each phase is for. */
+export type Phase = keyof typeof tuning.check.weights;
+
+/** Returns the phase of `check` after so many seconds of the schedule: effort follows progress. */
+export function phaseOf(attempts: readonly Attempt[], goal: Goal, seconds: number): Phase {
+  const { equalFor, forecastAfter, farBehind, lead, hopeless, guidedAfter, patience } = tuning.check;
+  const violations = violationsIn(attempts);
+  if (violations.length > 0) return violations.some(isMinimizing) ? "minimizing" : "shortening";
+  const [symbolic, explicit] = [attempts.find(coversBehaviours), attempts.find(coversStates)];
+  const forecast = explicit?.isRunning === true ? explicit.forecast : null;
+  const isPastBound = explicit !== undefined && isBounded(explicit);
+  const isNear = forecast !== null && forecast.seconds / forecast.threads <= lead * Math.max(1, seconds);
+  if (isNear && forecast.trend !== "growing") return "converging";
+  const isHopeless = forecast !== null && forecast.seconds > hopeless;
+  if (seconds < equalFor && !isHopeless) return "opening";
+  const isGuided = goal.asksFor === "all" && attempts.some(isGrowing) && seconds < patience.maxGuided;
+  if (isNear) return "promising";
+  if (isGuided && seconds >= endOfBudget(attempts, { ...goal, hasTimeLimit: false })) return "guided";
+  if (isPastBound) return "beyondBound";
+  const isBehind =
+    seconds > forecastAfter &&
+    explicit?.isThorough === true &&
+    symbolic?.isRunning === true &&
+    workTo(goal.length, symbolic) > farBehind * workTo(goal.length, explicit);
+  if (isBehind) return "explicitAhead";
+  return isHopeless || (isGuided && seconds >= guidedAfter) ? "hopeless" : "searching";
+}
+
+/** Forecasts the work seconds until a search has done `length` steps, if the cost of a step keeps growing at its recent
+ *  rate. `Infinity`: too few steps to tell. */
+function workTo(length: number, { finished, isRunning }: Attempt): number {
+  const last = finished.length - 1;
+  if (last >= length) return 0;
+  if (last < 3 || !isRunning) return Infinity;
+  const step = finished[last] - finished[last - 1];
+  const growth = Math.max(1.001, Math.sqrt(step / Math.max(0.001, finished[last - 2] - finished[last - 3])));
+  return (step * growth * (growth ** (length - last) - 1)) / (growth - 1);
+}

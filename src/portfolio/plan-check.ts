@@ -1,0 +1,91 @@
+import { type EngineName, engineNames } from "../answer/index.ts";
+import { noSpan } from "../base/span.ts";
+import type { Diagnostic } from "../core/diagnostic/index.ts";
+import { findsMoreErrors, type Goal } from "./end-of-run.ts";
+import { type Options, type PlainOptions, plainOptions } from "./options.ts";
+import { runDiagnostic } from "./run/catalogue.ts";
+import { defaultLength } from "./run/options.ts";
+import { coversBehaviours, onlyFindsViolations, type SpecialOption, traits } from "./traits.ts";
+
+/** The flag of each special option, and its default. */
+const special: Readonly<Record<SpecialOption, { readonly flag: string; readonly standard?: unknown }>> = {
+  maxErrors: { flag: "max-error", standard: 1 },
+  view: { flag: "view" },
+  solver: { flag: "solver", standard: "auto" },
+  encoding: { flag: "encoding", standard: "auto" },
+  profile: { flag: "profile", standard: false },
+};
+
+const specialNames: readonly SpecialOption[] = ["maxErrors", "view", "solver", "encoding", "profile"];
+
+/** Returns the special options that differ from their defaults. */
+export const givenOptions = (options: Options): readonly SpecialOption[] =>
+  specialNames.filter((name) => options[name] !== undefined && options[name] !== special[name].standard);
+
+/** Returns the engines that `check` runs, in the order of the table unless the user lists them. A chosen solver or a
+ *  profile is about the bounded search, whose answer the others would pre-empt, so it runs alone, with W732. An option
+ *  that the engines do not honour gets W733. */
+export function chooseEngines(options: Options): {
+  readonly names: readonly EngineName[];
+  readonly warnings: readonly Diagnostic[];
+} {
+  const given = givenOptions(options);
+  const exclusive =
+    options.engines === undefined ? given.find((name) => name === "solver" || name === "profile") : undefined;
+  const names =
+    options.engines ?? engineNames.filter((engine) => exclusive === undefined || coversBehaviours({ engine }));
+  const ignored = given.filter((option) => !names.some((engine) => honours(engine, option, names.length > 1)));
+  return {
+    names,
+    warnings: [
+      ...(exclusive === undefined ? [] : [runDiagnostic("W732", { option: special[exclusive].flag }, noSpan)]),
+      ...ignored.map((option) =>
+        runDiagnostic("W733", { option: special[option].flag, engines: names.join(",") }, noSpan),
+      ),
+    ],
+  };
+}
+
+/** A profile is of one engine alone, and the counterexamples of one answer all come from one engine. */
+function honours(engine: EngineName, option: SpecialOption, isInPortfolio: boolean): boolean {
+  if (isInPortfolio && option === "profile") return false;
+  if (isInPortfolio && option === "maxErrors") return findsMoreErrors({ engine }, { maxErrors: Infinity });
+  return traits[engine].honours.includes(option);
+}
+
+/** Returns the length beyond which an error is only a warning; undefined for none. */
+export const boundOf = ({ length, beyondLength = false }: Options): number | undefined =>
+  beyondLength ? undefined : length;
+
+export function goalOf(options: Options): Goal {
+  const { length = defaultLength, maxErrors = 1, timeoutSeconds } = options;
+  const asksFor = boundOf(options) !== undefined ? "length" : length === defaultLength ? "all" : "beyond";
+  return { length, asksFor, hasTimeLimit: timeoutSeconds !== undefined, maxErrors };
+}
+
+/** Returns the threads that a strategy starts with, of so many in all. */
+export function threadsOf(engine: EngineName, options: Options, workers: number): number {
+  const { threads } = traits[engine];
+  if (threads === "elastic") return workers;
+  return onlyFindsViolations({ engine }) && boundOf(options) !== undefined
+    ? 1
+    : Math.max(1, Math.floor(threads * workers));
+}
+
+/** Returns the options of a strategy in a portfolio: all of the run's, but for those that it does not honour and those
+ *  that the portfolio applies itself. Walks go on for as long as the run. */
+export function optionsOf(engine: EngineName, options: Options, workers: number): PlainOptions {
+  const ignored = specialNames.filter((option) => !honours(engine, option, true));
+  // without the bounded search, nothing else would end the run at the bound
+  const { looksBeyond = options.engines?.some((name) => coversBehaviours({ engine: name })) ?? true } = options;
+  return plainOptions({
+    ...options,
+    ...Object.fromEntries([...ignored, "timeoutSeconds", "explain"].map((name) => [name, undefined])),
+    bound: boundOf(options),
+    looksBeyond,
+    workers: threadsOf(engine, options, workers),
+    walks: Infinity,
+    besideOthers: true,
+    besideSearch: true,
+  });
+}

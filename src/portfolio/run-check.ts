@@ -1,0 +1,101 @@
+import type { Checked, EngineName } from "../answer/index.ts";
+import { noSpan } from "../base/span.ts";
+import type { Forecast } from "../eval/verdict/report.ts";
+import type { ModelCopy, Posed } from "../frontend/model/index.ts";
+import { stopwatch, tuning } from "../runtime/index.ts";
+import { defaultMegabytes, heapOfWorker } from "../runtime/memory.node.ts";
+import { replayTrial, type Trial, trial } from "../runtime/trial.ts";
+import { type Attempt, violationsIn } from "./attempt.ts";
+import { runCheckPortfolio } from "./check-portfolio.ts";
+import { reportBound } from "./commands/length-bound.ts";
+import { completionOf } from "./completion-of.ts";
+import { conclude, hidesStates } from "./conclude.ts";
+import { findsMoreErrors } from "./end-of-run.ts";
+import { bodyOf, type Request, type StrategyExecutor, type Subject, workerExecutor } from "./executors.ts";
+import type { Options } from "./options.ts";
+import { boundOf, goalOf, optionsOf, threadsOf } from "./plan-check.ts";
+import { type Strength, strengthOf } from "./rank.ts";
+import { afterTurn, alsoRemote } from "./remote-executor.ts";
+import { runDiagnostic } from "./run/catalogue.ts";
+import { workersFor } from "./run/workers.ts";
+import { checkStrategies } from "./strategies.ts";
+import type { StrategyEvent } from "./strategy.ts";
+import { coversStates, traits } from "./traits.ts";
+
+/** The model of `check`, posed and copied for its workers. */
+export interface CheckSubject extends Subject {
+  readonly posed: Posed;
+  readonly copy: ModelCopy;
+}
+
+/** Runs these engines as a portfolio, and merges their results. */
+export async function runCheck(
+  subject: CheckSubject,
+  names: readonly EngineName[],
+  options: Options,
+): Promise<Checked> {
+  const { model, posed, problem, run, copy } = subject;
+  const { memoryMegabytes = defaultMegabytes(), elsewhere, turn } = options;
+  const [workers, goal] = [workersFor(options.workers, memoryMegabytes), goalOf(options)];
+  const requests = checkStrategies
+    .filter(({ name }) => names.includes(name))
+    .map((strategy): Request<EngineName> => {
+      const { name } = strategy;
+      const megabytes = heapOfWorker(memoryMegabytes, 1 / traits[name].heap);
+      const own = { options: optionsOf(name, options, workers), threads: threadsOf(name, options, workers) };
+      return { strategy, ...own, megabytes, ...(traits[name].shortens ? { start: "first" } : {}) };
+    });
+  const tried = elsewhere === undefined && turn === undefined ? await tryExplicitSearch(subject, requests) : null;
+  const inWorkers = workerExecutor(copy, heapOfWorker(memoryMegabytes, requests.length));
+  const local = turn === undefined ? inWorkers : afterTurn(inWorkers, turn);
+  const executor: StrategyExecutor<EngineName> = (request, listener) =>
+    tried?.isFinished === true && request === tried.request ? replayTrial(tried, listener) : local(request, listener);
+  const answerOf = (attempts: readonly Attempt[]): Checked =>
+    reportBound(conclude(model, posed, attempts, run), boundOf(options));
+  const knownSince = new Map<Strength, () => number>();
+  const attempts = await runCheckPortfolio({
+    requests,
+    goal,
+    hidesStates: hidesStates(problem),
+    forecast: tried === null ? null : lastForecast(tried),
+    executor: elsewhere === undefined ? executor : alsoRemote(executor, elsewhere),
+    workers,
+    run,
+    onResult: (known) => {
+      if (known.some(({ failure }) => failure?.failure === "bug") && violationsIn(known).length === 0) return;
+      const partial = answerOf(known);
+      const strength = strengthOf(partial.verdict);
+      if (strength === "unknown") return;
+      if (!knownSince.has(strength)) knownSince.set(strength, stopwatch());
+      options.onDraft?.(partial, (run.left() ?? Infinity) * 1000);
+    },
+  }).finally(inWorkers.end);
+  const answer = answerOf(attempts);
+  const laterSeconds = knownSince.get(strengthOf(answer.verdict))?.() ?? 0;
+  const [found] = violationsIn(attempts);
+  const lacksErrors =
+    found !== undefined && !findsMoreErrors(found, goal) && attempts.some((a) => findsMoreErrors(a, goal));
+  const completion = goal.asksFor === "all" ? completionOf(answer, attempts, workers) : undefined;
+  return {
+    ...answer,
+    warnings: [...answer.warnings, ...(lacksErrors ? [runDiagnostic("W734", {}, noSpan)] : [])],
+    details: { ...answer.details, ...(completion === undefined ? {} : { completion }) },
+    stats: run.measured({ ...answer.stats, laterSeconds }),
+  };
+}
+
+/** The explicit search needs no worker if a short trial in this thread finishes it. Null: it is not among the requests. */
+async function tryExplicitSearch(
+  subject: Subject,
+  requests: readonly Request<EngineName>[],
+): Promise<(Trial<StrategyEvent> & { readonly request: Request<EngineName> }) | null> {
+  const request = requests.find(({ strategy }) => coversStates({ engine: strategy.name }));
+  if (request === undefined) return null;
+  const body = bodyOf(subject, { ...request, options: { ...request.options, workers: 1, diskMegabytes: 0 } });
+  return { request, ...(await trial<StrategyEvent>(tuning.check.trial, (emit) => body(emit, subject.run.signal))) };
+}
+
+function lastForecast({ events }: Trial<StrategyEvent>): Forecast | null {
+  const forecasts = events.map((event) => (event.kind === "progress" ? event.progress.forecast : undefined));
+  return forecasts.findLast((forecast) => forecast !== undefined) ?? null;
+}

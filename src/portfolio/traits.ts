@@ -1,0 +1,69 @@
+import type { EngineName } from "../answer/engine-names.ts";
+import type { Strength } from "./rank.ts";
+
+/** The options that only some strategies of `check` honour. All honour the others, or have no use for them. */
+export type SpecialOption = "maxErrors" | "view" | "solver" | "encoding" | "profile";
+
+/** The properties of a strategy of `check`. Scheduling and merging read these, and never its name. */
+export interface Traits {
+  /** The verdicts that it can reach. One that only finds violations never ends by itself. */
+  readonly decides: readonly Strength[];
+  /** What it has covered after each step. "behaviours": all, with lassos, whatever the VIEW, and without enumerating
+   *  every choice. "states": those that no VIEW or hidden input merges. Null: it does not work step by step. */
+  readonly covers: "behaviours" | "states" | null;
+  readonly honours: readonly SpecialOption[];
+  /** It can be restarted below the length of a trace, to look for a shorter one. */
+  readonly shortens: boolean;
+  /** The part of the threads that it starts with, at least one. "elastic": as many as the scheduler grants it. */
+  readonly threads: number | "elastic";
+  /** Its part of the memory budget, as the limit of its heap. */
+  readonly heap: number;
+}
+
+export const traits: Readonly<Record<EngineName, Traits>> = {
+  bounded: {
+    decides: ["violated", "complete", "bounded"],
+    covers: "behaviours",
+    honours: ["maxErrors", "view", "solver", "encoding", "profile"],
+    shortens: true,
+    threads: 0,
+    heap: 1 / 4,
+  },
+  explore: {
+    decides: ["violated", "complete", "bounded"],
+    covers: "states",
+    honours: ["profile"],
+    shortens: false,
+    threads: "elastic",
+    heap: 1 / 2,
+  },
+  walks: {
+    decides: ["violated"],
+    covers: null,
+    honours: ["maxErrors", "profile"],
+    shortens: true,
+    threads: 1 / 4,
+    heap: 1 / 4,
+  },
+  proof: {
+    decides: ["violated", "complete"],
+    covers: null,
+    honours: ["encoding", "profile"],
+    shortens: false,
+    threads: 3 / 8,
+    heap: 1 / 4,
+  },
+};
+
+interface Named {
+  readonly engine: EngineName;
+}
+
+export const coversBehaviours = ({ engine }: Named): boolean => traits[engine].covers === "behaviours";
+
+export const coversStates = ({ engine }: Named): boolean => traits[engine].covers === "states";
+
+export const onlyFindsViolations = ({ engine }: Named): boolean => !traits[engine].decides.includes("complete");
+
+/** Whether it can decide the model without covering it step by step. */
+export const isProver = (one: Named): boolean => traits[one.engine].covers === null && !onlyFindsViolations(one);

@@ -1,0 +1,38 @@
+/** Words of the shared memory: the threads that may work now, and the most that ever might. */
+const word = { now: 0, most: 1 } as const;
+
+/** The threads that a scheduler lets one task use. All threads of the task can read it. It changes with the load, so it may
+ *  decide the speed of the task, but never its counted work. */
+export class ThreadGrant {
+  readonly memory: Int32Array;
+
+  constructor(memory: Int32Array = new Int32Array(new SharedArrayBuffer(8))) {
+    this.memory = memory;
+  }
+
+  set(threads: number): void {
+    if (threads > this.most) Atomics.store(this.memory, word.most, threads);
+    if (Atomics.exchange(this.memory, word.now, threads) < threads) Atomics.notify(this.memory, word.now);
+  }
+
+  /** The number of threads that are worth starting. */
+  get most(): number {
+    return Atomics.load(this.memory, word.most);
+  }
+
+  /** Returns whether the thread with this number may work; if not, it first blocks until a change, or for so long. */
+  admits(thread: number, milliseconds = Infinity): boolean {
+    const threads = Atomics.load(this.memory, word.now);
+    if (thread >= threads) Atomics.wait(this.memory, word.now, threads, milliseconds);
+    return thread < Atomics.load(this.memory, word.now);
+  }
+}
+
+let own: ThreadGrant | undefined;
+
+/** Returns the grant of the task that this worker runs; undefined in any other thread. */
+export const threadGrant = (): ThreadGrant | undefined => own;
+
+export function adoptGrant(grant: ThreadGrant): void {
+  own = grant;
+}

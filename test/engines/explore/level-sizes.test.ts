@@ -1,0 +1,47 @@
+import { expect, test } from "vitest";
+import { LevelSizes } from "../../../src/engines/bfs/level-sizes.ts";
+
+function forecastOf(sizes: readonly number[], next?: number) {
+  const levels = new LevelSizes();
+  for (const size of sizes) levels.add(size);
+  return levels.forecast(next);
+}
+
+const series = (length: number, size: (level: number) => number) => Array.from({ length }, (_, level) => size(level));
+
+/** The levels of 24 independent switches, which have 2^24 states. */
+const switches = series(25, (k) => series(k, (i) => (24 - i) / (i + 1)).reduce((a, b) => a * b, 1));
+
+test.each([
+  [10, "growing"],
+  [13, "slowing"],
+  [18, "converging"],
+])(
+  "after %d of 25 levels of a finite model, they are %s and the forecast is within a factor of two",
+  (count, trend) => {
+    const forecast = forecastOf(switches.slice(0, count));
+    expect(forecast?.trend).toBe(trend);
+    expect(Math.abs(Math.log2((forecast?.states ?? 0) / 2 ** 24))).toBeLessThan(1);
+  },
+);
+
+test.each([
+  ["two counters", series(600, (k) => k + 1)],
+  ["four counters", series(60, (k) => ((k + 1) * (k + 2) * (k + 3)) / 6)],
+  ["a growing log", series(20, (k) => 3 ** k)],
+])("the levels of %s keep growing", (_, sizes) => {
+  expect(forecastOf(sizes)?.trend).toBe("growing");
+});
+
+test.each([
+  ["alone", series(300, () => 1)],
+  ["with a period", series(300, (k) => [2, 9, 4][k % 3])],
+  ["after a wide start", series(300, (k) => (k < 20 ? 1000 : 3))],
+])("an endless counter %s has no forecast", (_, sizes) => {
+  expect(forecastOf(sizes)).toBeNull();
+});
+
+test("initial states that lead nowhere new are all states", () => {
+  expect(forecastOf([50_000])).toBeNull();
+  expect(forecastOf([50_000], 0)).toEqual({ states: 50_000, trend: "converging" });
+});

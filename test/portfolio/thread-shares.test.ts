@@ -1,0 +1,81 @@
+import { expect, test } from "vitest";
+import type { EngineName } from "../../src/answer/index.ts";
+import { type Forecast, silentReporter } from "../../src/eval/verdict/report.ts";
+import { runCheckPortfolio } from "../../src/portfolio/check-portfolio.ts";
+import type { StrategyExecutor } from "../../src/portfolio/executors.ts";
+import { goalOf, threadsOf } from "../../src/portfolio/plan-check.ts";
+import { bareResult } from "../../src/portfolio/result.ts";
+import { checkStrategies } from "../../src/portfolio/strategies.ts";
+
+/** Simulates so many processors for ten seconds. Returns the mean threads of the explicit search in the last five, and the
+ *  most threads that worked at once. `ending`: strategies that give up at once. */
+async function simulate(workers: number, forecast: Omit<Forecast, "states">, ending: readonly EngineName[] = []) {
+  const tick = 0.01;
+  const tasks: { name: string; threads: number; work: (threads: number) => void }[] = [];
+  const executor: StrategyExecutor<EngineName> = ({ strategy: { name } }, listener) => {
+    let worked = 0;
+    const work = (threads: number) => {
+      worked += tick * (name === "explore" ? threads : 1);
+      listener.worked(worked);
+    };
+    const task = { name, threads: 0, work };
+    const progress = { depth: 0, seconds: 0, terms: 0, forecast: { states: 1, ...forecast } };
+    if (name === "explore") listener.emit({ kind: "progress", progress }, 0);
+    if (ending.includes(name)) {
+      listener.emit(
+        { kind: "answer", answer: bareResult({ kind: "unknown", depth: -1, reason: "memory", detail: "" }) },
+        0,
+      );
+      listener.ended();
+    } else tasks.push(task);
+    const allow = (seconds: number, threads = 1) => {
+      task.threads = seconds > 0 ? threads : 0;
+    };
+    return { isInline: false, allow, stop: async () => {} };
+  };
+  const abort = new AbortController();
+  const done = runCheckPortfolio({
+    requests: checkStrategies.map((strategy) => ({
+      strategy,
+      options: {},
+      threads: threadsOf(strategy.name, {}, workers),
+    })),
+    goal: goalOf({ timeoutSeconds: 1000 }),
+    hidesStates: false,
+    executor,
+    workers,
+    run: { signal: abort.signal, left: () => null, reporter: silentReporter },
+    onResult: () => {},
+  });
+  let [explicit, most] = [0, 0];
+  for (let time = 0; time < 10; time += tick) {
+    for (let turn = 0; turn < 3; turn++) await new Promise(setImmediate);
+    const working = tasks.filter(({ threads }) => threads > 0).map((task) => ({ ...task }));
+    most = Math.max(
+      most,
+      working.reduce((sum, { threads }) => sum + threads, 0),
+    );
+    for (const { name, threads, work } of working) {
+      if (name === "explore" && time >= 5) explicit += (threads * tick) / 5;
+      work(threads);
+    }
+  }
+  abort.abort();
+  await done;
+  return { explicit, most };
+}
+
+test.each([
+  [8, 6],
+  [2, 1.5],
+])("of %d threads, a converging explicit search gets at least %d", async (workers, least) => {
+  const { explicit, most } = await simulate(workers, { seconds: 5, trend: "converging", threads: workers });
+  expect(explicit).toBeGreaterThanOrEqual(least);
+  expect(most).toBe(workers);
+});
+
+test("a hopeless explicit search yields, until the others end", async () => {
+  const forecast = { seconds: 1e9, trend: "growing", threads: 2 } as const;
+  expect((await simulate(2, forecast)).explicit).toBeLessThan(0.2);
+  expect((await simulate(2, forecast, ["bounded", "walks", "proof"])).explicit).toBeGreaterThan(1.9);
+});
