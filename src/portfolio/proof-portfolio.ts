@@ -10,6 +10,7 @@ import { failureWarnings, isRefuted } from "./failures.ts";
 import { type Policy, Portfolio } from "./portfolio.ts";
 import { hasWideIntegers } from "./proof/integers/has-wide-integers.ts";
 import { traceByWalks } from "./proof/trace-by-walks.ts";
+import { proofTraits } from "./proof-traits.ts";
 import { strengthOf } from "./rank.ts";
 import { bareResult, proofOfResult } from "./result.ts";
 import type { ProofStrategy } from "./strategy.ts";
@@ -44,8 +45,8 @@ export async function runProofPortfolio(subject: Subject, options: ProofPortfoli
       const isErrorReachable = portfolio.attempts.some((a) => a.isErrorReachable === true);
       if (event.kind === "progress") {
         if (event.progress.isErrorReachable === undefined) return run.reporter.step(event.progress);
-        if (!isErrorReachable) portfolio.cancel("walks");
-        else if (!portfolio.attempts.some((a) => a.engine === "walks" && a.isRunning))
+        if (!isErrorReachable) portfolio.cancel(traceByWalks.name);
+        else if (!portfolio.attempts.some((a) => a.engine === traceByWalks.name && a.isRunning))
           portfolio.add({ strategy: traceByWalks, options: { seed: requests[0].options.seed } }, 0);
         // the veto also replaces a success that was passed on before it
         if (isErrorReachable) onKnown?.(proofOfResult(bareResult(unfinished("incomplete"))));
@@ -53,14 +54,16 @@ export async function runProofPortfolio(subject: Subject, options: ProofPortfoli
       }
       if ("answer" in event && strengthOf(event.answer.verdict) === "complete" && !isErrorReachable)
         onKnown?.(proofOfResult(event.answer));
-      if (attempt.isRunning || attempt.engine !== "ic3") return;
-      const mining = requests.find(({ strategy }) => strategy.name === "mining");
+      if (attempt.isRunning || proofTraits(attempt.engine).domains !== "infers") return;
+      const mining = requests.find(({ strategy }) => proofTraits(strategy.name).candidates === "mined");
       if (mining !== undefined && isUnbounded(attempt) && !hasWideIntegers(subject.problem)) {
-        portfolio.cancel("mining");
+        portfolio.cancel(mining.strategy.name);
         portfolio.add({ ...mining, options: { ...mining.options, isChosen: true } }, mining.strategy.delay);
       }
       // Houdini would not shorten an invariant, and guards need the finite domains that IC3 has failed to find.
-      portfolio.cancel(isDecided(attempt) ? "houdini" : "guards");
+      for (const other of portfolio.attempts)
+        if (isDecided(attempt) ? triesStated(other) : proofTraits(other.engine).domains === "needs")
+          portfolio.cancel(other.engine);
     },
   };
   const portfolio = new Portfolio(executor, policy, inWorker === undefined ? 1 : 2, run);
@@ -69,11 +72,14 @@ export async function runProofPortfolio(subject: Subject, options: ProofPortfoli
 }
 
 function weightOf({ name, weight }: ProofStrategy, attempts: readonly Attempt<string>[]): number {
-  if (name === "guards" && attempts[0].progress?.hasOpenDomains === true) return tuning.prove.idleGuards;
+  const { domains, candidates } = proofTraits(name);
+  if (domains === "needs" && attempts[0].progress?.hasOpenDomains === true) return tuning.prove.idleGuards;
   // an invariant in the spec's own words reads better than a mined one
-  if (name === "mining" && attempts.some((a) => a.engine === "houdini" && a.isRunning && a.answer === null)) return 1;
+  if (candidates === "mined" && attempts.some((a) => triesStated(a) && a.isRunning && a.answer === null)) return 1;
   return attempts.some((a) => a.engine === name && a.answer !== null) ? Math.min(1, weight) : weight;
 }
+
+const triesStated = ({ engine }: Attempt<string>): boolean => proofTraits(engine).candidates === "stated";
 
 /** Whether IC3 has met unbounded values, which the random walks of `hasWideIntegers` can miss. */
 const isUnbounded = ({ answer }: Attempt<string>): boolean =>
@@ -90,17 +96,16 @@ function endOfProof(attempts: readonly Attempt<string>[]): number {
   if (main.failure !== null || attempts.some(isRefuted)) return 0;
   const decided = attempts.filter(isDecided);
   if (decided.length === 0) {
-    const isHoudiniLast = attempts.every(
-      (a) => !a.isRunning || (a !== main && a.engine === "houdini" && a.answer === null),
-    );
+    const isHoudiniLast = attempts.every((a) => !a.isRunning || (a !== main && triesStated(a) && a.answer === null));
     return isHoudiniLast ? Math.max(...attempts.map((a) => a.seconds)) + tuning.prove.houdiniAlone : Infinity;
   }
   const { readableClauses, hopelessClauses, minWait, shorterWait, generalWait } = tuning.prove;
   const clauses = Math.min(...decided.map((a) => a.answer?.details.certificate?.clauses ?? 0));
   const since = Math.min(...decided.map((a) => a.seconds));
-  const runs = (name: string): boolean => others.some((a) => a.engine === name && a.isRunning);
-  const mayShorten = runs("guards") && !others.some(isDecided) && clauses < hopelessClauses;
-  const maxWait = runs("smaller") ? generalWait : mayShorten ? shorterWait : 0;
+  const mayImprove = (what: "size" | "length"): boolean =>
+    others.some((a) => proofTraits(a.engine).improves === what && a.isRunning);
+  const mayShorten = mayImprove("length") && !others.some(isDecided) && clauses < hopelessClauses;
+  const maxWait = mayImprove("size") ? generalWait : mayShorten ? shorterWait : 0;
   return clauses <= readableClauses ? 0 : since + Math.min(maxWait, Math.max(minWait, 2 * since));
 }
 
@@ -116,7 +121,9 @@ function bestProof(attempts: readonly Attempt<string>[], { run }: Subject): Prov
   if (failure != null) throw failure.error ?? new InternalError(failure.message);
   const reason = run.signal.aborted ? "interrupted" : "timeout";
   // where it has run, its reason is better than that IC3 has no finite domains
-  const mined = attempts.find((a) => a.engine === "mining" && a.answer?.engine != null && !main.isRunning);
+  const mined = attempts.find(
+    (a) => proofTraits(a.engine).candidates === "mined" && a.answer?.engine != null && !main.isRunning,
+  );
   const result = best?.answer ?? mined?.answer ?? main.answer ?? bareResult(unfinished(reason));
   // the scheduler stops a strategy by its signal, whatever the cause
   const verdict: Verdict =

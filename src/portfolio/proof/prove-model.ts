@@ -18,8 +18,8 @@ import type { ProofStrategy } from "../strategy.ts";
 import { untypedVariables } from "../../certificate/induction/candidate-states.ts";
 import { budgetOf, tuning, workwatch } from "../../runtime/index.ts";
 import { hasWideIntegers, startsWide } from "./integers/has-wide-integers.ts";
-import { largeConstants } from "./large-constants.ts";
-import type { Options } from "../options.ts";
+import { proofTraits } from "../proof-traits.ts";
+import { type Options, plainOptions } from "../options.ts";
 
 interface ProveModelOptions {
   /** Threads that it may use. */
@@ -52,7 +52,7 @@ export async function proveModel(
     });
   };
   const best = await generalized(report);
-  const requests = plan.requests.filter(({ strategy }) => strategy.name !== "inductive");
+  const requests = plan.requests.filter(({ strategy }) => proofTraits(strategy.name).candidates !== "invariants");
   const isGeneral = countAnySize(best) === freeSets(problem.program).length;
   if (report.engine !== "induction" || isGeneral || requests.length === 0 || hasWideIntegers(problem)) return best;
   // an inferred invariant may hold for more sizes than the written one
@@ -67,25 +67,32 @@ const countAnySize = ({ verdicts }: ProveReport): number =>
 /** The strategies that apply, with the threads of each. A second thread goes to the smaller model if there is one, and
  *  otherwise to IC3; a third to the guards. */
 function planOf(problem: Problem, options: Options, workers: number): ProofPortfolioOptions {
-  const { encoding, seed, crossCheck, besideOthers, profile = false } = options;
-  const hasSmaller = !profile && largeConstants(problem.program).length > 0;
-  const names = options.strategies ?? proofEngineNames.filter((name) => name !== "smaller" || hasSmaller);
-  const apart = names.includes("smaller") ? Math.floor(workers / 2) : names.includes("guards") && workers > 2 ? 1 : 0;
-  const inWorker = apart === 0 ? undefined : names.includes("smaller") ? "smaller" : "guards";
-  const threadsOf = (name: string): number => (name === inWorker ? apart : name === "ic3" ? workers - apart : 1);
-  const isChosen = options.strategies !== undefined;
+  const names =
+    options.strategies ?? proofEngineNames.filter((name) => proofTraits(name).applies?.(problem, options) ?? true);
+  const strategies = proofStrategies.filter(({ name }) => names.includes(name));
+  const ownThreads = (name: string): number => proofTraits(name).ownThreads?.(workers) ?? 0;
+  const inWorker = strategies.findLast(({ name }) => ownThreads(name) > 0)?.name;
+  const apart = inWorker === undefined ? 0 : ownThreads(inWorker);
+  const threadsOf = (name: string): number =>
+    name === inWorker ? apart : proofTraits(name).domains === "infers" ? workers - apart : 1;
   const isWide = hasWideIntegers(problem);
-  const sooner: readonly string[] = isWide && startsWide(problem) ? ["houdini", "mining", "spacer"] : [];
+  const headStart = isWide && startsWide(problem) ? tuning.integerProofs.headStart : 0;
   const delayOf = ({ name, delay }: ProofStrategy): number => {
-    if (name === "inductive") return isWide ? 0 : delay;
-    return sooner.includes(name) ? delay - tuning.integerProofs.headStart : delay;
+    const { ifWide } = proofTraits(name);
+    return ifWide === "first" && isWide ? 0 : ifWide === "sooner" ? delay - headStart : delay;
   };
-  const requests = proofStrategies
-    .filter(({ name }) => names.includes(name))
-    .map((strategy) => ({
-      strategy: { ...strategy, delay: delayOf(strategy) },
-      options: { encoding, seed, crossCheck, besideOthers, isChosen, workers: threadsOf(strategy.name) },
-    }));
+  // the portfolio applies these options itself
+  const whole = {
+    ...options,
+    timeoutSeconds: undefined,
+    profile: undefined,
+    strategies: undefined,
+    isChosen: options.strategies !== undefined,
+  };
+  const requests = strategies.map((strategy) => ({
+    strategy: { ...strategy, delay: delayOf(strategy) },
+    options: plainOptions({ ...whole, workers: threadsOf(strategy.name) }),
+  }));
   return { requests, inWorker };
 }
 

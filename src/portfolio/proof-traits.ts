@@ -1,0 +1,39 @@
+import type { ProofEngineName } from "../answer/engine-names.ts";
+import type { Problem } from "../core/ir/ir.ts";
+import type { PlainOptions } from "./options.ts";
+import { largeConstants } from "./proof/large-constants.ts";
+
+/** The properties of a strategy of `prove`. Scheduling and merging read these, and never its name. */
+export interface ProofTraits {
+  /** Whether it runs unless the user names strategies. Default: always. */
+  readonly applies?: (problem: Problem, options: PlainOptions) => boolean;
+  /** "infers": it finds the finite domains, and takes the spare threads. "needs": it is useless without them. */
+  readonly domains?: "infers" | "needs";
+  /** Where its candidate lemmas come from: the invariants alone, all predicates of the spec, or templates. */
+  readonly candidates?: "invariants" | "stated" | "mined";
+  /** How it may improve on a known proof: by one for any size, or by a shorter one. */
+  readonly improves?: "size" | "length";
+  /** Returns the threads of a worker of its own, of so many in all; 0 for none. Only one strategy gets a worker. */
+  readonly ownThreads?: (workers: number) => number;
+  /** With wide integers it starts at once, or with a head start. */
+  readonly ifWide?: "first" | "sooner";
+}
+
+const table: Readonly<Record<ProofEngineName, ProofTraits>> = {
+  ic3: { domains: "infers" },
+  guards: { domains: "needs", improves: "length", ownThreads: (workers) => (workers > 2 ? 1 : 0) },
+  houdini: { candidates: "stated", ifWide: "sooner" },
+  smaller: {
+    applies: ({ program }, { profile }) => profile !== true && largeConstants(program).length > 0,
+    improves: "size",
+    ownThreads: (workers) => Math.floor(workers / 2),
+  },
+  mining: { candidates: "mined", ifWide: "sooner" },
+  spacer: { ifWide: "sooner" },
+  inductive: { candidates: "invariants", ifWide: "first" },
+};
+
+const byName: ReadonlyMap<string, ProofTraits> = new Map(Object.entries(table));
+
+/** Returns the traits of a strategy; none for one that is added during a run. */
+export const proofTraits = (name: string): ProofTraits => byName.get(name) ?? {};
