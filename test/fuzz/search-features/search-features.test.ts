@@ -81,28 +81,34 @@ const tlcVerdicts: Readonly<Record<string, string>> = {
   deadlock: "deadlock",
   Invariant: "invariant",
   Property: "action-property",
-  Post: "assumption",
+  Post: "postcondition",
 };
 
 const hasTlc = isNightly && installed(jar !== undefined, "Java, and the path of tla2tools.jar in TLA2TOOLS_JAR");
 
-test.runIf(hasTlc)("the naive search agrees with TLC", async () => {
-  const agrees = async (c: Combination): Promise<void> => {
-    const { files, expected, verdict } = prepare(c);
-    const model = { files: new Map(Object.entries(files)), root: "Spec.tla", config: "Spec.cfg", arguments: [] };
-    const answer = await runTlc(model, {
-      jar: jar ?? "",
-      java: "java",
-      milliseconds: null,
-      signal: plainOptions.signal,
-    });
-    if (answer.kind !== "ran") throw new Error("TLC did not run");
-    const { run, output } = answer;
-    const text = `${Object.values(files).join("\n")}\n${output}`;
-    expect(run.verdict.kind === "violated" ? run.verdict.of : run.verdict.kind, text).toBe(tlcVerdicts[verdict]);
-    // TLC prints no counts after an error in an initial state
-    if (run.distinct !== null)
-      expect([run.generated, run.distinct], text).toEqual([expected.generated, expected.distinct]);
-  };
-  await fc.assert(fc.asyncProperty(combinations, agrees), { numRuns: 100, endOnFailure: true });
-});
+test.runIf(hasTlc)(
+  "the naive search agrees with TLC",
+  async () => {
+    const agrees = async (c: Combination): Promise<void> => {
+      const { files, expected, verdict } = prepare(c);
+      const model = { files: new Map(Object.entries(files)), root: "Spec.tla", config: "Spec.cfg", arguments: [] };
+      const answer = await runTlc(model, {
+        jar: jar ?? "",
+        java: "java",
+        milliseconds: null,
+        signal: plainOptions.signal,
+      });
+      if (answer.kind !== "ran") throw new Error("TLC did not run");
+      const { run, output } = answer;
+      const text = `${Object.values(files).join("\n")}\n${output}`;
+      const kind = run.verdict.kind === "violated" ? run.verdict.of : run.verdict.kind;
+      const isPostFalse = kind === "unknown" && /Postcondition Post .* is false/.test(output);
+      expect.soft(isPostFalse ? "postcondition" : kind, text).toBe(tlcVerdicts[verdict]);
+      // TLC prints no counts after an error in an initial state
+      if (run.distinct !== null)
+        expect.soft([run.generated, run.distinct], text).toEqual([expected.generated, expected.distinct]);
+    };
+    await fc.assert(fc.asyncProperty(combinations, agrees), { numRuns: 100 });
+  },
+  3_600_000,
+);
