@@ -25,15 +25,13 @@ import { runDiagnostic } from "../portfolio/run/catalogue.ts";
 import { checksOf } from "../core/ir/checks-of.ts";
 import type { Options } from "../portfolio/options.ts";
 
+/** With `continue`, the next walk follows a violation. */
 export interface SampleOptions extends Options {
   /** Both may be infinite. */
   readonly walks: number;
   readonly length: number;
-  readonly seed: number;
   /** TLCGet("config").mode. */
   readonly mode: "simulate" | "generate";
-  /** Go on with the next walk after a violation. Default false. */
-  readonly continue?: boolean;
   /** Takes each walk without an error, numbered from 0. */
   readonly onWalk?: (trace: Trace, index: number) => void;
 }
@@ -52,7 +50,7 @@ export async function sampleWalks(model: Model, options: SampleOptions): Promise
   const run = begin(options);
   const { problem: posed, diagnostics } = pose(model, { checks: ["POSTCONDITION"] });
   if (posed === null) return { answer: refused("simulate", model, diagnostics, run), isClean: false, actions: [] };
-  const { seed, mode } = options;
+  const { seed = 1, mode } = options;
   // smoke tests start in arbitrary states, and rely on TLC's simulation mode to skip these
   const skipped = checksOf(posed, "required", "initial state");
   const problem = { ...posed, checks: posed.checks.filter((check) => !skipped.includes(check)) };
@@ -116,7 +114,7 @@ async function takeWalks(
 ): Promise<Verdict | null> {
   const { problem, evaluator, facts } = tools;
   if (problem.init === null) return null;
-  const testLassos = lassoTest(problem, options.seed);
+  const testLassos = lassoTest(problem, options.seed ?? 1);
   const labelled = (): Trace => ({ variables: facts.variables, states: labelPath(walker.way(), tools) });
   try {
     while (counts.walks < options.walks && !isExitRequested(evaluator)) {

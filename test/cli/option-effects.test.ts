@@ -93,8 +93,9 @@ class Watched extends Number {
 const lookUp = (table: Readonly<Record<string, string>>, command: string, option: string): string | undefined =>
   table[`${command} --${option}`] ?? table[`--${option}`];
 
-/** Left to the nightly run: they start workers or the prover for every option. */
-const slow: readonly CommandName[] = process.env.TALUS_NIGHTLY === undefined ? ["mutate", "prove", "compare"] : [];
+/** Left to the nightly run: they start processes, workers or the prover for every option. */
+const slow: readonly CommandName[] =
+  process.env.TALUS_NIGHTLY === undefined ? ["mutate", "prove", "compare", "test"] : [];
 
 beforeAll(async () => {
   await effectOf("split", settingsOf("split", "@/M.tla @/jobs --engine explore"));

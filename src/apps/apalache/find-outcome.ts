@@ -8,7 +8,7 @@ import { sampleWalks } from "../../api/sample-walks.ts";
 import { isUnsupportedByWalks, simulate } from "../../api/simulate.ts";
 import type { ApalacheRequest } from "./arguments.ts";
 import { filtered } from "./read-apalache-model.ts";
-import type { RunOptions } from "../../api/options.ts";
+import type { Options } from "../../api/options.ts";
 
 /** The result of `check` or `simulate`. */
 export interface Outcome {
@@ -21,8 +21,6 @@ export interface Outcome {
   /** Whether no behaviour reaches the bound; absent where that is not known. */
   readonly isTooShort?: boolean;
 }
-
-type Options = RunOptions & { readonly seed: number; readonly signal: AbortSignal };
 
 /** Checks the properties within the bound, and then for deadlock: in Apalache's sense, no behaviour reaches the bound. */
 export async function findOutcome(model: Model, request: ApalacheRequest, options: Options): Promise<Outcome> {
@@ -51,7 +49,7 @@ async function search(model: Model, { length, maxErrors, view }: ApalacheRequest
     length,
     looksBeyond: false,
     findVacuous: false,
-    signal: AbortSignal.any([options.signal, decided.signal]),
+    signal: AbortSignal.any([decided.signal, ...(options.signal === undefined ? [] : [options.signal])]),
     onDraft: (draft) => {
       if (draft.verdict.kind !== "holds" || draft.verdict.depth < length || draft.verdict.sampled !== undefined) return;
       early ??= draft;
