@@ -27,7 +27,7 @@ function behaviour(writer: Writer, { goal }: TinyModel, layout: Layout): Partial
   }
   if (layout.otherNext !== "none") {
     const parameters = layout.otherNext === "parameter" ? "(a)" : "";
-    const body = layout.otherNext === "wrong steps" ? "x' = x /\\ y' = ~y" : "UNCHANGED vars";
+    const body = layout.otherNext === "wrong steps" ? "x' = x /\\ y' = ~y" : "UNCHANGED <<x, y>>";
     writer.define({ name: "Init", body: "Start" }, { name: "Next", parameters, body });
   }
   switch (form) {

@@ -43,7 +43,7 @@ export interface TinyDefinition {
 }
 
 /** The definitions over the variables x and y and the constants N and Node, each before its uses. `Steps` is the
- *  next-state relation. */
+ *  next-state relation. None says `UNCHANGED vars`, which TLC cannot evaluate if `vars` comes from an INSTANCE. */
 export function definitionsOf(model: TinyModel): readonly TinyDefinition[] {
   const { error, goal, fairness, constraint, stops, nodes } = model;
   const flag = (name: string, value: boolean): TinyDefinition => ({
@@ -62,13 +62,13 @@ export function definitionsOf(model: TinyModel): readonly TinyDefinition[] {
     flag("MayReset", error === "liveness" || error === "action property"),
     { name: "Start", body: "x = 0 /\\ y = FALSE", decoy: "x = Limit /\\ y = FALSE" },
     { name: "Advance", body: nodes === 0 ? advance : `\\E n \\in Node : ${advance}` },
-    { name: "Reset", body: "MayReset /\\ x = 1 /\\ x' = 0 /\\ y' = y", decoy: "x = Limit /\\ UNCHANGED vars" },
+    { name: "Reset", body: "MayReset /\\ x = 1 /\\ x' = 0 /\\ y' = y", decoy: "x = Limit /\\ UNCHANGED <<x, y>>" },
     {
       name: "Fail",
       body: `${crowd}MayFail /\\ x = 2 /\\ y' = TRUE /\\ x' = x`,
       decoy: "x = 1 /\\ y' = TRUE /\\ x' = x",
     },
-    { name: "Stay", body: `x = ${stops ? "Limit + 1" : "Limit"} /\\ UNCHANGED vars` },
+    { name: "Stay", body: `x = ${stops ? "Limit + 1" : "Limit"} /\\ UNCHANGED <<x, y>>` },
     { name: "Steps", body: "Advance \\/ Reset \\/ Fail \\/ Stay", decoy: "Advance \\/ Stay" },
     { name: "Types", body: "x \\in 0..N /\\ y \\in BOOLEAN" },
     { name: "Safe", body: "~y", decoy: "x >= 0" },
