@@ -541,6 +541,8 @@ export const tuning = {
     firstTurnTerms: 65_000,
     /** The weight of `guards` while IC3's domains are open: guards are not used there, so it would repeat IC3's work. */
     idleGuards: 0.01,
+    /** SAT conflicts for each query of the k-induction that precedes IC3. */
+    inductionConflicts: 2000,
     /** Once an error is known to be reachable, the bounded search has this delay to find a shortest trace. */
     walks: { delay: 5, weight: 1 },
     /** A longer invariant is hard to read, and worth a wait for another strategy. */

@@ -75,9 +75,6 @@ interface Clocks {
   readonly deadline: Deadline;
 }
 
-/** Before IC3 the invariants may prove themselves, in one step: docs/internals/proofs.md. */
-const conflictsOfInduction = 2000;
-
 const termOf = (system: TransitionSystem, l: BitLiteral): Term =>
   isPositive(l) ? system.bits[bitOf(l)].term : not(system.bits[bitOf(l)].term);
 
@@ -314,7 +311,7 @@ class Proof {
     const elapsed = stopwatch();
     const result = kInduction(system, invariants, {
       length: this.#options.induction ?? 1,
-      conflicts: conflictsOfInduction,
+      conflicts: tuning.prove.inductionConflicts,
     });
     this.#seconds += elapsed();
     if (result.kind === "open") return null;
@@ -432,9 +429,8 @@ class Proof {
       this.#reporter,
     );
     if (report.verdicts[0].kind !== "holds") return { ...report, certificate: null };
-    const spurious = this.#contradicted(`bounded search finds what IC3 says is reachable in up to ${depth + 1} steps`);
     this.#step(depth, "the error is spurious", { isErrorReachable: false });
-    return spurious;
+    return this.#contradicted(`bounded search finds what IC3 says is reachable in up to ${depth + 1} steps`);
   }
 
   /** The spec contradicts the system. Only counters that do not count can give that more behaviours: where a

@@ -43,14 +43,7 @@ export function lower(
   const assumptions = root.assumptions.map((formula, i) => lowerAssumption(lowering, formula, i));
   lowering.finish();
   const size = { definitions: lowering.entries.length, variables: lowering.variables.length };
-  const unassigned = lowering.unassigned.map(
-    ({ entry, symbol }): UnassignedConstant => ({
-      definition: entry.id,
-      name: symbol.name.text,
-      arity: symbol.signature.length,
-      span: symbol.name.span,
-    }),
-  );
+  const unassigned = unassignedConstants(lowering);
   const overridden = overriddenDefinitions(lowering, config, named);
   const assumed = instanceAssumptions(lowering);
   lowering.finish();
@@ -110,6 +103,15 @@ export function lower(
     },
     diagnostics,
   };
+}
+
+function unassignedConstants({ unassigned }: Lowering): readonly UnassignedConstant[] {
+  return unassigned.map(({ entry, symbol }) => ({
+    definition: entry.id,
+    name: symbol.name.text,
+    arity: symbol.signature.length,
+    span: symbol.name.span,
+  }));
 }
 
 /** Reports E398 for a constant whose replacement depends on the state. */
