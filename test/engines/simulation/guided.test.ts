@@ -149,11 +149,19 @@ test("the advice is to run longer only while coverage grows", async () => {
 
 test("threads share the walks, and the error of another seed counts", async () => {
   expect((await search(idle, { workers: 2, walks: 7 })).details.walks?.walks).toBe(7);
+  const fork = model("Next == IF x = 0 THEN To(1) \\/ To(2) ELSE To(IF x = 2 THEN 3 ELSE x)\nP == x < 3");
+  const outcome = async (seed: number, walks: number, workers = 1): Promise<string> =>
+    outcomeOf(await search(fork, { uniform: true, seed, walks, workers }));
+  const secondThread = 1_000_003; // the distance between the seeds of two threads
+  let seed = 1;
+  while ((await outcome(seed, 2)) !== "unknown" || (await outcome(seed + secondThread, 1)) === "unknown")
+    expect(seed++).toBeLessThan(100);
+  expect(await outcome(seed, 2, 2)).toBe("violated 2");
+});
+
+test("a spec that reads its seed has the same verdict with any number of threads", async () => {
   const seeded = model(`${counting}P == x < 3 \\/ TLCGet("config").seed = 1`);
-  expect([await search(seeded), await search(seeded, { workers: 2 })].map(outcomeOf)).toEqual([
-    "unknown",
-    "violated 3",
-  ]);
+  expect(outcomeOf(await search(seeded, { workers: 2 }))).toBe("unknown");
 });
 
 test.each([nodes(3), `Node = {"a", "b", "c"}`, "Node = {1, 2, 3}", "Node = {0, 1, 2}"])(
