@@ -67,3 +67,18 @@ test.each(process.env.TALUS_NIGHTLY === undefined ? rows.slice(0, 4) : rows)(
     expect(verdict).toMatchObject({ kind: "proved", ...(strategy === "guards" && { anySize: { sets: ["S"] } }) });
   },
 );
+
+test("a set of strings in a named instance may have any size", async () => {
+  const files = {
+    "Root.tla": `---- MODULE Root ----\n${roots.named}\n====`,
+    "Inner.tla": String.raw`---- MODULE Inner ----
+VARIABLES x, y
+S == {"a", "b", "c"}
+Init == x = {} /\ y = {}
+Next == \E p \in S : x' = x \cup {p} /\ y' = x
+Inv == y \subseteq x
+====`,
+  };
+  const model = readModel({ spec: "Root.tla", init: "First", next: "Step", invariants: ["Safe"] }, memoryHost(files));
+  expect((await prove(model, { workers: 1 })).verdict).toMatchObject({ kind: "proved", anySize: { sets: ["M!S"] } });
+});

@@ -98,3 +98,25 @@ Mutex == Cardinality(x) <= 1
   const { diagnostics } = readModel({ spec: "Lock_theorem.tla", constants: ["q = {a, b}"] }, again);
   expect(diagnostics.filter((d) => d.severity === "error")).toEqual([]);
 });
+
+test("behind an instance it has the names of the root module", async () => {
+  const root = `---- MODULE Root ----
+CONSTANTS Member, None
+VARIABLES n, chosen
+E == INSTANCE Election WITH Node <- Member, vote <- n, leaders <- chosen
+Spec == E!Spec
+====`;
+  const files = {
+    ...texts,
+    "Root.tla": root,
+    "Root.cfg": "SPECIFICATION Spec CONSTANTS Member = {a, b, c} None = None",
+  };
+  const model = readModel({ spec: "Root.tla", deadlock: false }, memoryHost(files));
+  const text = (await induct(model, { candidate: ["E!Inv"], safety: ["E!OneLeader"] })).details.theorem?.text ?? "";
+  expect(text).toContain("ASSUME NEW n_2 \\in Member, NEW m \\in Member, E!Vote(n_2, m)\n");
+  const again = readModel(
+    { spec: "Root_theorem.tla", config: "Root.cfg" },
+    memoryHost({ ...files, "Root_theorem.tla": text }),
+  );
+  expect(again.diagnostics.filter((d) => d.severity === "error")).toEqual([]);
+});

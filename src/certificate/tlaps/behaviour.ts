@@ -1,7 +1,7 @@
+import { inlineText } from "./inline-text.ts";
 import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
 import type { Argument, DefId, Definition, Expr, Program } from "../../core/ir/ir.ts";
-import { type Model, textInScope } from "../../frontend/model/index.ts";
-import { sourceText } from "../../eval/problem/source-text.ts";
+import type { Model } from "../../frontend/model/index.ts";
 
 /** How a module that extends the spec speaks of its behaviours. */
 export interface Behaviour {
@@ -17,10 +17,11 @@ export interface Behaviour {
 
 /** Null where it cannot say them. */
 export function behaviourOf(model: Model, init: Expr, next: Expr): Behaviour | null {
-  const { config, lowered, sources } = model;
-  const [first, step] = [init, next].map((e) => textInScope(model, e));
-  if (first === null || step === null || lowered === null) return null;
+  const { config, lowered } = model;
+  if (lowered === null) return null;
   const { program } = lowered;
+  const [first, step] = [init, next].map((e) => inlineText(program, e));
+  if (first === null || step === null) return null;
   const whole = { init: first, next: step };
   const spec = config?.specification?.text ?? null;
   const definition = spec === null ? null : lowered.find(spec);
@@ -30,7 +31,8 @@ export function behaviourOf(model: Model, init: Expr, next: Expr): Behaviour | n
   }
   for (const e of partsOf(program, definition.body)) {
     if (e.kind !== "box-action") continue;
-    const subscript = sourceText({ expr: e.subscript, frames: [] }, sources);
+    const subscript = inlineText(program, e.subscript);
+    if (subscript === null) return null;
     return {
       ...whole,
       subscript,

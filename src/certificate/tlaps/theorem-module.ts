@@ -30,12 +30,12 @@ export interface Claim {
 /** Writes down why an invariant is inductive, action by action, and implies others, as a module that extends the spec. Null
  *  where such a module cannot say it. TLAPS has not checked it: some steps may have to be split for its provers. */
 export function theoremModule(model: Model, claim: Claim, evaluator: Evaluator): TheoremModule | null {
-  const { lowered, sources, config } = model;
+  const { lowered, config } = model;
   if (lowered === null) return null;
   const { program, names: scope } = lowered;
   const { init, next, implied } = claim;
   const behaviour = behaviourOf(model, init, next);
-  const actions = actionCases(program, next, sources);
+  const actions = actionCases(program, next);
   const [inductive, ...others] = [claim.invariant, ...implied].map((name) => lowered.find(name));
   if (behaviour === null || actions === null || inductive === null || others.includes(null)) return null;
 
@@ -51,7 +51,8 @@ export function theoremModule(model: Model, claim: Claim, evaluator: Evaluator):
   const constants = constantFacts(program, used, declared, free, evaluator, bound);
   const needed = partsOf(program, whole, constants.opaque);
   const isOpen = (d: Definition): boolean => !constants.opaque.has(d.id) && !d.span.file.startsWith("<");
-  const isUnsaid = (d: Definition): boolean => d.local === true || d.captured > 0 || declared.has(d.name);
+  const isUnsaid = (d: Definition): boolean =>
+    !program.namespace.definitions.has(d.id) || d.captured > 0 || declared.has(d.name);
   if (definitionsIn(program, needed).some((d) => isOpen(d) && isUnsaid(d))) return null;
   const namesIn = (...exprs: readonly Expr[]): readonly string[] =>
     exprs

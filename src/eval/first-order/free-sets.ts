@@ -78,10 +78,11 @@ interface GivenValue {
   readonly value: Value;
 }
 
-/** Those with a name of their own: not of an INSTANCE, nor another name for one of them. */
+/** Those with a name of their own: not another name for one of them, nor of an INSTANCE, except its sets of strings. */
 function givenValues(program: Program): readonly GivenValue[] {
   return program.definitions.flatMap(({ id, name, parameters, body }) => {
-    const isOwn = !name.includes("!") && parameters.length === 0 && body.kind !== "apply";
+    const isListed = program.namespace.definitions.has(id) && stringSets(program).some((set) => set.definition === id);
+    const isOwn = (!name.includes("!") || isListed) && parameters.length === 0 && body.kind !== "apply";
     const value = isOwn ? givenValue(program, body) : null;
     return value === null ? [] : [{ definition: id, name, value }];
   });
