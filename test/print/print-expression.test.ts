@@ -109,10 +109,10 @@ test("an instance takes its arguments on the path", () => {
   expect(check({ Spec, Inner: inner("") })).toBe("I(1)!Op(2)");
 });
 
-test("overrides: a constant keeps its name, and an overridden operator has none", () => {
+test("an override keeps the name on its left, which no longer denotes the original", () => {
   const Spec = "EXTENDS Naturals\nCONSTANT N\nTwo == 2\nFew == 0..2\nOld == 1\nNew == 3\nGoal == <<N, Two, Nat, Old>>";
   const config = "CONSTANTS N <- Two Nat <- Few Old <- New";
-  expect(check({ Spec }, config)).toBe("<<N, Two, Few, New>>");
+  expect(check({ Spec }, config)).toBe("<<N, Two, Nat, Old>>");
   expect(printed(modelOf({ Spec }, config), call("Nat"))).toMatch(/operator Nat, which is overridden/);
 });
 
@@ -126,4 +126,10 @@ test("values are spelled out, and model values need a name", () => {
   expect(printed(model, literal(value))).toBe(String.raw`<<{-1}, "IF" :> Nil, [f |-> "a\n"]>> (* Integers, TLC *)`);
   expect(printed(model, literal(modelValue("s1")))).toBe("it has the model value s1, which has no name");
   expect(printed(model, literal(modelValue("s1")), { nameOf: () => "First" })).toBe("First");
+});
+
+test("a name that a library module only passes on is not relied on", () => {
+  expect(check({ Spec: "EXTENDS SequencesExt\nGoal == Cardinality(Range(<<>>))" })).toBe(
+    "Cardinality(LET FunctionsOps == INSTANCE Functions IN FunctionsOps!Range(<<>>)) (* FiniteSets *)",
+  );
 });

@@ -15,14 +15,16 @@ import { innermost } from "./symbol.ts";
 export function namespaceOf(lowering: Lowering, count: number): Namespace {
   const definitions = new Map<DefId, Path>();
   const constants = new Map<DefId, Path>();
+  const overridden = new Map<DefId, Path>();
   const instances: Instance[] = [{ context: lowering.root, path: [], parameters: [] }];
   // breadth-first, so that the shortest path wins
   for (const { context, path, parameters } of instances) {
-    for (const [name, { symbol, local }] of context.scope.entries) {
+    for (const [name, { symbol, local, passedOn }] of context.scope.entries) {
       const isDeclared = symbol.kind === "constant" || symbol.kind === "variable";
       const inner = innermost(symbol);
       const isStatement = inner.kind === "definition" && inner.node.kind === "statement";
-      if (local || isStatement || !isWritable(name) || (isDeclared && path.length > 0)) continue;
+      // other versions of a library module do not pass on what it extends
+      if (local || passedOn || isStatement || !isWritable(name) || (isDeclared && path.length > 0)) continue;
       const target = resolveSymbol(lowering, symbol, context, path.length > 0);
       if (target?.kind === "instance") {
         const steps = [...path, { name, arity: target.parameters.length }];
@@ -30,8 +32,9 @@ export function namespaceOf(lowering: Lowering, count: number): Namespace {
       }
       if (target?.kind !== "definition" || target.entry.id >= count || !takes(target.entry, parameters)) continue;
       const { id, name: own } = target.entry;
-      const paths = target.anew === true ? constants : definitions;
       const steps = [...path, { name, arity: target.signature.length }];
+      const isRedirected = lowering.overrides.get(symbol, context, path.length > 0)?.kind === "redirect";
+      const paths = target.anew === true ? constants : isRedirected ? overridden : definitions;
       if (!paths.has(id) || (path.length === 0 && name === own)) paths.set(id, steps);
     }
   }
@@ -41,7 +44,7 @@ export function namespaceOf(lowering: Lowering, count: number): Namespace {
     if (scope.library && isClosed(scope) && !local && !definitions.has(id) && scope.entries.has(name))
       library.set(id, { module: scope.name, name, access: "instance" });
   }
-  return { taken: new Set(lowering.root.scope.entries.keys()), definitions, constants, library };
+  return { taken: new Set(lowering.root.scope.entries.keys()), definitions, constants, overridden, library };
 }
 
 /** An instance with the path to it, and the parameters along that path. */
@@ -78,7 +81,12 @@ function standardOperators({
     return scopes.builtinEntries(module).flatMap(([name, { symbol }]) => {
       if (!isBuiltin(name) || overrides.get(symbol, root) !== null) return [];
       const own = entries.get(name);
-      return [[name, { module, name, access: own?.symbol === symbol && !own.local ? "visible" : otherwise }] as const];
+      return [
+        [
+          name,
+          { module, name, access: own?.symbol === symbol && !own.local && !own.passedOn ? "visible" : otherwise },
+        ] as const,
+      ];
     });
   });
 }

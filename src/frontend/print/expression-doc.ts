@@ -129,9 +129,12 @@ function qualified(path: Path, args: readonly Piece[]): Piece {
 
 function application(e: Of<"apply" | "builtin">, scope: Scope): Piece {
   const all = (within = scope): readonly Piece[] => e.arguments.map((argument) => pieceOf(argument, within));
-  const { definitions, constants, library } = scope.program.namespace;
+  const { definitions, constants, overridden, library } = scope.program.namespace;
   if (e.kind === "apply") {
-    const [own, constant] = [definitions.get(e.definition), constants.get(e.definition)];
+    const [own, constant] = [
+      overridden.get(e.definition) ?? definitions.get(e.definition),
+      constants.get(e.definition),
+    ];
     const path = e.anew === true ? (constant ?? own) : (own ?? constant);
     if (path !== undefined) return qualified(path, all());
   } else if (e.operator === "->") {

@@ -18,7 +18,13 @@ const nothing = {
   assumptions: [],
   modelValues: [],
   outside: nothingOutside,
-  namespace: { taken: new Set<string>(), definitions: new Map(), constants: new Map(), library: new Map() },
+  namespace: {
+    taken: new Set<string>(),
+    definitions: new Map(),
+    constants: new Map(),
+    overridden: new Map(),
+    library: new Map(),
+  },
 };
 
 /** A profiler over a clock and a formula that the test moves. */
