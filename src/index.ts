@@ -48,7 +48,7 @@ export {
   trace,
   translate,
 } from "./api/library.ts";
-export type { Obligation } from "./answer/obligation.ts";
+export type { Obligation } from "./eval/verdict/obligation.ts";
 export type { Diagnostic } from "./core/diagnostic/index.ts";
 export type { Verdict } from "./eval/verdict/verdict.ts";
 export { diskHost } from "./frontend/model/disk-host.ts";

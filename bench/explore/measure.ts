@@ -36,11 +36,11 @@ const report = await explore(
 const cpu = process.cpuUsage(cpuBefore);
 const cpuSeconds = (cpu.user + cpu.system) / 1e6;
 const seconds = (performance.now() - begin) / 1000;
-const { search } = report;
+const { search } = report.details;
 const peak = process.resourceUsage().maxRSS * 1024;
 process.stdout.write(
   `${JSON.stringify({
-    verdict: report.verdicts[0].kind,
+    verdict: report.verdict.kind,
     distinct: search.distinct,
     generated: search.generated,
     depth: search.depth,
@@ -52,7 +52,7 @@ process.stdout.write(
     bytesPerState: Math.round(search.bytes / Math.max(1, search.distinct)),
     memoryPerState: Math.round((peak - before) / Math.max(1, search.distinct)),
     peakMegabytes: Math.round(peak / 2 ** 20),
-    said: headline(report.verdicts[0]),
+    said: headline(report.verdict),
   })}\n`,
 );
 process.exit(0);

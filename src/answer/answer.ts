@@ -19,7 +19,8 @@ import type { EngineName } from "./engine-names.ts";
 import type { Model } from "../frontend/model/index.ts";
 import type { Trace } from "../core/trace/index.ts";
 import type { Value } from "../core/value/value.ts";
-import type { Obligation } from "./obligation.ts";
+import type { Obligation } from "../eval/verdict/obligation.ts";
+import type { Result } from "../eval/verdict/result.ts";
 import type { MutationReport } from "./mutation.ts";
 
 export type ExportFormat = "aiger" | "smtlib";
@@ -60,33 +61,22 @@ interface Common {
 }
 
 /** What is known of the states and behaviours of a model. Every trace in it was replayed by the explicit evaluator. */
-export interface Checked extends Common {
+export interface Checked extends Common, Result<Details> {
   readonly kind: "checked";
   /** Null where the model has errors; then the verdict is "error". */
   readonly problem: Problem | null;
-  /** What matters most. */
-  readonly verdict: Verdict;
-  /** More counterexamples, and what is known besides. */
-  readonly others: readonly Verdict[];
-  /** Everything that the run was asked to check, each with its result. Absent where the model has errors. */
-  readonly obligations?: readonly Obligation[];
-  /** Steps that were searched completely; -1 when not even the initial states were. */
-  readonly depth: number;
-  readonly engine: string | null;
-  readonly solver: string | null;
   /** The trace to show for one that was found: after ALIAS. */
   readonly shown: (trace: Trace) => Trace;
-  readonly details: Details;
 }
 
 /** What single commands know besides. */
 export interface Details {
   /** Of `prove`: the inductive invariant as a module, with its configuration. */
-  readonly certificate?: Certificate & { readonly config: string };
+  readonly certificate?: Certificate;
   /** The same proof for TLAPS, where it holds for sets of any size. */
   readonly theorem?: TheoremModule;
   /** Of `prove`: the proofs of properties about whole behaviours; `proves`: the name of the property. */
-  readonly liveness?: readonly (Certificate & { readonly config: string; readonly proves: string })[];
+  readonly liveness?: readonly (Certificate & { readonly proves: string })[];
   /** Of `induct`: what was asked, with the answers. */
   readonly induction?: Induction;
   /** Of `explore`: what TLC prints at the end of a search; `whole`: no state is left. */

@@ -27,4 +27,5 @@ export { type EngineName, engineNames } from "./engine-names.ts";
 export { exitCodeOf, exitCodeOfErrors, exitCodes, weightOf } from "./exit-code.ts";
 export { headline, steps } from "./headline.ts";
 export type { Profile } from "../analysis/profile/index.ts";
+export { unmet } from "../eval/verdict/obligation.ts";
 export { type Counterexample, isCounterexample, isExitVerdict, type Verdict } from "../eval/verdict/verdict.ts";

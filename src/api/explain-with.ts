@@ -1,7 +1,7 @@
 import type { Checked, Details, Replayed } from "../answer/index.ts";
 import { verdictOfTrace } from "../analysis/explain/index.ts";
 import { isCounterexample } from "../eval/verdict/verdict.ts";
-import type { CheckReport } from "../eval/verdict/report.ts";
+import { bareResult, type Result } from "../eval/verdict/result.ts";
 import { type Model, pose } from "../frontend/model/index.ts";
 import { checked } from "../portfolio/run/checked.ts";
 import { explainVerdict } from "../portfolio/commands/explain-verdict.ts";
@@ -40,10 +40,8 @@ async function explainSaved(model: Model, path: string, options: ExplainOptions)
   if (judged.kind === "fine")
     return replayed("explain", model, { kind: "accepted", violations: [] }, trace, diagnostics, run);
   const { verdict } = judged;
-  const report: CheckReport = {
-    verdicts: [verdict],
-    warnings: [],
-    stats: { solverSeconds: 0, terms: 0 },
+  const report: Result = {
+    ...bareResult(verdict),
     depth: trace.states.length - 1,
     engine: "explicit",
     solver: "no solver",

@@ -7,6 +7,7 @@ import { checkAssumptions } from "../eval/verdict/check-assumptions.ts";
 import { settledAtFirst } from "../engines/prover/settled-at-first.ts";
 import { circuitOf } from "../analysis/export/index.ts";
 import type { Verdict } from "../eval/verdict/verdict.ts";
+import { bareResult } from "../eval/verdict/result.ts";
 import { type Model, pose } from "../frontend/model/index.ts";
 import { createMachine } from "../eval/unrolling/create-machine.ts";
 import { buildSystem } from "../transforms/finite-domains/build-system.ts";
@@ -30,7 +31,7 @@ export async function exportModel(model: Model, options: ExportOptions = {}): Pr
     return refused("export", model, [...diagnostics, runDiagnostic("E706", {}, noSpan)], run);
   const temporal = new Map(problem.liveness.map(({ name, span }) => [name, runDiagnostic("W764", { name }, span)]));
   const answer = (verdict: Verdict, solver: string, terms: number, details: Details = {}): Checked => {
-    const report = { verdicts: [verdict], warnings: [], depth: -1, engine: "export", solver };
+    const report = { ...bareResult(verdict), depth: -1, engine: "export", solver };
     return checked(
       "export",
       model,
@@ -72,7 +73,7 @@ async function initialFailure(problem: Problem, run: Run): Promise<Verdict | nul
   const initial = { ...problem, checks, liveness: [], checkDeadlock: false };
   const { signal, reporter } = run;
   const options = { view: null, seed: 0, solver: "auto", encoding: "auto", timeoutSeconds: run.left(), signal };
-  const verdict = (await settledAtFirst(initial, options, reporter))?.verdicts[0];
+  const verdict = (await settledAtFirst(initial, options, reporter))?.verdict;
   return verdict === undefined || verdict.kind === "holds" ? null : verdict;
 }
 

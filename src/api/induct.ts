@@ -6,7 +6,6 @@ import { type Diagnostic, hasErrors } from "../core/diagnostic/index.ts";
 import { asOperand } from "../eval/problem/as-operand.ts";
 import { checkAssumptions } from "../eval/verdict/check-assumptions.ts";
 import { sampleOf } from "../certificate/cross-check/index.ts";
-import type { CheckReport } from "../eval/verdict/report.ts";
 import { checkInductive, type InductReport } from "../certificate/induction/check-inductive.ts";
 import { untypedVariables } from "../certificate/induction/candidate-states.ts";
 import { leftToOthers, type Obligation, type Share } from "../certificate/induction/obligation.ts";
@@ -15,6 +14,7 @@ import { noStates } from "../eval/verdict/no-states.ts";
 import { constraintsOf } from "../eval/verdict/restriction.ts";
 import { untakenFindings } from "../eval/verdict/untaken.ts";
 import type { AnySize, Verdict } from "../eval/verdict/verdict.ts";
+import { bareResult } from "../eval/verdict/result.ts";
 import { checksOf } from "../core/ir/checks-of.ts";
 import type { NamedExpr, Problem } from "../core/ir/ir.ts";
 import { type Model, overridesOf, pose, resolve } from "../frontend/model/index.ts";
@@ -51,7 +51,7 @@ export interface InductOptions
 }
 
 /** Obligations that were decided, and what is known besides. */
-export type Decided = Pick<Induction, "obligations" | "empty"> & Pick<CheckReport, "stats" | "solver">;
+export type Decided = Pick<Induction, "obligations" | "empty"> & Pick<InductReport, "stats" | "solver">;
 
 /** What is checked: the problem, the candidate and what it has to imply. */
 interface Task {
@@ -70,9 +70,9 @@ export async function induct(given: Model, options: InductOptions): Promise<Chec
   if (task === null) return refused("induct", model, diagnostics, run);
   const { problem, constantInit, candidate, safety } = task;
   const wrong = checkAssumptions(problem);
-  const base = { warnings: [], depth: wrong === null ? 0 : -1, engine: "induction" };
+  const base = { depth: wrong === null ? 0 : -1, engine: "induction" };
   if (wrong !== null) {
-    const report = { ...base, verdicts: [wrong], stats: { solverSeconds: 0, terms: 0 }, solver: "none" };
+    const report = { ...bareResult(wrong), ...base, solver: "none" };
     return checked("induct", model, problem, report, diagnostics, run);
   }
   const decided = options.decided ?? (await decide(task, options, run, firstFailure(model, task, options, run)));
@@ -87,9 +87,9 @@ export async function induct(given: Model, options: InductOptions): Promise<Chec
   const isProved = verdict.kind === "proved";
   const isGeneral = isProved && constantInit === null && length === 1;
   const anySize = isGeneral ? await anySizeOf(task, run) : undefined;
-  const verdicts = [anySize === undefined ? verdict : { ...verdict, anySize }];
+  const sized = anySize === undefined ? verdict : { ...verdict, anySize };
   const theorem = anySize === undefined ? null : theoremOf(model, problem, candidate.name, safety, anySize);
-  const report = { ...base, warnings: isProved ? empty : [], verdicts, stats, solver };
+  const report = { ...bareResult(sized), ...base, warnings: isProved ? empty : [], stats, solver };
   // the candidate need not hold after a step outside an ACTION_CONSTRAINT
   const claimed = checksOf(problem, "restriction", "step").length > 0 ? safety : [candidate, ...safety];
   return checked(
@@ -134,15 +134,7 @@ function firstFailure(model: Model, { problem, candidate, safety }: Task, option
   return (failed) => {
     const { candidate: parts, length = 1, solver = "auto" } = options;
     const induction: Induction = { candidate, parts, safety, length, obligations: [failed], empty: [], missing: [] };
-    const verdicts = [verdictOf(induction, problem)];
-    const report = {
-      verdicts,
-      warnings: [],
-      depth: 0,
-      engine: "induction",
-      solver,
-      stats: { solverSeconds: 0, terms: 0 },
-    };
+    const report = { ...bareResult(verdictOf(induction, problem)), engine: "induction", solver };
     onDraft?.(checked("induct", model, problem, report, [], run, { induction }), (run.left() ?? Infinity) * 1000);
     onDraft = undefined;
   };

@@ -1,5 +1,6 @@
 import { behaviourTest, violatedProperties } from "../analysis/mutation/killing-traces.ts";
-import { type Checked, type EngineName, exitCodeOf } from "../answer/index.ts";
+import { type Checked, type EngineName, exitCodeOf, type Details } from "../answer/index.ts";
+import type { Result } from "../eval/verdict/result.ts";
 import type { Mutant, MutantStatus } from "../answer/mutation.ts";
 import { invariant } from "../base/invariant.ts";
 import { noSpan } from "../base/span.ts";
@@ -11,7 +12,6 @@ import { listMutations } from "../frontend/mutation/list-mutations.ts";
 import { keyOf } from "../frontend/mutation/operators.ts";
 import { checkAbilities } from "../portfolio/conclude.ts";
 import { skipsStates, strengthOf } from "../portfolio/rank.ts";
-import type { Result } from "../portfolio/result.ts";
 import { begin } from "../portfolio/run/options.ts";
 import { refused } from "../portfolio/run/refused.ts";
 import { timeoutSignal } from "../runtime/clock.ts";
@@ -170,13 +170,13 @@ async function checkRound(
   await Promise.all(checkers.map(drain));
 }
 
-function withResult(mutant: Mutant, problem: Problem, result: Result, maySkip: boolean): Mutant {
+function withResult(mutant: Mutant, problem: Problem, result: Result<Details>, maySkip: boolean): Mutant {
   // the text of each invariant would make memory grow with the number of mutants
   const verdict = result.verdict.kind === "proved" ? { ...result.verdict, invariant: "" } : result.verdict;
   return { ...mutant, verdict, status: statusOf(result, maySkip), killedBy: violatedProperties(problem, verdict) };
 }
 
-function statusOf({ verdict, details }: Result, maySkip: boolean): MutantStatus {
+function statusOf({ verdict, details }: Result<Details>, maySkip: boolean): MutantStatus {
   if (verdict.kind === "violated" || verdict.kind === "assert" || verdict.kind === "assumption") return "killed";
   if (verdict.kind === "deadlock" || verdict.kind === "evaluation-error") return verdict.kind;
   if (strengthOf(verdict) !== "complete") return "undecided";

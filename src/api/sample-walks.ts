@@ -11,6 +11,7 @@ import { checkAssumptions } from "../eval/verdict/check-assumptions.ts";
 import { limitOrError } from "../eval/verdict/limit-verdict.ts";
 import { LimitReached, Limits } from "../eval/verdict/limits.ts";
 import type { Verdict } from "../eval/verdict/verdict.ts";
+import { splitVerdicts } from "../eval/verdict/result.ts";
 import { type Model, pose } from "../frontend/model/index.ts";
 import type { ActionCount } from "../search/counters.ts";
 import { isExitRequested } from "../search/exit-request.ts";
@@ -82,7 +83,15 @@ export async function sampleWalks(model: Model, options: SampleOptions): Promise
   const miss = unknown(`no error in ${counts.walks} random walks (this is not a proof)`);
   const verdicts: readonly Verdict[] = isClean ? [{ ...miss, cause: "walks" }] : failures;
   const stats = { solverSeconds: 0, terms: 0, generated, walks: counts.walks };
-  const report = { verdicts, warnings, depth: counts.longest, engine: "random-walks", solver: "none", stats };
+  const report = {
+    ...splitVerdicts(verdicts),
+    warnings,
+    depth: counts.longest,
+    engine: "random-walks",
+    solver: "none",
+    stats,
+    details: {},
+  };
   const answer = checked("simulate", model, problem, report, diagnostics, run, {
     walks: { ...totals, generated, seed },
   });

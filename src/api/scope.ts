@@ -1,5 +1,5 @@
 import type { Checked, CommandName } from "../answer/index.ts";
-import type { Obligation } from "../answer/obligation.ts";
+import type { Obligation } from "../eval/verdict/obligation.ts";
 import { asOperand } from "../eval/problem/as-operand.ts";
 import { constraintsOf, type Restriction, restricted, restrictionsOf } from "../eval/verdict/restriction.ts";
 import type { Verdict } from "../eval/verdict/verdict.ts";

@@ -4,7 +4,7 @@ import { readIndependentModel } from "../frontend/model/read-model.ts";
 import { withValueOrderOf } from "../frontend/model/value-order.ts";
 import { begin } from "../portfolio/run/options.ts";
 import { type Strength, strengthOf } from "../portfolio/rank.ts";
-import { allUnchecked, mergeObligations } from "../answer/obligation.ts";
+import { allUnchecked, mergeObligations } from "../eval/verdict/obligation.ts";
 import { requireObligations } from "../portfolio/obligations/require-obligations.ts";
 import type { Options } from "./options.ts";
 

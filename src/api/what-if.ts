@@ -40,11 +40,10 @@ export function whatIf(model: Model): WhatIf | null {
       const shown = verdictOfTrace(problem, goal);
       if (shown.kind !== "error") return unknown("this trace shows no violation");
       const asked = problemFrom(problem, path, shown.verdict);
-      const { verdicts } = await checkBounded(asked, searchOptions(length, seconds), {
+      const { verdict } = await checkBounded(asked, searchOptions(length, seconds), {
         step: () => {},
         note: () => {},
       });
-      const [verdict] = verdicts;
       return isCounterexample(verdict) ? behind(path, verdict) : verdict;
     },
     values: (expression, trace) => valuesOf(model, expression, trace),

@@ -1,10 +1,10 @@
-import type { EngineName } from "../answer/index.ts";
-import { mergeObligations, type Obligation } from "../answer/obligation.ts";
+import type { Details, EngineName } from "../answer/index.ts";
+import { mergeObligations, type Obligation } from "../eval/verdict/obligation.ts";
 import { isDisagreement } from "../certificate/cross-check/disagreement.ts";
 import type { Forecast, StepProgress } from "../eval/verdict/report.ts";
 import type { Counterexample } from "../eval/verdict/verdict.ts";
+import type { Result } from "../eval/verdict/result.ts";
 import { isUnlistable } from "../eval/explicit/index.ts";
-import type { Result } from "./result.ts";
 import type { Failure, StrategyEvent } from "./strategy.ts";
 import { compareResults, skipsStates, type Strength, strengthOf, traceLength, violatesLiveness } from "./rank.ts";
 import { coversBehaviours, traits } from "./traits.ts";
@@ -16,7 +16,7 @@ export interface Attempt<Name extends string = EngineName> {
   /** It has ended once, and now looks for a shorter trace. */
   readonly isRestarted?: boolean;
   /** The best of its answers: it may be asked again for a shorter trace, and may go on beyond the bound. */
-  readonly answer: Result | null;
+  readonly answer: Result<Details> | null;
   /** The obligations that its partial results have proved. */
   readonly proved: readonly Obligation[];
   /** An error that it has met beyond the bound. */
@@ -166,7 +166,7 @@ function mayDoWithoutList({ answer }: Attempt, bounded: Attempt | undefined, sta
 
 /** The answer of the bounded search where it finds the model wrong. Other engines also refuse what only they do not
  *  support. */
-export function refusalIn(states: readonly Attempt[]): Result | undefined {
+export function refusalIn(states: readonly Attempt[]): Result<Details> | undefined {
   return states
     .filter(coversBehaviours)
     .flatMap(({ answer }) => (answer?.verdict.kind === "error" ? [answer] : []))

@@ -1,6 +1,6 @@
-import type { EngineSummary } from "../answer/index.ts";
+import type { Details, EngineSummary } from "../answer/index.ts";
 import type { Verdict } from "../eval/verdict/verdict.ts";
-import { type Result, bareResult } from "./result.ts";
+import { bareResult, type Result } from "../eval/verdict/result.ts";
 import { type Attempt, depthOf, ranked, isShortest, refusalIn, violationsIn } from "./attempt.ts";
 import { findingsOf } from "./findings-of.ts";
 import { hasSeenAll } from "./end-of-run.ts";
@@ -14,7 +14,7 @@ type Unknown = Extract<Verdict, { kind: "unknown" }>;
 /** The strongest answer that the engines have, with what each has found out in `details.engines`. Of violations the one
  *  with the shortest trace is the strongest, of bounds the greatest. `cut`: why engines at work were ended.
  *  Precondition: all engines were given the same model. Obligations that the chosen one left open are for `conclude`. */
-export function bestOf(states: readonly Attempt[], cut: Cut): Result {
+export function bestOf(states: readonly Attempt[], cut: Cut): Result<Details> {
   const refusal = refusalIn(states);
   if (refusal !== undefined) return refusal;
   const violated = violationsIn(states).at(0);
@@ -43,7 +43,7 @@ export function bestOf(states: readonly Attempt[], cut: Cut): Result {
 
 /** A bound goes as far as any engine has seen all behaviours. Loops, which violate temporal properties, are only looked
  *  for by the bounded search. */
-function asFarAsSeen(answer: Result, states: readonly Attempt[]): Result {
+function asFarAsSeen(answer: Result<Details>, states: readonly Attempt[]): Result<Details> {
   const { verdict } = answer;
   if (verdict.kind !== "holds" || verdict.complete || (verdict.temporal ?? []).length > 0) return answer;
   const depth = Math.max(verdict.depth, depthOf(states));
@@ -52,7 +52,7 @@ function asFarAsSeen(answer: Result, states: readonly Attempt[]): Result {
 
 /** What is known where no engine has decided anything: the first reason that one gives, and the steps that the best of
  *  them has finished. */
-function undecided(states: readonly Attempt[], cut: Cut): Result {
+function undecided(states: readonly Attempt[], cut: Cut): Result<Details> {
   const depth = depthOf(states);
   const first = states.find((s) => !onlyFindsViolations(s) && s.answer !== null)?.answer;
   // all engines reject the same temporal formulas, so prefer one that has also covered every reachable state
@@ -66,7 +66,7 @@ function undecided(states: readonly Attempt[], cut: Cut): Result {
   };
 }
 
-const rejectsFormula = (answer: Result | null | undefined): boolean =>
+const rejectsFormula = (answer: Result<Details> | null | undefined): boolean =>
   answer?.verdict.kind === "unknown" && answer.verdict.cause === "formula";
 
 function reasonOf(states: readonly Attempt[], cut: Cut): Unknown {

@@ -1,4 +1,4 @@
-import type { Checked } from "../answer/index.ts";
+import type { Checked, Details } from "../answer/index.ts";
 import { InternalError } from "../base/invariant.ts";
 import type { Diagnostic } from "../core/diagnostic/index.ts";
 import type { Abilities, Model, Posed } from "../frontend/model/index.ts";
@@ -9,10 +9,10 @@ import { unchecked } from "./run/unchecked.ts";
 import { bestOf } from "./best-of.ts";
 import { type Attempt, isInexact } from "./attempt.ts";
 import { strengthOf } from "./rank.ts";
-import { type Result, bareResult } from "./result.ts";
-import { mergeObligations, type Obligation } from "../answer/obligation.ts";
+import { mergeObligations, type Obligation } from "../eval/verdict/obligation.ts";
 import { hiddenInput } from "../search/hidden-input.ts";
 import { constraintsOf, restricted } from "../eval/verdict/restriction.ts";
+import { bareResult, type Result } from "../eval/verdict/result.ts";
 import type { Problem } from "../core/ir/ir.ts";
 import { decideObligations } from "./obligations/decide-obligations.ts";
 import { listObligations } from "./obligations/list-obligations.ts";
@@ -36,6 +36,7 @@ export function conclude(model: Model, posed: Posed, states: readonly Attempt[],
   // a depth may come from an engine's progress, which does not say whether a constraint has applied
   const isQualified = strengthOf(best.verdict) === "complete" || "within" in best.verdict;
   return requireObligations({
+    kind: "checked",
     ...best,
     verdict: isQualified ? best.verdict : restricted(best.verdict, constraintsOf(problem)),
     obligations: obligationsOf(listObligations("check", model, problem), best, states, problem),
@@ -61,11 +62,12 @@ export function hidesStates(problem: Problem): boolean {
 /** The strongest result for each obligation of the whole problem. An engine that was cut off contributes its depth. */
 function obligationsOf(
   asked: readonly Obligation[],
-  best: Result,
+  best: Result<Details>,
   states: readonly Attempt[],
   problem: Problem,
 ): readonly Obligation[] {
-  const listOf = (answer: Result): readonly Obligation[] => answer.obligations ?? decideObligations(asked, answer);
+  const listOf = (answer: Result<Details>): readonly Obligation[] =>
+    answer.obligations ?? decideObligations(asked, answer);
   const isViolated = strengthOf(best.verdict) === "violated";
   const isRefuted = isViolated || best.details.beyond !== undefined;
   const answers = states.flatMap((s) => [

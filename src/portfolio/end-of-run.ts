@@ -1,4 +1,4 @@
-import { unmet } from "../answer/obligation.ts";
+import { unmet } from "../eval/verdict/obligation.ts";
 import { tuning } from "../runtime/index.ts";
 import {
   type Attempt,

@@ -1,6 +1,7 @@
 import type { Diagnostic } from "../core/diagnostic/index.ts";
 import { untakenByAll, untakenFindings } from "../eval/verdict/untaken.ts";
-import type { Result } from "./result.ts";
+import type { Details } from "../answer/index.ts";
+import type { Result } from "../eval/verdict/result.ts";
 import type { Attempt } from "./attempt.ts";
 
 /** Findings of one engine that are true of the model, whichever engine gives the answer: no initial state, no state
@@ -15,7 +16,7 @@ const ofEngine: ReadonlySet<string> = new Set(["W304", "E601"]);
 
 /** Returns the findings of the answer `best` about the model, with the other engines' signs that the check is vacuous.
  *  `states` is null for a counterexample, beside which those do not matter. */
-export function findingsOf(best: Result, states: readonly Attempt[] | null): readonly Diagnostic[] {
+export function findingsOf(best: Result<Details>, states: readonly Attempt[] | null): readonly Diagnostic[] {
   const own = best.warnings.filter(({ code }) => !ofEngine.has(code));
   if (states === null) return own;
   const answers = states.flatMap(({ answer }) => (answer === null ? [] : [answer]));

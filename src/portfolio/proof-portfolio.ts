@@ -1,6 +1,7 @@
 import { InternalError } from "../base/invariant.ts";
-import type { ProveReport } from "../engines/prover/prove-options.ts";
+import type { ProofResult } from "../engines/prover/prove-options.ts";
 import type { Verdict } from "../eval/verdict/verdict.ts";
+import { bareResult, type Result } from "../eval/verdict/result.ts";
 import { copyOf } from "../frontend/model/index.ts";
 import { heapForHelper } from "../runtime/memory.node.ts";
 import { tuning } from "../runtime/index.ts";
@@ -12,7 +13,6 @@ import { hasWideIntegers } from "./proof/integers/has-wide-integers.ts";
 import { traceByWalks } from "./proof/trace-by-walks.ts";
 import { proofTraits } from "./proof-traits.ts";
 import { strengthOf } from "./rank.ts";
-import { bareResult, proofOfResult } from "./result.ts";
 import type { ProofStrategy } from "./strategy.ts";
 
 export interface ProofRequest extends Request {
@@ -25,11 +25,11 @@ export interface ProofPortfolioOptions {
   /** The strategy that gets a worker, if the model can be copied. The others share this thread, and its parser. */
   readonly inWorker?: string | undefined;
   /** Takes each complete search and each proof, while a better result is still being sought. */
-  readonly onKnown?: ((report: ProveReport) => void) | undefined;
+  readonly onKnown?: ((report: ProofResult) => void) | undefined;
 }
 
 /** Runs proof strategies until one has a proof or a counterexample, and returns the best report. */
-export async function runProofPortfolio(subject: Subject, options: ProofPortfolioOptions): Promise<ProveReport> {
+export async function runProofPortfolio(subject: Subject, options: ProofPortfolioOptions): Promise<ProofResult> {
   const { requests, inWorker, onKnown } = options;
   const { run } = subject;
   const executor: StrategyExecutor = (request, listener) => {
@@ -49,11 +49,11 @@ export async function runProofPortfolio(subject: Subject, options: ProofPortfoli
         else if (!portfolio.attempts.some((a) => a.engine === traceByWalks.name && a.isRunning))
           portfolio.add({ strategy: traceByWalks, options: { seed: requests[0].options.seed } }, 0);
         // the veto also replaces a success that was passed on before it
-        if (isErrorReachable) onKnown?.(proofOfResult(bareResult(unfinished("incomplete"))));
+        if (isErrorReachable) onKnown?.(unfinished("incomplete"));
         return run.reporter.step({ ...event.progress, isErrorReachable });
       }
       if ("answer" in event && strengthOf(event.answer.verdict) === "complete" && !isErrorReachable)
-        onKnown?.(proofOfResult(event.answer));
+        onKnown?.(event.answer);
       if (attempt.isRunning || proofTraits(attempt.engine).domains !== "infers") return;
       const mining = requests.find(({ strategy }) => proofTraits(strategy.name).candidates === "mined");
       if (mining !== undefined && isUnbounded(attempt) && !hasWideIntegers(subject.problem)) {
@@ -109,11 +109,15 @@ function endOfProof(attempts: readonly Attempt<string>[]): number {
   return clauses <= readableClauses ? 0 : since + Math.min(maxWait, Math.max(minWait, 2 * since));
 }
 
-function unfinished(reason: "interrupted" | "timeout" | "incomplete"): Verdict {
-  return { kind: "unknown", depth: 0, reason, detail: "the proof was not finished" };
+function unfinished(reason: "interrupted" | "timeout" | "incomplete"): Result {
+  return {
+    ...bareResult({ kind: "unknown", depth: 0, reason, detail: "the proof was not finished" }),
+    engine: "ic3",
+    solver: "talus-sat",
+  };
 }
 
-function bestProof(attempts: readonly Attempt<string>[], { run }: Subject): ProveReport {
+function bestProof(attempts: readonly Attempt<string>[], { run }: Subject): ProofResult {
   const [main] = attempts;
   const best = ranked(attempts).find(({ answer }) => answer !== null && strengthOf(answer.verdict) !== "unknown");
   const failure =
@@ -124,11 +128,18 @@ function bestProof(attempts: readonly Attempt<string>[], { run }: Subject): Prov
   const mined = attempts.find(
     (a) => proofTraits(a.engine).candidates === "mined" && a.answer?.engine != null && !main.isRunning,
   );
-  const result = best?.answer ?? mined?.answer ?? main.answer ?? bareResult(unfinished(reason));
+  const result = best?.answer ?? mined?.answer ?? main.answer ?? unfinished(reason);
   // the scheduler stops a strategy by its signal, whatever the cause
   const verdict: Verdict =
     result.verdict.kind === "unknown" && result.verdict.reason === "interrupted"
       ? { ...result.verdict, reason }
       : result.verdict;
-  return proofOfResult({ ...result, verdict, warnings: [...result.warnings, ...failureWarnings(attempts, verdict)] });
+  return {
+    ...result,
+    verdict,
+    engine: result.engine ?? "ic3",
+    solver: result.solver ?? "talus-sat",
+    warnings: [...result.warnings, ...failureWarnings(attempts, verdict)],
+    stats: { solverSeconds: 0, terms: 0, ...result.stats },
+  };
 }

@@ -1,16 +1,16 @@
 import type { ProofEngineName } from "../answer/engine-names.ts";
-import type { ProveReport } from "../engines/prover/prove-options.ts";
+import type { ProofResult } from "../engines/prover/prove-options.ts";
 import { silentReporter } from "../eval/verdict/report.ts";
 import { proveByStated } from "./proof/prove-by-stated.ts";
 import { engineOptions, proveOneWay, proveWithGuards, quietly } from "./proof/prove-one-way.ts";
 import { proveSmaller } from "./proof/prove-smaller.ts";
 import { hasWideIntegers } from "./proof/integers/has-wide-integers.ts";
 import type { Templates } from "./proof/integers/invariant-search.ts";
-import { resultOfProof } from "./result.ts";
+import { noProof } from "./result.ts";
 import type { Task } from "./strategy.ts";
 
 /** The code of each strategy of `prove`. Null: it does not apply, or has found no proof. */
-export const provers: Readonly<Record<ProofEngineName, (task: Task) => Promise<ProveReport | null>>> = {
+export const provers: Readonly<Record<ProofEngineName, (task: Task) => Promise<ProofResult | null>>> = {
   /** IC3 over the state bits. Only this one is profiled, since a profile is of one program. */
   ic3: ({ model, problem, options, run, onPartial }) =>
     run.engine(problem().program, ({ profiler }) =>
@@ -18,7 +18,7 @@ export const provers: Readonly<Record<ProofEngineName, (task: Task) => Promise<P
         ...quietly(run, options.workers),
         profiler,
         reporter: run.reporter,
-        onSeen: (report) => onPartial(resultOfProof(report)),
+        onSeen: onPartial,
       }),
     ),
   /** IC3 with the guards of actions as further predicates. */
@@ -27,7 +27,7 @@ export const provers: Readonly<Record<ProofEngineName, (task: Task) => Promise<P
   houdini: async ({ model, problem, options, run, onPartial }) => {
     const { report, lemmas } = await proveByStated(model, problem(), options, quietly(run));
     if (report !== null || lemmas.length === 0) return report;
-    onPartial(resultOfProof(null)); // its weight drops from here on
+    onPartial(noProof); // its weight drops from here on
     return proveWithGuards(model, problem(), options, quietly(run), lemmas);
   },
   /** The other three on a model with smaller constants, whose progress is not that of this model. */
@@ -50,7 +50,7 @@ export const provers: Readonly<Record<ProofEngineName, (task: Task) => Promise<P
 async function overIntegers(
   { model, problem, options, run }: Task,
   stages: readonly Templates[],
-): Promise<ProveReport | null> {
+): Promise<ProofResult | null> {
   if (problem().program.variables.length === 0 || (options.isChosen !== true && !hasWideIntegers(problem())))
     return null;
   const { proveOverIntegers } = await import("./proof/integers/prove-integers.ts");

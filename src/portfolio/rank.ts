@@ -1,6 +1,7 @@
 import type { Verdict } from "../eval/verdict/verdict.ts";
-import type { Result } from "./result.ts";
-import { unmet } from "../answer/obligation.ts";
+import { unmet } from "../eval/verdict/obligation.ts";
+import type { Details } from "../answer/index.ts";
+import type { Result } from "../eval/verdict/result.ts";
 
 const strengths = ["violated", "complete", "bounded", "unknown"] as const;
 
@@ -44,7 +45,7 @@ export function skipsStates(verdict: Verdict): boolean {
 
 /** The one ranking of results about the same model, as a comparator: the better one comes first. Sorting is stable, so
  *  ties go to the earlier row of the strategy table. */
-export function compareResults(a: Result, b: Result): number {
+export function compareResults(a: Result<Details>, b: Result<Details>): number {
   const [left, right] = [keyOf(a), keyOf(b)];
   const at = left.findIndex((key, i) => key !== right[i]);
   return at < 0 ? 0 : left[at] < right[at] ? -1 : 1;
@@ -52,7 +53,7 @@ export function compareResults(a: Result, b: Result): number {
 
 /** Smaller is better: the stronger verdict, the shorter trace, safety before liveness, the exact search, the greater
  *  depth, fewer open obligations, more sets of any size, the shorter invariant. */
-function keyOf({ verdict, details, obligations }: Result): readonly number[] {
+function keyOf({ verdict, details, obligations }: Result<Details>): readonly number[] {
   return [
     strengths.indexOf(strengthOf(verdict)),
     traceLength(verdict),

@@ -1,55 +1,29 @@
-import type { Checked, Induction } from "../answer/index.ts";
-import type { ProveReport } from "../engines/prover/prove-options.ts";
+import type { Checked, Details, Induction } from "../answer/index.ts";
 import type { Verdict } from "../eval/verdict/verdict.ts";
+import { bareResult, mapVerdicts, type Result } from "../eval/verdict/result.ts";
 import { reviveTrace } from "../core/trace/index.ts";
 import { modelValue } from "../core/value/index.ts";
 
-/** The result of a strategy or a job as plain data: an answer without the parts that each thread derives from the model. */
-export type Result = Omit<Checked, "model" | "problem" | "shown">;
+/** An answer as plain data, as a job stores it: without the parts that each thread derives from the model. */
+export type PlainAnswer = Omit<Checked, "model" | "problem" | "shown">;
 
 /** Returns the plain part of an answer. */
-export const resultOf = ({ model: _model, problem: _problem, shown: _shown, ...rest }: Checked): Result => rest;
+export const withoutModel = ({ model: _model, problem: _problem, shown: _shown, ...rest }: Checked): PlainAnswer =>
+  rest;
 
-/** Returns a result that has nothing but this verdict. */
-export function bareResult(verdict: Verdict): Result {
-  const stats = { solverSeconds: 0, terms: 0 };
-  const rest = { warnings: [], others: [], depth: 0, engine: null, solver: null, details: {} };
-  return { kind: "checked", command: "check", verdict, stats, ...rest };
-}
-
-/** Returns the result for a proof engine's report; null stands for no proof. */
-export function resultOfProof(report: ProveReport | null): Result {
-  if (report === null)
-    return bareResult({ kind: "unknown", depth: 0, reason: "incomplete", detail: "this strategy found no proof" });
-  const { verdicts, certificate, untaken, ...rest } = report;
-  const details = { untaken, ...(certificate === null ? {} : { certificate: { ...certificate, config: "" } }) };
-  return { kind: "checked", command: "prove", verdict: verdicts[0], others: verdicts.slice(1), ...rest, details };
-}
-
-/** The inverse of `resultOfProof`. */
-export function proofOfResult({
-  verdict,
-  others,
-  details,
-  warnings,
-  stats,
-  depth,
-  engine,
-  solver,
-}: Result): ProveReport {
-  const { certificate = null, untaken } = details;
-  const named = { engine: engine ?? "ic3", solver: solver ?? "talus-sat" };
-  const counts = { solverSeconds: 0, terms: 0, ...stats };
-  return { verdicts: [verdict, ...others], warnings, stats: counts, depth, ...named, certificate, untaken };
-}
+/** The result of a proof strategy that does not apply, or has found no proof. */
+export const noProof: Result = bareResult({
+  kind: "unknown",
+  depth: 0,
+  reason: "incomplete",
+  detail: "this strategy found no proof",
+});
 
 /** The answer with values of this thread, from a copy that has come from another one. */
-export function revived(answer: Result): Result {
+export function revived<R extends Result<Details>>(answer: R): R {
   const { certificate, induction, beyond } = answer.details;
   return {
-    ...answer,
-    verdict: withTrace(answer.verdict),
-    others: answer.others.map(withTrace),
+    ...mapVerdicts(answer, withTrace),
     details: {
       ...answer.details,
       ...(certificate === undefined

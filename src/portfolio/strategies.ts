@@ -1,7 +1,7 @@
 import type { EngineName, ProofEngineName } from "../answer/engine-names.ts";
 import { engines } from "./commands/engines.ts";
 import { tuning } from "../runtime/index.ts";
-import { resultOf, resultOfProof } from "./result.ts";
+import { noProof, withoutModel } from "./result.ts";
 import type { ProofStrategy, Strategy, Task } from "./strategy.ts";
 
 /** The strategies of `check`. Their order decides between equally good results. */
@@ -31,13 +31,13 @@ function ofCommand(name: EngineName): Strategy<EngineName> {
       signal,
       onProgress: reporter.step,
       onNote: reporter.note,
-      onBound: (answer) => onPartial(resultOf(answer)),
-      onDraft: (answer) => onPartial(resultOf(answer)),
-    }).then(resultOf);
+      onBound: (answer) => onPartial(withoutModel(answer)),
+      onDraft: (answer) => onPartial(withoutModel(answer)),
+    }).then(withoutModel);
   return { name, run };
 }
 
 function ofProof(name: ProofEngineName): ProofStrategy<ProofEngineName> {
-  const run: Strategy["run"] = async (task) => resultOfProof(await (await import("./provers.ts")).provers[name](task));
+  const run: Strategy["run"] = async (task) => (await (await import("./provers.ts")).provers[name](task)) ?? noProof;
   return { name, ...tuning.strategies[name], run };
 }

@@ -1,8 +1,9 @@
 import type { Reporter, StepProgress } from "../eval/verdict/report.ts";
+import type { Details } from "../answer/index.ts";
+import type { Result } from "../eval/verdict/result.ts";
 import type { Problem } from "../core/ir/ir.ts";
 import type { Model } from "../frontend/model/index.ts";
 import type { Run } from "./run/options.ts";
-import type { Result } from "./result.ts";
 import { isOutOfMemory } from "../runtime/is-out-of-memory.ts";
 import type { PlainOptions } from "./options.ts";
 
@@ -14,13 +15,13 @@ export interface Task {
   readonly options: PlainOptions;
   readonly run: Run;
   /** Takes a result that the strategy goes on to improve. */
-  readonly onPartial: (result: Result) => void;
+  readonly onPartial: (result: Result<Details>) => void;
 }
 
 /** Reductions and one engine: a row of the strategy table. */
 export interface Strategy<Name extends string = string> {
   readonly name: Name;
-  readonly run: (task: Task) => Promise<Result>;
+  readonly run: (task: Task) => Promise<Result<Details>>;
 }
 
 /** A strategy of `prove`. */
@@ -42,8 +43,8 @@ export interface Failure {
 export type StrategyEvent =
   | { readonly kind: "progress"; readonly progress: StepProgress }
   | { readonly kind: "note"; readonly text: string }
-  | { readonly kind: "bound"; readonly answer: Result }
-  | { readonly kind: "answer"; readonly answer: Result }
+  | { readonly kind: "bound"; readonly answer: Result<Details> }
+  | { readonly kind: "answer"; readonly answer: Result<Details> }
   | ({ readonly kind: "failure" } & Failure);
 
 export type LastEvent = Extract<StrategyEvent, { readonly kind: "answer" | "failure" }>;
@@ -53,7 +54,7 @@ export const isLast = (event: StrategyEvent): event is LastEvent => event.kind =
 /** Turns all that a computation reports, returns or throws into events. Never rejects. */
 export async function emitEvents(
   emit: (event: StrategyEvent) => void,
-  compute: (reporter: Reporter, onPartial: Task["onPartial"]) => Promise<Result>,
+  compute: (reporter: Reporter, onPartial: Task["onPartial"]) => Promise<Result<Details>>,
 ): Promise<void> {
   const reporter: Reporter = {
     step: (progress) => emit({ kind: "progress", progress }),

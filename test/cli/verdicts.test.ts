@@ -7,6 +7,7 @@ import { toJson } from "../../src/api/report/to-json.ts";
 import type { Diagnostic } from "../../src/core/diagnostic/index.ts";
 import type { Restriction } from "../../src/eval/verdict/restriction.ts";
 import type { Verdict } from "../../src/eval/verdict/verdict.ts";
+import { allVerdicts, bareResult } from "../../src/eval/verdict/result.ts";
 import { unreadModel } from "../../src/frontend/model/index.ts";
 import type { Trace } from "../../src/core/trace/index.ts";
 
@@ -231,22 +232,19 @@ test("the JSON object of a violation has its trace as ITF, and its depth", () =>
 });
 
 test("what was refused is never counted as holding, and a violation comes first", () => {
-  const report = { warnings: [], stats: { solverSeconds: 0, terms: 0 }, depth: 4, engine: "bmc", solver: "z3" };
+  const report = { ...bareResult({ kind: "holds", depth: 4, complete: false }), depth: 4 };
   const refusal = { names: ["Live"], diagnostics: [wrong("E601", "the property 'Live' is a liveness property")] };
-  const holding = judge({ ...report, verdicts: [{ kind: "holds", depth: 4, complete: false }] }, refusal);
-  expect(holding.verdicts.map((v) => v.kind)).toEqual(["unknown", "holds"]);
-  expect(exitCodeOfVerdict(holding.verdicts[0])).toBe(20);
-  expect(headline(holding.verdicts[0])).toBe(
+  const holding = judge(report, refusal);
+  expect(allVerdicts(holding).map((v) => v.kind)).toEqual(["unknown", "holds"]);
+  expect(exitCodeOfVerdict(holding.verdict)).toBe(20);
+  expect(headline(holding.verdict)).toBe(
     "Unknown: Live was not checked. There is no error up to 4 steps; longer behaviours were not checked.",
   );
-  const whole = judge({ ...report, verdicts: [{ kind: "holds", depth: 4, complete: true }] }, refusal);
-  expect(headline(whole.verdicts[0])).toBe(
+  const whole = judge({ ...report, verdict: { kind: "holds", depth: 4, complete: true } }, refusal);
+  expect(headline(whole.verdict)).toBe(
     "Unknown: Live was not checked. Otherwise there is no error in any reachable state.",
   );
-  const failing = judge({ ...report, verdicts: [violated("invariant", 1), violated("invariant", 2)] }, refusal);
-  expect(failing.verdicts.map((v) => (v.kind === "violated" ? v.trace.states.length : v.kind))).toEqual([2, 3]);
-  expect(
-    judge({ ...report, verdicts: [{ kind: "holds", depth: 4, complete: false }] }, { names: [], diagnostics: [] })
-      .verdicts,
-  ).toHaveLength(1);
+  const failing = judge({ ...report, verdict: violated("invariant", 1), others: [violated("invariant", 2)] }, refusal);
+  expect(allVerdicts(failing).map((v) => (v.kind === "violated" ? v.trace.states.length : v.kind))).toEqual([2, 3]);
+  expect(judge(report, { names: [], diagnostics: [] }).others).toEqual([]);
 });

@@ -365,7 +365,7 @@ test.each(traces)("an invariant of traces: %s", async (invariant, verdict) => {
     },
     silentReporter,
   );
-  expect(shown(report.verdicts[0])).toBe(verdict);
+  expect(shown(report.verdict)).toBe(verdict);
   expect(() => problemOf(text, "INIT Init\nNEXT Next\n", { invariants: ["Inv"] })).toThrow("E321");
 });
 
@@ -388,7 +388,7 @@ test.each(rows)("$cause", async ({ module, config, verdict, length }) => {
     },
     silentReporter,
   );
-  expect(shown(report.verdicts[0])).toBe(verdict);
+  expect(shown(report.verdict)).toBe(verdict);
 });
 
 function shown(verdict: Verdict): string {

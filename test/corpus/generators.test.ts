@@ -25,7 +25,7 @@ async function check(module: string): Promise<readonly string[]> {
     },
     silentReporter,
   );
-  const [verdict] = report.verdicts;
+  const { verdict } = report;
   const depth =
     "trace" in verdict && verdict.trace !== null
       ? verdict.trace.states.length - 1

@@ -7,6 +7,7 @@ import { createMachine } from "../../src/eval/unrolling/create-machine.ts";
 import { silentReporter } from "../../src/eval/verdict/report.ts";
 import { createSolver } from "../../src/solver/index.ts";
 import { FALSE } from "../../src/solver/term/term-table.ts";
+import { allVerdicts } from "../../src/eval/verdict/result.ts";
 import { initOf, nextOf, specOf } from "../explicit/spec.ts";
 import { explicitVerdict } from "../soundness/search-verdicts.ts";
 import { plainOptions } from "./explore/plain-options.ts";
@@ -53,6 +54,6 @@ test.each([
 ])("%s, %s: the verdict of the explicit search, by a shortest lasso", async (behaviours, property, expected) => {
   const { problem } = specOf(`${track}\nP == ${property}`, `SPECIFICATION ${behaviours}\nPROPERTY P`);
   const options = { ...plainOptions, solver: "auto", encoding: "auto", length: 8, maxErrors: 1, view: null };
-  expect((await checkBounded(problem, options, silentReporter)).verdicts).toMatchObject([expected]);
+  expect(allVerdicts(await checkBounded(problem, options, silentReporter))).toMatchObject([expected]);
   expect(await explicitVerdict(problem)).toBe(expected.kind);
 });

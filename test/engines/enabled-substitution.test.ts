@@ -109,12 +109,12 @@ describe.each(places)("a module $place", ({ nested, files }) => {
       { ...limits, depth: null, workers: 1, memoryBytes: null, now: () => 0 },
       silentReporter,
     );
-    expect(text(explored.verdicts[0])).toBe(expected);
+    expect(text(explored.verdict)).toBe(expected);
     const checked = await checkBounded(
       problem,
       { ...limits, length: 4, maxErrors: 1, view: null, solver: "auto", encoding: "auto" },
       silentReporter,
     );
-    expect(text(checked.verdicts[0])).toBe(expected);
+    expect(text(checked.verdict)).toBe(expected);
   });
 });

@@ -141,7 +141,5 @@ test.each([...before, ...after])("%s", async (next, outcome) => {
     await explore(problem, options, silentReporter),
     await checkBounded(problem, options, silentReporter),
   ];
-  expect(reports.map((r) => r.verdicts[0].kind)).toEqual(
-    Array(2).fill(outcome === "error" ? "evaluation-error" : "holds"),
-  );
+  expect(reports.map((r) => r.verdict.kind)).toEqual(Array(2).fill(outcome === "error" ? "evaluation-error" : "holds"));
 });

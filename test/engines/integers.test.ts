@@ -2,7 +2,8 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 import { checkBounded } from "../../src/engines/bmc/index.ts";
 import { createEvaluator, replay } from "../../src/eval/explicit/index.ts";
-import { type CheckReport, silentReporter } from "../../src/eval/verdict/report.ts";
+import { silentReporter } from "../../src/eval/verdict/report.ts";
+import { allVerdicts, type Result } from "../../src/eval/verdict/result.ts";
 import { initialStep, nextStep } from "../../src/eval/symbolic/index.ts";
 import { createMachine } from "../../src/eval/unrolling/create-machine.ts";
 import type { Problem } from "../../src/core/ir/ir.ts";
@@ -26,7 +27,7 @@ ${list.map((text, i) => `Inv${i} == ${text}`).join("\n")}
   );
 }
 
-function search(posed: Problem, solver = "auto"): Promise<CheckReport> {
+function search(posed: Problem, solver = "auto"): Promise<Result> {
   const { signal } = new AbortController();
   const options = {
     length: 2,
@@ -42,7 +43,7 @@ function search(posed: Problem, solver = "auto"): Promise<CheckReport> {
 }
 
 async function check(...spec: Parameters<typeof problem>): Promise<string> {
-  const [verdict] = (await search(problem(...spec))).verdicts;
+  const { verdict } = await search(problem(...spec));
   if (verdict.kind === "unknown") return `unknown after ${verdict.depth}: ${verdict.detail}`;
   const kind = verdict.kind === "evaluation-error" ? verdict.diagnostic.message : verdict.kind;
   return "trace" in verdict ? `${kind} ${verdict.trace.states.length - 1}` : kind;
@@ -119,7 +120,7 @@ test.each([
   ["1..2^128", "sat", "talus-sat"],
 ])("a choice from %s with --solver %s is decided by %s", async (set, option, solver) => {
   const report = await search(problem("x = 0", `\\E n \\in ${set} : x' = x + n`, "x # 1500"), option);
-  expect(report).toMatchObject({ solver, verdicts: [{ kind: "violated" }] });
+  expect(report).toMatchObject({ solver, verdict: { kind: "violated" }, others: [] });
 });
 
 test("a set of messages grows by one cell in each step", () => {
@@ -161,8 +162,8 @@ test.each([
   onTestFinished(() => void vi.restoreAllMocks());
   const invariant = text.replaceAll("x", "x[1]").replace("Hard", "x[2] + x[3] # x[3]");
   const report = await search(problem(String.raw`x \in {1} \X Big \X Big`, "x' = [x EXCEPT ![1] = 3 * @]", invariant));
-  expect(report.verdicts).toMatchObject([verdict]);
-  expect(report.isShortest).toBe(isShortest);
+  expect(allVerdicts(report)).toMatchObject([verdict]);
+  expect(report.details.isShortest).toBe(isShortest);
   expect(postpone).toHaveBeenCalledTimes(text.includes("Hard") ? 1 : 0);
 });
 
@@ -174,6 +175,6 @@ Pay == \E n \in 1..x : x' = n /\ n < x
 Spec == x = 2^60 /\ [][x' = 2^60]_x
 Live == <>(~ENABLED Pay)
 ====`;
-  const { verdicts } = await search(problemOf(text, "SPECIFICATION Spec PROPERTY Live"));
-  expect(verdicts).toMatchObject([{ kind: "violated", of: "liveness" }]);
+  const result = await search(problemOf(text, "SPECIFICATION Spec PROPERTY Live"));
+  expect(allVerdicts(result)).toMatchObject([{ kind: "violated", of: "liveness" }]);
 });

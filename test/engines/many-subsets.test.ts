@@ -55,7 +55,7 @@ test.each(invariants)("%s", async (invariant, steps) => {
     await explore(problem, options, silentReporter),
     await checkBounded(problem, options, silentReporter),
   ];
-  const found = reports.map(({ verdicts: [verdict] }) => ("trace" in verdict ? verdict.trace.states.length - 1 : null));
+  const found = reports.map(({ verdict }) => ("trace" in verdict ? verdict.trace.states.length - 1 : null));
   expect(found).toEqual([steps, steps]);
 });
 

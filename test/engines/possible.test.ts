@@ -5,6 +5,7 @@ import { checkBounded } from "../../src/engines/bmc/index.ts";
 import { explore } from "../../src/engines/bfs/explore.ts";
 import { silentReporter } from "../../src/eval/verdict/report.ts";
 import type { Verdict } from "../../src/eval/verdict/verdict.ts";
+import { allVerdicts } from "../../src/eval/verdict/result.ts";
 import { problemOf } from "../fuzz/problem-of.ts";
 
 const module = [
@@ -82,11 +83,11 @@ test.each(rows)("$config in $length steps", async ({ config, length, checked, ex
     { ...limits, length, maxErrors: 1, view: null, solver: "auto", encoding: "auto" },
     silentReporter,
   );
-  expect(bounded.verdicts.map(text)).toEqual(checked);
+  expect(allVerdicts(bounded).map(text)).toEqual(checked);
   const all = await explore(
     problem,
     { ...limits, depth: null, workers: 1, memoryBytes: null, now: () => 0 },
     silentReporter,
   );
-  expect(all.verdicts.map(text)).toEqual(explored ?? checked);
+  expect(allVerdicts(all).map(text)).toEqual(explored ?? checked);
 });

@@ -5,6 +5,7 @@ import { checkBounded } from "../../src/engines/bmc/index.ts";
 import { explore } from "../../src/engines/bfs/explore.ts";
 import { silentReporter } from "../../src/eval/verdict/report.ts";
 import { createMachine, initialStep, nextStep, predicate } from "../../src/eval/symbolic/index.ts";
+import { allVerdicts } from "../../src/eval/verdict/result.ts";
 import { problemOf } from "../fuzz/problem-of.ts";
 
 const spec = (invariant: string): string => `---- MODULE Spec ----
@@ -50,7 +51,7 @@ test.each(invariants)("%s: %s", async (invariant, steps) => {
     { ...limits, depth: null, workers: 1, memoryBytes: null, now: () => 0 },
     silentReporter,
   );
-  for (const { verdicts } of [bounded, explored])
+  for (const verdicts of [bounded, explored].map(allVerdicts))
     expect(verdicts.map((v) => ("trace" in v ? v.trace.states.length - 1 : v.kind))).toEqual([steps ?? "holds"]);
 });
 

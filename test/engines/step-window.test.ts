@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { checkBounded } from "../../src/engines/bmc/index.ts";
 import { silentReporter } from "../../src/eval/verdict/report.ts";
+import { allVerdicts } from "../../src/eval/verdict/result.ts";
 import { specOf } from "../explicit/spec.ts";
 import { plainOptions } from "./explore/plain-options.ts";
 
@@ -24,17 +25,17 @@ P == ${definition}`,
 const grows = "[][\\A p \\in 1..4 : clock'[p] >= clock[p]]_clock";
 
 test("an inductive property needs no search in the whole unrolling", async () => {
-  const { verdicts, stats } = await check(grows, "PROPERTY");
-  expect(verdicts).toMatchObject([{ kind: "holds", depth: 9 }]);
+  const { stats, ...result } = await check(grows, "PROPERTY");
+  expect(allVerdicts(result)).toMatchObject([{ kind: "holds", depth: 9 }]);
   expect(stats.conflicts).toBeLessThan(20);
 });
 
 test("a property that the last steps prove for a while is still violated at its depth", async () => {
-  const { verdicts } = await check("[][\\A p \\in 1..4 : clock'[p] - clock[p] \\in 0..6]_clock", "PROPERTY");
-  expect(verdicts).toMatchObject([{ kind: "violated", trace: { states: { length: 8 } } }]);
+  const result = await check("[][\\A p \\in 1..4 : clock'[p] - clock[p] \\in 0..6]_clock", "PROPERTY");
+  expect(allVerdicts(result)).toMatchObject([{ kind: "violated", trace: { states: { length: 8 } } }]);
 });
 
 test("the search notices where a constraint ends all behaviours", async () => {
-  const { verdicts } = await check(grows, "CONSTRAINT Small\nPROPERTY");
-  expect(verdicts).toMatchObject([{ kind: "holds", depth: 5, complete: true }]);
+  const result = await check(grows, "CONSTRAINT Small\nPROPERTY");
+  expect(allVerdicts(result)).toMatchObject([{ kind: "holds", depth: 5, complete: true }]);
 });

@@ -29,7 +29,7 @@ async function check(lines: readonly string[], sections: string): Promise<readon
     },
     silentReporter,
   );
-  const [first] = report.verdicts;
+  const first = report.verdict;
   return [
     first.kind === "holds" ? `holds ${first.depth}${first.complete ? ", complete" : ""}` : first.kind,
     ...report.warnings.map((d) => `${d.code} ${d.message}`),

@@ -8,9 +8,7 @@ async function verdict(init: string, next: string, config: string): Promise<stri
     `---- MODULE Spec ----\nEXTENDS Integers\nVARIABLE x\nInit == ${init}\nNext == ${next}\nSmall == x < 50\nGrows == <>(x = 60)\n====\n`,
     `INIT Init\nNEXT Next\n${config}\n`,
   );
-  const {
-    verdicts: [v],
-  } = await checkBounded(
+  const { verdict: v } = await checkBounded(
     problem,
     {
       length: 3,

@@ -4,6 +4,7 @@ import { explicitLayers } from "../../src/analysis/compare/explicit-layers.ts";
 import { printValue } from "../../src/core/value/print.ts";
 import { checkBounded } from "../../src/engines/bmc/index.ts";
 import { silentReporter } from "../../src/eval/verdict/report.ts";
+import { allVerdicts } from "../../src/eval/verdict/result.ts";
 import { plainOptions } from "../engines/explore/plain-options.ts";
 import { specOf } from "../explicit/spec.ts";
 import { mostlyDecided } from "./mostly-decided.ts";
@@ -67,7 +68,7 @@ Property == [][${error === "action property" ? "~Bad'" : "\\A i \\in s' \\ s : s
     if (deep.length === 0) return false;
     const state = deep[index % deep.length];
     const { problem, text } = problemWith(`vars = ${state}`);
-    const { verdicts } = await checkBounded(
+    const result = await checkBounded(
       problem,
       {
         ...plainOptions,
@@ -81,7 +82,7 @@ Property == [][${error === "action property" ? "~Bad'" : "\\A i \\in s' \\ s : s
       silentReporter,
     );
     const length = layers.findIndex((states) => states.includes(state)) + 1;
-    expect(verdicts, text).toMatchObject([{ trace: { states: { length } } }]);
+    expect(allVerdicts(result), text).toMatchObject([{ trace: { states: { length } } }]);
     return true;
   });
 }, 3_600_000);

@@ -116,16 +116,12 @@ test("ENABLED of an instance is what its definition says", async () => {
         { "Inner.tla": ["---- MODULE Inner ----", "EXTENDS Naturals", ...inner(a), "===="].join("\n") },
       );
       const signal = new AbortController().signal;
-      const {
-        verdicts: [explored],
-      } = await explore(
+      const { verdict: explored } = await explore(
         problem,
         { depth: null, workers: 1, seed: 0, timeoutSeconds: null, memoryBytes: null, signal, now: () => 0 },
         silentReporter,
       );
-      const {
-        verdicts: [checked],
-      } = await checkBounded(
+      const { verdict: checked } = await checkBounded(
         problem,
         {
           length: 0,

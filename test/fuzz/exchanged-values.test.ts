@@ -49,7 +49,7 @@ async function answers(spec: string): Promise<readonly [bounded: string, explici
     { ...options, depth: length, workers: 1, memoryBytes: null, now: () => 0 },
     silentReporter,
   );
-  return [shown(bounded.verdicts[0]), shown(explicit.verdicts[0])];
+  return [shown(bounded.verdict), shown(explicit.verdict)];
 }
 
 const move = "at' = n /\\ seen' = seen \\union {n}";
@@ -170,8 +170,8 @@ const invariant = fc.constantFrom(
 
 /** The first verdict of the bounded search, which exchanges values only where one counterexample is wanted. */
 async function first(spec: string, maxErrors: number): Promise<string> {
-  const { verdicts } = await checkBounded(problemOf(spec, config), { ...options, maxErrors }, silentReporter);
-  return shown(verdicts[0]);
+  const { verdict } = await checkBounded(problemOf(spec, config), { ...options, maxErrors }, silentReporter);
+  return shown(verdict);
 }
 
 test("random specs over three equal nodes have the same answers with and without exchanges", async () => {

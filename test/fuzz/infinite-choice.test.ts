@@ -78,7 +78,7 @@ async function verdict(body: string, all: string): Promise<string> {
     },
     silentReporter,
   );
-  const [found] = report.verdicts;
+  const found = report.verdict;
   if (found.kind === "unknown")
     return found.detail.includes("cannot confirm") ? `deadlock ${found.depth + 1}` : "unknown";
   return "trace" in found && found.trace !== null

@@ -88,9 +88,7 @@ test("what explore says of random temporal properties is what enumerating short 
   await fc.assert(
     fc.asyncProperty(temporalArbitrary(), async ({ spec, config }) => {
       const problem = problemOf(spec, config);
-      const {
-        verdicts: [verdict],
-      } = await explore(problem, options, silentReporter);
+      const { verdict } = await explore(problem, options, silentReporter);
       const found = bruteForce(problem, propertyOf(problem));
       expect(["holds", "violated"], `${spec}\n${told(verdict)}`).toContain(verdict.kind);
       if (verdict.kind === "holds") seen.holds++;

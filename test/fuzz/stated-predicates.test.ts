@@ -69,7 +69,7 @@ test("a proof by what the spec says of its states agrees with enumeration", asyn
       const own = { ...limits, searching: 1, workers: 1, reporter: silentReporter };
       const { report, lemmas } = await proveByStated(model, problem, {}, own);
       const found = report ?? (lemmas.length === 0 ? null : await proveWithGuards(model, problem, {}, own, lemmas));
-      const kind = found?.verdicts[0].kind ?? "unknown";
+      const kind = found?.verdict.kind ?? "unknown";
       if (kind === "unknown") return;
       const seen = await explore(model, { timeoutSeconds: 20 });
       if (kind === "proved") proofs++;

@@ -5,7 +5,7 @@ import { diskHost } from "../../src/frontend/model/disk-host.ts";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import type { ModelRequest } from "../../src/frontend/model/index.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
-import type { Result } from "../../src/portfolio/result.ts";
+import type { Result } from "../../src/eval/verdict/result.ts";
 
 const signal = new AbortController().signal;
 

@@ -12,7 +12,7 @@ import { work } from "../../src/api/cluster/work.ts";
 import { settle } from "../../src/api/jobs/start-jobs.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
 import { check, memoryHost } from "../../src/index.ts";
-import type { Result } from "../../src/portfolio/result.ts";
+import type { PlainAnswer } from "../../src/portfolio/result.ts";
 import { module, talus } from "../cli/talus.ts";
 import { temporaryFolder } from "../temporary-folder.ts";
 import { freePort, hasRedis, type Server, startRedis } from "./redis.ts";
@@ -24,7 +24,7 @@ const model = readModel({ spec: "M.tla" }, memoryHost({ "M.tla": spec }));
 const bundle = bundleOf(model);
 const job = newJob({ bundle: bundle.hash, request: model.request, engine: "proof", options: { timeoutSeconds: 20 } });
 const never = new AbortController().signal;
-const answer = async (): Promise<Result> => unanswered("incomplete", "answered");
+const answer = async (): Promise<PlainAnswer> => unanswered("incomplete", "answered");
 
 function bugReportOf(url: string): string {
   const { message } = reportBug(new Error(`at ${url}`), ["check", "M.tla", "--cluster", url]);
@@ -48,7 +48,7 @@ test.each([..."/#%@?:"])("a password with %s is read and never shown", (characte
 
 test.each([3600, 35 * 86_400, null])("a job that cannot be split gets the run's time: %s", async (left) => {
   const limits: number[] = [];
-  const ask = async ({ options }: Job): Promise<Result> => {
+  const ask = async ({ options }: Job): Promise<PlainAnswer> => {
     limits.push(options.timeoutSeconds);
     return unanswered("timeout", "");
   };

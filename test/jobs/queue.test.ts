@@ -7,7 +7,7 @@ import { joinQueue } from "../../src/api/cluster/join-queue.ts";
 import { work, type WorkOptions } from "../../src/api/cluster/work.ts";
 import { diskHost } from "../../src/frontend/model/disk-host.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
-import type { Result } from "../../src/portfolio/result.ts";
+import type { PlainAnswer } from "../../src/portfolio/result.ts";
 import { talus } from "../cli/talus.ts";
 import { hasRedis, type Server, startRedis } from "./redis.ts";
 
@@ -126,7 +126,7 @@ describe.skipIf(!hasRedis)("a queue", () => {
     const model = readModel(request, diskHost());
     const bundle = bundleOf(model);
     let [started, ended] = [0, 0];
-    const violated: Result = {
+    const violated: PlainAnswer = {
       ...unanswered("timeout", ""),
       verdict: {
         kind: "violated",
@@ -136,7 +136,7 @@ describe.skipIf(!hasRedis)("a queue", () => {
         trace: { variables: [], states: [] },
       },
     };
-    const answer = (_job: Job, _: Bundle, signal: AbortSignal): Promise<Result> =>
+    const answer = (_job: Job, _: Bundle, signal: AbortSignal): Promise<PlainAnswer> =>
       new Promise((resolve) => {
         if (++started === 8) return resolve(violated);
         signal.addEventListener("abort", () => {

@@ -6,7 +6,7 @@ import { readExpectations } from "../../src/api/suite/read-expectations.ts";
 import { buildId } from "../../src/base/build-id.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
 import { type Checked, memoryHost, type OutFile } from "../../src/index.ts";
-import { resultOf } from "../../src/portfolio/result.ts";
+import { withoutModel } from "../../src/portfolio/result.ts";
 import { module } from "../cli/talus.ts";
 import type { Options } from "../../src/api/options.ts";
 import type { Combination } from "../../src/api/sweep.ts";
@@ -43,7 +43,7 @@ function jobIn(files: readonly OutFile[], name: string): Exclude<ReturnType<type
 /** Adds the answer to the first job, with a text replaced. */
 async function answered(files: readonly OutFile[], from: string = "", to: string = ""): Promise<readonly OutFile[]> {
   const { job, bundle } = jobIn(files, "job-1.json");
-  const { name, text } = fileOfAnswer("job-1.json", job, resultOf(await answerJob(job, bundle)));
+  const { name, text } = fileOfAnswer("job-1.json", job, withoutModel(await answerJob(job, bundle)));
   expect(text).toContain(from);
   return [...files, { name, text: text.replaceAll(from, to) }];
 }

@@ -6,8 +6,8 @@ import { type MutateOptions, mutantModel, mutantsOf, mutateWith } from "../../sr
 import { readModel } from "../../src/frontend/model/read-model.ts";
 import { diskHost, exitCodeOf, explore, filesOf, memoryHost, type Model, prove, toText } from "../../src/index.ts";
 import { checkMutant } from "../../src/portfolio/mutant-portfolio.ts";
-import { bareResult } from "../../src/portfolio/result.ts";
 import type { MutantChecker } from "../../src/api/jobs/mutant-checkers.ts";
+import { bareResult } from "../../src/eval/verdict/result.ts";
 
 function modelOf(body: string, config: string, head = "VARIABLE x\nInit == x = 0") {
   const files = { "M.tla": `---- MODULE M ----\nEXTENDS Integers, TLC\n${head}\n${body}\n====`, "M.cfg": config };

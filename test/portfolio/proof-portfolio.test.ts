@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
-import type { ProveReport } from "../../src/engines/prover/prove-options.ts";
+import type { ProofResult } from "../../src/engines/prover/prove-options.ts";
 import { pose } from "../../src/frontend/model/index.ts";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
 import { type ProofRequest as Request, runProofPortfolio } from "../../src/portfolio/proof-portfolio.ts";
-import { bareResult } from "../../src/portfolio/result.ts";
 import { begin } from "../../src/portfolio/run/options.ts";
 import type { Strategy } from "../../src/portfolio/strategy.ts";
 import { checkpoint, spendSeconds } from "../../src/runtime/index.ts";
+import { bareResult } from "../../src/eval/verdict/result.ts";
 
 /** A strategy finds a proof with so many clauses after so many work seconds; that of `smaller` is for any size. */
 type Script = readonly [name: string, seconds: number, clauses: number];
@@ -28,7 +28,7 @@ function requestOf([name, seconds, clauses]: Script): Request {
   return { strategy: { name, delay: 0, weight: 1, run }, options: {} };
 }
 
-async function reportOf(requests: readonly Request[], invariants: readonly string[] = []): Promise<ProveReport> {
+async function reportOf(requests: readonly Request[], invariants: readonly string[] = []): Promise<ProofResult> {
   const text = "---- MODULE Spec ----\nVARIABLE x\nInit == x = 0\nNext == x' = x\n====\n";
   const model = readModel({ spec: "Spec.tla", invariants }, memoryHost({ "Spec.tla": text }));
   const { problem } = pose(model);
@@ -36,7 +36,7 @@ async function reportOf(requests: readonly Request[], invariants: readonly strin
   return runProofPortfolio({ model, problem, run: begin({}) }, { requests });
 }
 
-const winnerOf = async (...scripts: readonly Script[]): Promise<string> =>
+const winnerOf = async (...scripts: readonly Script[]): Promise<string | null> =>
   (await reportOf(scripts.map(requestOf))).engine;
 
 test.each([
@@ -50,8 +50,8 @@ test.each([
     return bareResult({ kind: "unknown", depth: 0, reason: "memory", detail: "" });
   };
   const claimant: Request = { strategy: { name: "ic3", delay: 0, weight: 1, run }, options: {} };
-  const { verdicts, certificate } = await reportOf([claimant, requestOf(["smaller", 1, 2])]);
-  expect([verdicts[0].kind, certificate !== null]).toEqual([expected, expected === "proved"]);
+  const { verdict, details } = await reportOf([claimant, requestOf(["smaller", 1, 2])]);
+  expect([verdict.kind, details.certificate !== undefined]).toEqual([expected, expected === "proved"]);
 });
 
 test("guided search finds the trace of a reachable error if the strategy itself is slow to", async () => {
@@ -60,8 +60,8 @@ test("guided search finds the trace of a reachable error if the strategy itself 
     task.run.reporter.step({ depth: 0, seconds: 0, terms: 0, isErrorReachable: true });
     return strategy.run(task);
   };
-  const { verdicts } = await reportOf([{ strategy: { ...strategy, run }, options: {} }], ["x # 0"]);
-  expect(verdicts[0].kind).toBe("violated");
+  const { verdict } = await reportOf([{ strategy: { ...strategy, run }, options: {} }], ["x # 0"]);
+  expect(verdict.kind).toBe("violated");
 });
 
 test.each(["ic3", "guards", "houdini"])("a long proof by %s waits for one of any size", async (first) => {

@@ -1,12 +1,12 @@
 import { vi } from "vitest";
-import type { EngineName } from "../../src/answer/index.ts";
+import type { Details, EngineName } from "../../src/answer/index.ts";
 import { noSpan } from "../../src/base/span.ts";
 import { noCoverage } from "../../src/eval/verdict/coverage.ts";
 import { silentReporter } from "../../src/eval/verdict/report.ts";
 import type { Verdict } from "../../src/eval/verdict/verdict.ts";
+import type { Result } from "../../src/eval/verdict/result.ts";
 import { bestOf } from "../../src/portfolio/best-of.ts";
 import { isLast, type StrategyEvent } from "../../src/portfolio/strategy.ts";
-import type { Result } from "../../src/portfolio/result.ts";
 import { runCheckPortfolio } from "../../src/portfolio/check-portfolio.ts";
 import type { StrategyExecutor } from "../../src/portfolio/executors.ts";
 import { goalOf } from "../../src/portfolio/plan-check.ts";
@@ -75,9 +75,7 @@ function eventOf(text: string): StrategyEvent {
   }
   if (what === "memory" || what === "bug") return { kind: "failure", failure: what, message: "" };
   const error = verdictOf(`wrong ${number}`);
-  const answer: Result = {
-    kind: "checked",
-    command: "check",
+  const answer: Result<Details> = {
     verdict: verdictOf(text),
     others: [],
     depth: 0,

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import type { EngineName } from "../../src/answer/index.ts";
 import { type Forecast, silentReporter } from "../../src/eval/verdict/report.ts";
+import { bareResult } from "../../src/eval/verdict/result.ts";
 import { runCheckPortfolio } from "../../src/portfolio/check-portfolio.ts";
 import type { StrategyExecutor } from "../../src/portfolio/executors.ts";
 import { goalOf, threadsOf } from "../../src/portfolio/plan-check.ts";
-import { bareResult } from "../../src/portfolio/result.ts";
 import { checkStrategies } from "../../src/portfolio/strategies.ts";
 
 /** Simulates so many processors for ten seconds. Returns the mean threads of the explicit search in the last five, and the

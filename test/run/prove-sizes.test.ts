@@ -120,7 +120,7 @@ test("a proof without the node that is named says nothing of the model", async (
     if (problem === null) return expect.unreachable();
     const run = begin({});
     const report = await proveSmaller(model, problem, {}, run, 1);
-    expect(report?.verdicts[0].kind).toBe(kind);
+    expect(report?.verdict.kind).toBe(kind);
   }
 });
 

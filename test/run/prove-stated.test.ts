@@ -26,7 +26,7 @@ async function statedOf(body: readonly string[], more = ""): Promise<readonly un
   const own = { ...limits, searching: 1, workers: 1, reporter: silentReporter };
   const { report, lemmas } = await proveByStated(model, problem, {}, own);
   const { print } = certificatePrinter(problem.program);
-  return [report?.verdicts[0].kind ?? null, ...lemmas.map(({ expr }) => print(expr, ""))];
+  return [report?.verdict.kind ?? null, ...lemmas.map(({ expr }) => print(expr, ""))];
 }
 
 const counter = ["VARIABLE x", "Init == x = 0", "Next == x' = x + 1"];

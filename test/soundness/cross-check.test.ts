@@ -18,6 +18,7 @@ import { begin } from "../../src/portfolio/run/options.ts";
 import { createSolver } from "../../src/solver/index.ts";
 import { initialStep } from "../../src/eval/symbolic/index.ts";
 import { modelValue } from "../../src/core/value/index.ts";
+import { bareResult } from "../../src/eval/verdict/result.ts";
 
 function modelOf(body: string, config = "") {
   const behaviour = config.includes("SPECIFICATION") ? "" : "INIT Init NEXT Next";
@@ -101,8 +102,7 @@ test("a proof for any size is tested with one more element", () => {
   );
   const claim = (sets: string[]) => () => {
     const proof = { kind: "proved", invariant: "P", properties: ["P"], anySize: { sets, quorums: [] } } as const;
-    const rest = { warnings: [], stats: { solverSeconds: 0, terms: 0 }, depth: 0, engine: "", solver: "" };
-    crossChecked(problem, { ...rest, verdicts: [proof] }, begin({}));
+    crossChecked(problem, bareResult(proof), begin({}));
   };
   expect(claim([])).not.toThrow();
   expect(claim(["S"])).toThrow("P is violated");

@@ -7,6 +7,7 @@ import { crossChecked } from "../../src/portfolio/proof/cross-checked.ts";
 import { begin } from "../../src/portfolio/run/options.ts";
 import { engineOptions, quietly } from "../../src/portfolio/proof/prove-one-way.ts";
 import { defaultSystemLimits } from "../../src/transforms/finite-domains/build-system.ts";
+import { allVerdicts, bareResult } from "../../src/eval/verdict/result.ts";
 import { modelOfLines } from "./model-of-lines.ts";
 
 /** A log that only reachability bounds, and a counter `n`; `last` is its part of the final action. */
@@ -44,11 +45,10 @@ test.each([
   const { model, problem } = subject(last);
   const turns = [{ limits: { ...defaultSystemLimits, rounds: 3 }, queries: 0 }];
   const options = { ...engineOptions(model, problem, {}, quietly(begin({}))), turns };
-  expect((await prove(problem, options, silentReporter)).verdicts).toMatchObject([expected]);
+  expect(allVerdicts(await prove(problem, options, silentReporter))).toMatchObject([expected]);
 });
 
 test("a complete search of a reduced model is cross-checked", () => {
-  const verdicts = [{ kind: "holds", depth: 1, complete: true }] as const;
-  const report = { verdicts, warnings: [], stats: { solverSeconds: 0, terms: 0 }, depth: 1, engine: "", solver: "" };
+  const report = bareResult({ kind: "holds", depth: 1, complete: true });
   expect(() => crossChecked(subject(stuck).problem, report, begin({}))).toThrow("a deadlock is reachable");
 });

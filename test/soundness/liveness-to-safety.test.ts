@@ -69,5 +69,5 @@ test.each([
   const [property] = problem.liveness;
   const [watched] = await watchedModels(model, problem, property);
   const task = { model, problem, options: {}, run: begin({}), workers: 1, seconds: null, modules: [] };
-  expect((await proveByProgress(watched, property, task))?.verdicts[0].kind).toBe(expected);
+  expect((await proveByProgress(watched, property, task))?.verdict.kind).toBe(expected);
 });

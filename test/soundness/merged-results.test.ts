@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
 import { Disagreement } from "../../src/certificate/cross-check/index.ts";
 import type { Verdict } from "../../src/eval/verdict/verdict.ts";
+import { bareResult } from "../../src/eval/verdict/result.ts";
 import { toText } from "../../src/index.ts";
 import { fileOfAnswer, readJob } from "../../src/api/jobs/index.ts";
 import { jobStarter } from "../../src/api/jobs/start-jobs.ts";
 import { afterEvent, isShortest, newAttempt } from "../../src/portfolio/attempt.ts";
 import { goalOf } from "../../src/portfolio/plan-check.ts";
 import { endOfRun } from "../../src/portfolio/end-of-run.ts";
-import { bareResult } from "../../src/portfolio/result.ts";
 import { counterModel, splitAndMerge } from "./counter-model.ts";
 
 const ring = (invariants: string) =>
@@ -22,7 +22,11 @@ const unknown = (detail: string): Verdict => ({ kind: "unknown", depth: -1, reas
 const firstJobSays = (verdict: Verdict) => (files: Map<string, string>) => {
   const found = readJob("job-1.json", (name) => files.get(name) ?? null);
   if ("code" in found) throw new Error(found.message);
-  const { name, text } = fileOfAnswer("job-1.json", found.job, bareResult(verdict));
+  const { name, text } = fileOfAnswer("job-1.json", found.job, {
+    kind: "checked",
+    command: "check",
+    ...bareResult(verdict),
+  });
   files.set(name, text);
 };
 
@@ -34,7 +38,10 @@ test("only a counterexample outweighs a refuted job", async () => {
 });
 
 test("a refuted job on a queue fails its strategy", async () => {
-  const start = jobStarter(ring("P"), "", { places: 1, run: async () => bareResult(unknown(message)) });
+  const start = jobStarter(ring("P"), "", {
+    places: 1,
+    run: async () => ({ kind: "checked", command: "check", ...bareResult(unknown(message)) }),
+  });
   expect(await new Promise((emit) => start("bounded", {}, emit))).toEqual({ kind: "failure", failure: "bug", message });
 });
 

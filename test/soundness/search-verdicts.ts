@@ -3,6 +3,7 @@ import { explore } from "../../src/engines/bfs/explore.ts";
 import { silentReporter } from "../../src/eval/verdict/report.ts";
 import type { Verdict } from "../../src/eval/verdict/verdict.ts";
 import type { Problem } from "../../src/core/ir/ir.ts";
+import { allVerdicts } from "../../src/eval/verdict/result.ts";
 
 const common = { seed: 0, timeoutSeconds: null, signal: new AbortController().signal };
 
@@ -12,11 +13,11 @@ const firstProblem = (verdicts: readonly Verdict[]): Verdict["kind"] =>
 /** The verdict of the bounded search; "holds" only if nothing stays undecided. */
 export async function boundedVerdict(problem: Problem, length = 4): Promise<Verdict["kind"]> {
   const options = { ...common, length, maxErrors: 1, view: null, solver: "auto", encoding: "auto" };
-  return firstProblem((await checkBounded(problem, options, silentReporter)).verdicts);
+  return firstProblem(allVerdicts(await checkBounded(problem, options, silentReporter)));
 }
 
 /** The verdict of the explicit search through all states. */
 export async function explicitVerdict(problem: Problem): Promise<Verdict["kind"]> {
   const options = { ...common, depth: null, workers: 1, memoryBytes: null, now: () => 0 };
-  return firstProblem((await explore(problem, options, silentReporter)).verdicts);
+  return firstProblem(allVerdicts(await explore(problem, options, silentReporter)));
 }

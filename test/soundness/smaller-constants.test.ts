@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
-import type { ProveReport } from "../../src/engines/prover/prove-options.ts";
+import type { ProofResult } from "../../src/engines/prover/prove-options.ts";
 import { pose } from "../../src/frontend/model/index.ts";
 import { begin } from "../../src/portfolio/run/options.ts";
 import { proveSmaller } from "../../src/portfolio/proof/prove-smaller.ts";
 import { modelOfLines, nodes } from "./model-of-lines.ts";
 
 /** Proves a model of six nodes through smaller ones, without the direct search that `prove` runs in parallel. */
-function check(lines: readonly string[], config = ""): Promise<ProveReport | null> {
+function check(lines: readonly string[], config = ""): Promise<ProofResult | null> {
   const model = modelOfLines(
     ["CONSTANT Node", "VARIABLE in", "Init == in = {}", "Join(S) == \\E n \\in S : in' = in \\union {n}", ...lines],
     `INIT Init NEXT Next INVARIANT Inv CHECK_DEADLOCK FALSE CONSTANT ${nodes(6)} ${config}`,
@@ -19,8 +19,12 @@ const joining = ["Next == Join(Node)", "Inv == in \\subseteq Node"];
 
 test("an action that needs more nodes is not reported as dead", async () => {
   const report = await check(["Reset == Cardinality(in) > 4 /\\ in' = {}", "Next == Join(Node) \\/ Reset", joining[1]]);
-  expect(report).toMatchObject({ verdicts: [{ kind: "proved", restsOn: "first-order-encoding" }], warnings: [] });
-  expect(report?.untaken).toBeUndefined();
+  expect(report).toMatchObject({
+    verdict: { kind: "proved", restsOn: "first-order-encoding" },
+    others: [],
+    warnings: [],
+  });
+  expect(report?.details.untaken).toBeUndefined();
 });
 
 test.each([
@@ -36,6 +40,6 @@ test("other sets are generalized at the configured number of nodes", async () =>
     ["CONSTANT Key", "Next == Join(Key)", `${inv} /\\ Cardinality(Node) < 7`],
     "Key = {k1, k2}",
   );
-  expect(limited?.verdicts).toMatchObject([{ kind: "proved", anySize: { sets: [] } }]);
-  expect(limited?.verdicts[0]).not.toHaveProperty("restsOn");
+  expect(limited).toMatchObject({ verdict: { kind: "proved", anySize: { sets: [] } }, others: [] });
+  expect(limited?.verdict).not.toHaveProperty("restsOn");
 });

@@ -77,7 +77,7 @@ test.each(affordable)(
       signal: new AbortController().signal,
     };
     const report = await checkBounded(problemOf(row.folder, row), options, silentReporter);
-    expect(told(report.verdicts[0])).toEqual({ verdict: row.verdict, property: row.property, depth: row.depth });
+    expect(told(report.verdict)).toEqual({ verdict: row.verdict, property: row.property, depth: row.depth });
   },
   600_000,
 );

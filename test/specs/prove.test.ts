@@ -37,10 +37,7 @@ test.each(rows.filter((r) => r.prove.seconds <= quickSeconds))(
   "$name is proved",
   async ({ folder, spec, config, prove: expected }) => {
     const read = (file: string): string => readFileSync(join(folder, file), "utf8");
-    const {
-      engine,
-      verdicts: [verdict],
-    } = await provingOf(read(spec), read(config)).prove(undefined, 1);
+    const { engine, verdict } = await provingOf(read(spec), read(config)).prove(undefined, 1);
     if (verdict.kind !== "proved") return expect.unreachable(`${verdict.kind}, not proved`);
     expect({ engine, properties: verdict.properties }).toEqual({
       engine: expected.engine,

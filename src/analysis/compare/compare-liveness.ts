@@ -5,6 +5,7 @@ import type { Trace } from "../../core/trace/trace.ts";
 import { ReplayRefused } from "../../eval/verdict/confirm.ts";
 import { confirmLasso, walkOf } from "../../eval/lasso/index.ts";
 import { type CheckOptions, silentReporter } from "../../eval/verdict/report.ts";
+import { allVerdicts } from "../../eval/verdict/result.ts";
 import type { AcceptanceOptions } from "./accepts.ts";
 import type { Engines } from "./engines.ts";
 import { type Opinion, type Opinions, opinionIn, opinionsOf } from "./opinion.ts";
@@ -48,7 +49,10 @@ export async function compareLiveness(problem: Problem, settings: LivenessSettin
   const opinions = [
     await opinionsOf("check", names, async (some) => {
       const limited = { ...options, maxErrors: 1, timeoutSeconds: share(0.4) };
-      return opinionOr(async () => (await engines.check(about(problem, some), limited, silentReporter)).verdicts, some);
+      return opinionOr(
+        async () => allVerdicts(await engines.check(about(problem, some), limited, silentReporter)),
+        some,
+      );
     }),
     await opinionsOf("explore", names, async (some) => {
       const { seed, signal, length } = options;

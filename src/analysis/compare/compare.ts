@@ -8,8 +8,9 @@ import { type CheckLimits, isSolverName } from "../../solver/index.ts";
 import type { Trace } from "../../core/trace/trace.ts";
 import { checkAssumptions } from "../../eval/verdict/check-assumptions.ts";
 import { ReplayRefused } from "../../eval/verdict/confirm.ts";
-import type { ExploreOptions, ExploreReport } from "../../engines/bfs/explore-options.ts";
-import { type CheckOptions, type CheckReport, type Reporter, silentReporter } from "../../eval/verdict/report.ts";
+import type { ExploreOptions, ExploreResult } from "../../engines/bfs/explore-options.ts";
+import { type CheckOptions, type Reporter, silentReporter } from "../../eval/verdict/report.ts";
+import type { Result } from "../../eval/verdict/result.ts";
 import type { AcceptanceOptions } from "./accepts.ts";
 import { compareLayers, type LayerComparison } from "./compare-layers.ts";
 import { compareLiveness, type LivenessComparison, noLiveness } from "./compare-liveness.ts";
@@ -52,7 +53,7 @@ export interface Comparison {
   readonly lost: LostState | null;
   /** A way to a state that one checker misses, by the one that has found it. Cost: that of a search. */
   readonly wayTo: (lost: LostState) => Promise<Trace>;
-  readonly stats: CheckReport["stats"];
+  readonly stats: Result["stats"];
 }
 
 /** What another checker adds to a comparison. */
@@ -151,10 +152,7 @@ async function withoutBehaviour(
   reporter: Reporter,
   engines: Engines,
 ): Promise<Comparison> {
-  const {
-    verdicts: [verdict],
-    stats,
-  } = await engines.check(problem, { ...options, maxErrors: 1 }, reporter);
+  const { verdict, stats } = await engines.check(problem, { ...options, maxErrors: 1 }, reporter);
   const open =
     verdict.kind === "unknown"
       ? verdict.detail
@@ -187,7 +185,7 @@ async function checkOrRefusal(
   options: CompareOptions,
   reporter: Reporter,
   engines: Engines,
-): Promise<CheckReport | ReplayRefused> {
+): Promise<Result | ReplayRefused> {
   try {
     return await engines.check(problem, { ...options, maxErrors: 1 }, reporter);
   } catch (error) {
@@ -223,8 +221,8 @@ function symbolicSettings(options: CheckOptions, seconds: number | null): Accept
   };
 }
 
-function checkTracePoint(problem: Problem, report: CheckReport): readonly Point[] {
-  const [verdict] = report.verdicts;
+function checkTracePoint(problem: Problem, report: Result): readonly Point[] {
+  const { verdict } = report;
   if (!("trace" in verdict) || verdict.trace.states.length === 0) return [];
   const { evaluator, atLevel } = createLevelled(problem.program);
   const answer = replay(problem, evaluator, verdict.trace, null, atLevel);
@@ -265,12 +263,12 @@ async function explicitTracePoint(
   ];
 }
 
-function artefactsOf(checked: CheckReport | ReplayRefused): readonly Artefact[] {
+function artefactsOf(checked: Result | ReplayRefused): readonly Artefact[] {
   if (!(checked instanceof ReplayRefused)) return artefactOf("check", checked);
   return [{ name: "check", finding: "rejected by the explicit evaluator", wrong: null, trace: checked.trace }];
 }
 
-function explicitArtefacts(enumeration: Enumeration, explored: ExploreReport): readonly Artefact[] {
+function explicitArtefacts(enumeration: Enumeration, explored: ExploreResult): readonly Artefact[] {
   const [finding] = nearest(enumeration.findings);
   const own: readonly Artefact[] =
     finding === undefined || finding.trace.states.length === 0
@@ -279,8 +277,8 @@ function explicitArtefacts(enumeration: Enumeration, explored: ExploreReport): r
   return [...own, ...artefactOf("explore", explored)];
 }
 
-function artefactOf(name: Artefact["name"], report: CheckReport): readonly Artefact[] {
-  const [verdict] = report.verdicts;
+function artefactOf(name: Artefact["name"], report: Result): readonly Artefact[] {
+  const { verdict } = report;
   const wrong = faultOf(verdict);
   return wrong !== null && "trace" in verdict && verdict.trace.states.length > 0
     ? [{ name, finding: faultText(wrong), wrong, trace: verdict.trace }]

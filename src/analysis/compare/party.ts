@@ -1,10 +1,10 @@
 import type { TlcRun } from "../tlc/index.ts";
-import type { CheckReport } from "../../eval/verdict/report.ts";
-import type { ExploreReport } from "../../engines/bfs/explore-options.ts";
+import type { ExploreResult } from "../../engines/bfs/explore-options.ts";
 import type { Enumeration, Finding } from "./enumerate.ts";
 import { type Fault, faultOf, faultText } from "./fault.ts";
 import type { LostState } from "./lost-state.ts";
 import type { PartyName } from "./point.ts";
+import type { Result } from "../../eval/verdict/result.ts";
 
 /** What one checker says, in the terms that all are compared in. */
 export interface Party {
@@ -35,8 +35,8 @@ export function firstRound(findings: readonly Finding[]): readonly Finding[] {
   return findings.filter((f) => f.round === least);
 }
 
-export function checkParty(report: CheckReport, enumeration: Enumeration, length: number): Party {
-  const [verdict] = report.verdicts;
+export function checkParty(report: Result, enumeration: Enumeration, length: number): Party {
+  const { verdict } = report;
   const isShort = verdict.kind === "holds" && !verdict.complete && verdict.depth < length;
   const open = isShort && enumeration.findings.length === 0 ? upTo(verdict.depth) : openReason(report);
   const states = "trace" in verdict ? verdict.trace.states.length : null;
@@ -70,12 +70,14 @@ export function enumerationParty(enumeration: Enumeration): Party {
 }
 
 /** `identified`: VIEW or SYMMETRY make one state of several, so that counts say nothing. */
-export function exploreParty(report: ExploreReport, enumeration: Enumeration, identified: boolean): Party {
-  const [verdict] = report.verdicts;
+export function exploreParty(report: ExploreResult, enumeration: Enumeration, identified: boolean): Party {
+  const { verdict } = report;
   const wrong = faultOf(verdict);
   const states = "trace" in verdict ? verdict.trace.states.length : null;
   const distinct =
-    identified || wrong !== null ? null : { found: report.search.distinct, expected: enumeration.states.length };
+    identified || wrong !== null
+      ? null
+      : { found: report.details.search.distinct, expected: enumeration.states.length };
   return unlessHidden(
     {
       name: "explore",
@@ -184,8 +186,8 @@ export function isFinding(wrong: Fault, finding: Finding): boolean {
   return faultText(wrong) === faultText(finding.wrong);
 }
 
-function openReason(report: CheckReport): string | null {
-  const [verdict] = report.verdicts;
+function openReason(report: Result): string | null {
+  const { verdict } = report;
   if (verdict.kind === "unknown")
     return `${upTo(report.depth)}: ${verdict.detail === "" ? verdict.reason : verdict.detail}`;
   return verdict.kind === "error" ? (verdict.diagnostics[0]?.message ?? "the input is invalid") : null;

@@ -2,8 +2,8 @@ import type { Problem } from "../../core/ir/ir.ts";
 import type { Trace } from "../../core/trace/trace.ts";
 import type { Value } from "../../core/value/index.ts";
 import { ReplayRefused } from "../../eval/verdict/confirm.ts";
-import type { ExploreReport } from "../../engines/bfs/explore-options.ts";
-import type { CheckReport } from "../../eval/verdict/report.ts";
+import type { Result } from "../../eval/verdict/result.ts";
+import type { ExploreResult } from "../../engines/bfs/explore-options.ts";
 import type { Enumeration } from "./enumerate.ts";
 import { avoiding, firstOnlyIn, type Listed, type LostState } from "./lost-state.ts";
 import type { Party } from "./party.ts";
@@ -11,11 +11,11 @@ import { sameState } from "../../core/value/state-map.ts";
 
 /** The checkers with everything but the question fixed. */
 export interface Asked {
-  readonly check: (problem: Problem, length: number) => Promise<CheckReport>;
+  readonly check: (problem: Problem, length: number) => Promise<Result>;
   readonly explore: (
     problem: Problem,
     onState?: (values: readonly Value[], steps: number) => void,
-  ) => Promise<ExploreReport>;
+  ) => Promise<ExploreResult>;
   readonly enumeration: Enumeration;
 }
 
@@ -53,7 +53,7 @@ export async function wayTo(problem: Problem, lost: LostState, asked: Asked): Pr
   const question = avoiding(problem, values);
   try {
     const report = await (foundBy === "check" ? asked.check(question, depth ?? 0) : asked.explore(question));
-    const [verdict] = report.verdicts;
+    const { verdict } = report;
     return verdict.kind === "violated" ? verdict.trace : stateAlone(lost);
   } catch (error) {
     if (error instanceof ReplayRefused) return error.trace;

@@ -2,7 +2,7 @@ import type { Checked } from "../../answer/index.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import { needsThisMachine } from "../check.ts";
 import { induct, type InductOptions } from "../induct.ts";
-import type { Result } from "../../portfolio/result.ts";
+import type { PlainAnswer } from "../../portfolio/result.ts";
 import { bundleOf } from "../jobs/bundle.ts";
 import { concludeInduction } from "../jobs/conclude-induction.ts";
 import { inductionOf, type Job, newJob } from "../jobs/job.ts";
@@ -46,7 +46,7 @@ async function byJobs(
   const told = { ...inductionOf(options), timeoutSeconds: patience, ...(encoding === undefined ? {} : { encoding }) };
   const job = newJob({ bundle, request: model.request, engine: "induction", options: told });
   const split = splitterOf(model);
-  const ask = (part: Job): Promise<Result> => queued.run(part, signal);
+  const ask = (part: Job): Promise<PlainAnswer> => queued.run(part, signal);
   const answer = await together(spread(job, split, queued.places), (part) => settle(part, ask, split, signal, left));
   const concluded = await concludeInduction(model, [{ job, answer }], options);
   return concluded?.verdict.kind === "unknown" ? null : concluded;

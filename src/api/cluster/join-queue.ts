@@ -1,5 +1,5 @@
 import { randomUUID } from "node:crypto";
-import type { Result } from "../../portfolio/result.ts";
+import type { PlainAnswer } from "../../portfolio/result.ts";
 import { answerIn } from "../jobs/answer-text.ts";
 import type { Bundle } from "../jobs/bundle.ts";
 import { idOf, type Job } from "../jobs/job.ts";
@@ -29,8 +29,8 @@ import { renewExpiry } from "./renew-expiry.ts";
 /** A job that somebody waits for. */
 interface Pending {
   readonly text: string;
-  readonly answer: Promise<Result>;
-  readonly settle: (answer: Result) => void;
+  readonly answer: Promise<PlainAnswer>;
+  readonly settle: (answer: PlainAnswer) => void;
   /** How often a worker has failed to answer it. */
   failures: number;
 }
@@ -143,12 +143,12 @@ class Waiting {
     await this.#keep();
   }
 
-  run(job: Job, signal: AbortSignal): Promise<Result> {
+  run(job: Job, signal: AbortSignal): Promise<PlainAnswer> {
     const id = `${this.#run}-${idOf(job)}`;
     const known = this.#pending.get(id);
     if (known !== undefined) return known.answer;
     let settle: Pending["settle"] = () => {};
-    const answer = new Promise<Result>((resolve) => {
+    const answer = new Promise<PlainAnswer>((resolve) => {
       settle = resolve;
     });
     if (signal.aborted || this.#isOver) return Promise.resolve(unanswered("interrupted", ""));
@@ -176,7 +176,7 @@ class Waiting {
     redis.disconnect();
   }
 
-  #settle(id: string, answer: Result): void {
+  #settle(id: string, answer: PlainAnswer): void {
     const pending = this.#pending.get(id);
     this.#pending.delete(id);
     pending?.settle(answer);

@@ -2,7 +2,7 @@ import { randomUUID } from "node:crypto";
 import { once } from "node:events";
 import { hostname } from "node:os";
 import type { Job as QueuedJob, Worker } from "bullmq";
-import type { Result } from "../../portfolio/result.ts";
+import type { PlainAnswer } from "../../portfolio/result.ts";
 import { jsonIn } from "../suite/read-expectations.ts";
 import { answerToText } from "../jobs/answer-text.ts";
 import { type Bundle, bundleWith } from "../jobs/bundle.ts";
@@ -31,12 +31,12 @@ import { renewExpiry } from "./renew-expiry.ts";
 export interface WorkOptions {
   /** Jobs to answer at a time. */
   readonly places: number;
-  readonly answer: (job: Job, bundle: Bundle, signal: AbortSignal) => Promise<Result>;
+  readonly answer: (job: Job, bundle: Bundle, signal: AbortSignal) => Promise<PlainAnswer>;
   /** Ends the work; jobs under way go back to the queue. */
   readonly signal: AbortSignal;
   /** Told when the worker waits for jobs, and of each answer that somebody wants. */
   readonly onReady?: () => void;
-  readonly onAnswered?: (job: Job, answer: Result) => void;
+  readonly onAnswered?: (job: Job, answer: PlainAnswer) => void;
   /** Told when the server becomes unavailable, and when it is back. */
   readonly onNote?: (text: string) => void;
   /** Milliseconds after which the jobs of a worker that says nothing go to others. Default 15,000. */

@@ -3,7 +3,7 @@ import { noSpan } from "../../base/span.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import { strengthOf } from "../../portfolio/rank.ts";
-import type { Result } from "../../portfolio/result.ts";
+import type { PlainAnswer } from "../../portfolio/result.ts";
 import { jobDiagnostic } from "./catalogue.ts";
 import type { Job } from "./job.ts";
 import type { StoredAnswer } from "./job-files.ts";
@@ -12,7 +12,7 @@ import { unanswered } from "./run-job.ts";
 
 /** The part of a stored answer that counts, and the reason where that needs one. */
 export interface Admitted {
-  readonly answer: Result;
+  readonly answer: PlainAnswer;
   readonly warning?: Diagnostic;
 }
 
@@ -40,7 +40,7 @@ export function admitAnswer(
 }
 
 /** Returns the answer without any claim that something holds. */
-function errorsOf(answer: Result): Result {
+function errorsOf(answer: PlainAnswer): PlainAnswer {
   const reason = "a job was run by another build of Talus";
   if (strengthOf(answer.verdict) !== "violated") return unanswered("incomplete", reason);
   const { induction } = answer.details;

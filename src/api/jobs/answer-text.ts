@@ -1,10 +1,10 @@
-import { revived, type Result } from "../../portfolio/result.ts";
+import { revived, type PlainAnswer } from "../../portfolio/result.ts";
 import { isObject } from "../suite/read-expectations.ts";
 import { plainJson } from "./plain-json.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 
 /** An answer as JSON, with large integers and maps in objects of one field. */
-export function answerToText(answer: Result): string {
+export function answerToText(answer: PlainAnswer): string {
   return plainJson(answer, (_, value) => {
     if (typeof value === "bigint") return { $integer: String(value) };
     if (value instanceof Map) return { $map: [...value] };
@@ -39,7 +39,7 @@ function isAnswer({ verdict, others, warnings, stats }: Readonly<Record<string, 
 }
 
 /** The answer that `answerToText` has written; null for any other text. */
-export function answerIn(text: string): Result | null {
+export function answerIn(text: string): PlainAnswer | null {
   try {
     const read: unknown = JSON.parse(text, (_, value: unknown) => {
       if (!isObject(value)) return value;
@@ -47,7 +47,9 @@ export function answerIn(text: string): Result | null {
       if (Array.isArray(value["$map"])) return new Map(value["$map"] as [unknown, unknown][]); // see above
       return value;
     });
-    return isObject(read) && read["kind"] === "checked" && isAnswer(read) ? revived(read as unknown as Result) : null;
+    return isObject(read) && read["kind"] === "checked" && isAnswer(read)
+      ? revived(read as unknown as PlainAnswer)
+      : null;
   } catch {
     return null;
   }

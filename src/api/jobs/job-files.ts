@@ -2,7 +2,7 @@ import type { OutFile } from "../report/index.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { noSpan } from "../../base/span.ts";
 import type { ModelRequest } from "../../frontend/model/index.ts";
-import type { Result } from "../../portfolio/result.ts";
+import type { PlainAnswer } from "../../portfolio/result.ts";
 import type { Combination } from "../sweep.ts";
 import { hashOf } from "../suite/inputs.ts";
 import { isObject, jsonIn } from "../suite/read-expectations.ts";
@@ -116,14 +116,14 @@ function wrong(path: string, reason: string): Diagnostic {
 }
 
 /** The answer to a job as a file beside it. */
-export function fileOfAnswer(name: string, job: Job, answer: Result): OutFile {
+export function fileOfAnswer(name: string, job: Job, answer: PlainAnswer): OutFile {
   const text = numbered({ job: idOf(job), build: buildId, answer: jsonIn(answerToText(answer)) });
   return { name: answerFile(name), text };
 }
 
 /** An answer with the build that gave it; null in format 1. */
 export interface StoredAnswer {
-  readonly answer: Result;
+  readonly answer: PlainAnswer;
   readonly build: string | null;
 }
 
@@ -162,6 +162,6 @@ export function obsoleteFiles(read: ReadFile, files: readonly OutFile[]): readon
 }
 
 /** Whether the answer of a job makes the other jobs needless. An induction reports all obligations that fail. */
-export function stopsOthers(job: Job, answer: Result): boolean {
+export function stopsOthers(job: Job, answer: PlainAnswer): boolean {
   return strengthOf(answer.verdict) === "violated" && job.engine !== "induction";
 }

@@ -3,23 +3,23 @@ import type { Details } from "../../answer/answer.ts";
 import type { Restriction } from "../../eval/verdict/restriction.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 import { isOfFirstSteps } from "../../frontend/model/first-steps.ts";
-import type { Result } from "../../portfolio/result.ts";
+import type { PlainAnswer } from "../../portfolio/result.ts";
 import { compareResults, reach, strengthOf, traceLength } from "../../portfolio/rank.ts";
 import type { Job } from "./job.ts";
 import { joinObligations } from "./join-obligations.ts";
-import { allUnchecked, mergeObligations } from "../../answer/obligation.ts";
+import { allUnchecked, mergeObligations } from "../../eval/verdict/obligation.ts";
 import { ofModel } from "../../portfolio/findings-of.ts";
 
 /** A job with its answer. */
 export interface Answered {
   readonly job: Job;
-  readonly answer: Result;
+  readonly answer: PlainAnswer;
 }
 
 /** The answer of jobs that are a whole together: the shortest of their violations; else there is no error where none of
  *  them has left out anything, or none up to the bound that all have reached. Precondition: the parts are all that
  *  `splitterOf` made of one job, each with an answer, if only `unknown`. */
-export function joinAnswers(parts: readonly Answered[]): Result {
+export function joinAnswers(parts: readonly Answered[]): PlainAnswer {
   const [{ job, answer: only }, ...others] = parts;
   if (job.engine === "induction") return joinObligations(parts.map(({ answer }) => answer));
   if (others.length === 0 && job.request.first === undefined) return only;
@@ -47,17 +47,17 @@ export function joinAnswers(parts: readonly Answered[]): Result {
 }
 
 /** Whether more time would help. */
-export const hasReachedItsLimit = ({ verdict }: Result): boolean =>
+export const hasReachedItsLimit = ({ verdict }: PlainAnswer): boolean =>
   verdict.kind === "unknown" && verdict.reason === "timeout";
 
 /** What a job that was cut short and its parts know together. */
-export function strongerOf(whole: Result, parts: Result): Result {
+export function strongerOf(whole: PlainAnswer, parts: PlainAnswer): PlainAnswer {
   if (whole.details.induction !== undefined) return joinObligations([parts], whole);
   return compareResults(whole, parts) < 0 ? whole : parts;
 }
 
 /** All walks together. */
-function walksIn(answers: readonly Result[]): Details {
+function walksIn(answers: readonly PlainAnswer[]): Details {
   const all = answers.flatMap(({ details: { walks } }) => (walks === undefined ? [] : [walks]));
   if (all.length === 0) return {};
   const sum = (count: (one: (typeof all)[number]) => number): number => all.reduce((n, one) => n + count(one), 0);
@@ -76,7 +76,7 @@ function walksIn(answers: readonly Result[]): Details {
 /** The answer to a part, as far as it is one about the whole: another part may have a shorter counterexample. An action may
  *  have no value on a step of another one ("none" = 3), which the spec does not forbid. The trace of such an error ends with
  *  one of the steps that the part is restricted to, and then it is not known where it comes from. */
-export function ofPart({ request }: Job, answer: Result): Result {
+export function ofPart({ request }: Job, answer: PlainAnswer): PlainAnswer {
   const { verdict, details } = answer;
   if (strengthOf(verdict) !== "violated") return answer;
   const isOfValue = verdict.kind === "evaluation-error" || verdict.kind === "assert";

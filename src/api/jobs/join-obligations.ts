@@ -1,11 +1,11 @@
 import type { Induction } from "../../answer/index.ts";
 import { leftToOthers, type Obligation } from "../../certificate/induction/obligation.ts";
-import type { Result } from "../../portfolio/result.ts";
+import type { PlainAnswer } from "../../portfolio/result.ts";
 
 /** What jobs know together that have decided obligations of one induction. Each names all of them, so one that no job has
  *  decided stays `unknown`. The rest is from the first job: `induct` says what follows. `cut`: a job that had no time for all
  *  of its own, which these were asked instead. */
-export function joinObligations(answers: readonly Result[], cut?: Result): Result {
+export function joinObligations(answers: readonly PlainAnswer[], cut?: PlainAnswer): PlainAnswer {
   const known = answers.filter(({ details }) => details.induction !== undefined);
   if (known.length === 0) return cut ?? answers[0];
   const all = known.flatMap(({ details }) => details.induction ?? []);
@@ -15,7 +15,7 @@ export function joinObligations(answers: readonly Result[], cut?: Result): Resul
     const before = obligations.get(name);
     if (before === undefined || rank(before) < rank(obligation)) obligations.set(name, obligation);
   }
-  const sum = (of: (stats: Result["stats"]) => number): number => known.reduce((n, { stats }) => n + of(stats), 0);
+  const sum = (of: (stats: PlainAnswer["stats"]) => number): number => known.reduce((n, { stats }) => n + of(stats), 0);
   return {
     ...known[0],
     stats: { solverSeconds: sum((stats) => stats.solverSeconds), terms: sum((stats) => stats.terms) },

@@ -9,7 +9,7 @@ import { withValueOrderOf } from "../../frontend/model/value-order.ts";
 import { unreadModel } from "../../frontend/model/unread-model.ts";
 import { begin, type Run } from "../../portfolio/run/options.ts";
 import { checkAbilities, conclude, hidesStates } from "../../portfolio/conclude.ts";
-import type { Result } from "../../portfolio/result.ts";
+import type { PlainAnswer } from "../../portfolio/result.ts";
 import { afterEvent, newAttempt } from "../../portfolio/attempt.ts";
 import { strengthOf } from "../../portfolio/rank.ts";
 import { joinSweep, type Swept, withConstants } from "../sweep.ts";
@@ -54,7 +54,7 @@ export async function mergeRun(model: Model, read: ReadFile, options: Options = 
     });
   });
   const answers = admitted.map((one) => one?.answer ?? null);
-  const whole = (i: number, about: Model): Result => {
+  const whole = (i: number, about: Model): PlainAnswer => {
     const own = withObligations(answers[i] ?? none, listed.jobs[i].job, about);
     const parts = listed.jobs.flatMap(({ job, of }, part) => (of === i ? [{ job, answer: whole(part, about) }] : []));
     return parts.length === 0 ? own : strongerOf(own, joinAnswers(parts));
@@ -78,7 +78,7 @@ export async function mergeRun(model: Model, read: ReadFile, options: Options = 
 
 /** The answer with the obligations of its job. They are derived here and not read from the file, so a missing answer and
  *  one from an earlier release have them, too. */
-function withObligations(answer: Result, { engine, request }: Job, model: Model): Result {
+function withObligations(answer: PlainAnswer, { engine, request }: Job, model: Model): PlainAnswer {
   const part = { ...model, request };
   const problem = engine === "induction" ? null : pose(part, { traceInvariants: true }).problem;
   if (problem === null) return { ...answer, obligations: undefined };
@@ -102,9 +102,9 @@ async function mergeJobs(model: Model, jobs: readonly Answered[], run: Run): Pro
 }
 
 /** Jobs that more can be known of: without an answer, or at their limit. */
-function openJobs(jobs: readonly ListedJob[], answers: readonly (Result | null)[]): readonly Diagnostic[] {
+function openJobs(jobs: readonly ListedJob[], answers: readonly (PlainAnswer | null)[]): readonly Diagnostic[] {
   const split = new Set(jobs.map(({ of }) => of));
-  const find = (code: "W750" | "W752", isOpen: (answer: Result | null) => boolean): readonly Diagnostic[] => {
+  const find = (code: "W750" | "W752", isOpen: (answer: PlainAnswer | null) => boolean): readonly Diagnostic[] => {
     const names = answers.flatMap((answer, i) => (!split.has(i) && isOpen(answer) ? [jobFile(i + 1)] : []));
     return names.length === 0 ? [] : [jobDiagnostic(code, { names: names.slice(0, 5), count: names.length }, noSpan)];
   };

@@ -12,7 +12,7 @@ import { historyVariable } from "../../frontend/config/trace-invariants.ts";
 import { type Model, pose } from "../../frontend/model/index.ts";
 import { checkAbilities } from "../../portfolio/conclude.ts";
 import { strengthOf } from "../../portfolio/rank.ts";
-import type { Result } from "../../portfolio/result.ts";
+import type { PlainAnswer } from "../../portfolio/result.ts";
 import { hiddenInput } from "../../search/hidden-input.ts";
 import { inductionOf, type Job } from "./job.ts";
 
@@ -23,7 +23,11 @@ export interface ReplayFailure {
 }
 
 /** Replays every counterexample of a job's answer with the explicit evaluator, and returns the failures. */
-export function replayAnswer(model: Model, job: Job, { verdict, others, details }: Result): readonly ReplayFailure[] {
+export function replayAnswer(
+  model: Model,
+  job: Job,
+  { verdict, others, details }: PlainAnswer,
+): readonly ReplayFailure[] {
   if (details.induction !== undefined)
     return details.induction.obligations.flatMap(({ kind, counterexamples }) =>
       counterexamples.flatMap((one) => replayInduction(model, job, kind === "initiation", one) ?? []),

@@ -1,5 +1,6 @@
 import type { Verdict } from "../../eval/verdict/verdict.ts";
-import { type Result, bareResult } from "../../portfolio/result.ts";
+import { bareResult } from "../../eval/verdict/result.ts";
+import type { PlainAnswer } from "../../portfolio/result.ts";
 import type { Bundle } from "./bundle.ts";
 import type { Job } from "./job.ts";
 import { supervise } from "../../runtime/supervise.node.ts";
@@ -16,11 +17,11 @@ const details: Readonly<Record<CutReason, string>> = {
 };
 
 /** Answers a job in a supervised process. A spent limit, memory included, is an `unknown`, and so is a bug of Talus. */
-export async function runJob(job: Job, bundle: Bundle, signal: AbortSignal): Promise<Result> {
+export async function runJob(job: Job, bundle: Bundle, signal: AbortSignal): Promise<PlainAnswer> {
   const { timeoutSeconds, memoryMegabytes: megabytes = null } = job.options;
   const limits = { megabytes, timeoutSeconds: timeoutSeconds + graceSeconds, soon: signal, now: signal };
   try {
-    const ending = await supervise<never, Result>("job-worker", { job, bundle }, { ...limits, onEvent: () => {} });
+    const ending = await supervise<never, PlainAnswer>("job-worker", { job, bundle }, { ...limits, onEvent: () => {} });
     return ending.kind === "done" ? ending.result : unanswered(ending.reason, details[ending.reason]);
   } catch (error) {
     return unanswered("incomplete", `a bug in Talus: ${error instanceof Error ? error.message : String(error)}`);
@@ -28,6 +29,6 @@ export async function runJob(job: Job, bundle: Bundle, signal: AbortSignal): Pro
 }
 
 /** The answer where there is none. */
-export function unanswered(reason: Extract<Verdict, { kind: "unknown" }>["reason"], detail: string): Result {
-  return bareResult({ kind: "unknown", depth: -1, reason, detail });
+export function unanswered(reason: Extract<Verdict, { kind: "unknown" }>["reason"], detail: string): PlainAnswer {
+  return { kind: "checked", command: "check", ...bareResult({ kind: "unknown", depth: -1, reason, detail }) };
 }

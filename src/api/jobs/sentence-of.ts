@@ -1,9 +1,9 @@
 import { headline } from "../../answer/headline.ts";
 import { leftToOthers, type Obligation } from "../../certificate/induction/obligation.ts";
-import type { Result } from "../../portfolio/result.ts";
+import type { PlainAnswer } from "../../portfolio/result.ts";
 
 /** What a job has found out, in one sentence. */
-export function sentenceOf({ verdict, details: { induction } }: Result): string {
+export function sentenceOf({ verdict, details: { induction } }: PlainAnswer): string {
   if (induction === undefined) return headline(verdict);
   const own = induction.obligations.filter(({ reason }) => reason !== leftToOthers);
   const count = (answer: Obligation["answer"]): number => own.filter((o) => o.answer === answer).length;

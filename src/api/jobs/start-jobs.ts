@@ -1,6 +1,6 @@
 import { setMaxListeners } from "node:events";
 import type { Model } from "../../frontend/model/index.ts";
-import type { Result } from "../../portfolio/result.ts";
+import type { PlainAnswer } from "../../portfolio/result.ts";
 import { strengthOf } from "../../portfolio/rank.ts";
 import type { StartEngine } from "../../portfolio/remote-executor.ts";
 import type { LastEvent } from "../../portfolio/strategy.ts";
@@ -17,7 +17,7 @@ export interface Runner {
   /** Jobs that it answers at a time. */
   readonly places: number;
   /** Never rejects: without an answer, the verdict is `unknown`. */
-  readonly run: (job: Job, signal: AbortSignal) => Promise<Result>;
+  readonly run: (job: Job, signal: AbortSignal) => Promise<PlainAnswer>;
   /** Resolves with the reason as soon as no answers can be expected for the time being. */
   readonly whenUnavailable?: () => Promise<string>;
 }
@@ -44,8 +44,8 @@ export function jobStarter(model: Model, bundle: string, runner: Runner, left: T
       isTold = true;
       tell(event);
     };
-    const finish = (answer: Result): void => end({ kind: "answer", answer });
-    const ask = async (job: Job): Promise<Result> => {
+    const finish = (answer: PlainAnswer): void => end({ kind: "answer", answer });
+    const ask = async (job: Job): Promise<PlainAnswer> => {
       const given = await runner.run(job, signal);
       const message = disagreementIn(given);
       if (message !== null) end({ kind: "failure", failure: "bug", message });
@@ -68,7 +68,7 @@ export function jobStarter(model: Model, bundle: string, runner: Runner, left: T
   };
 }
 
-type Ask = (job: Job) => Promise<Result>;
+type Ask = (job: Job) => Promise<PlainAnswer>;
 
 /** The answer to a job, or what its parts know together where it was cut short. A job that cannot be split runs
  *  again with the time that is left; its short first attempt lets the other jobs have their turn. */
@@ -78,7 +78,7 @@ export async function settle(
   split: (job: Job) => readonly Job[],
   signal: AbortSignal,
   left: TimeLeft,
-): Promise<Result> {
+): Promise<PlainAnswer> {
   const answer = await ask(job);
   if (signal.aborted || !hasReachedItsLimit(answer)) return answer;
   const obligations = answer.details.induction?.obligations.filter(({ reason }) => reason !== leftToOthers);
@@ -91,14 +91,14 @@ export async function settle(
 }
 
 /** What jobs say together that are a whole. */
-export async function together(parts: readonly Job[], ask: Ask): Promise<Result> {
+export async function together(parts: readonly Job[], ask: Ask): Promise<PlainAnswer> {
   return joinAnswers(await Promise.all(parts.map(async (job) => ({ job, answer: await ask(job) }))));
 }
 
 /** Takes walks in so many places, each time from another seed. Comes back when the run is over. */
-async function walk(job: Job, places: number, ask: Ask, signal: AbortSignal): Promise<Result> {
+async function walk(job: Job, places: number, ask: Ask, signal: AbortSignal): Promise<PlainAnswer> {
   let seed = job.options.seed ?? 1;
-  const go = async (): Promise<Result> => {
+  const go = async (): Promise<PlainAnswer> => {
     for (;;) {
       const answer = await ask({ ...job, options: { ...job.options, seed: seed++ } });
       if (signal.aborted || !hasReachedItsLimit(answer)) return answer;

@@ -2,6 +2,7 @@ import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { Budget, Spent } from "../../eval/problem/constant-values.ts";
 import { explore } from "../../engines/bfs/explore.ts";
 import { silentReporter } from "../../eval/verdict/report.ts";
+import { allVerdicts } from "../../eval/verdict/result.ts";
 import { builtin } from "../../core/ir/builtins.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Expr, Problem } from "../../core/ir/ir.ts";
@@ -29,7 +30,7 @@ export async function countReachable(
   const within: number[] = [];
   let states = 0;
   try {
-    const { verdicts, warnings } = await explore(
+    const { warnings, ...result } = await explore(
       { ...problem, ...ignored, checks, program: { ...program, assumptions: [] } },
       {
         ...{ depth: null, workers: 1, seed: 1, timeoutSeconds: null, memoryBytes: null, now: () => 0 },
@@ -42,7 +43,7 @@ export async function countReachable(
       },
       silentReporter,
     );
-    if (verdicts.every((v) => v.kind === "holds" && v.complete)) return { within, complete: true, warnings };
+    if (allVerdicts(result).every((v) => v.kind === "holds" && v.complete)) return { within, complete: true, warnings };
   } catch (error) {
     if (!(error instanceof Spent)) throw error;
   }

@@ -30,6 +30,8 @@ export interface Certificate {
   /** What TLC can check in place of the invariant, which need not hold in states that an ACTION_CONSTRAINT leads no
    *  further from; null: the invariant itself. */
   readonly property: string | null;
+  /** The configuration of the module. It is empty until the command, which knows the model, has written it. */
+  readonly config: string;
 }
 
 /** What a certificate says of itself where it is not about the invariants of the spec. */
@@ -131,7 +133,7 @@ export function certificateModule(content: CertificateContent): Certificate | nu
   const constants = made().filter(isNamed); // names are also asked for while texts are compared
   const named = content.named.filter(isNamed).flatMap(({ name, expr }) => [`${name} ==`, print(expr, "  ")]);
   const frame = { ...content, definitions: [...content.definitions, ...named] };
-  return { ...written(frame, own, constants, body, modules), clauses: clauses.length };
+  return { ...written(frame, own, constants, body, modules), clauses: clauses.length, config: "" };
 }
 
 /** The module of an inductive invariant that consists of these conjuncts. Values get the names that the spec has for them. */
@@ -144,7 +146,7 @@ export function statedCertificate(frame: CertificateFrame, conjuncts: readonly E
     mayBind: (name) => supply.mayBind(name),
   });
   const body = [`${own.invariant} ==`, ...conjuncts.map((conjunct) => print(conjunct))].join("\n");
-  return { ...written(frame, own, made(), body, modules), clauses: conjuncts.length };
+  return { ...written(frame, own, made(), body, modules), clauses: conjuncts.length, config: "" };
 }
 
 function written(
@@ -153,7 +155,7 @@ function written(
   constants: Certificate["constants"],
   body: string,
   modules: ReadonlySet<string>,
-): Omit<Certificate, "clauses"> {
+): Omit<Certificate, "clauses" | "config"> {
   const { program, taken, length, within, properties, definitions } = frame;
   const { module, invariant, property } = own;
   const lines = [

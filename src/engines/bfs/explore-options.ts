@@ -1,11 +1,11 @@
 import type { ThreadGrant } from "../../runtime/index.ts";
 import type { Profiler } from "../../core/profile/index.ts";
 import type { Value } from "../../core/value/value.ts";
-import type { CheckReport } from "../../eval/verdict/report.ts";
 import type { SearchStatistics } from "../../search/counters.ts";
 import type { Checkpoints } from "./disk/checkpoint.ts";
 import type { Disk } from "./disk/disk.ts";
 import type { StartHelper } from "./helpers.ts";
+import type { EngineDetails, Result } from "../../eval/verdict/result.ts";
 
 /** What an explicit search is asked to do. */
 export interface ExploreOptions {
@@ -50,17 +50,19 @@ export interface ExploreOptions {
   /** Continue after violated invariants and action properties, and report so many; see `violationFilter`. */
   readonly maxViolations?: number;
   /** Takes the violations so far, each time that their number has doubled. */
-  readonly onViolations?: (report: ExploreReport) => void;
+  readonly onViolations?: (report: ExploreResult) => void;
 }
 
 /** Who wants to know as soon as nothing is wrong within so many steps; the search goes on. Not told with a VIEW, nor where
  *  whole behaviours are asked about. */
 export interface Bound {
   readonly steps: number;
-  readonly tell: (report: ExploreReport) => void;
+  readonly tell: (report: ExploreResult) => void;
 }
 
-export interface ExploreReport extends CheckReport {
+export type ExploreResult = Result<ExploreDetails>;
+
+interface ExploreDetails extends EngineDetails {
   readonly search: SearchStatistics;
   /** Whether all states within the depth were expanded; absent where no search began. */
   readonly isDone?: boolean;

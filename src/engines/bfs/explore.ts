@@ -11,8 +11,9 @@ import { type Reporter, silentReporter } from "../../eval/verdict/report.ts";
 import { restricted, restrictionsOf } from "../../eval/verdict/restriction.ts";
 import type { Untaken } from "../../eval/verdict/untaken.ts";
 import { isExitVerdict, type Verdict } from "../../eval/verdict/verdict.ts";
+import { splitVerdicts } from "../../eval/verdict/result.ts";
 import type { SearchStatistics } from "../../search/counters.ts";
-import type { ExploreOptions, ExploreReport } from "./explore-options.ts";
+import type { ExploreOptions, ExploreResult } from "./explore-options.ts";
 import { type Aspect, aspectOf } from "../../search/aspect.ts";
 import { asksForQueue } from "../../search/facts.ts";
 import { needsOneThread } from "../../search/needs-one-thread.ts";
@@ -31,7 +32,7 @@ import { hiddenInput } from "../../search/hidden-input.ts";
  *  shortest one. Ends with `holds` only when no state is left, or none within `depth`. Properties of whole behaviours are
  *  judged along the way, and at the end. SYMMETRY is used for as long as everything that is evaluated treats exchanged
  *  values alike; where something does not, the search begins anew without it. */
-export async function explore(problem: Problem, wanted: ExploreOptions, reporter: Reporter): Promise<ExploreReport> {
+export async function explore(problem: Problem, wanted: ExploreOptions, reporter: Reporter): Promise<ExploreResult> {
   const options = withSafeWorkers(problem, wanted);
   const limits = new Limits(options);
   const { aspect = "all", warnings = [] } = options.checkpoints?.saved ?? {};
@@ -75,7 +76,7 @@ async function searchStates(
   limits: Limits,
   reporter: Reporter,
   warnings: Diagnostic[],
-): Promise<ExploreReport> {
+): Promise<ExploreResult> {
   const problem = aspectOf(given, aspect);
   const warn = warnerOf(warnings);
   let group: PermutationGroup;
@@ -144,7 +145,7 @@ function finalReport(
   search: BreadthFirstSearch,
   verdicts: readonly Verdict[],
   warnings: Diagnostic[],
-): ExploreReport {
+): ExploreResult {
   const { problem } = tools;
   const { isDone, violations } = search;
   if (isDone) warnings.push(...trueOfAll(problem));
@@ -158,7 +159,8 @@ function finalReport(
   warnings.push(...(seen?.findings ?? []));
   const within = restrictionsOf(problem, search.isCut);
   const said = all.map((verdict) => restricted(verdict, within));
-  return { ...report(said, warnings, search.statistics(), seen?.untaken), isDone };
+  const result = report(said, warnings, search.statistics(), seen?.untaken);
+  return { ...result, details: { ...result.details, isDone } };
 }
 
 /** Whether the levels so far answer all that the bounded search would. */
@@ -169,7 +171,7 @@ function decidesBound(problem: Problem, search: BreadthFirstSearch): boolean {
 }
 
 /** Nothing is wrong within the steps that the search has done. */
-function reportOfBound(problem: Problem, search: BreadthFirstSearch, warnings: readonly Diagnostic[]): ExploreReport {
+function reportOfBound(problem: Problem, search: BreadthFirstSearch, warnings: readonly Diagnostic[]): ExploreResult {
   const { steps } = search;
   const holds = { kind: "holds", depth: steps, complete: false } as const;
   const seen = vacuityOf(problem, holds, search.statistics());
@@ -275,12 +277,11 @@ function report(
   warnings: readonly Diagnostic[],
   search: SearchStatistics,
   untaken?: readonly Untaken[],
-): ExploreReport {
+): ExploreResult {
   return {
-    verdicts,
+    ...splitVerdicts(verdicts),
     warnings,
-    untaken,
-    search,
+    details: { untaken, search },
     depth: Math.max(0, search.depth - 1),
     engine: "explicit",
     solver: "none",

@@ -12,7 +12,9 @@ import {
   sampleBehaviours,
   testClaim,
 } from "../../certificate/cross-check/index.ts";
-import type { CheckOptions, CheckReport } from "../../eval/verdict/report.ts";
+import type { CheckOptions } from "../../eval/verdict/report.ts";
+import type { EngineDetails } from "../../eval/verdict/result.ts";
+import type { Verdict } from "../../eval/verdict/verdict.ts";
 
 /** The cross-check of one bounded search. A walk is tested against the unrolling when that has the walk's length: later
  *  steps exclude behaviours that end earlier. A disagreement is held back until the search claims success, because the
@@ -48,7 +50,7 @@ export class BoundedCrossCheck {
   }
 
   /** Throws `Disagreement` if the search found no error and the sample contradicts it. Returns the counts to report. */
-  confirm({ verdicts: [verdict], untaken }: Pick<CheckReport, "verdicts" | "untaken">): Record<string, number> {
+  confirm(verdict: Verdict, untaken: EngineDetails["untaken"]): Record<string, number> {
     if (verdict.kind !== "holds") return {};
     const { temporal, complete, depth } = verdict;
     testClaim(this.#problem, this.#sample, { temporal, untaken, maxSteps: complete ? depth : Infinity });

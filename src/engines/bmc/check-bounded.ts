@@ -3,9 +3,10 @@ import { createSolver, isSolverName, LemmaLog } from "../../solver/index.ts";
 import { type Exchange, OrderMatters, Unsupported, isUnsupported } from "../../eval/symbolic/index.ts";
 import { createMachine, mostComposites } from "../../eval/unrolling/create-machine.ts";
 import { checkAssumptions } from "../../eval/verdict/check-assumptions.ts";
-import type { CheckOptions, CheckReport, Reporter } from "../../eval/verdict/report.ts";
+import type { CheckOptions, Reporter } from "../../eval/verdict/report.ts";
 import { constraintsOf, restricted } from "../../eval/verdict/restriction.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
+import { bareResult, splitVerdicts, type Result } from "../../eval/verdict/result.ts";
 import { exchangesOf } from "../../transforms/symmetry/exchanges-of.ts";
 import { Search } from "./search.ts";
 import { invariant } from "../../base/invariant.ts";
@@ -16,14 +17,14 @@ import { deadlineIn, tuning } from "../../runtime/index.ts";
 /** Bounded model checking (Biere, Cimatti, Clarke, Zhu, TACAS'99): unrolls Next step by step and asks, at each depth,
  *  for something bad. So the first counterexample is a shortest one, unless an arithmetic query was postponed.
  *  Every counterexample is replayed by the explicit evaluator before it is reported. */
-export async function checkBounded(problem: Problem, options: CheckOptions, reporter: Reporter): Promise<CheckReport> {
+export async function checkBounded(problem: Problem, options: CheckOptions, reporter: Reporter): Promise<Result> {
   // without behaviours no other engine runs, and what the assumptions print is the model's result
   const print = problem.init === null ? (text: string): void => reporter.note(text) : undefined;
   const { evaluator } = createLevelled(problem.program, { deadlock: problem.checkDeadlock, print });
   const wrong = checkAssumptions(problem, evaluator);
-  if (wrong !== null) return report([wrong], -1, options.solver);
+  if (wrong !== null) return report(wrong, -1, options.solver);
   if (problem.init === null || problem.next === null)
-    return report([{ kind: "holds", depth: 0, complete: true }], 0, options.solver);
+    return report({ kind: "holds", depth: 0, complete: true }, 0, options.solver);
   const encoding = chooseEncoding(options.encoding, options.solver);
   const deadline = deadlineIn(options.timeoutSeconds);
   let exchanges = options.maxErrors > 1 ? [] : exchangesOf(problem); // each counterexample stands for its permutations
@@ -51,7 +52,7 @@ async function searchWith(
   reporter: Reporter,
   encoding: EncodingName,
   exchanges: readonly Exchange[],
-): Promise<CheckReport | null> {
+): Promise<Result | null> {
   const machine = createMachine(
     problem.program,
     encoding,
@@ -81,17 +82,21 @@ async function searchWith(
     return null;
   const { seconds = 0, ...counts } = solver.statistics();
   return {
-    verdicts: search.verdicts.map((verdict) => restricted(verdict, constraintsOf(problem))),
+    ...splitVerdicts(search.verdicts.map((verdict) => restricted(verdict, constraintsOf(problem)))),
     warnings: search.warnings,
-    untaken: search.untaken,
-    ...(search.isShortest ? {} : { isShortest: false }),
+    details: { untaken: search.untaken, ...(search.isShortest ? {} : { isShortest: false }) },
     depth: search.depth,
     engine: "bmc",
     solver: solver.name,
-    stats: { ...counts, ...search.crossCheck?.confirm(search), solverSeconds: seconds, terms: machine.m.terms.size },
+    stats: {
+      ...counts,
+      ...search.crossCheck?.confirm(search.verdicts[0], search.untaken),
+      solverSeconds: seconds,
+      terms: machine.m.terms.size,
+    },
   };
 }
 
-function report(verdicts: readonly Verdict[], depth: number, solver: string): CheckReport {
-  return { verdicts, warnings: [], stats: { solverSeconds: 0, terms: 0 }, depth, engine: "bmc", solver };
+function report(verdict: Verdict, depth: number, solver: string): Result {
+  return { ...bareResult(verdict), depth, engine: "bmc", solver };
 }

@@ -26,6 +26,7 @@ import { trueOfAll } from "../../eval/temporal/true-of-all.ts";
 import type { CheckOptions, Reporter } from "../../eval/verdict/report.ts";
 import type { Untaken } from "../../eval/verdict/untaken.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
+import { splitVerdicts } from "../../eval/verdict/result.ts";
 import { Assertions } from "../../eval/unrolling/assertions.ts";
 import { BoundedCrossCheck } from "./bounded-cross-check.ts";
 import { incompleteChoice } from "./incomplete-choice.ts";
@@ -282,7 +283,8 @@ export class Search {
     const { verdicts, warnings, depth } = this;
     const stats = { solverSeconds: 0, terms: this.#machine.m.terms.size };
     const { onFound, solver, maxErrors } = this.#options;
-    if (verdicts.length > 0) onFound?.({ verdicts, warnings, depth, stats, engine: "bmc", solver });
+    if (verdicts.length > 0)
+      onFound?.({ ...splitVerdicts(verdicts), warnings, depth, stats, engine: "bmc", solver, details: {} });
     return verdicts.length >= maxErrors;
   }
 

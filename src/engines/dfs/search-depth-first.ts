@@ -1,9 +1,10 @@
 import type { Problem } from "../../core/ir/ir.ts";
 import { checkAssumptions } from "../../eval/verdict/check-assumptions.ts";
 import { LimitReached, Limits } from "../../eval/verdict/limits.ts";
-import type { CheckReport, Reporter } from "../../eval/verdict/report.ts";
+import type { Reporter } from "../../eval/verdict/report.ts";
 import { restricted, restrictionsOf } from "../../eval/verdict/restriction.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
+import type { Result } from "../../eval/verdict/result.ts";
 import { exitVerdict, isExitRequested } from "../../search/exit-request.ts";
 import { Expander, type State, type Visitor } from "../../search/expander.ts";
 import type { Claim } from "../../search/finding.ts";
@@ -31,19 +32,20 @@ export async function searchDepthFirst(
   problem: Problem,
   options: DepthFirstOptions,
   reporter: Reporter,
-): Promise<CheckReport> {
+): Promise<Result> {
   const { now } = options;
   const print = (text: string): void => reporter.note(text);
   const tools = searchTools(problem, { mode: "dfs", shared: new SharedSearch(1), seed: 0, now, print });
   const limits = new Limits(options);
   const search = new DepthFirstSearch(tools, options.length, () => limits.look(0));
-  const report = (verdict: Verdict): CheckReport => {
+  const report = (verdict: Verdict): Result => {
     const { counts } = search.expander;
     const seen = verdict.kind === "holds" ? vacuityOf(problem, verdict, counts) : null;
     return {
-      verdicts: [restricted(verdict, restrictionsOf(problem, counts.cut))],
+      verdict: restricted(verdict, restrictionsOf(problem, counts.cut)),
+      others: [],
       warnings: seen?.findings ?? [],
-      untaken: seen?.untaken,
+      details: { untaken: seen?.untaken },
       stats: { solverSeconds: 0, terms: 0, distinct: counts.distinct },
       depth: verdict.kind === "holds" ? verdict.depth : -1,
       engine: "depth-first",

@@ -3,7 +3,8 @@ import type { NamedExpr } from "../../core/ir/ir.ts";
 import type { WrittenExpressions } from "../../frontend/model/index.ts";
 import { defaultSystemLimits, type SystemLimits } from "../../transforms/finite-domains/build-system.ts";
 import type { InductReport } from "../../certificate/induction/check-inductive.ts";
-import type { CheckOptions, CheckReport } from "../../eval/verdict/report.ts";
+import type { CheckOptions } from "../../eval/verdict/report.ts";
+import type { EngineDetails, Result } from "../../eval/verdict/result.ts";
 import type { Certificate, CertificateSubject } from "../../certificate/invariant/certificate-module.ts";
 import type { RecheckLimits } from "../../certificate/validate/recheck-limits.ts";
 import type { Predicate } from "../../transforms/predicates/with-predicates.ts";
@@ -21,7 +22,7 @@ export interface ProveOptions extends Omit<CheckOptions, "length" | "maxErrors">
   /** Names of the root module, so that the certificate's are different. */
   readonly names: readonly string[];
   /** Called with the report of a complete search without an error, before the search for an invariant begins. */
-  readonly onSeen?: (report: ProveReport) => void;
+  readonly onSeen?: (report: ProofResult) => void;
   /** Other engines look for counterexamples meanwhile. */
   readonly besideOthers?: boolean | undefined;
   /** Threads that search; absent: 1. */
@@ -36,10 +37,12 @@ export interface ProveOptions extends Omit<CheckOptions, "length" | "maxErrors">
   readonly about?: CertificateSubject;
 }
 
-export interface ProveReport extends CheckReport {
+export interface ProofDetails extends EngineDetails {
   /** The inductive invariant that was found, also where checking it again did not finish. */
-  readonly certificate: Certificate | null;
+  readonly certificate?: Certificate;
 }
+
+export type ProofResult = Result<ProofDetails>;
 
 /** Shapes that Next alone bounds are looked for up to some limit; then shapes that what is reachable bounds, until so
  *  many queries were made. */

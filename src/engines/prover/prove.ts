@@ -22,6 +22,7 @@ import type { Reporter, StepProgress } from "../../eval/verdict/report.ts";
 import { constraintsOf, restricted } from "../../eval/verdict/restriction.ts";
 import { type Untaken, untakenFindings } from "../../eval/verdict/untaken.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
+import { mapVerdicts, type Result } from "../../eval/verdict/result.ts";
 import { certificate } from "../../certificate/invariant/certificate.ts";
 import {
   type Certificate,
@@ -33,7 +34,7 @@ import { type BitLiteral, type Cube, bitOf, isPositive } from "../../transforms/
 import type { Ic3Result } from "../ic3/ic3.ts";
 import { kInduction } from "../k-induction/k-induction.ts";
 import { hasLengths } from "../../certificate/invariant/needed-modules.ts";
-import { defaultTurns, type ProveOptions, type ProveReport } from "./prove-options.ts";
+import { defaultTurns, type ProveOptions, type ProofResult } from "./prove-options.ts";
 import { proofMachine } from "./proof-machine.ts";
 import { provedNames } from "../../certificate/invariant/proved-names.ts";
 import { searchTogether } from "../ic3/search-together.ts";
@@ -49,20 +50,19 @@ import type { Decided, Escape } from "./search-outcome.ts";
 /** Proves that nothing bad is reachable in any number of steps, or finds a shortest counterexample: IC3 on the finite
  *  transition system. `proved` is said only after the certificate's text was checked again by `recheck`; so neither the
  *  system nor IC3 nor symmetry has to be trusted. */
-export async function prove(problem: Problem, options: ProveOptions, reporter: Reporter): Promise<ProveReport> {
+export async function prove(problem: Problem, options: ProveOptions, reporter: Reporter): Promise<ProofResult> {
   const clocks = { elapsed: stopwatch(), worked: workwatch(), deadline: deadlineIn(options.timeoutSeconds) };
   const initial = await settledAtFirst(problem, options, reporter);
-  if (initial !== null) return { ...initial, certificate: null };
-  let seen: ProveReport | null = null;
-  const onSeen = (report: ProveReport): void => {
+  if (initial !== null) return initial;
+  let seen: ProofResult | null = null;
+  const onSeen = (report: ProofResult): void => {
     seen = report;
     options.onSeen?.(report);
   };
-  const atLeast = (report: ProveReport): ProveReport =>
-    report.verdicts[0].kind === "unknown" ? (seen ?? report) : report;
+  const atLeast = (report: ProofResult): ProofResult => (report.verdict.kind === "unknown" ? (seen ?? report) : report);
   const proof = new Proof(problem, { ...options, onSeen }, reporter, clocks, Infinity);
   const report = await proof.run();
-  const [verdict] = report.verdicts;
+  const { verdict } = report;
   if (!proof.isTooDeep || verdict.kind !== "unknown" || verdict.reason !== "incomplete") return atLeast(report);
   reporter.note("Recursion may not terminate in some states: trying to prove them unreachable.");
   return atLeast(await new Proof(problem, { ...options, onSeen }, reporter, clocks, fewUnfoldings).run());
@@ -117,7 +117,7 @@ class Proof {
     return this.#machine.isTooDeep;
   }
 
-  async run(): Promise<ProveReport> {
+  async run(): Promise<ProofResult> {
     this.#step(0, "inferring finite domains");
     let growth: Growth | null = null;
     let widening: Widening | null = null;
@@ -141,9 +141,8 @@ class Proof {
           this.#step(0, "sampling reachable states");
           const limits = { ...this.#options, timeoutSeconds: this.#clocks.deadline.left() };
           const { found, ...nearby } = await shapesNearby(this.#machine.m, this.#problem, start, limits);
-          if (found?.verdicts[0].kind === "holds") this.#searchedAll(found);
-          else if (found !== null)
-            return this.#counters.size === 0 ? { ...found, certificate: null } : this.#counterexample(found.depth + 1);
+          if (found?.verdict.kind === "holds") this.#searchedAll(found);
+          else if (found !== null) return this.#counters.size === 0 ? found : this.#counterexample(found.depth + 1);
           widening = {
             initial,
             ...nearby,
@@ -162,11 +161,11 @@ class Proof {
   }
 
   /** Reports a complete search. With held counters it is of an abstraction, so its depth is not the spec's diameter. */
-  #searchedAll(found: Omit<ProveReport, "certificate">): void {
+  #searchedAll(found: Result): void {
     if (mayHideDeadlock(this.#given, this.#counters)) return;
     const proved = (v: Verdict): Verdict =>
       v.kind === "holds" && this.#counters.size > 0 ? { ...v, isProved: true } : v;
-    this.#options.onSeen?.({ ...found, verdicts: found.verdicts.map(proved), certificate: null });
+    this.#options.onSeen?.(mapVerdicts(found, proved));
     this.#reporter.note("No reachable state has an error. Looking for an inductive invariant.");
   }
 
@@ -181,7 +180,7 @@ class Proof {
     return this.#expired();
   }
 
-  async #closed(system: TransitionSystem): Promise<ProveReport> {
+  async #closed(system: TransitionSystem): Promise<ProofResult> {
     this.#reporter.note(`Finite transition system: ${plural(system.bits.length, "state bit")}.`);
     const { predicates = [] } = this.#options;
     const { system: whole, ...spoken } = await withPredicates(
@@ -200,7 +199,7 @@ class Proof {
   /** Looks for bounds of the variables in what is reachable, where Next by itself has none: that no step leads out of
    *  the shapes is proved together with the properties, and shapes that such a step is reachable in grow by what is
    *  near. Null: there are none after so many queries. */
-  async #bound(widening: Widening, queries: number): Promise<ProveReport | null> {
+  async #bound(widening: Widening, queries: number): Promise<ProofResult | null> {
     if (widening.count === 0)
       this.#reporter.note("Next alone does not bound the variables: inferring bounds from reachable states.");
     try {
@@ -239,7 +238,7 @@ class Proof {
    *  step out of the shapes is reachable. */
   async #decide(given: TransitionSystem): Promise<Decided | Escape> {
     const system = { ...given, wellFormed: [...given.wellFormed, ...this.#known(given)] };
-    const decided = (report: ProveReport): Decided => ({ kind: "decided", report });
+    const decided = (report: ProofResult): Decided => ({ kind: "decided", report });
     this.#stateBits = system.bits.length;
     this.#step(0, plural(system.bits.length, "state bit"));
     const mixture = findMixture(this.#problem.program, system);
@@ -267,7 +266,7 @@ class Proof {
 
   /** Has the clauses checked as text: first as a person reads them best, then as they were found. Null: refused. Half of
    *  the time that is left is for the check. */
-  async #write(system: TransitionSystem, cubes: readonly Cube[], symmetry: Symmetry): Promise<ProveReport | null> {
+  async #write(system: TransitionSystem, cubes: readonly Cube[], symmetry: Symmetry): Promise<ProofResult | null> {
     const left = this.#clocks.deadline.left();
     const hasTime = (): boolean => left === null || (this.#clocks.deadline.left() ?? 0) > left / 2;
     for (const isReadable of [true, false]) {
@@ -298,7 +297,7 @@ class Proof {
   }
 
   /** Do the invariants prove themselves, by induction over a few steps? Null: that is not so, or not known. */
-  async #induct(system: TransitionSystem): Promise<ProveReport | null> {
+  async #induct(system: TransitionSystem): Promise<ProofResult | null> {
     const { program } = this.#problem;
     const invariants = checksOf(this.#problem, "required", "state");
     if (this.#options.induction === 0) return null;
@@ -351,7 +350,7 @@ class Proof {
   }
 
   /** The verdict that the re-check of the certificate allows; null where it refuses the text. */
-  async #certify(system: TransitionSystem, cert: Certificate): Promise<ProveReport | null> {
+  async #certify(system: TransitionSystem, cert: Certificate): Promise<ProofResult | null> {
     const properties = provedNames(this.#problem);
     const size = `${plural(system.bits.length, "state bit")}, ${plural(cert.clauses, "clause")}`;
     this.#reporter.note(`Inductive invariant found: ${size}. Validating the certificate.`);
@@ -364,11 +363,11 @@ class Proof {
     if (proved) {
       const untaken = await this.#untaken(system);
       const report = this.#report({ kind: "proved", invariant: cert.text, properties }, cert, counts);
-      return { ...report, warnings: untakenFindings(untaken), untaken };
+      return { ...report, warnings: untakenFindings(untaken), details: { ...report.details, untaken } };
     }
     const failed = obligations.find((o) => o.answer === "fails");
     if (failed === undefined) {
-      if (this.#expired()) return { ...this.#stopped(), certificate: cert };
+      if (this.#expired()) return { ...this.#stopped(), details: { certificate: cert } };
       const why = obligations.find((o) => o.answer === "unknown");
       return this.#report(
         {
@@ -414,7 +413,7 @@ class Proof {
   }
 
   /** IC3 says that something bad is near: bounded search finds a shortest behaviour and has it replayed. */
-  async #counterexample(depth: number, isErrorReachable = true): Promise<ProveReport> {
+  async #counterexample(depth: number, isErrorReachable = true): Promise<ProofResult> {
     this.#reporter.note(`An error is reachable within ${plural(depth + 1, "step")}: looking for a shortest trace.`);
     this.#step(depth, "looking for a trace", { isErrorReachable });
     const report = await checkBounded(
@@ -428,14 +427,14 @@ class Proof {
       },
       this.#reporter,
     );
-    if (report.verdicts[0].kind !== "holds") return { ...report, certificate: null };
+    if (report.verdict.kind !== "holds") return report;
     this.#step(depth, "the error is spurious", { isErrorReachable: false });
     return this.#contradicted(`bounded search finds what IC3 says is reachable in up to ${depth + 1} steps`);
   }
 
   /** The spec contradicts the system. Only counters that do not count can give that more behaviours: where a
    *  step gives one two values. */
-  #contradicted(expected: string): ProveReport {
+  #contradicted(expected: string): ProofResult {
     if (this.#counters.size === 0) throw new InternalError(expected);
     return this.#unknown("a step may give a counter two values");
   }
@@ -457,24 +456,25 @@ class Proof {
     });
   }
 
-  #unknown(detail: string, isUnbounded = false): ProveReport {
+  #unknown(detail: string, isUnbounded = false): ProofResult {
     const cause = isUnbounded ? { isUnbounded } : {};
     return this.#report({ kind: "unknown", depth: 0, reason: "incomplete", detail, ...cause }, null);
   }
 
-  #stopped(): ProveReport {
+  #stopped(): ProofResult {
     const reason = this.#options.signal.aborted ? "interrupted" : "timeout";
     return this.#report({ kind: "unknown", depth: 0, reason, detail: "the proof was not finished" }, null);
   }
 
-  #report(verdict: Verdict, cert: Certificate | null, more: Readonly<Record<string, number>> = {}): ProveReport {
+  #report(verdict: Verdict, cert: Certificate | null, more: Readonly<Record<string, number>> = {}): ProofResult {
     return {
-      verdicts: [restricted(verdict, constraintsOf(this.#problem))],
+      verdict: restricted(verdict, constraintsOf(this.#problem)),
+      others: [],
       warnings: [],
       depth: 0,
       engine: this.#engine,
       solver: "talus-sat",
-      certificate: cert,
+      details: cert === null ? {} : { certificate: cert },
       stats: {
         solverSeconds: this.#seconds,
         terms: this.#machine.m.terms.size,

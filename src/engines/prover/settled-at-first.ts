@@ -1,7 +1,8 @@
 import type { Problem } from "../../core/ir/ir.ts";
 import { checkBounded } from "../bmc/check-bounded.ts";
 import { sampleOf, testClaim } from "../../certificate/cross-check/index.ts";
-import { type CheckOptions, type CheckReport, type Reporter, silentReporter } from "../../eval/verdict/report.ts";
+import { type CheckOptions, type Reporter, silentReporter } from "../../eval/verdict/report.ts";
+import type { Result } from "../../eval/verdict/result.ts";
 
 /** The report where the initial states by themselves decide the problem: false assumptions, errors in Init, properties of
  *  initial states, or none of them. Null: there is something to prove. */
@@ -9,10 +10,10 @@ export async function settledAtFirst(
   problem: Problem,
   options: Omit<CheckOptions, "length" | "maxErrors">,
   reporter: Reporter,
-): Promise<CheckReport | null> {
+): Promise<Result | null> {
   const limits = { length: 0, maxErrors: 1, findVacuous: true, crossCheck: false };
   const report = await checkBounded(problem, { ...options, ...limits }, { ...silentReporter, note: reporter.note });
-  const [first] = report.verdicts;
+  const first = report.verdict;
   const noStates = first.kind === "holds" && first.complete; // nothing is reachable
   if (noStates && options.crossCheck !== false) testClaim(problem, sampleOf(problem), { maxSteps: first.depth });
   return first.kind !== "holds" || noStates || problem.init === null || problem.next === null ? report : null;

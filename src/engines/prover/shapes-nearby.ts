@@ -6,7 +6,8 @@ import type { SymTable } from "../../eval/symbolic/sym-table.ts";
 import { countBits, grow, sameShape, type Shape } from "../../transforms/finite-domains/shape.ts";
 import { TRUE } from "../../solver/term/term-table.ts";
 import type { Value } from "../../core/value/value.ts";
-import { type CheckReport, silentReporter } from "../../eval/verdict/report.ts";
+import { silentReporter } from "../../eval/verdict/report.ts";
+import type { Result } from "../../eval/verdict/result.ts";
 import type { ProveOptions } from "./prove-options.ts";
 import { hiddenInput } from "../../search/hidden-input.ts";
 
@@ -25,7 +26,7 @@ export interface Nearby {
   /** The shapes cover all reachable states. */
   readonly isComplete: boolean;
   /** The report of an error, or of a complete search without one; null if there is neither. */
-  readonly found: CheckReport | null;
+  readonly found: Result | null;
 }
 
 /** The smallest shapes that cover `shapes` and the first reachable states, or all reachable states if there are few. Every
@@ -67,11 +68,12 @@ export async function shapesNearby(
     },
     silentReporter,
   );
-  const { kind } = report.verdicts[0];
+  const { kind } = report.verdict;
   if (kind === "violated" || kind === "deadlock") return { ...asGiven, found: report };
   if (kind !== "holds" && kind !== "unknown") return { ...asGiven, found: null }; // perhaps a set has no list
   const found =
-    kind === "holds" && hiddenInput(problem, report.search.generated === report.search.distinct) === null
+    kind === "holds" &&
+    hiddenInput(problem, report.details.search.generated === report.details.search.distinct) === null
       ? report
       : null;
   let grewAt = 0;

@@ -1,8 +1,8 @@
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Trace } from "../../core/trace/trace.ts";
 import type { Limits } from "../../eval/verdict/limits.ts";
-import type { CheckReport } from "../../eval/verdict/report.ts";
 import { type Counterexample, isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
+import type { Result } from "../../eval/verdict/result.ts";
 import { metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
 import { aspectOf } from "../../search/aspect.ts";
 import type { Facts } from "../../search/facts.ts";
@@ -47,16 +47,16 @@ export async function minimizeVerdict(
 }
 
 /** `minimizeVerdict` for the first verdict of a report. */
-export async function minimizeReport<Report extends CheckReport>(
+export async function minimizeReport<Report extends Result>(
   problem: Problem,
   report: Report,
   limits: Limits,
   mode: Facts["mode"],
 ): Promise<Report> {
-  const [first, ...others] = report.verdicts;
+  const first = report.verdict;
   const verdict = await minimizeVerdict(problem, first, limits, { mode, seed: 1 });
   if (verdict === first || !isCounterexample(verdict)) return report;
-  return { ...report, verdicts: [verdict, ...others], depth: Math.min(report.depth, verdict.trace.states.length - 1) };
+  return { ...report, verdict, depth: Math.min(report.depth, verdict.trace.states.length - 1) };
 }
 
 const propertyOf = (verdict: Verdict): string | null => ("property" in verdict ? verdict.property : null);

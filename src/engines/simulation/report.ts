@@ -2,30 +2,32 @@ import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { type Coverage, coverageWarnings } from "../../eval/verdict/coverage.ts";
 import { type Limit, LimitReached } from "../../eval/verdict/limits.ts";
-import type { CheckReport } from "../../eval/verdict/report.ts";
 import { constraintsOf, restrictionText } from "../../eval/verdict/restriction.ts";
 import { isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
+import type { EngineDetails, Result } from "../../eval/verdict/result.ts";
 
-export interface SimulateReport extends CheckReport {
+export type SimulateResult = Result<SimulateDetails>;
+
+interface SimulateDetails extends EngineDetails {
   readonly coverage: Coverage;
   /** Whether the walks ran until their budget or a limit ended them, before they had enough errors. */
   readonly isMiss: boolean;
 }
 
 /** Returns the report of walks that ended with this verdict. */
-export function reportOf(verdict: Verdict, coverage: Coverage, warnings: readonly Diagnostic[]): SimulateReport {
+export function reportOf(verdict: Verdict, coverage: Coverage, warnings: readonly Diagnostic[]): SimulateResult {
   const { walks, generated, longest } = coverage;
   const stats = { solverSeconds: 0, terms: 0, generated, walks };
   const depth = isCounterexample(verdict) ? verdict.trace.states.length - 1 : longest;
   return {
-    verdicts: [verdict],
+    verdict,
+    others: [],
     warnings,
     depth,
     engine: "random-walks",
     solver: "none",
     stats,
-    coverage,
-    isMiss: false,
+    details: { coverage, isMiss: false },
   };
 }
 
@@ -36,9 +38,11 @@ export function errorsReport(
   coverage: Coverage,
   warnings: readonly Diagnostic[],
   violations: number | undefined,
-): SimulateReport {
+): SimulateResult {
   const report = reportOf(verdicts[0], coverage, warnings);
-  return violations === undefined ? report : { ...report, verdicts, stats: { ...report.stats, violations } };
+  return violations === undefined
+    ? report
+    : { ...report, others: verdicts.slice(1), stats: { ...report.stats, violations } };
 }
 
 /** Returns the report of walks that found no error. `limit`: null if they used their whole budget. */
@@ -47,7 +51,7 @@ export function missReport(
   limit: Limit | null,
   coverage: Coverage,
   warnings: readonly Diagnostic[],
-): SimulateReport {
+): SimulateResult {
   const { walks, untaken } = coverage;
   const constraints = constraintsOf(problem);
   const within = constraints.length === 0 ? "" : ` within ${restrictionText(constraints)}`;
@@ -56,5 +60,8 @@ export function missReport(
     limit === null
       ? { kind: "unknown", depth: -1, reason: "incomplete", cause: "walks", detail }
       : new LimitReached(limit).verdict(-1);
-  return { ...reportOf(verdict, coverage, [...warnings, ...coverageWarnings(coverage)]), untaken, isMiss: true };
+  return {
+    ...reportOf(verdict, coverage, [...warnings, ...coverageWarnings(coverage)]),
+    details: { coverage, untaken, isMiss: true },
+  };
 }

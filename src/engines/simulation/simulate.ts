@@ -14,7 +14,7 @@ import { type SearchTools, searchTools } from "../../search/search-tools.ts";
 import { SharedSearch } from "../../search/shared-search.ts";
 import { type Cause, causeOf } from "./cause-of.ts";
 import { isResumable } from "./is-resumable.ts";
-import { errorsReport, missReport, reportOf, type SimulateReport } from "./report.ts";
+import { errorsReport, missReport, reportOf, type SimulateResult } from "./report.ts";
 import { guidedSimulation, type Minimization, type Simulation, uniformSimulation } from "./simulations.ts";
 
 export interface SimulateOptions {
@@ -27,7 +27,7 @@ export interface SimulateOptions {
   /** Stop after this many errors of different causes; default 1. */
   readonly maxErrors?: number;
   /** Takes the errors so far; the last one may still get shorter. */
-  readonly onFound?: (report: SimulateReport) => void;
+  readonly onFound?: (report: SimulateResult) => void;
   /** Greatest number of steps from an initial state. */
   readonly length: number;
   /** What TLCGet("config").mode is; default "generate". */
@@ -50,7 +50,7 @@ export async function simulate(
   problem: Problem,
   options: SimulateOptions,
   reporter: Reporter,
-): Promise<SimulateReport> {
+): Promise<SimulateResult> {
   const warnings: Diagnostic[] = [];
   const { minimize = "full", maxErrors = 1 } = options;
   let walks = 0;
@@ -61,7 +61,7 @@ export async function simulate(
     return reportOf(wrong ?? { kind: "holds", depth: 0, complete: true }, noCoverage, warnings);
   const coverage = (): Coverage => ({ ...simulation.coverage(), walks });
   const [errors, known]: [Verdict[], Set<Cause>] = [[], new Set()];
-  const report = (last: readonly Verdict[], taken = walks + 1): SimulateReport =>
+  const report = (last: readonly Verdict[], taken = walks + 1): SimulateResult =>
     errorsReport(
       [...errors, ...last],
       { ...coverage(), walks: taken },
@@ -97,7 +97,9 @@ export async function simulate(
     if (!(error instanceof LimitReached)) throw error;
     limit = error.limit;
   }
-  return errors.length > 0 ? { ...report([], walks), isMiss: true } : missReport(problem, limit, coverage(), warnings);
+  if (errors.length === 0) return missReport(problem, limit, coverage(), warnings);
+  const found = report([], walks);
+  return { ...found, details: { ...found.details, isMiss: true } };
 }
 
 function toolsFor(

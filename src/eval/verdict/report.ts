@@ -1,9 +1,7 @@
-import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import type { Expr, NamedExpr, Program } from "../../core/ir/ir.ts";
 import type { Profiler } from "../../core/profile/index.ts";
 import type { Coverage } from "./coverage.ts";
-import type { Untaken } from "./untaken.ts";
-import type { Verdict } from "./verdict.ts";
+import type { Result } from "./result.ts";
 
 /** What a bounded check is asked to do; every limit is explicit, so that an engine reads no clock setting or global. */
 export interface CheckOptions {
@@ -12,7 +10,7 @@ export interface CheckOptions {
   /** Stop after this many counterexamples, at least 1. */
   readonly maxErrors: number;
   /** Takes the counterexamples so far whenever one is found, since the search may go on for more. */
-  readonly onFound?: (report: CheckReport) => void;
+  readonly onFound?: (report: Result) => void;
   /** Two counterexamples are different when this expression differs in some state of theirs; null: the whole state. */
   readonly view: NamedExpr | null;
   readonly seed: number;
@@ -110,21 +108,4 @@ export interface CheckStats {
   readonly terms: number;
   /** What else an engine or a solver counts: conflicts, states, queries. */
   readonly [count: string]: number;
-}
-
-/** The result of a check. `verdicts` is not empty; the first is the headline, more come with several counterexamples,
- *  each of its own trace. Every trace in it has been replayed by the explicit evaluator. */
-export interface CheckReport {
-  readonly verdicts: readonly Verdict[];
-  readonly warnings: readonly Diagnostic[];
-  /** The actions that were not taken, which `warnings` tell, too; absent where the engine does not know. */
-  readonly untaken?: readonly Untaken[] | undefined;
-  /** False if a shorter counterexample was not excluded. */
-  readonly isShortest?: false;
-  readonly stats: CheckStats;
-  /** Steps that were searched completely; -1 when not even the initial states were. */
-  readonly depth: number;
-  /** Name of the engine, "bmc", and of the solver that answered, "z3-wasm". */
-  readonly engine: string;
-  readonly solver: string;
 }

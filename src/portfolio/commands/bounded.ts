@@ -2,8 +2,9 @@ import type { Checked, Details } from "../../answer/index.ts";
 import { historyVariable } from "../../frontend/config/trace-invariants.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { checkBounded } from "../../engines/bmc/check-bounded.ts";
-import type { CheckOptions, CheckReport, Lemmas } from "../../eval/verdict/report.ts";
+import type { CheckOptions, Lemmas } from "../../eval/verdict/report.ts";
 import { isCounterexample } from "../../eval/verdict/verdict.ts";
+import { mapVerdicts, type Result } from "../../eval/verdict/result.ts";
 import { withoutChecks } from "../../core/ir/checks-of.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { type Model, type Posed, pose, resolve } from "../../frontend/model/index.ts";
@@ -30,7 +31,8 @@ export async function bounded(given: Model, options: Options = {}): Promise<Chec
   const report = await search(model, posed, problem, options, run);
   if ("code" in report) return refused("check", model, [...posed.diagnostics, report], run);
   const plain = checked("check", model, problem, report, posed.diagnostics, run);
-  const answer = report.isShortest === false ? { ...plain, details: { ...plain.details, isShortest: false } } : plain;
+  const answer =
+    report.details.isShortest === false ? { ...plain, details: { ...plain.details, isShortest: false } } : plain;
   return options.explain === true ? withExplanation(answer, problem, options, run) : answer;
 }
 
@@ -63,7 +65,7 @@ export async function search(
   problem: Problem,
   options: Options,
   run: Run,
-): Promise<CheckReport | Diagnostic> {
+): Promise<Result | Diagnostic> {
   const { solver = "auto", view } = options;
   const viewed = model.lowered === null ? null : resolve(model.lowered, "view", view ?? null);
   if (viewed !== null && viewed.diagnostics.length > 0) return viewed.diagnostics[0];
@@ -87,7 +89,7 @@ export async function search(
       };
       const own = remembers ? { ...problem, liveness: [] } : problem;
       const chosen = await withinRanges(own, posed, asked, run.reporter);
-      const onFound = (partial: CheckReport): void =>
+      const onFound = (partial: Result): void =>
         options.onDraft?.(
           checked("check", model, problem, withoutHistory(partial), posed.diagnostics, run),
           (run.left() ?? Infinity) * 1000,
@@ -123,21 +125,18 @@ function lemmaTask(model: Model, problem: Problem, options: Options, run: Run): 
 }
 
 /** What holds is said of the values of Gen that were chosen from. */
-function withException(report: CheckReport, hasAllIntegers: boolean): CheckReport {
+function withException(report: Result, hasAllIntegers: boolean): Result {
   const except = hasAllIntegers
     ? "values of Gen that are larger or have a different structure"
     : "values of Gen that are larger, have a different structure, or contain integers that the spec does not use there";
-  return { ...report, verdicts: report.verdicts.map((v) => (v.kind === "holds" ? { ...v, except } : v)) };
+  return mapVerdicts(report, (v) => (v.kind === "holds" ? { ...v, except } : v));
 }
 
 /** The report without the variable that trace invariants add to the spec. */
-function withoutHistory(report: CheckReport): CheckReport {
-  return {
-    ...report,
-    verdicts: report.verdicts.map((verdict) =>
-      "trace" in verdict && verdict.trace !== null ? { ...verdict, trace: ownVariables(verdict.trace) } : verdict,
-    ),
-  };
+function withoutHistory(report: Result): Result {
+  return mapVerdicts(report, (verdict) =>
+    "trace" in verdict && verdict.trace !== null ? { ...verdict, trace: ownVariables(verdict.trace) } : verdict,
+  );
 }
 
 function ownVariables(trace: Trace): Trace {

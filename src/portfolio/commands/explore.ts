@@ -4,11 +4,11 @@ import type { Checked, Details, StateGraph } from "../../answer/index.ts";
 import { explore as exploreProblem } from "../../engines/bfs/explore.ts";
 import { openStorage } from "../run/open-storage.node.ts";
 import type { Storage } from "../../engines/bfs/disk/storage.ts";
-import type { ExploreReport } from "../../engines/bfs/explore-options.ts";
+import type { ExploreResult } from "../../engines/bfs/explore-options.ts";
 import { type Diagnostic, hasErrors } from "../../core/diagnostic/index.ts";
 import { Limits } from "../../eval/verdict/limits.ts";
-import type { CheckReport } from "../../eval/verdict/report.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
+import { allVerdicts, splitVerdicts, type Result } from "../../eval/verdict/result.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { type Model, pose } from "../../frontend/model/index.ts";
 import { noSpan } from "../../base/span.ts";
@@ -69,7 +69,7 @@ async function searchIn(
     liveness: [],
     postcondition: problem.init === null ? problem.postcondition : null,
   });
-  const answer = (judged: CheckReport, details: Details, isPartial = run.isPartial): Checked =>
+  const answer = (judged: Result, details: Details, isPartial = run.isPartial): Checked =>
     checked("explore", model, problem, judged, diagnostics, { ...run, isPartial }, details);
   const report = await run.engine(problem.program, (common) =>
     exploreProblem(
@@ -95,9 +95,9 @@ async function searchIn(
     ),
   );
   const judged = judge(await withShorterLasso(problem, report, options, run), refusals);
-  const search = { ...report.search, whole: isWhole(report, judged.verdicts) };
+  const search = { ...report.details.search, whole: isWhole(report, allVerdicts(judged)) };
   if (options.graph !== true) return answer(judged, { search });
-  const graph = await drawnGraph(problem, judged.verdicts[0]);
+  const graph = await drawnGraph(problem, judged.verdict);
   const cut = graph.isWhole ? [] : [runDiagnostic("W781", { states: graph.states.states.length }, noSpan)];
   return answer({ ...judged, warnings: [...judged.warnings, ...cut] }, { search, graph });
 }
@@ -105,20 +105,21 @@ async function searchIn(
 /** The search reaches a cycle by a shortest path, but builds the cycle greedily. A POSTCONDITION has already seen the trace. */
 async function withShorterLasso(
   problem: Problem,
-  report: CheckReport,
+  report: Result,
   { seed = 1, poll }: Options,
   run: Run,
-): Promise<CheckReport> {
-  const at = report.verdicts.findIndex((v) => v.kind === "violated" && v.of === "liveness");
+): Promise<Result> {
+  const verdicts = allVerdicts(report);
+  const at = verdicts.findIndex((v) => v.kind === "violated" && v.of === "liveness");
   if (at < 0 || problem.postcondition !== null) return report;
   const { minimizeVerdict } = await import("../../engines/simulation/minimize-verdict.ts");
   const limits = new Limits({ timeoutSeconds: run.left(), signal: run.signal, poll });
-  const shorter = await minimizeVerdict(problem, report.verdicts[at], limits, { mode: "bfs", seed });
-  return { ...report, verdicts: report.verdicts.with(at, shorter) };
+  const shorter = await minimizeVerdict(problem, verdicts[at], limits, { mode: "bfs", seed });
+  return { ...report, ...splitVerdicts(verdicts.with(at, shorter)) };
 }
 
 /** Whether the search has expanded every state. */
-function isWhole({ search, isDone }: ExploreReport, verdicts: readonly Verdict[]): boolean {
+function isWhole({ details: { search, isDone } }: ExploreResult, verdicts: readonly Verdict[]): boolean {
   if (search.queue > 0 || isDone === false) return false;
   return verdicts.every(
     (v) =>

@@ -1,5 +1,5 @@
 import { type Checked, headline } from "../../answer/index.ts";
-import { allUnchecked } from "../../answer/obligation.ts";
+import { allUnchecked } from "../../eval/verdict/obligation.ts";
 import { noSpan } from "../../base/span.ts";
 import { type Counterexample, isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
 import { isUnlistable } from "../../eval/explicit/index.ts";

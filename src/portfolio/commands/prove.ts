@@ -6,7 +6,7 @@ import { theoremOfCertificate } from "../proof/theorem-of.ts";
 import { checked } from "../run/checked.ts";
 import { crossChecked } from "../proof/cross-checked.ts";
 import type { Certificate } from "../../certificate/invariant/certificate-module.ts";
-import type { ProveReport } from "../../engines/prover/prove-options.ts";
+import type { ProofResult } from "../../engines/prover/prove-options.ts";
 import { judge, type Refusals, refusalsOf } from "../run/judge.ts";
 import { begin } from "../run/options.ts";
 import { afterCompleteSearch, withBehaviours, type WithBehaviours } from "../proof/prove-behaviours.ts";
@@ -14,6 +14,7 @@ import { proveModel } from "../proof/prove-model.ts";
 import { refused } from "../run/refused.ts";
 import { workersFor } from "../run/workers.ts";
 import type { Options } from "../options.ts";
+import { allVerdicts } from "../../eval/verdict/result.ts";
 
 /** Proves the properties by inferring an inductive invariant, or finds a counterexample. `details.certificate` has the
  *  invariant, which is parsed again and validated before the proof is reported. */
@@ -23,9 +24,9 @@ export async function prove(model: Model, options: Options = {}): Promise<Checke
   if (posed === null || model.lowered === null) return refused("prove", model, diagnostics, run);
   const problem = options.besideOthers === true ? posed : asked(model, posed);
   const workers = options.profile === true ? 1 : workersFor(options.workers);
-  const refusals = ({ verdicts }: ProveReport): Refusals => {
+  const refusals = ({ verdict }: ProofResult): Refusals => {
     // without a proof, only the state graph checks liveness
-    const liveness = verdicts[0].kind === "holds" && verdicts[0].temporal === undefined ? problem.liveness : [];
+    const liveness = verdict.kind === "holds" && verdict.temporal === undefined ? problem.liveness : [];
     const { postcondition } = options.besideOthers === true ? { postcondition: null } : problem;
     return { ...refusalsOf({ ...problem, liveness, postcondition }), diagnostics: [] };
   };
@@ -45,16 +46,16 @@ export async function prove(model: Model, options: Options = {}): Promise<Checke
   const detailsOf = (certificate: Certificate): Checked["details"] => ({
     certificate: { ...certificate, config: certificateText(certificate, problem, model).config },
   });
-  const draft = (known: ProveReport): void => {
-    const { certificate } = known;
-    if (certificate !== null && problem.liveness.length > 0) return; // `withBehaviours` reports them
-    const whole = answer({ report: known, certificates: [] }, certificate === null ? {} : detailsOf(certificate));
+  const draft = (known: ProofResult): void => {
+    const { certificate } = known.details;
+    if (certificate !== undefined && problem.liveness.length > 0) return; // `withBehaviours` reports them
+    const whole = answer({ report: known, certificates: [] }, certificate === undefined ? {} : detailsOf(certificate));
     options.onDraft?.(whole, (run.left() ?? Infinity) * 1000);
   };
   const report = await proveModel(model, problem, options, run, { workers, onKnown: draft });
-  const { certificate } = report;
+  const { certificate } = report.details;
   const task = { model, problem, options, run, workers };
-  if (certificate === null || !report.verdicts.some((v) => v.kind === "proved"))
+  if (certificate === undefined || !allVerdicts(report).some((v) => v.kind === "proved"))
     return answer({ report: await afterCompleteSearch(report, task), certificates: [] }, {});
   const theorem = await theoremOfCertificate(certificate, problem, model, report);
   const details = { ...detailsOf(certificate), ...(theorem === null ? {} : { theorem }) };

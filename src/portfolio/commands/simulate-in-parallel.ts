@@ -1,11 +1,12 @@
 import { InternalError, invariant } from "../../base/invariant.ts";
 import type { Problem } from "../../core/ir/ir.ts";
-import { errorsReport, missReport, type SimulateReport } from "../../engines/simulation/report.ts";
+import { errorsReport, missReport, type SimulateResult } from "../../engines/simulation/report.ts";
 import { MergedErrors } from "../../engines/simulation/merged-errors.ts";
 import { type SimulateOptions, simulate, walksProgress } from "../../engines/simulation/simulate.ts";
 import { type Coverage, joinCoverage, noCoverage } from "../../eval/verdict/coverage.ts";
 import type { Reporter } from "../../eval/verdict/report.ts";
 import { isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
+import { allVerdicts } from "../../eval/verdict/result.ts";
 import type { ModelCopy } from "../../frontend/model/index.ts";
 import type { Listener, Running } from "../../runtime/executor.ts";
 import { deadlineIn, stopwatch, tuning } from "../../runtime/index.ts";
@@ -13,7 +14,6 @@ import { heapOfWorker } from "../../runtime/memory.node.ts";
 import { runInline } from "../../runtime/run-inline.ts";
 import { Scheduler } from "../../runtime/scheduler.ts";
 import { workerExecutor } from "../executors.ts";
-import { bareResult, type Result } from "../result.ts";
 import { checkStrategies } from "../strategies.ts";
 import { emitEvents, type Failure, type StrategyEvent } from "../strategy.ts";
 
@@ -33,7 +33,7 @@ export async function simulateInParallel(
   options: SimulateOptions,
   reporter: Reporter,
   threads: Threads,
-): Promise<SimulateReport> {
+): Promise<SimulateResult> {
   const [deadline, elapsed] = [deadlineIn(options.timeoutSeconds), stopwatch()];
   const scheduler = new Scheduler<StrategyEvent>({ workers: threads.threads, signal: options.signal, deadline });
   const walks = options.walks ?? (options.uniform === true ? tuning.simulate.uniformWalks : undefined);
@@ -42,9 +42,9 @@ export async function simulateInParallel(
   const coverage = (): Coverage => joinCoverage([...coverages.values()]);
   const { maxErrors = 1 } = options;
   const errors = new MergedErrors(maxErrors);
-  const report = (verdicts: readonly Verdict[], warnings: SimulateReport["warnings"]): SimulateReport =>
+  const report = (verdicts: readonly Verdict[], warnings: SimulateResult["warnings"]): SimulateResult =>
     errorsReport(verdicts, coverage(), warnings, maxErrors > 1 ? errors.verdicts.length : undefined);
-  const known: { own?: SimulateReport; failure?: Failure; isSpent?: boolean; isOver?: boolean } = {};
+  const known: { own?: SimulateResult; failure?: Failure; isSpent?: boolean; isOver?: boolean } = {};
   const receive = (thread: number, event: StrategyEvent): void => {
     if (event.kind === "note") return reporter.note(event.text);
     if (event.kind === "failure") return void (known.failure ??= event);
@@ -57,7 +57,7 @@ export async function simulateInParallel(
     errors.update(thread, found, event.kind === "bound" && found.length > (stats.violations ?? 0));
     if (errors.isFull) for (const [other, cancel] of cancels.entries()) if (!errors.minimizing.has(other)) cancel();
     if (event.kind === "bound") options.onFound?.(report(errors.verdicts, []));
-    else if (thread === 0) known.isSpent = !isDivided || known.own?.isMiss !== true;
+    else if (thread === 0) known.isSpent = !isDivided || known.own?.details.isMiss !== true;
     known.isOver ||= known.isSpent && errors.minimizing.size === 0;
   };
   const cancels: readonly (() => void)[] = Array.from({ length: threads.threads }, (_, thread) => {
@@ -76,33 +76,25 @@ export async function simulateInParallel(
   await scheduler.run(() => (known.isOver === true || known.failure !== undefined ? 0 : Infinity));
   const { own, failure } = known;
   const warnings = own?.warnings.filter(({ code }) => code !== "W608") ?? [];
-  const ending = own?.isMiss === false ? own.verdicts.filter((verdict) => !isCounterexample(verdict)) : [];
+  const ending = own?.details.isMiss === false ? allVerdicts(own).filter((verdict) => !isCounterexample(verdict)) : [];
   if (errors.verdicts.length > 0) return report([...errors.verdicts, ...ending].slice(0, maxErrors), warnings);
   if (failure !== undefined && failure.failure !== "memory") throw failure.error ?? new InternalError(failure.message);
-  if (own !== undefined && !own.isMiss) return own;
+  if (own !== undefined && !own.details.isMiss) return own;
   const cut = options.signal.aborted ? "interrupted" : deadline.expired() ? "timeout" : null;
   return missReport(problem, failure === undefined ? cut : "memory", coverage(), warnings);
 }
-
-const resultOf = ({ verdicts, stats, coverage }: SimulateReport): Result => ({
-  ...bareResult(verdicts[0]),
-  others: verdicts.slice(1),
-  stats,
-  details: { coverage },
-});
 
 function startHere(
   problem: Problem,
   options: SimulateOptions,
   listener: Listener<StrategyEvent>,
-  onReport: (report: SimulateReport) => void,
+  onReport: (report: SimulateResult) => void,
 ): Running {
   const body = (emit: (event: StrategyEvent) => void, signal: AbortSignal): Promise<void> =>
     emitEvents(emit, async (reporter, onPartial) => {
-      const onFound = (found: SimulateReport): void => onPartial(resultOf(found));
-      const report = await simulate(problem, { ...options, signal, onFound }, reporter);
+      const report = await simulate(problem, { ...options, signal, onFound: onPartial }, reporter);
       onReport(report);
-      return resultOf(report);
+      return report;
     });
   return runInline(body, listener, options.signal);
 }

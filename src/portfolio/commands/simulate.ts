@@ -1,7 +1,6 @@
 import type { Checked } from "../../answer/index.ts";
-import type { SimulateReport } from "../../engines/simulation/report.ts";
+import type { SimulateResult } from "../../engines/simulation/report.ts";
 import { simulate as simulateProblem } from "../../engines/simulation/simulate.ts";
-import type { CheckReport } from "../../eval/verdict/report.ts";
 import { copyOf, type Model, pose } from "../../frontend/model/index.ts";
 import { tuning } from "../../runtime/index.ts";
 import { needsOneThread } from "../../search/needs-one-thread.ts";
@@ -11,6 +10,7 @@ import { begin } from "../run/options.ts";
 import { refused } from "../run/refused.ts";
 import { workersFor } from "../run/workers.ts";
 import type { Options } from "../options.ts";
+import type { Result } from "../../eval/verdict/result.ts";
 
 /** Looks for a violation by guided search, and minimizes its trace. Without one the verdict is `unknown`, since walks are
  *  not a proof, and `details.coverage` says how much they have seen. */
@@ -22,17 +22,19 @@ export async function simulate(model: Model, options: Options = {}): Promise<Che
   const maxErrors = Math.max(1, options.maxErrors ?? 1);
   const refusals = refusalsOf({ ...problem, postcondition: null });
   // the depth of walks is not one up to which all behaviours were seen
-  const judged = (report: CheckReport): CheckReport => ({
+  const judged = (report: Result): Result => ({
     ...judge({ ...report, depth: -1 }, refusals),
     depth: report.depth,
   });
-  const answerOf = ({ coverage, ...report }: SimulateReport): Checked =>
-    checked("simulate", model, problem, judged(report), diagnostics, run, {
+  const answerOf = (report: SimulateResult): Checked => {
+    const { coverage } = report.details;
+    return checked("simulate", model, problem, judged(report), diagnostics, run, {
       walks: { walks: coverage.walks, longest: coverage.longest, generated: coverage.generated, seed },
       coverage,
     });
+  };
   const mode = besideSearch ? "bfs" : "generate";
-  const onFound = (report: SimulateReport): void => options.onFound?.(answerOf(report));
+  const onFound = (report: SimulateResult): void => options.onFound?.(answerOf(report));
   // walks use neither the VIEW nor the POSTCONDITION
   const threads = needsOneThread({ ...problem, view: null, postcondition: null }) ? 1 : threadsFor(options);
   const copy = threads > 1 ? copyOf(model) : null;

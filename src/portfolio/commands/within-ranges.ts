@@ -1,6 +1,7 @@
 import { budgetOf, tuning } from "../../runtime/index.ts";
 import { checkBounded } from "../../engines/bmc/check-bounded.ts";
 import type { CheckOptions, Reporter } from "../../eval/verdict/report.ts";
+import { allVerdicts } from "../../eval/verdict/result.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Posed } from "../../frontend/model/index.ts";
 
@@ -15,7 +16,7 @@ export async function withinRanges(
   reporter: Reporter,
 ): Promise<{ readonly problem: Problem; readonly isAll: boolean }> {
   if (near === null) return { problem, isAll: true };
-  const { verdicts } = await checkBounded(
+  const result = await checkBounded(
     { ...problem, checks: near.ranges, liveness: [], checkDeadlock: false },
     {
       length: 0,
@@ -30,9 +31,9 @@ export async function withinRanges(
     },
     { ...reporter, step: (progress) => reporter.step({ ...progress, done: false }) },
   );
-  if (verdicts.some(({ kind }) => kind !== "holds" && kind !== "unknown")) return { problem, isAll: true };
+  if (allVerdicts(result).some(({ kind }) => kind !== "holds" && kind !== "unknown")) return { problem, isAll: true };
   return {
     problem: { ...near.problem, liveness: problem.liveness },
-    isAll: verdicts.every(({ kind }) => kind === "holds"),
+    isAll: allVerdicts(result).every(({ kind }) => kind === "holds"),
   };
 }

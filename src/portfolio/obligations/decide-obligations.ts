@@ -1,12 +1,12 @@
 import type { Checked, Induction } from "../../answer/index.ts";
-import type { Obligation, ObligationKind, ObligationResult } from "../../answer/obligation.ts";
+import type { Obligation, ObligationKind, ObligationResult } from "../../eval/verdict/obligation.ts";
 import { absurd } from "../../base/invariant.ts";
 import { restrictionText } from "../../eval/verdict/restriction.ts";
 import { temporalOf, type Verdict } from "../../eval/verdict/verdict.ts";
 import { isOfFirstSteps } from "../../frontend/model/first-steps.ts";
 
 /** The part of one engine's answer that results are read from. Stored answers of every release have it. */
-export type Evidence = Pick<Checked, "command" | "verdict" | "others" | "details">;
+export type Evidence = Pick<Checked, "verdict" | "others" | "details"> & Partial<Pick<Checked, "command">>;
 
 type Claim = Extract<Verdict, { kind: "holds" | "proved" | "unknown" }>;
 
@@ -46,7 +46,7 @@ function resultOf(obligation: Obligation, evidence: Evidence): ObligationResult 
     case "postcondition":
       return success !== undefined && details.search?.whole === true ? proved : null;
     case "possible": // these searches report `unknown` until they have a witness for each
-      return verdict.kind === "holds" && ["check", "explain", "explore"].includes(command) ? proved : null;
+      return verdict.kind === "holds" && ["check", "explain", "explore"].includes(command ?? "") ? proved : null;
     case "periodic":
     case "inductive":
       return null;

@@ -1,5 +1,5 @@
 import type { CommandName } from "../../answer/index.ts";
-import { mergeObligations, type Obligation, type ObligationKind } from "../../answer/obligation.ts";
+import { mergeObligations, type Obligation, type ObligationKind } from "../../eval/verdict/obligation.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Model } from "../../frontend/model/index.ts";

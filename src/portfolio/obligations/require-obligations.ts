@@ -1,5 +1,5 @@
 import type { Checked } from "../../answer/index.ts";
-import { unmet } from "../../answer/obligation.ts";
+import { unmet } from "../../eval/verdict/obligation.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 
 /** The gate before exit code 0: a success with a required obligation that is not met becomes `unknown`, and says what is

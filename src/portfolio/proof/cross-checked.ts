@@ -1,18 +1,18 @@
 import { freeSets } from "../../eval/first-order/free-sets.ts";
 import { assumptionsHold, sampleBehaviours, sampleOf, testClaim } from "../../certificate/cross-check/index.ts";
-import type { CheckReport } from "../../eval/verdict/report.ts";
 import { temporalOf } from "../../eval/verdict/verdict.ts";
+import { allVerdicts, type Result } from "../../eval/verdict/result.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { makeSet, modelValue } from "../../core/value/index.ts";
 import type { Run } from "../run/options.ts";
 
 /** Returns the report after its proof or complete search, if any, passed the cross-check on the configured model;
  *  throws `Disagreement` otherwise. `claimed`: the same model with only the checks that the proof covers. */
-export function crossChecked<R extends CheckReport>(problem: Problem, report: R, run: Run, claimed = problem): R {
-  const proof = report.verdicts.find((v) => v.kind === "proved" || (v.kind === "holds" && v.complete));
+export function crossChecked<R extends Result>(problem: Problem, report: R, run: Run, claimed = problem): R {
+  const proof = allVerdicts(report).find((v) => v.kind === "proved" || (v.kind === "holds" && v.complete));
   if ((proof?.kind !== "proved" && proof?.kind !== "holds") || !run.crossCheck) return report;
   const sample = sampleOf(problem);
-  testClaim(claimed, sample, { temporal: temporalOf(proof), untaken: report.untaken });
+  testClaim(claimed, sample, { temporal: temporalOf(proof), untaken: report.details.untaken });
   const larger = enlarged(claimed, proof.kind === "proved" ? (proof.anySize?.sets ?? []) : []);
   if (larger !== null) testClaim(larger, sampleBehaviours(larger), {});
   return { ...report, stats: { ...report.stats, crossCheckedStates: sample.states } };

@@ -5,7 +5,7 @@ import { statesWithin } from "../../certificate/cross-check/sample.ts";
 import { untypedVariables } from "../../certificate/induction/candidate-states.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Expr, NamedExpr, Problem } from "../../core/ir/ir.ts";
-import type { ProveOptions, ProveReport } from "../../engines/prover/prove-options.ts";
+import type { ProveOptions, ProofResult } from "../../engines/prover/prove-options.ts";
 import { settledAtFirst } from "../../engines/prover/settled-at-first.ts";
 import { isUnsupported } from "../../eval/symbolic/index.ts";
 import { createMachine } from "../../eval/unrolling/create-machine.ts";
@@ -25,7 +25,7 @@ import { reportOf } from "./prove-stated.ts";
 /** Proves the problem if its invariants are inductive as written, given types for the variables that they leave open.
  *  Null otherwise, within the budgets of `tuning.asWritten`. Z3 is loaded only for wide integers, and only if there is
  *  no counterexample to induction with small ones. `proved` requires that `recheck` validates the text. */
-export async function proveAsWritten(model: Model, posed: Problem, options: ProveOptions): Promise<ProveReport | null> {
+export async function proveAsWritten(model: Model, posed: Problem, options: ProveOptions): Promise<ProofResult | null> {
   const seconds = stopwatch();
   const problem = { ...posed, liveness: [] };
   const { length } = checksOf(problem, "required", "state");

@@ -1,9 +1,10 @@
 import type { Details } from "../../answer/index.ts";
 import { invariant } from "../../base/invariant.ts";
 import type { Span } from "../../base/span.ts";
-import type { ProveReport } from "../../engines/prover/prove-options.ts";
+import type { ProofResult } from "../../engines/prover/prove-options.ts";
 import { constraintsOf, restricted } from "../../eval/verdict/restriction.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
+import { allVerdicts, mapVerdicts, splitVerdicts } from "../../eval/verdict/result.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { budgetOf, tuning } from "../../runtime/index.ts";
 import type { GraphResult } from "./liveness-by-graph.ts";
@@ -11,7 +12,7 @@ import type { LivenessResult, LivenessTask } from "./prove-liveness.ts";
 
 /** A report with what is known of whole behaviours, and the proofs of that. */
 export interface WithBehaviours {
-  readonly report: ProveReport;
+  readonly report: ProofResult;
   readonly certificates: NonNullable<Details["liveness"]>;
 }
 
@@ -21,7 +22,7 @@ type Subject = Omit<LivenessTask, "seconds" | "modules">;
  *  that hold, and an `unknown` for the others. Where the state graph has decided them, the search for a certificate or a
  *  shortest lasso gets a small budget. `tell` takes what is known before each property, for a run that ends there. */
 export async function withBehaviours(
-  report: ProveReport,
+  report: ProofResult,
   task: Subject,
   tell: (known: WithBehaviours) => void,
 ): Promise<WithBehaviours> {
@@ -64,16 +65,21 @@ export async function withBehaviours(
 }
 
 /** Adds what the state graph says to the report of a complete search for which no invariant was found. */
-export async function afterCompleteSearch(report: ProveReport, task: Subject): Promise<ProveReport> {
-  const [verdict] = report.verdicts;
+export async function afterCompleteSearch(report: ProofResult, task: Subject): Promise<ProofResult> {
+  const { verdict } = report;
   const { liveness } = task.problem;
   if (verdict.kind !== "holds" || !verdict.complete || verdict.isProved === true || liveness.length === 0)
     return report;
   const graph = await byGraph(task);
   if (graph === null) return report;
-  if (graph.kind === "violated") return { ...report, verdicts: [graph.verdict] };
+  if (graph.kind === "violated") return { ...report, verdict: graph.verdict, others: [] };
   const temporal = [...new Set(liveness.map(({ name }) => name))];
-  return { ...report, verdicts: [{ ...verdict, temporal }], warnings: [...report.warnings, ...graph.warnings] };
+  return {
+    ...report,
+    verdict: { ...verdict, temporal },
+    others: [],
+    warnings: [...report.warnings, ...graph.warnings],
+  };
 }
 
 /** In `check` the explicit search builds the graph. Whoever names strategies asks for a proof by them. */
@@ -83,18 +89,18 @@ async function byGraph({ problem, options, run }: Subject): Promise<GraphResult 
   return livenessByGraph(problem, options.seed ?? 1, run);
 }
 
-const violatedBy = (verdict: Verdict, report: ProveReport): WithBehaviours => ({
-  report: { ...report, verdicts: [verdict] },
+const violatedBy = (verdict: Verdict, report: ProofResult): WithBehaviours => ({
+  report: { ...report, verdict, others: [] },
   certificates: [],
 });
 
 /** The report with the properties that have certificates. The others hold on the `graph`, or else are not decided. */
 function together(
-  report: ProveReport,
+  report: ProofResult,
   problem: Problem,
   uncertified: ReadonlyMap<string, Undecided>,
   graph: Extract<GraphResult, { kind: "holds" }> | null,
-): ProveReport {
+): ProofResult {
   const all = [...new Set(problem.liveness.map((p) => p.name))];
   const temporal = all.filter((name) => !uncertified.has(name));
   const byStateGraph = graph === null ? [] : all.filter((name) => uncertified.has(name));
@@ -102,10 +108,13 @@ function together(
     ...(temporal.length > 0 ? { temporal } : {}),
     ...(byStateGraph.length > 0 ? { byStateGraph } : {}),
   };
-  const verdicts = report.verdicts.map((v) => (v.kind === "proved" ? { ...v, ...decided } : v));
-  if (graph !== null) return { ...report, verdicts, warnings: [...report.warnings, ...graph.warnings] };
+  const known = mapVerdicts(report, (v) => (v.kind === "proved" ? { ...v, ...decided } : v));
+  if (graph !== null) return { ...known, warnings: [...report.warnings, ...graph.warnings] };
   const open = constraintsOf(problem);
-  return { ...report, verdicts: [...verdictsOf(uncertified).map((v) => restricted(v, open)), ...verdicts] };
+  return {
+    ...report,
+    ...splitVerdicts([...verdictsOf(uncertified).map((v) => restricted(v, open)), ...allVerdicts(known)]),
+  };
 }
 
 /** What is known of a property where the run ends without an answer. */

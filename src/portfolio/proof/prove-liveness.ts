@@ -6,7 +6,7 @@ import { lassoOf } from "../../transforms/liveness-to-safety/lasso-of.ts";
 import { NoMonitor } from "../../transforms/liveness-to-safety/monitor.ts";
 import { progressLines } from "../../transforms/liveness-to-safety/progress-lines.ts";
 import { finiteTypes } from "../../transforms/predicates/finite-types.ts";
-import type { ProveOptions as EngineOptions, ProveReport } from "../../engines/prover/prove-options.ts";
+import type { ProveOptions as EngineOptions, ProofResult } from "../../engines/prover/prove-options.ts";
 import { prove } from "../../engines/prover/prove.ts";
 import { proveStated } from "./prove-stated.ts";
 import { statedPredicates } from "../../transforms/predicates/stated-predicates.ts";
@@ -19,7 +19,7 @@ import type { Model } from "../../frontend/model/index.ts";
 import type { Run } from "../run/options.ts";
 import { type WatchedModel, watchedModels } from "./watched-model.ts";
 import { type ProofRequest, runProofPortfolio } from "../proof-portfolio.ts";
-import { resultOfProof } from "../result.ts";
+import { noProof } from "../result.ts";
 import type { Strategy } from "../strategy.ts";
 import { deadlineIn, tuning } from "../../runtime/index.ts";
 import { sampleOf } from "../../certificate/cross-check/index.ts";
@@ -59,11 +59,11 @@ export async function proveLiveness(property: NamedExpr, task: LivenessTask): Pr
   try {
     for (const watched of await watchedModels(model, problem, property)) {
       const others = [...modules, ...certificates.map((c) => c.module)];
-      const { verdicts, certificate } = await proveWatched(watched, property, { ...task, modules: others });
-      const [verdict] = verdicts;
+      const { verdict, details } = await proveWatched(watched, property, { ...task, modules: others });
+      const { certificate } = details;
       if (verdict.kind === "violated") return violation(watched, problem, property, verdict, options.seed ?? 1);
       if (verdict.kind === "unknown") return { kind: "unknown", reason: verdict.reason, detail: verdict.detail };
-      if (verdict.kind !== "proved" || certificate === null)
+      if (verdict.kind !== "proved" || certificate === undefined)
         return unknown("the property or a fairness condition cannot be evaluated in some state");
       certificates.push({ ...certificate, config: watched.configOf(certificate), proves: property.name });
     }
@@ -78,14 +78,14 @@ export async function proveLiveness(property: NamedExpr, task: LivenessTask): Pr
 }
 
 /** Looks for a proof with state bits. Where that takes long, one is tried that says how far each step gets. */
-function proveWatched(watched: WatchedModel, property: NamedExpr, task: LivenessTask): Promise<ProveReport> {
+function proveWatched(watched: WatchedModel, property: NamedExpr, task: LivenessTask): Promise<ProofResult> {
   const { problem, lines, names } = watched;
   const provers = {
     ic3: (own: LivenessTask) => prove(problem, optionsOf(watched, property, own, lines, names), own.run.reporter),
     houdini: (own: LivenessTask) => proveByProgress(watched, property, own),
   };
   const requests = (["ic3", "houdini"] as const).map((name): ProofRequest => {
-    const run: Strategy["run"] = (own) => provers[name]({ ...task, run: own.run }).then(resultOfProof);
+    const run: Strategy["run"] = async (own) => (await provers[name]({ ...task, run: own.run })) ?? noProof;
     return { strategy: { name, ...tuning.strategies[name], run }, options: {} };
   });
   const { left, expired } = deadlineIn(task.seconds);
@@ -103,7 +103,7 @@ export async function proveByProgress(
   watched: WatchedModel,
   property: NamedExpr,
   task: LivenessTask,
-): Promise<ProveReport | null> {
+): Promise<ProofResult | null> {
   const { lowered, sources } = task.model;
   const types = lowered === null ? null : finiteTypes(lowered, task.problem, createEvaluator(lowered.program));
   if (lowered === null || types === null) return null;

@@ -1,6 +1,7 @@
-import type { ProveReport } from "../../engines/prover/prove-options.ts";
+import type { ProofResult } from "../../engines/prover/prove-options.ts";
 import { silentReporter } from "../../eval/verdict/report.ts";
 import { isCounterexample } from "../../eval/verdict/verdict.ts";
+import { allVerdicts, mapVerdicts } from "../../eval/verdict/result.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { printValue } from "../../core/value/index.ts";
 import { freeSets } from "../../eval/first-order/free-sets.ts";
@@ -27,7 +28,7 @@ interface ProveModelOptions {
   /** The model stands in for a larger one, so only a proof for any size is of use. */
   readonly isForAll?: boolean;
   /** Called with the report of a complete search and with the first proof, before the search for a better answer. */
-  readonly onKnown?: (report: ProveReport) => void;
+  readonly onKnown?: (report: ProofResult) => void;
 }
 
 /** Runs the proof strategies on the model, and finds out for which other sizes of constants the proof holds. */
@@ -37,14 +38,14 @@ export async function proveModel(
   options: Options,
   run: Run,
   { workers, isForAll = false, onKnown }: ProveModelOptions,
-): Promise<ProveReport> {
+): Promise<ProofResult> {
   const plan = planOf(problem, options, workers);
   const report = await runProofPortfolio({ model, problem, run }, { ...plan, onKnown });
   if (options.besideOthers === true) return report; // `check` does not wait for other sizes
   const { generalizing: effort, generalizingSmaller } = tuning.prove;
   const budget = (): AbortSignal => budgetOf(run.signal, isForAll ? generalizingSmaller : effort).signal;
-  const generalized = async (found: ProveReport): Promise<ProveReport> => {
-    if (found.verdicts.some((v) => v.kind === "proved" && v.anySize !== undefined)) return found;
+  const generalized = async (found: ProofResult): Promise<ProofResult> => {
+    if (allVerdicts(found).some((v) => v.kind === "proved" && v.anySize !== undefined)) return found;
     const generalizing = workwatch();
     return forAnySize(model, problem, found, run, effort, async () => {
       if (options.profile === true || (generalizing() > 1.5 * effort && !isForAll)) return null;
@@ -58,11 +59,11 @@ export async function proveModel(
   // an inferred invariant may hold for more sizes than the written one
   const rest = { ...run, signal: budget() };
   const inferred = await generalized(await runProofPortfolio({ model, problem, run: rest }, { ...plan, requests }));
-  return countAnySize(inferred) > countAnySize(best) || isCounterexample(inferred.verdicts[0]) ? inferred : best;
+  return countAnySize(inferred) > countAnySize(best) || isCounterexample(inferred.verdict) ? inferred : best;
 }
 
-const countAnySize = ({ verdicts }: ProveReport): number =>
-  verdicts.find((v) => v.kind === "proved")?.anySize?.sets.length ?? 0;
+const countAnySize = (report: ProofResult): number =>
+  allVerdicts(report).find((v) => v.kind === "proved")?.anySize?.sets.length ?? 0;
 
 /** The strategies that apply, with the threads of each. A second thread goes to the smaller model if there is one, and
  *  otherwise to IC3; a third to the guards. */
@@ -101,11 +102,11 @@ function planOf(problem: Problem, options: Options, workers: number): ProofPortf
 async function forAnySize(
   model: Model,
   problem: Problem,
-  report: ProveReport,
+  report: ProofResult,
   run: Run,
   seconds: number,
-  again: () => Promise<ProveReport | null>,
-): Promise<ProveReport> {
+  again: () => Promise<ProofResult | null>,
+): Promise<ProofResult> {
   const sizes = await sizesOf(model, problem, report, seconds, run);
   if (sizes === null) return report;
   const known = withSize(report, sizes);
@@ -113,23 +114,23 @@ async function forAnySize(
   const possible = [...named, ...sizes.possible];
   if (possible.length === sizes.anySize.sets.length) return known;
   run.reporter.note(`Proved. Looking for an invariant for any number of elements in ${possible.join(" and ")}.`);
-  const ifBetter = async (found: ProveReport | null): Promise<ProveReport | null> => {
+  const ifBetter = async (found: ProofResult | null): Promise<ProofResult | null> => {
     const more = found === null ? null : await sizesOf(model, problem, found, seconds, run);
     if (found === null || more === null) return null;
     return more.anySize.sets.length > sizes.anySize.sets.length ? withSize(found, more) : null;
   };
-  const general = async (from: ProveReport): Promise<ProveReport | null> =>
+  const general = async (from: ProofResult): Promise<ProofResult | null> =>
     ifBetter(await proveGenerally(model, problem, from, possible, seconds, run));
   const first = named.length > 0 ? null : await general(report);
   if (first !== null) return first;
   const other = sizes.isOpen ? await again() : null;
   if (other === null) return known;
-  if (isCounterexample(other.verdicts[0])) return other;
+  if (isCounterexample(other.verdict)) return other;
   return (await ifBetter(other)) ?? (named.length > 0 ? await general(other) : null) ?? known;
 }
 
 /** Returns the spec's free sets of strings that have an element in the certificate, which thereby fixes their size. */
-function setsNamedBy({ certificate }: ProveReport, { program }: Problem): readonly string[] {
+function setsNamedBy({ details: { certificate } }: ProofResult, { program }: Problem): readonly string[] {
   return freeSets(program)
     .filter(({ elements }) => elements.some((v) => typeof v === "string" && certificate?.text.includes(printValue(v))))
     .map(({ name }) => name);
@@ -139,37 +140,39 @@ function setsNamedBy({ certificate }: ProveReport, { program }: Problem): readon
 async function proveGenerally(
   model: Model,
   problem: Problem,
-  report: ProveReport,
+  report: ProofResult,
   sets: readonly string[],
   seconds: number,
   run: Run,
-): Promise<ProveReport | null> {
-  const { certificate } = report;
+): Promise<ProofResult | null> {
+  const { certificate } = report.details;
   const general =
-    certificate === null ? null : await generalCertificate(model, problem, certificate, sets, seconds, run);
+    certificate === undefined ? null : await generalCertificate(model, problem, certificate, sets, seconds, run);
   if (general === null) return null;
   const limits = { signal: run.signal, timeoutSeconds: run.left(), crossCheck: run.crossCheck };
   if (!(await recheckInModel(general, problem, model, limits, silentReporter)).proved) return null;
-  const verdicts = report.verdicts.map((v) => (v.kind === "proved" ? { ...v, invariant: general.text } : v));
-  return { ...report, verdicts, certificate: general, stats: { ...report.stats, clauses: general.clauses } };
+  const restated = mapVerdicts(report, (v) => (v.kind === "proved" ? { ...v, invariant: general.text } : v));
+  return {
+    ...restated,
+    details: { ...report.details, certificate: general },
+    stats: { ...report.stats, clauses: general.clauses },
+  };
 }
 
 /** Adds the sets that may have any size to the proof in a report. */
-export const withSize = (report: ProveReport, { anySize }: ProvedSizes): ProveReport => ({
-  ...report,
-  verdicts: report.verdicts.map((v) => (v.kind === "proved" ? { ...v, anySize } : v)),
-});
+export const withSize = (report: ProofResult, { anySize }: ProvedSizes): ProofResult =>
+  mapVerdicts(report, (v) => (v.kind === "proved" ? { ...v, anySize } : v));
 
 /** Null where there is no proof by an invariant that is inductive in one step. */
 export async function sizesOf(
   model: Model,
   problem: Problem,
-  report: ProveReport,
+  report: ProofResult,
   patience: number,
   run: Run,
 ): Promise<ProvedSizes | null> {
-  const { certificate } = report;
-  if (certificate?.length !== 1 || !report.verdicts.some((v) => v.kind === "proved")) return null;
+  const { certificate } = report.details;
+  if (certificate?.length !== 1 || !allVerdicts(report).some((v) => v.kind === "proved")) return null;
   const { readCertificate } = await import("../../certificate/validate/read-certificate.ts"); // with the parser
   const read = readCertificate(certificateText(certificate, problem, model), model.host);
   if (read.kind === "rejected") return null;

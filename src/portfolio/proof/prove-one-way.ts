@@ -1,4 +1,4 @@
-import type { ProveReport, ProveOptions as EngineProveOptions } from "../../engines/prover/prove-options.ts";
+import type { ProofResult, ProveOptions as EngineProveOptions } from "../../engines/prover/prove-options.ts";
 import { prove } from "../../engines/prover/prove.ts";
 import { type Reporter, silentReporter } from "../../eval/verdict/report.ts";
 import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
@@ -33,7 +33,7 @@ export function proveOneWay(
   options: Options,
   guarded: Pick<EngineProveOptions, "predicates" | "lemmas"> | null,
   own: OneWayOptions,
-): Promise<ProveReport> {
+): Promise<ProofResult> {
   return prove(
     { ...problem, liveness: [] },
     { ...engineOptions(model, problem, options, own), ...guarded },
@@ -70,7 +70,7 @@ export async function proveWithGuards(
   options: Options,
   own: OneWayOptions,
   lemmas: readonly NamedExpr[] = [],
-): Promise<ProveReport | null> {
+): Promise<ProofResult | null> {
   const predicates = guardPredicates(problem);
   if (predicates.length + lemmas.length === 0 || own.signal.aborted) return null;
   return proveOneWay(model, problem, options, { predicates, lemmas }, own);

@@ -1,9 +1,10 @@
 import { type FreeSet, haveCommonMembers, listedQuorums } from "../../eval/first-order/free-sets.ts";
 import { checkAssumptions } from "../../eval/verdict/check-assumptions.ts";
-import type { ProveReport } from "../../engines/prover/prove-options.ts";
+import type { ProofResult } from "../../engines/prover/prove-options.ts";
 import { settledAtFirst } from "../../engines/prover/settled-at-first.ts";
 import { silentReporter } from "../../eval/verdict/report.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
+import { allVerdicts, mapVerdicts } from "../../eval/verdict/result.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Problem, Program } from "../../core/ir/ir.ts";
 import { problemDifference } from "../../core/ir/problem-difference.ts";
@@ -31,14 +32,14 @@ export async function proveSmaller(
   options: Options,
   run: Run,
   workers: number,
-): Promise<ProveReport | null> {
+): Promise<ProofResult | null> {
   const sized = largeConstants(problem.program);
   if (sized.length === 0) return null;
   if (checkAssumptions(problem) !== null) return null;
   const { readModel } = await import("../../frontend/model/read-model.ts"); // with the parser
   const names = sized.map((c) => c.name);
   const resized = new Set([...sized, ...listedQuorums(problem.program, sized)].map((set) => set.definition));
-  let last: ProveReport | null = null;
+  let last: ProofResult | null = null;
   for (const size of smallSizes) {
     const changed = smallerConstants(problem.program, sized, size);
     if (changed === null) return null;
@@ -49,15 +50,15 @@ export async function proveSmaller(
     if (problemDifference(problem, posed, resized) !== null) return null;
     run.reporter.note(`Trying a smaller instance with ${size} elements in ${names.join(" and ")}.`);
     last = await proveModel(smaller, posed, options, run, { workers, isForAll: true });
-    const proof = last.verdicts.find((v) => v.kind === "proved");
+    const proof = allVerdicts(last).find((v) => v.kind === "proved");
     if (proof === undefined) return null;
     if (names.every((name) => proof.anySize?.sets.includes(name)))
       return transferred(last, { anySize: proof.anySize, restsOn: "first-order-encoding" });
   }
-  if (last?.certificate == null) return null;
+  if (last?.details.certificate === undefined) return null;
   run.reporter.note("Checking the invariant at the configured size.");
   const limits = { signal: run.signal, timeoutSeconds: run.left(), crossCheck: run.crossCheck, workers };
-  const { proved } = await recheckInModel(last.certificate, problem, model, limits, run.reporter);
+  const { proved } = await recheckInModel(last.details.certificate, problem, model, limits, run.reporter);
   if (!proved) return null;
   if (checksOf(problem, "required", "initial state").length > 0) {
     // a certificate does not cover these
@@ -66,7 +67,7 @@ export async function proveSmaller(
   }
   const report = transferred(last, {});
   // other sets were generalized with the large ones fixed at the smaller size
-  const wasGeneral = last.verdicts.some((v) => v.kind === "proved" && (v.anySize?.sets.length ?? 0) > 0);
+  const wasGeneral = allVerdicts(last).some((v) => v.kind === "proved" && (v.anySize?.sets.length ?? 0) > 0);
   const sizes = wasGeneral ? await sizesOf(model, problem, report, tuning.prove.generalizing, run) : null;
   return sizes === null ? report : withSize(report, sizes);
 }
@@ -74,12 +75,12 @@ export async function proveSmaller(
 /** The report of a smaller model without what is true at its size only: an action that is dead there may not be in the
  *  configured model. */
 function transferred(
-  { verdicts, untaken: _, ...report }: ProveReport,
+  report: ProofResult,
   scope: Pick<Extract<Verdict, { kind: "proved" }>, "anySize" | "restsOn">,
-): ProveReport {
+): ProofResult {
   const scoped = (v: Verdict): Verdict =>
     v.kind === "proved" ? { ...v, anySize: { sets: [], quorums: [] }, ...scope } : v;
-  return { ...report, verdicts: verdicts.map(scoped), warnings: [] };
+  return { ...mapVerdicts(report, scoped), warnings: [], details: { certificate: report.details.certificate } };
 }
 
 /** Does the smaller program still speak of an element that its sets have lost? What is proved there need not hold where

@@ -10,14 +10,14 @@ import { constraintsOf, restricted } from "../../eval/verdict/restriction.ts";
 import { splitConjuncts } from "../../eval/problem/split-conjuncts.ts";
 import { untakenFindings } from "../../eval/verdict/untaken.ts";
 import { type Certificate, statedCertificate } from "../../certificate/invariant/certificate-module.ts";
-import type { ProveOptions, ProveReport } from "../../engines/prover/prove-options.ts";
+import type { ProveOptions, ProofResult } from "../../engines/prover/prove-options.ts";
 import { provedNames } from "../../certificate/invariant/proved-names.ts";
 import { settledAtFirst } from "../../engines/prover/settled-at-first.ts";
 
 /** What is known from the predicates that a spec states: a proof, or at least an invariant. */
 export interface StatedResult {
   /** Null: they do not imply all that is asked. */
-  readonly report: ProveReport | null;
+  readonly report: ProofResult | null;
   /** Printable conjuncts that together are inductive. */
   readonly lemmas: readonly NamedExpr[];
 }
@@ -70,7 +70,7 @@ export function reportOf(
   certificate: Certificate,
   { impossible, solver, stats }: InductReport,
   seconds: number,
-): ProveReport {
+): ProofResult {
   const never = new Set(impossible.map(keyOf));
   const actions = problem.next === null ? [] : namedActions(problem.program, problem.next);
   const untaken = actions.map((action) => ({
@@ -80,13 +80,13 @@ export function reportOf(
   }));
   const verdict = { kind: "proved", invariant: certificate.text, properties: provedNames(problem) } as const;
   return {
-    verdicts: [restricted(verdict, constraintsOf(problem))],
+    verdict: restricted(verdict, constraintsOf(problem)),
+    others: [],
     warnings: untakenFindings(untaken),
-    untaken,
     depth: 0,
     engine: "houdini",
     solver,
-    certificate,
+    details: { untaken, certificate },
     stats: { solverSeconds: seconds, terms: stats.terms, clauses: certificate.clauses },
   };
 }

@@ -1,7 +1,8 @@
 import type { Certificate } from "../../certificate/invariant/certificate-module.ts";
-import type { ProveReport } from "../../engines/prover/prove-options.ts";
+import type { ProofResult } from "../../engines/prover/prove-options.ts";
 import { type TheoremModule, theoremModule } from "../../certificate/tlaps/theorem-module.ts";
 import type { AnySize } from "../../eval/verdict/verdict.ts";
+import { allVerdicts } from "../../eval/verdict/result.ts";
 import { createEvaluator } from "../../eval/explicit/index.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
 import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
@@ -27,9 +28,9 @@ export async function theoremOfCertificate(
   certificate: Certificate,
   problem: Problem,
   model: Model,
-  { verdicts }: ProveReport,
+  report: ProofResult,
 ): Promise<TheoremModule | null> {
-  const anySize = verdicts.flatMap((v) => (v.kind === "proved" ? (v.anySize ?? []) : []))[0];
+  const anySize = allVerdicts(report).flatMap((v) => (v.kind === "proved" ? (v.anySize ?? []) : []))[0];
   if (anySize === undefined || anySize.sets.length === 0) return null;
   const { readCertificate } = await import("../../certificate/validate/read-certificate.ts"); // with the parser
   const read = readCertificate(certificateText(certificate, problem, model), model.host);

@@ -1,7 +1,7 @@
 import { silentReporter } from "../../eval/verdict/report.ts";
 import { isCounterexample } from "../../eval/verdict/verdict.ts";
 import { tuning } from "../../runtime/index.ts";
-import { resultOfProof } from "../result.ts";
+import { noProof } from "../result.ts";
 import type { ProofStrategy } from "../strategy.ts";
 
 /** Guided search for an error that is known to be reachable. The bounded search must refute every shorter trace first,
@@ -18,9 +18,9 @@ export const traceByWalks: ProofStrategy = {
       signal: run.signal,
       now: run.now,
     };
-    const { coverage: _, ...report } = await simulate({ ...problem(), liveness: [] }, limits, silentReporter);
-    if (!isCounterexample(report.verdicts[0])) return resultOfProof(null);
+    const report = await simulate({ ...problem(), liveness: [] }, limits, silentReporter);
+    if (!isCounterexample(report.verdict)) return noProof;
     run.reporter.note("Guided search found a trace first. It may not be a shortest one.");
-    return resultOfProof({ ...report, certificate: null });
+    return report;
   },
 };

@@ -1,31 +1,30 @@
 import type { Checked, CommandName, Details } from "../../answer/index.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { searchEnd, whyFair } from "../../analysis/explain/index.ts";
-import type { CheckReport } from "../../eval/verdict/report.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { type Model, pose } from "../../frontend/model/index.ts";
 import { aliasOf } from "./apply-alias.ts";
 import type { Run } from "./options.ts";
 import { unchecked } from "./unchecked.ts";
-import type { Obligation } from "../../answer/obligation.ts";
+import type { Obligation } from "../../eval/verdict/obligation.ts";
+import type { Result } from "../../eval/verdict/result.ts";
 import { markSampled } from "./mark-sampled.ts";
 import { decideObligations } from "../obligations/decide-obligations.ts";
 import { forInduction, listObligations } from "../obligations/list-obligations.ts";
 import { requireObligations } from "../obligations/require-obligations.ts";
 
-/** The answer that an engine's report gives. `report.verdicts` has what matters most in front, see `judge`; `found` are
- *  the findings about the model. */
+/** Returns the answer of a command: an engine's result, ordered by `judge`, with the model and its diagnostics `found`.
+ *  Of the engine's details only `untaken` is published; the command names all others in `details`. */
 export function checked(
   command: CommandName,
   model: Model,
   problem: Problem,
-  report: CheckReport,
+  { verdict, others, depth, engine, solver, warnings, stats, details: { untaken } }: Result,
   found: readonly Diagnostic[],
   run: Run,
   details: Details = {},
 ): Checked {
-  const [verdict, ...others] = report.verdicts;
   const answer: Checked = {
     kind: "checked",
     command,
@@ -33,16 +32,16 @@ export function checked(
     problem,
     verdict,
     others,
-    depth: report.depth,
-    engine: report.engine,
-    solver: report.solver,
-    warnings: [...found, ...unchecked(command, model, problem, verdict), ...report.warnings],
-    stats: run.measured(report.stats),
+    depth,
+    engine,
+    solver,
+    warnings: [...found, ...unchecked(command, model, problem, verdict), ...warnings],
+    stats: run.measured(stats),
     shown: aliasOf(problem),
     details: {
       ...details,
       ...whyPossible(verdict, problem, model),
-      ...(report.untaken === undefined ? {} : { untaken: report.untaken }),
+      ...(untaken === undefined ? {} : { untaken }),
       profile: run.profile(problem.program),
     },
   };

@@ -1,7 +1,7 @@
 import type { Span } from "../../base/span.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
-import type { CheckReport } from "../../eval/verdict/report.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
+import { allVerdicts, splitVerdicts, type Result } from "../../eval/verdict/result.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { weightOf } from "../../answer/index.ts";
@@ -42,13 +42,14 @@ export function refusalsOf(problem: Problem): Refusals {
 /** The report with the verdict that matters most in front. What holds apart from a property that was not checked is
  *  `unknown`, never `holds`: refusals make one verdict more, unless there is a violation. The order of the others is
  *  kept. */
-export function judge(report: CheckReport, refusals: Refusals): CheckReport {
+export function judge(report: Result, refusals: Refusals): Result {
   const detail = `${refusals.names.join(", ")} ${refusals.names.length === 1 ? "was" : "were"} not checked`;
-  const violation = report.verdicts.some((verdict) => weightOf(verdict) === 2);
-  const whole = report.verdicts.every(
+  const verdicts = allVerdicts(report);
+  const violation = verdicts.some((verdict) => weightOf(verdict) === 2);
+  const whole = verdicts.every(
     (verdict) => verdict.kind === "proved" || (verdict.kind === "holds" && verdict.complete && verdict.depth >= 0),
   );
-  const within = report.verdicts
+  const within = verdicts
     .flatMap((verdict) => ("within" in verdict && verdict.within !== undefined ? [verdict.within] : []))
     .at(0);
   const open: Verdict = {
@@ -61,8 +62,12 @@ export function judge(report: CheckReport, refusals: Refusals): CheckReport {
     ...(within === undefined ? {} : { within }),
   };
   const refused: readonly Verdict[] = refusals.names.length === 0 || violation ? [] : [open];
-  const ranked = [...report.verdicts, ...refused]
+  const ranked = [...verdicts, ...refused]
     .map((verdict, i) => ({ verdict, i }))
     .sort((a, b) => weightOf(b.verdict) - weightOf(a.verdict) || a.i - b.i);
-  return { ...report, verdicts: ranked.map((r) => r.verdict), warnings: [...report.warnings, ...refusals.diagnostics] };
+  return {
+    ...report,
+    ...splitVerdicts(ranked.map((r) => r.verdict)),
+    warnings: [...report.warnings, ...refusals.diagnostics],
+  };
 }

@@ -1,14 +1,15 @@
 import { hiddenInput } from "../../search/hidden-input.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
+import { mapVerdicts } from "../../eval/verdict/result.ts";
 import type { Problem } from "../../core/ir/ir.ts";
-import type { Result } from "../result.ts";
+import type { PlainAnswer } from "../result.ts";
 
 /** The engines that enumerate states. The symbolic ones model the level exactly, and reject other hidden inputs. */
 const enumerating: readonly (string | null)[] = ["explicit", "depth-first", "random-walks"];
 
 /** Withdraws every claim of completeness from an enumeration that was only a sample, see `hiddenInput`. Counterexamples
  *  stay. A search still succeeds, as in TLC; a proof does not. */
-export function markSampled<A extends Result>(answer: A, problem: Problem): A {
+export function markSampled<A extends PlainAnswer>(answer: A, problem: Problem): A {
   if (!enumerating.includes(answer.engine)) return answer;
   const { generated, distinct } = answer.stats;
   const sampled = hiddenInput(problem, generated !== undefined && generated === distinct);
@@ -26,9 +27,7 @@ export function markSampled<A extends Result>(answer: A, problem: Problem): A {
   };
   const { untaken: _, ...details } = answer.details;
   return {
-    ...answer,
-    verdict: mark(answer.verdict),
-    others: answer.others.map(mark),
+    ...mapVerdicts(answer, mark),
     warnings: answer.warnings.filter(({ code }) => code !== "W603"),
     details,
   };

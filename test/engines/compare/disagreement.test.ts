@@ -53,7 +53,7 @@ const checkSaying =
   (change: (verdict: Verdict) => Verdict): Engines["check"] =>
   async (...args) => {
     const report = await realEngines.check(...args);
-    return { ...report, verdicts: [change(report.verdicts[0])] };
+    return { ...report, verdict: change(report.verdict), others: [] };
   };
 
 const longer = (v: Verdict): Verdict =>
@@ -117,7 +117,8 @@ test.each<[string, typeof violating, Partial<Engines>, readonly string[]]>([
     {
       explore: async (problem, o, r) => ({
         ...(await realEngines.explore(problem, o, r)),
-        verdicts: [{ kind: "holds", depth: 4, complete: false }],
+        verdict: { kind: "holds", depth: 4, complete: false },
+        others: [],
       }),
     },
     ["verdict", "what is wrong", "distinct states"],
@@ -128,7 +129,8 @@ test.each<[string, typeof violating, Partial<Engines>, readonly string[]]>([
     {
       explore: async (problem, o, r) => {
         const report = await realEngines.explore(problem, o, r);
-        return { ...report, search: { ...report.search, distinct: report.search.distinct + 1 } };
+        const { search } = report.details;
+        return { ...report, details: { ...report.details, search: { ...search, distinct: search.distinct + 1 } } };
       },
     },
     ["distinct states"],

@@ -9,6 +9,7 @@ import { type Model, pose } from "../../../src/frontend/model/index.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
 import { compare } from "../../../src/api/index.ts";
+import { bareResult } from "../../../src/eval/verdict/result.ts";
 
 /** Two counters that meet in 4; `Odd` keeps a search from 5. */
 const spec = `---- MODULE Spec ----
@@ -35,14 +36,7 @@ function modelOf(config: string): Model {
 const holding = "INVARIANT Low";
 const bounded = "INVARIANT Low\nCONSTRAINT NotFive";
 const holds: Verdict = { kind: "holds", depth: 5, complete: false };
-const atOnce = {
-  verdicts: [holds],
-  warnings: [],
-  depth: 5,
-  engine: "",
-  solver: "",
-  stats: { solverSeconds: 0, terms: 0 },
-};
+const atOnce = { ...bareResult(holds), depth: 5, engine: "", solver: "" };
 
 /** Within the constraint that only the configuration `bounded` has. */
 function within(problem: Problem): Problem {
@@ -114,7 +108,7 @@ test.each<readonly [string, string, Partial<Engines>, string]>([
   [
     "check does not see that a property is violated",
     "PROPERTIES Returns Rests",
-    { check: async () => ({ ...atOnce, verdicts: [{ ...holds, temporal: ["Returns", "Rests"] }] }) },
+    { check: async () => ({ ...atOnce, verdict: { ...holds, temporal: ["Returns", "Rests"] } }) },
     "explore says that Rests is violated, and check that it is not",
   ],
   [
@@ -172,14 +166,19 @@ test("a way leads to the state that is missing", async () => {
 });
 
 const unknown: Verdict = { kind: "unknown", depth: -1, reason: "timeout", detail: "" };
-const noAnswer = { ...atOnce, verdicts: [unknown], depth: -1 };
+const noAnswer = { ...atOnce, verdict: unknown, depth: -1 };
 
 test.each<readonly [string, Partial<Engines>, string]>([
   [
     "nobody has an answer",
     {
       check: async () => noAnswer,
-      explore: async (...args) => ({ ...(await realEngines.explore(...args)), ...noAnswer }),
+      explore: async (...args) => ({
+        ...(await realEngines.explore(...args)),
+        verdict: unknown,
+        others: [],
+        depth: -1,
+      }),
       enumerate: (problem, limits) => realEngines.enumerate(problem, { ...limits, expired: () => true }),
       layers: () => Promise.reject(new NoAnswer("timeout")),
       liveness: async () => [unknown],

@@ -17,9 +17,7 @@ export async function counterexampleOf(problem: Problem, length: number): Promis
     timeoutSeconds: null,
     signal: new AbortController().signal,
   };
-  const {
-    verdicts: [verdict],
-  } = await checkBounded(problem, options, silentReporter);
+  const { verdict } = await checkBounded(problem, options, silentReporter);
   return isCounterexample(verdict) ? verdict : null;
 }
 

@@ -50,9 +50,9 @@ test.each([
 ])("Trace is the behaviour so far: %s", async (config) => {
   const problem = problemOf(text, `INIT Init\nNEXT Next\nCHECK_DEADLOCK FALSE\n${config}\n`);
   const searched = await explore(problem, options, silentReporter);
-  expect(searched.verdicts[0]).toMatchObject({ kind: "holds", depth: 4 });
-  expect(searched.search.distinct).toBe(config.includes("VIEW") ? 5 : 9);
-  expect((await simulate(problem, options, silentReporter)).verdicts[0]).toMatchObject({
+  expect(searched.verdict).toMatchObject({ kind: "holds", depth: 4 });
+  expect(searched.details.search.distinct).toBe(config.includes("VIEW") ? 5 : 9);
+  expect((await simulate(problem, options, silentReporter)).verdict).toMatchObject({
     reason: "incomplete",
     detail: expect.stringMatching(/^no error in 20 random walks .*\(this is not a proof\)$/),
   });
@@ -60,7 +60,7 @@ test.each([
 
 test("Trace under an alias is the behaviour up to the state shown", async () => {
   const problem = problemOf(text, "INIT Init\nNEXT Next\nINVARIANT Below\nALIAS Shown\n");
-  const [verdict] = (await explore(problem, options, silentReporter)).verdicts;
+  const { verdict } = await explore(problem, options, silentReporter);
   if (verdict.kind !== "violated") throw new Error("Below is violated");
   const shown = aliasOf(problem)(verdict.trace);
   expect(shown.states.map((s) => s.values.map(printValue).join())).toEqual(["0,1", "1,2", "2,3", "3,4"]);
@@ -68,12 +68,12 @@ test("Trace under an alias is the behaviour up to the state shown", async () => 
 
 test("Trace has no value in Init, and none in a symbolic search", async () => {
   const early = problemOf(text, "INIT Start\nNEXT Next\n");
-  expect((await explore(early, options, silentReporter)).verdicts[0]).toMatchObject({
+  expect((await explore(early, options, silentReporter)).verdict).toMatchObject({
     kind: "unknown",
     reason: "incomplete",
   });
   const symbolic = problemOf(text, "INIT Init\nNEXT Next\nINVARIANT Here\n");
-  expect((await checkBounded(symbolic, options, silentReporter)).verdicts[0]).toMatchObject({
+  expect((await checkBounded(symbolic, options, silentReporter)).verdict).toMatchObject({
     kind: "unknown",
     detail: "the operator Trace, which is the behaviour so far, is not supported",
   });

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { explore } from "../../../src/engines/bfs/explore.ts";
-import type { ExploreOptions, ExploreReport } from "../../../src/engines/bfs/explore-options.ts";
+import type { ExploreOptions, ExploreResult } from "../../../src/engines/bfs/explore-options.ts";
 import { simulate } from "../../../src/engines/simulation/simulate.ts";
 import { type Reporter, silentReporter, type StepProgress } from "../../../src/eval/verdict/report.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
@@ -12,7 +12,7 @@ const endless = problemOf(
   "INIT Init\nNEXT Next\n",
 );
 
-function search(options: Partial<ExploreOptions>, reporter: Reporter = silentReporter): Promise<ExploreReport> {
+function search(options: Partial<ExploreOptions>, reporter: Reporter = silentReporter): Promise<ExploreResult> {
   return explore(
     endless,
     {
@@ -30,19 +30,19 @@ test.each([
 ])("states up to %i steps away", async (depth, expected) => {
   const report = await search({ depth });
   expect(told(report)).toBe(expected);
-  expect(report.verdicts[0]).toEqual({ kind: "holds", depth, complete: false });
+  expect(report.verdict).toEqual({ kind: "holds", depth, complete: false });
 });
 
 test("time that runs out ends as unknown", async () => {
   const report = await search({ timeoutSeconds: 0.3 });
-  expect(report.verdicts[0]).toMatchObject({ kind: "unknown", reason: "timeout", depth: report.search.depth - 2 });
-  expect(report.search.distinct).toBeGreaterThan(10);
+  expect(report.verdict).toMatchObject({ kind: "unknown", reason: "timeout", depth: report.details.search.depth - 2 });
+  expect(report.details.search.distinct).toBeGreaterThan(10);
 });
 
 test("memory that runs out ends as unknown", async () => {
   const report = await search({ memoryBytes: 400_000 });
-  expect(report.verdicts[0]).toMatchObject({ kind: "unknown", reason: "memory" });
-  expect(report.search.bytes).toBeLessThan(600_000);
+  expect(report.verdict).toMatchObject({ kind: "unknown", reason: "memory" });
+  expect(report.details.search.bytes).toBeLessThan(600_000);
 });
 
 test("an interruption ends as unknown, with what is known", async () => {
@@ -58,7 +58,7 @@ test("an interruption ends as unknown, with what is known", async () => {
       },
     },
   );
-  expect(report.verdicts[0]).toMatchObject({ kind: "unknown", reason: "interrupted" });
+  expect(report.verdict).toMatchObject({ kind: "unknown", reason: "interrupted" });
   const finished = seen.filter((p) => p.done === true); // others say how far a level is that takes long
   expect(finished[0]).toMatchObject({ depth: 0, states: { generated: 3, distinct: 3, queue: 2 } });
   expect(finished.slice(0, 5).map((p) => p.depth)).toEqual([0, 1, 2, 3, 4]);
@@ -91,7 +91,7 @@ test.each([
   for (const run of [explore, simulate]) {
     const { signal } = new AbortController();
     const late = await run(problem, { ...quiet, signal, timeoutSeconds: 0.2 }, silentReporter);
-    expect(late.verdicts[0]).toMatchObject({ kind: "unknown", reason: "timeout", depth: run === explore ? depth : -1 });
+    expect(late.verdict).toMatchObject({ kind: "unknown", reason: "timeout", depth: run === explore ? depth : -1 });
     const stop = new AbortController();
     let polls = 0;
     const stopped = await run(
@@ -99,7 +99,7 @@ test.each([
       { ...quiet, signal: stop.signal, poll: () => void (++polls === 3 && stop.abort()) },
       silentReporter,
     );
-    expect(stopped.verdicts[0]).toMatchObject({
+    expect(stopped.verdict).toMatchObject({
       kind: "unknown",
       reason: "interrupted",
       depth: run === explore ? depth : -1,

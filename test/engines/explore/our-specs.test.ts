@@ -6,7 +6,7 @@ import { pose } from "../../../src/frontend/model/index.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
 import { startExploreHelper } from "../../../src/engines/bfs/start-explore-helper.ts";
 import { explore } from "../../../src/engines/bfs/explore.ts";
-import type { ExploreReport } from "../../../src/engines/bfs/explore-options.ts";
+import type { ExploreResult } from "../../../src/engines/bfs/explore-options.ts";
 import { silentReporter } from "../../../src/eval/verdict/report.ts";
 
 interface Expectation {
@@ -38,7 +38,7 @@ const rows = readdirSync(specs, { recursive: true })
   })
   .filter((row) => row.distinct !== null);
 
-async function search(row: (typeof rows)[number], workers: number, eagerThreads = false): Promise<ExploreReport> {
+async function search(row: (typeof rows)[number], workers: number, eagerThreads = false): Promise<ExploreResult> {
   const files = { spec: join(row.folder, row.spec), config: join(row.folder, row.config) };
   const model = readModel({ ...files, ...(row.checkDeadlock ? {} : { deadlock: false }) }, diskHost());
   const { problem } = pose(model);
@@ -68,8 +68,8 @@ test.each(affordable)(
   "$name",
   async (row) => {
     const {
-      verdicts: [verdict],
-      search: found,
+      verdict,
+      details: { search: found },
     } = await search(row, 1);
     expect({
       verdict: verdict.kind,
@@ -101,8 +101,10 @@ const threaded = nightly
     );
 
 test.each(threaded)("$name with $workers threads from the first level on", async (row) => {
-  const { verdicts, search: found } = await search(row, row.workers, true);
-  const [verdict] = verdicts;
+  const {
+    verdict,
+    details: { search: found },
+  } = await search(row, row.workers, true);
   expect([verdict.kind, "trace" in verdict ? verdict.trace.states.length - 1 : null]).toEqual([row.verdict, row.depth]);
   if (verdict.kind !== "holds") return; // the counts at an error depend on the order
   const { distinct, generated } = row.explore ?? row;
@@ -113,8 +115,8 @@ test.each([2, 3])("%i threads find the same states at the same depth", async (wo
   const row = rows.find((r) => r.config === "TokenRing.cfg");
   if (row === undefined) throw new Error("TokenRing is one of our specs");
   const {
-    verdicts: [verdict],
-    search: found,
+    verdict,
+    details: { search: found },
   } = await search(row, workers);
   expect(verdict.kind).toBe("holds");
   expect([found.distinct, found.generated, found.depth, found.queue]).toEqual([
@@ -130,9 +132,7 @@ test.each([2, 3])("%i threads find the same states at the same depth", async (wo
 test("with two threads a violation is still a shortest one", async () => {
   const row = rows.find((r) => r.config === "ClusterMembership_LeaveDetection.cfg");
   if (row === undefined) throw new Error("ClusterMembership is one of our specs");
-  const {
-    verdicts: [verdict],
-  } = await search(row, 2);
+  const { verdict } = await search(row, 2);
   if (verdict.kind !== "violated") throw new Error(verdict.kind);
   expect([verdict.property, verdict.trace.states.length - 1]).toEqual([row.property, row.depth]);
 });

@@ -1,8 +1,9 @@
 import { checksOf } from "../../../src/core/ir/checks-of.ts";
 import { expect, test } from "vitest";
-import type { SimulateReport } from "../../../src/engines/simulation/report.ts";
+import type { SimulateResult } from "../../../src/engines/simulation/report.ts";
 import { type SimulateOptions, simulate } from "../../../src/engines/simulation/simulate.ts";
 import { silentReporter } from "../../../src/eval/verdict/report.ts";
+import { allVerdicts } from "../../../src/eval/verdict/result.ts";
 import { createEvaluator, replay } from "../../../src/eval/explicit/index.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 import { specProblem } from "../spec-problem.ts";
@@ -11,7 +12,7 @@ import { cases, moduleText } from "./cases.ts";
 function walks(
   problem: Parameters<typeof simulate>[0],
   options: Partial<SimulateOptions> = {},
-): Promise<SimulateReport> {
+): Promise<SimulateResult> {
   return simulate(
     problem,
     {
@@ -35,9 +36,7 @@ const outcomes = cases.filter(
 const runs = outcomes.flatMap((c) => [false, true].map((uniform) => ({ ...c, uniform })));
 
 test.each(runs)("walks (uniform: $uniform) find in $name what a search finds", async (c) => {
-  const {
-    verdicts: [verdict],
-  } = await walks(problemOf(moduleText(c), c.config), { uniform: c.uniform });
+  const { verdict } = await walks(problemOf(moduleText(c), c.config), { uniform: c.uniform });
   const found =
     verdict.kind === "unknown" ? "holds" : verdict.kind === "violated" ? `violated ${verdict.property}` : verdict.kind;
   expect(found).toBe(c.expected.split(/[,;]/)[0]);
@@ -53,10 +52,10 @@ test("the same seed takes the same walks, and the spec allows the trace", async 
     await walks(problem, { seed: 5 }),
     await walks(problem, { seed: 6 }),
   ];
-  expect(again.verdicts).toEqual(once.verdicts);
-  expect(again.coverage).toEqual(once.coverage);
-  expect(other.coverage.generated).not.toBe(once.coverage.generated);
-  const [verdict] = once.verdicts;
+  expect(allVerdicts(again)).toEqual(allVerdicts(once));
+  expect(again.details.coverage).toEqual(once.details.coverage);
+  expect(other.details.coverage.generated).not.toBe(once.details.coverage.generated);
+  const { verdict } = once;
   const invariant = checksOf(problem, "required", "state").find((p) => p.name === "NoSplitBrain");
   if (verdict.kind !== "violated" || invariant === undefined) throw new Error(verdict.kind);
   expect(
@@ -67,5 +66,9 @@ test("the same seed takes the same walks, and the spec allows the trace", async 
 
 test("walks end after their length", async () => {
   const report = await walks(specProblem("small/Counter.tla", "small/Counter_Unbounded.cfg"), { walks: 10, length: 7 });
-  expect([report.coverage.walks, report.coverage.longest, report.verdicts[0].kind]).toEqual([10, 7, "unknown"]);
+  expect([report.details.coverage.walks, report.details.coverage.longest, report.verdict.kind]).toEqual([
+    10,
+    7,
+    "unknown",
+  ]);
 });

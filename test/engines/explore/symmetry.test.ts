@@ -38,7 +38,7 @@ async function search(
   const warning = report.warnings.find((w) => w.code === "W607");
   return {
     outcome: told(report).split(";")[0],
-    distinct: report.search.distinct,
+    distinct: report.details.search.distinct,
     apart: warning === undefined ? null : (/that (.*) distinguishes/.exec(warning.message)?.[1] ?? ""),
   };
 }

@@ -1,7 +1,7 @@
-import type { ExploreReport } from "../../../src/engines/bfs/explore-options.ts";
+import type { ExploreResult } from "../../../src/engines/bfs/explore-options.ts";
 
 /** The outcome and the counts of a search in one line; see `cases.ts`. */
-export function told({ verdicts: [verdict], search }: ExploreReport): string {
+export function told({ verdict, details: { search } }: ExploreResult): string {
   const named = verdict.kind === "violated" ? ` ${verdict.property}` : "";
   const states =
     "trace" in verdict && verdict.trace.states.length > 0

@@ -48,7 +48,7 @@ test.each([
   { mapping: "k", fairness: " /\\ WF_<<k, half + 1>>(k' = k)", inner: "[]<>(n = 2)", expected: "unknown" },
 ])("n <- $mapping with fairness '$fairness': $expected", async ({ mapping, fairness, inner, expected }) => {
   const problem = problemOf(text(mapping, fairness, inner), "SPECIFICATION Spec\nPROPERTY Refined\n");
-  const [verdict] = (await explore(problem, options, silentReporter)).verdicts;
+  const { verdict } = await explore(problem, options, silentReporter);
   expect(
     verdict.kind === "violated" ? `violated ${verdict.of}` : verdict.kind,
     JSON.stringify(verdict, (_, v) => (typeof v === "bigint" ? String(v) : v)),

@@ -28,7 +28,9 @@ export async function profiledExploration(): Promise<{
 }> {
   const problem = problemOf(spec, "INIT Init\nNEXT Next\nINVARIANT Fine\n");
   const profiler = new Profiler(() => performance.now());
-  const { search } = await explore(
+  const {
+    details: { search },
+  } = await explore(
     problem,
     {
       ...plainOptions,

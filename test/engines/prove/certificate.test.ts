@@ -42,11 +42,11 @@ describe.each(Object.keys(models))("%s", (name) => {
   test("has a certificate that a person can read, and that falls when it is changed", async () => {
     const proving = models[name]();
     const {
-      certificate,
-      verdicts: [verdict],
+      details: { certificate },
+      verdict,
     } = await proving.prove();
     expect(verdict.kind).toBe("proved");
-    if (certificate === null) return expect.unreachable("a proof has a certificate");
+    if (certificate === undefined) return expect.unreachable("a proof has a certificate");
     await expect(certificate.text).toMatchFileSnapshot(`golden/${certificate.module}.tla`);
     const { head, clauses, tail } = parts(certificate.text);
     const recheck = async (changed: readonly string[]): Promise<boolean> =>
@@ -65,8 +65,10 @@ describe.each(Object.keys(models))("%s", (name) => {
 
 test("a stronger shape is refused as well", async () => {
   const proving = models.Peterson();
-  const { certificate } = await proving.prove();
-  if (certificate === null) return expect.unreachable("a proof has a certificate");
+  const {
+    details: { certificate },
+  } = await proving.prove();
+  if (certificate === undefined) return expect.unreachable("a proof has a certificate");
   const text = certificate.text.replace("turn \\in Procs", "turn \\in {0}");
   expect(text).not.toBe(certificate.text);
   expect((await proving.recheck({ ...certificate, text })).proved).toBe(false);
@@ -76,8 +78,8 @@ test("names of the spec are not taken", async () => {
   const spec =
     "---- MODULE Spec ----\nCONSTANTS a, P\nVARIABLES Shape, p\nInductiveInvariant == p \\in P\nInit == Shape = a /\\ p \\in P\nNext == Shape' \\in {a} \\union P /\\ p' \\in P\nInv == InductiveInvariant\n====\n";
   const {
-    certificate,
-    verdicts: [verdict],
+    details: { certificate },
+    verdict,
   } = await provingOf(spec, "INIT Init\nNEXT Next\nINVARIANT Inv\nCONSTANTS a = b\n P = {b, c}\n").prove();
   expect(verdict.kind).toBe("proved");
   expect(certificate?.invariant).toBe("InductiveInvariant_2");
@@ -93,8 +95,8 @@ test.each([
   const [name] = init;
   const spec = `---- MODULE Spec ----\nEXTENDS Sequences, TLC\nCONSTANTS a, b\nP == {a, b}\nVARIABLES ${name}\nInit == ${init}\nNext == ${next}\nInv == ${inv}\n====\n`;
   const {
-    verdicts: [verdict],
-    certificate,
+    verdict,
+    details: { certificate },
   } = await provingOf(
     spec,
     "INIT Init\nNEXT Next\nINVARIANT Inv\nCONSTANTS a = a\n b = b\nCHECK_DEADLOCK FALSE\n",
@@ -115,8 +117,8 @@ test("if the readable text is rejected, the clauses are written as they were fou
       return { ...report, proved: false, obligations: report.obligations.map((o) => ({ ...o, answer: "fails" })) };
     };
   const {
-    certificate,
-    verdicts: [verdict],
+    details: { certificate },
+    verdict,
   } = await prove(undefined, 0, refuse(1));
   expect(verdict.kind).toBe("proved");
   expect(certificate?.text).toBe(texts[1]);

@@ -85,8 +85,10 @@ test.each(models)(
   "$name: the check of a changed certificate says what enumeration says",
   async ({ text, config }) => {
     const proving = provingOf(text, config);
-    const { certificate } = await proving.prove();
-    if (certificate === null) return expect.unreachable("a proof has a certificate");
+    const {
+      details: { certificate },
+    } = await proving.prove();
+    if (certificate === undefined) return expect.unreachable("a proof has a certificate");
     const start = certificate.text.indexOf("Shape ==");
     const end = certificate.text.lastIndexOf("====");
     const conjuncts = certificate.text

@@ -4,7 +4,7 @@ import { certificateConfig } from "../../../src/certificate/validate/certificate
 import { recheckCertificate } from "../../../src/certificate/validate/recheck-certificate.ts";
 import type { InductReport } from "../../../src/certificate/induction/check-inductive.ts";
 import type { Certificate } from "../../../src/certificate/invariant/certificate-module.ts";
-import type { ProveReport, Turn } from "../../../src/engines/prover/prove-options.ts";
+import type { ProofResult, Turn } from "../../../src/engines/prover/prove-options.ts";
 import { prove } from "../../../src/engines/prover/prove.ts";
 import { silentReporter } from "../../../src/eval/verdict/report.ts";
 import type { Problem } from "../../../src/core/ir/ir.ts";
@@ -18,7 +18,7 @@ export interface Proving {
   readonly problem: Problem;
   /** `turns`: the ways to bound the variables, from the initial states on. `induction`: the greatest k of k-induction, before IC3; by default IC3 alone. `check`: checks certificates
    *  instead of `recheck`. */
-  readonly prove: (turns?: readonly Turn[], induction?: number, check?: Proving["recheck"]) => Promise<ProveReport>;
+  readonly prove: (turns?: readonly Turn[], induction?: number, check?: Proving["recheck"]) => Promise<ProofResult>;
   /** What `prove` has told its reporter. */
   readonly notes: readonly string[];
   /** Checks a certificate from its text, whatever it says. */

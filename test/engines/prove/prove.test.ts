@@ -20,11 +20,11 @@ async function check(
     "",
   ].join("\n");
   const {
-    certificate,
+    details: { certificate },
     engine,
-    verdicts: [verdict],
+    verdict,
   } = await provingOf(spec, `INIT Init\nNEXT Next\n${config}\n`).prove(turns, induction);
-  if (certificate === null || verdict.kind !== "proved") return [shown(verdict)];
+  if (certificate === undefined || verdict.kind !== "proved") return [shown(verdict)];
   const [invariant] = certificate.text.split("InductiveProperty ==");
   const [, body = ""] = invariant.split("Shape ==\n");
   const lines = body
@@ -465,10 +465,7 @@ test("what bounds a variable is looked for in Next and in what is reachable by t
   const short = { limits: { rounds: 60, bits: 4000, terms: 0 }, queries: 3 };
   const turns = [short, short, { limits: { rounds: 60, bits: 4000 }, queries: 30_000 }];
   const bits = async (next: string): Promise<readonly unknown[]> => {
-    const {
-      verdicts: [verdict],
-      stats,
-    } = await provingOf(spec(next), "INIT Init\nNEXT Next\nINVARIANT Inv\n").prove(turns);
+    const { verdict, stats } = await provingOf(spec(next), "INIT Init\nNEXT Next\nINVARIANT Inv\n").prove(turns);
     return [verdict.kind, stats.stateBits];
   };
   expect(await bits("x' = (x + 1) % 20")).toEqual(["proved", 20]); // Next ends it in the last turn
@@ -480,7 +477,7 @@ test("a spec with another Len has its sequences described without it", async () 
   const spec = (len: string): string =>
     `---- MODULE Spec ----\nEXTENDS Integers\nVARIABLES x, q\n${len}Init == x = 0 /\\ q = <<>>\nNext == x' = 1 - x /\\ q' = IF x = 1 THEN <<>> ELSE <<3, 4>>\nInv == x = 1 => q[1] + q[2] = 7\n====\n`;
   const text = async (len: string): Promise<string> =>
-    (await provingOf(spec(len), "INIT Init\nNEXT Next\nINVARIANT Inv\n").prove()).certificate?.text ?? "none";
+    (await provingOf(spec(len), "INIT Init\nNEXT Next\nINVARIANT Inv\n").prove()).details.certificate?.text ?? "none";
   expect(await text("")).toMatch(
     /EXTENDS Spec, Integers, Sequences\n[^]*\n {2}\/\\ q # <<>> => q\[1\] = 3\n {2}\/\\ Len\(q\) >= 2 => q\[2\] = 4\n/,
   );

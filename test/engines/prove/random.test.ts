@@ -74,10 +74,7 @@ test("a proof is found exactly where enumeration finds nothing bad", async () =>
         const { problem, prove } = provingOf(spec, config);
         const expected = enumerate(problem, 4000);
         if (expected.kind === "large") return;
-        const {
-          engine,
-          verdicts: [verdict],
-        } = await prove(turns, induction);
+        const { engine, verdict } = await prove(turns, induction);
         const what = `${spec}\n${config}`;
         if (verdict.kind === "unknown") answers.unknown++;
         else if (verdict.kind === "proved") {
@@ -115,7 +112,7 @@ test("a proof that speaks of the guards of actions is found where enumeration fi
         proveWithGuards(model, problem, {}, { ...common, ...threads }),
       );
       if (report === null) return; // no guard can be spoken of
-      const [verdict] = report.verdicts;
+      const { verdict } = report;
       answers.set(verdict.kind, (answers.get(verdict.kind) ?? 0) + 1);
       expectSame(verdict, expected, `${spec}\n${config}`);
     }),
@@ -132,9 +129,7 @@ test("functions over named sets are proved where enumeration finds nothing bad",
       const expected = enumerate(problem, 4000);
       if (expected.kind === "large") return;
       const rejected: string[] = [];
-      const {
-        verdicts: [verdict],
-      } = await prove(undefined, induction, async (certificate) => {
+      const { verdict } = await prove(undefined, induction, async (certificate) => {
         const report = await recheck(certificate);
         if (!report.proved) rejected.push(certificate.text);
         return report;

@@ -84,7 +84,9 @@ test.each([0, 3, 300])("a certificate that is written in a hurry, after %i quest
 
 /** The conjuncts of the certificate after the shape of the variables, each on one line. */
 async function clausesOf(spec: string, constants: string): Promise<readonly string[]> {
-  const { certificate } = await provingOf(spec, constants).prove();
+  const {
+    details: { certificate },
+  } = await provingOf(spec, constants).prove();
   const [, body = ""] = certificate?.text.split("  /\\ Shape\n") ?? [];
   return body
     .split("\n====")[0]

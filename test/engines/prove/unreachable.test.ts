@@ -16,8 +16,8 @@ async function check(
     "",
   ];
   const {
-    certificate,
-    verdicts: [verdict],
+    details: { certificate },
+    verdict,
   } = await provingOf(spec.join("\n"), "INIT Init\nNEXT Next\nINVARIANT Inv\n").prove();
   const text = certificate?.text.split("Shape ==")[1] ?? "";
   return {

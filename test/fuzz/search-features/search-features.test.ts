@@ -59,9 +59,9 @@ test("combinations of VIEW, constraints, SYMMETRY, registers and threads agree w
     if (problem === null) throw new Error(`this model has errors:\n${text}`);
     const options = { ...plainOptions, workers: c.workers, eagerThreads: true, startHelper: localHelpers(problem) };
     const report = await explore(problem, options, silentReporter);
-    const [found] = report.verdicts;
+    const found = report.verdict;
     const trace = "trace" in found ? found.trace.states.map(({ values }) => stateOf(values)) : null;
-    const { generated, distinct, isShared } = report.search;
+    const { generated, distinct, isShared } = report.details.search;
     expect({ verdict: nameOf(found), states: trace?.length ?? null, generated, distinct }, text).toEqual({
       ...{ verdict, states: expected.states },
       ...{ generated: expected.generated, distinct: expected.distinct },

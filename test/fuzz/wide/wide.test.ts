@@ -95,9 +95,7 @@ test("a proof is found where enumeration finds nothing bad, and nowhere else", a
       expect(String(error)).toMatch(/E(334|404)/);
       return false;
     }
-    const {
-      verdicts: [verdict],
-    } = await proving.prove();
+    const { verdict } = await proving.prove();
     const said =
       verdict.kind === "proved" || verdict.kind === "holds"
         ? "safe"

@@ -1,5 +1,5 @@
 import { absurd } from "../../../base/invariant.ts";
-import type { Obligation } from "../../../answer/obligation.ts";
+import type { Obligation } from "../../../eval/verdict/obligation.ts";
 
 /** One line with all obligations, grouped by result, the worst first: `Checks: Safe: violated; TypeOK, no deadlock: proved.`
  *  Empty where there are none. */

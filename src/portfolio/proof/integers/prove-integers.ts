@@ -7,7 +7,7 @@ import { silentReporter } from "../../../eval/verdict/report.ts";
 import type { Model } from "../../../frontend/model/index.ts";
 import { budgetOf, stopwatch, tuning } from "../../../runtime/index.ts";
 import { SolverUnavailable } from "../../../solver/index.ts";
-import type { ProveOptions, ProveReport } from "../../../engines/prover/prove-options.ts";
+import type { ProveOptions, ProofResult } from "../../../engines/prover/prove-options.ts";
 import { reportOf } from "../prove-stated.ts";
 import { settledAtFirst } from "../../../engines/prover/settled-at-first.ts";
 import { type Inductive, InvariantSearch, type Templates } from "./invariant-search.ts";
@@ -20,10 +20,10 @@ export async function proveOverIntegers(
   posed: Problem,
   stages: readonly Templates[],
   options: ProveOptions,
-): Promise<ProveReport> {
+): Promise<ProofResult> {
   const problem = { ...posed, liveness: [] };
   const settled = await settledAtFirst(problem, options, silentReporter);
-  if (settled !== null) return { ...settled, certificate: null };
+  if (settled !== null) return settled;
   return new IntegerProof(proofModule(model, problem), options).run(stages);
 }
 
@@ -49,7 +49,7 @@ class IntegerProof {
     this.#options = options;
   }
 
-  async run(stages: readonly Templates[]): Promise<ProveReport> {
+  async run(stages: readonly Templates[]): Promise<ProofResult> {
     const { signal } = this.#options;
     const search = new InvariantSearch(this.#module, signal);
     try {
@@ -70,11 +70,12 @@ class IntegerProof {
       engine: "spacer",
       depth: 0,
       warnings: [],
-      verdicts: [{ kind: "unknown", depth: 0, reason, detail }],
+      verdict: { kind: "unknown", depth: 0, reason, detail },
+      others: [],
     };
   }
 
-  async #prove(search: InvariantSearch, stages: readonly Templates[]): Promise<ProveReport | null> {
+  async #prove(search: InvariantSearch, stages: readonly Templates[]): Promise<ProofResult | null> {
     const { signal } = this.#options;
     const budget = budgetOf(signal, tuning.integerProofs.houdini);
     let found: Inductive | null = null;
@@ -93,9 +94,9 @@ class IntegerProof {
   }
 
   /** Validates the fewest lemmas that suffice in the system; then all, which deadlock freedom or larger sets may need. */
-  async #certify({ typed, lemmas }: Inductive, engine: string): Promise<ProveReport | null> {
+  async #certify({ typed, lemmas }: Inductive, engine: string): Promise<ProofResult | null> {
     const { signal, recheck } = this.#options;
-    const validate = async (some: readonly Candidate[]): Promise<ProveReport | null> => {
+    const validate = async (some: readonly Candidate[]): Promise<ProofResult | null> => {
       const certificate = this.#module.certificate([...typed.conjuncts, ...some.map(({ expr }) => expr)]);
       const limits = {
         signal: budgetOf(signal, tuning.integerProofs.validation).signal,
@@ -117,14 +118,11 @@ class IntegerProof {
       : validate(await typed.queries.irredundant(lemmas));
   }
 
-  async #search({ length, seconds }: { readonly length: number; readonly seconds: number }): Promise<ProveReport> {
+  async #search({ length, seconds }: { readonly length: number; readonly seconds: number }): Promise<ProofResult> {
     const { signal } = budgetOf(this.#options.signal, seconds);
     const limits = { length, maxErrors: 1, crossCheck: false, encoding: "integers", signal };
-    return {
-      ...(await checkBounded(this.#module.problem, { ...this.#options, ...limits }, silentReporter)),
-      certificate: null,
-    };
+    return checkBounded(this.#module.problem, { ...this.#options, ...limits }, silentReporter);
   }
 }
 
-const hasError = ({ verdicts: [{ kind }] }: ProveReport): boolean => kind !== "holds" && kind !== "unknown";
+const hasError = ({ verdict: { kind } }: ProofResult): boolean => kind !== "holds" && kind !== "unknown";
