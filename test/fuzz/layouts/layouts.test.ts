@@ -37,9 +37,10 @@ function errorOf({ verdict }: Checked): string {
 const textOf = ({ files, request }: LaidOut): string =>
   `${Object.values(files).join("\n")}${JSON.stringify(request)}\n`;
 
-/** On models this small IC3 always wins, so the other strategies also run alone. */
+/** On models this small the first strategy tends to win, so the others also run alone. */
 const strategies = fc.oneof(
-  { weight: 14, arbitrary: fc.constant(undefined) },
+  { weight: 7, arbitrary: fc.constant(undefined) },
+  { weight: 7, arbitrary: fc.constant(["ic3"] as const) },
   { weight: 2, arbitrary: fc.constantFrom(["guards"] as const, ["houdini"] as const) },
 );
 
