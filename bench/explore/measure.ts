@@ -1,3 +1,4 @@
+import { Budget } from "../../src/runtime/index.ts";
 import { readArguments } from "../../src/apps/cli/arguments.ts";
 import { headline } from "../../src/answer/headline.ts";
 import { readOptions } from "../../src/apps/cli/read-options.ts";
@@ -26,9 +27,7 @@ const report = await explore(
     workers: options.workers ?? 1,
     startHelper: startExploreHelper(model, 4096),
     seed: options.seed ?? 1,
-    timeoutSeconds: options.timeoutSeconds ?? null,
-    memoryBytes: null,
-    signal: new AbortController().signal,
+    budget: new Budget({ timeoutSeconds: options.timeoutSeconds ?? null }),
     now: () => Date.now() / 1000,
   },
   silentReporter,

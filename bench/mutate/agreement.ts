@@ -3,7 +3,7 @@ import type { Verdict } from "../../src/eval/verdict/verdict.ts";
 import type { Model } from "../../src/frontend/model/index.ts";
 import { engines } from "../../src/portfolio/commands/engines.ts";
 import { reach, strengthOf, traceLength, violatesLiveness } from "../../src/portfolio/rank.ts";
-import { budgetOf } from "../../src/runtime/index.ts";
+import { Budget } from "../../src/runtime/index.ts";
 
 export interface Agreement {
   /** The explicit search and a symbolic engine both found an error or a complete answer. */
@@ -16,7 +16,7 @@ export interface Agreement {
 export async function compareEngines(model: Model, workSeconds: number): Promise<Agreement> {
   const answers: { readonly name: string; readonly verdict: Verdict }[] = [];
   for (const name of ["explore", "bounded", "proof"] as const) {
-    const { signal } = budgetOf(new AbortController().signal, workSeconds);
+    const { signal } = new Budget().child({ workSeconds: workSeconds });
     const options = { signal, workers: 1, besideOthers: true, findVacuous: false, crossCheck: false, length: 8 };
     answers.push({ name, verdict: (await engines[name](model, options)).verdict });
   }

@@ -35,7 +35,7 @@ export async function compare(
   const run = begin(options);
   const { problem, diagnostics } = pose(model);
   if (problem === null) return refused("compare", model, diagnostics, run);
-  const { length = 10, solver = "auto", encoding = "auto", seed = 1, tlc = "", timeoutSeconds } = options;
+  const { length = 10, solver = "auto", encoding = "auto", seed = 1, tlc = "" } = options;
   let comparison: Comparison;
   try {
     comparison = await compareEngines(
@@ -47,8 +47,7 @@ export async function compare(
         seed,
         solver,
         encoding,
-        signal: run.signal,
-        timeoutSeconds: timeoutSeconds === undefined ? null : timeoutSeconds * (tlc === "" ? 1 : 0.6),
+        budget: run.budget.child({ timeShare: tlc === "" ? 1 : 0.6 }),
         states: enumeratedStates,
         now: run.now,
       },
@@ -102,13 +101,13 @@ async function tlcPart(
   if (tlc === "") return withoutTlc("TLC was not run: pass --tlc tla2tools.jar, or set TLA2TOOLS_JAR.");
   run.reporter.note("Running TLC.");
   const milliseconds = (): number | null => {
-    const left = run.left();
+    const left = run.budget.deadline.left();
     return left === null ? null : Math.max(1, left * 500);
   };
   return compareWithTlc(model, problem, length, comparison, {
     jar: tlc,
     java: "java",
     milliseconds,
-    signal: run.signal,
+    signal: run.budget.signal,
   });
 }

@@ -1,4 +1,4 @@
-import { budgetOf, tuning } from "../runtime/index.ts";
+import { tuning } from "../runtime/index.ts";
 import { fileName } from "../base/path.ts";
 import { noSpan, type Span } from "../base/span.ts";
 import type { Written } from "../answer/index.ts";
@@ -99,8 +99,8 @@ async function evaluable(draft: Draft, model: Model, run: Run): Promise<Tried> {
   const { verdict } = await bounded(withConfig(model, draftConfig({ ...draft, candidates: invariants })), {
     length: 0,
     findVacuous: false,
-    signal: budgetOf(run.signal, tuning.budgets.configure).signal,
-    timeoutSeconds: run.left() ?? undefined,
+    signal: run.budget.child({ workSeconds: tuning.budgets.configure }).signal,
+    timeoutSeconds: run.budget.deadline.left() ?? undefined,
   });
   if (verdict.kind === "assumption") return { draft, unfit: verdict.diagnostic.span };
   const isFalse = verdict.kind === "violated";

@@ -1,7 +1,6 @@
 import type { Checked } from "../answer/index.ts";
 import { searchDepthFirst } from "../engines/dfs/search-depth-first.ts";
 import { minimizeReport } from "../engines/simulation/minimize-verdict.ts";
-import { Limits } from "../eval/verdict/limits.ts";
 import { type Model, pose } from "../frontend/model/index.ts";
 import { checked } from "../portfolio/run/checked.ts";
 import { judge, refusalsOf } from "../portfolio/run/judge.ts";
@@ -18,9 +17,9 @@ export async function dfs(model: Model, options: DfsOptions = {}): Promise<Check
   if (problem === null) return refused("dfs", model, diagnostics, run);
   const { length = 100 } = options;
   const report = await run.engine(problem.program, async (common) => {
-    const limits = new Limits(common);
+    const budget = common.budget.child();
     const found = await searchDepthFirst(problem, { ...common, length }, run.reporter);
-    return minimizeReport(problem, found, limits, "dfs");
+    return minimizeReport(problem, found, budget, "dfs");
   });
   return checked("dfs", model, problem, judge(report, refusalsOf(problem)), diagnostics, run);
 }

@@ -17,7 +17,7 @@ async function addExplanation(answer: Checked, options: Options): Promise<Checke
   const { problem, verdict } = answer;
   if (problem === null || !isCounterexample(verdict)) return answer;
   const run = begin(options);
-  options.onDraft?.(answer, (run.left() ?? Infinity) * 1000);
+  options.onDraft?.(answer, run.budget.millisecondsLeft());
   const { induction } = answer.details;
   if (induction === undefined) return withExplanation(answer, problem, options, run);
   const failed = induction.obligations.find((one) => one.answer === "fails");

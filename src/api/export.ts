@@ -50,12 +50,12 @@ export async function exportModel(model: Model, options: ExportOptions = {}): Pr
     const { size: terms } = machine.m.terms;
     const seconds = elapsed();
     run.reporter.step({ depth: 0, unit: "frame", seconds, terms, phase: `inferring finite domains, round ${round}` });
-    return run.signal.aborted || run.expired();
+    return run.budget.spent() !== null;
   });
   const { size } = machine.m.terms;
   const unknown = (reason: "interrupted" | "timeout" | "incomplete", detail: string): Checked =>
     answer({ kind: "unknown", depth: -1, reason, detail }, "talus-sat", size);
-  if (built.kind === "stopped") return unknown(run.signal.aborted ? "interrupted" : "timeout", "");
+  if (built.kind === "stopped") return unknown(run.budget.spent() ?? "timeout", "");
   if (built.kind === "unbounded") {
     const horn = options.format === "smtlib" ? await withIntegers(model, problem, run) : null;
     if (horn === null || typeof horn === "string") return unknown("incomplete", horn ?? built.reason);
@@ -71,8 +71,8 @@ export async function exportModel(model: Model, options: ExportOptions = {}): Pr
 async function initialFailure(problem: Problem, run: Run): Promise<Verdict | null> {
   const checks = problem.checks.filter(({ about, role }) => about === "initial state" && role === "required");
   const initial = { ...problem, checks, liveness: [], checkDeadlock: false };
-  const { signal, reporter } = run;
-  const options = { view: null, seed: 0, solver: "auto", encoding: "auto", timeoutSeconds: run.left(), signal };
+  const { budget, reporter } = run;
+  const options = { view: null, seed: 0, solver: "auto", encoding: "auto", budget };
   const verdict = (await settledAtFirst(initial, options, reporter))?.verdict;
   return verdict === undefined || verdict.kind === "holds" ? null : verdict;
 }
@@ -84,5 +84,5 @@ async function withIntegers(
   run: Run,
 ): Promise<NonNullable<Details["horn"]> | string | null> {
   if (!hasWideIntegers(problem)) return null;
-  return (await import("../portfolio/proof/integers/export-integers.ts")).exportIntegers(model, problem, run.signal);
+  return (await import("../portfolio/proof/integers/export-integers.ts")).exportIntegers(model, problem, run.budget);
 }

@@ -1,4 +1,4 @@
-import { budgetOf, tuning } from "../runtime/index.ts";
+import { tuning } from "../runtime/index.ts";
 import type { Checked, Induction } from "../answer/index.ts";
 import { noSpan, type Span } from "../base/span.ts";
 import { assemble } from "../frontend/config/assemble.ts";
@@ -135,7 +135,7 @@ function firstFailure(model: Model, { problem, candidate, safety }: Task, option
     const { candidate: parts, length = 1, solver = "auto" } = options;
     const induction: Induction = { candidate, parts, safety, length, obligations: [failed], empty: [], missing: [] };
     const report = { ...bareResult(verdictOf(induction, problem)), engine: "induction", solver };
-    onDraft?.(checked("induct", model, problem, report, [], run, { induction }), (run.left() ?? Infinity) * 1000);
+    onDraft?.(checked("induct", model, problem, report, [], run, { induction }), run.budget.millisecondsLeft());
     onDraft = undefined;
   };
 }
@@ -201,8 +201,8 @@ function emptyFindings({ hasInitialState, impossible }: InductReport, problem: P
 async function missingTypes({ lowered }: Model, { problem, candidate }: Task, run: Run): Promise<readonly string[]> {
   const untyped = untypedVariables(problem.program, candidate).map((v) => v.id);
   if (untyped.length === 0 || lowered === null) return [];
-  const { signal } = budgetOf(run.signal, tuning.budgets.types);
-  return typeConjuncts(problem, untyped, lowered.names, () => signal.aborted || run.expired());
+  const budget = run.budget.child({ workSeconds: tuning.budgets.types });
+  return typeConjuncts(problem, untyped, lowered.names, () => budget.spent() !== null);
 }
 
 function verdictOf({ candidate, safety, obligations }: Induction, problem: Problem): Verdict {

@@ -41,14 +41,14 @@ export async function mutateWith(
   const mutants = mutantsOf(model);
   if (options.mutant !== undefined) return checkOne(model, mutants, options);
   // with a time limit of its own, `check` would use all of it
-  const signal = linkedSignal(run.signal, timeoutSignal(run.left()));
+  const signal = linkedSignal(run.budget.signal, timeoutSignal(run.budget.deadline.left()));
   const quiet = { timeoutSeconds: undefined, onDraft: undefined, onProgress: undefined };
   run.reporter.note("Checking the original.");
   const original = await check(model, { ...options, ...quiet, signal });
   if (exitCodeOf(original) !== 0) {
     run.reporter.note("The original does not pass, so no mutant was checked.");
     const { verdict } = original;
-    const isLate = verdict.kind === "unknown" && run.expired();
+    const isLate = verdict.kind === "unknown" && run.budget.deadline.expired();
     return { ...original, command: "mutate", verdict: isLate ? { ...verdict, reason: "timeout" } : verdict };
   }
   const checks = [...problem.checks.filter(({ role }) => role === "required"), ...problem.liveness];
@@ -66,12 +66,16 @@ export async function mutateWith(
     const phase = `${depth} of ${mutants.length} mutants: ${count("killed")}, ${count("survived")}, ${count("undecided")}`;
     run.reporter.step({ unit: "mutant", depth, phase, seconds: elapsed(), terms: 0 });
     if (depth % Math.ceil(mutants.length / tuning.mutation.drafts) === 0)
-      options.onDraft?.(answer(), (run.left() ?? Infinity) * 1000);
+      options.onDraft?.(answer(), run.budget.millisecondsLeft());
   };
   run.reporter.note(`Checking ${mutants.length} ${mutants.length === 1 ? "mutant" : "mutants"}.`);
   onResult();
   const maySkip = skipsStates(original.verdict);
-  await checkInRounds({ model, mutants, checkers, maySkip, signal, onResult }, original, run.left() !== null);
+  await checkInRounds(
+    { model, mutants, checkers, maySkip, signal, onResult },
+    original,
+    run.budget.deadline.left() !== null,
+  );
   const missed = bugOfOriginal(problem, mutants);
   if (missed === undefined) return answer();
   run.reporter.note("The trace of a mutant is a behaviour of the original, so the original does not pass.");

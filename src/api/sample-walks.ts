@@ -9,7 +9,7 @@ import { EvaluationError } from "../eval/explicit/index.ts";
 import { randomFrom } from "../eval/explicit/runtime/random.ts";
 import { checkAssumptions } from "../eval/verdict/check-assumptions.ts";
 import { limitOrError } from "../eval/verdict/limit-verdict.ts";
-import { LimitReached, Limits } from "../eval/verdict/limits.ts";
+import { type Budget, LimitReached } from "../runtime/index.ts";
 import type { Verdict } from "../eval/verdict/verdict.ts";
 import { splitVerdicts } from "../eval/verdict/result.ts";
 import { type Model, pose } from "../frontend/model/index.ts";
@@ -69,12 +69,12 @@ export async function sampleWalks(model: Model, options: SampleOptions): Promise
   });
   const [depth, traces] = [options.length, options.walks].map((n) => (Number.isSafeInteger(n) ? n : -1));
   tools.facts.simulation = { mode, depth, traces, taken: () => counts.walks };
-  const limits = new Limits({ timeoutSeconds: run.left(), signal: run.signal, poll: options.poll });
-  const walker = new RandomWalker(tools, randomFrom(seed), () => limits.look(0), true);
+  const budget = run.budget.child();
+  const walker = new RandomWalker(tools, randomFrom(seed), () => budget.look(0), true);
   const { names } = refusalsOf({ ...problem, liveness: [], postcondition: null });
   const found =
     checkAssumptions(problem, tools.evaluator) ??
-    (await takeWalks(walker, tools, limits, counts, options)) ??
+    (await takeWalks(walker, tools, budget, counts, options)) ??
     (names.length > 0 ? unknown(`random walks do not check ${names.join(", ")}`) : postcondition(tools));
   const { generated, actions } = walker.expander.counts;
   const { violations, ...totals } = counts;
@@ -117,7 +117,7 @@ const withoutDepth = (verdict: Verdict): Verdict => (verdict.kind === "unknown" 
 async function takeWalks(
   walker: RandomWalker,
   tools: SearchTools,
-  limits: Limits,
+  budget: Budget,
   counts: WalkCounts,
   options: SampleOptions,
 ): Promise<Verdict | null> {
@@ -133,11 +133,11 @@ async function takeWalks(
       if (verdict === null) options.onWalk?.(labelled(), counts.walks);
       else if (options.continue === true && verdict.kind === "violated" && walker.starts !== null)
         counts.violations.push(verdict);
-      else return withoutDepth(await minimizeVerdict(problem, verdict, limits, facts, "quick"));
+      else return withoutDepth(await minimizeVerdict(problem, verdict, budget, facts, "quick"));
       counts.walks++;
       counts.longest = Math.max(counts.longest, walker.steps);
-      if (!limits.due) continue;
-      await limits.pause(0);
+      if (!budget.due) continue;
+      await budget.pause(0);
       const states = { generated: walker.expander.generated, distinct: 0, queue: 0 };
       options.onProgress?.({ depth: counts.longest, seconds: facts.duration(), terms: 0, states });
     }

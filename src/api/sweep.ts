@@ -46,11 +46,11 @@ export async function sweep<O extends Options>(
   const work = async (): Promise<void> => {
     for (const [i, constants] of waiting) {
       const one = readIndependentModel(withConstants(model.request, constants), model.host);
-      const left = run.left();
+      const left = run.budget.deadline.left();
       const limit = left === null ? {} : { timeoutSeconds: left / Math.ceil((combinations.length - i) / atOnce) };
       const onDraft = (answer: Checked): void => {
         known.set(i, answer);
-        options.onDraft?.(joined(), (run.left() ?? Infinity) * 1000);
+        options.onDraft?.(joined(), run.budget.millisecondsLeft());
       };
       onDraft(await withValueOrderOf(one, () => ask(one, { ...options, ...limit, onDraft })));
     }

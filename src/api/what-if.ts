@@ -1,3 +1,4 @@
+import { Budget } from "../runtime/index.ts";
 import { directoryOf, inDirectory } from "../base/path.ts";
 import { verdictOfTrace } from "../analysis/explain/index.ts";
 import { checkBounded } from "../engines/bmc/check-bounded.ts";
@@ -69,8 +70,7 @@ const searchOptions = (length: number, seconds: number): Parameters<typeof check
   findVacuous: false,
   solver: "auto",
   encoding: "auto",
-  timeoutSeconds: seconds,
-  signal: new AbortController().signal,
+  budget: new Budget({ timeoutSeconds: seconds }),
 });
 
 function unknown(detail: string): Verdict {

@@ -20,7 +20,7 @@ export interface CheckPortfolio {
   readonly forecast?: Forecast | null;
   readonly executor: StrategyExecutor<EngineName>;
   readonly workers: number;
-  readonly run: Pick<Run, "signal" | "left" | "reporter">;
+  readonly run: Pick<Run, "budget" | "reporter">;
   /** Called after each result that does not end the run. */
   readonly onResult: (attempts: readonly Attempt[]) => void;
 }

@@ -30,7 +30,7 @@ export const checkAbilities: Abilities = {
 export function conclude(model: Model, posed: Posed, states: readonly Attempt[], run: Run): Checked {
   const { problem } = posed;
   if (problem === null) return refused("check", model, posed.diagnostics, run);
-  const best = bestOf(states, run.signal.aborted ? "interrupted" : run.expired() ? "timeout" : "budget");
+  const best = bestOf(states, run.budget.spent() ?? "budget");
   const bug = states.find(({ failure }) => failure?.failure === "bug")?.failure;
   if (best.engine === null && bug != null) throw new InternalError(bug.message);
   // a depth may come from an engine's progress, which does not say whether a constraint has applied

@@ -36,13 +36,19 @@ export interface Subject {
 export function bodyOf({ model, problem, run }: Subject, { strategy, options }: Request): Body<StrategyEvent> {
   return (emit, signal) =>
     emitEvents(emit, (reporter, onPartial) =>
-      strategy.run({ model, problem: () => problem, options, run: { ...run, signal, reporter }, onPartial }),
+      strategy.run({
+        model,
+        problem: () => problem,
+        options,
+        run: { ...run, budget: run.budget.child({ signal }), reporter },
+        onPartial,
+      }),
     );
 }
 
 /** Runs strategies in this thread, by turns. */
 export function inlineExecutor(subject: Subject): StrategyExecutor {
-  return (request, listener) => runInline(bodyOf(subject, request), listener, subject.run.signal);
+  return (request, listener) => runInline(bodyOf(subject, request), listener, subject.run.budget.signal);
 }
 
 /** The input of a strategy's worker. */

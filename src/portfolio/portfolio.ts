@@ -1,6 +1,5 @@
 import { invariant } from "../base/invariant.ts";
 import type { Run } from "./run/options.ts";
-import { deadlineIn } from "../runtime/index.ts";
 import { Scheduler } from "../runtime/scheduler.ts";
 import { afterEvent, type Attempt, bareAttempt } from "./attempt.ts";
 import type { Request, StrategyExecutor } from "./executors.ts";
@@ -29,14 +28,9 @@ export class Portfolio<Name extends string> {
   readonly #attempts = new Map<Name, Attempt<Name>>();
   readonly #cancels = new Map<Name, () => void>();
 
-  constructor(
-    executor: StrategyExecutor<Name>,
-    policy: Policy<Name>,
-    workers: number,
-    run: Pick<Run, "signal" | "left">,
-  ) {
+  constructor(executor: StrategyExecutor<Name>, policy: Policy<Name>, workers: number, run: Pick<Run, "budget">) {
     const processors = (): number => policy.processors?.(this) ?? Infinity;
-    this.#scheduler = new Scheduler({ workers, processors, signal: run.signal, deadline: deadlineIn(run.left()) });
+    this.#scheduler = new Scheduler({ workers, processors, budget: run.budget });
     this.#executor = executor;
     this.#policy = policy;
   }

@@ -123,7 +123,7 @@ function bestProof(attempts: readonly Attempt<string>[], { run }: Subject): Proo
   const failure =
     main.failure ?? (best === undefined ? attempts.find((a) => a.failure?.failure === "bug")?.failure : null);
   if (failure != null) throw failure.error ?? new InternalError(failure.message);
-  const reason = run.signal.aborted ? "interrupted" : "timeout";
+  const reason = run.budget.signal.aborted ? "interrupted" : "timeout";
   // where it has run, its reason is better than that IC3 has no finite domains
   const mined = attempts.find(
     (a) => proofTraits(a.engine).candidates === "mined" && a.answer?.engine != null && !main.isRunning,

@@ -67,7 +67,7 @@ export async function runCheck(
       const strength = strengthOf(partial.verdict);
       if (strength === "unknown") return;
       if (!knownSince.has(strength)) knownSince.set(strength, stopwatch());
-      options.onDraft?.(partial, (run.left() ?? Infinity) * 1000);
+      options.onDraft?.(partial, run.budget.millisecondsLeft());
     },
   }).finally(inWorkers.end);
   const answer = answerOf(attempts);
@@ -92,7 +92,10 @@ async function tryExplicitSearch(
   const request = requests.find(({ strategy }) => coversStates({ engine: strategy.name }));
   if (request === undefined) return null;
   const body = bodyOf(subject, { ...request, options: { ...request.options, workers: 1, diskMegabytes: 0 } });
-  return { request, ...(await trial<StrategyEvent>(tuning.check.trial, (emit) => body(emit, subject.run.signal))) };
+  return {
+    request,
+    ...(await trial<StrategyEvent>(tuning.check.trial, (emit) => body(emit, subject.run.budget.signal))),
+  };
 }
 
 function lastForecast({ events }: Trial<StrategyEvent>): Forecast | null {

@@ -25,10 +25,10 @@ export const proofStrategies: readonly ProofStrategy<ProofEngineName>[] = [
 
 /** The code of each strategy is loaded when it starts. */
 function ofCommand(name: EngineName): Strategy<EngineName> {
-  const run = ({ model, options, run: { signal, reporter }, onPartial }: Task): ReturnType<Strategy["run"]> =>
+  const run = ({ model, options, run: { budget, reporter }, onPartial }: Task): ReturnType<Strategy["run"]> =>
     engines[name](model, {
       ...options,
-      signal,
+      signal: budget.signal,
       onProgress: reporter.step,
       onNote: reporter.note,
       onBound: (answer) => onPartial(withoutModel(answer)),

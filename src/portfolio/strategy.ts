@@ -7,7 +7,7 @@ import type { Run } from "./run/options.ts";
 import { isOutOfMemory } from "../runtime/is-out-of-memory.ts";
 import type { PlainOptions } from "./options.ts";
 
-/** The input of a strategy. `run` has its own signal and reporter. */
+/** The input of a strategy. `run` has its own budget and reporter. */
 export interface Task {
   readonly model: Model;
   /** Returns the problem of the model; a worker poses it only on demand. */

@@ -2,8 +2,9 @@
 // Invariant: without a time limit and Ctrl-C, no decision reads the clock, so a run does the same under any load.
 // Start reading at `work.ts`, then `budget.ts` and `scheduler.ts`. All tuning constants are in `tuning.ts`.
 // Files named `*.node.ts` need Node and are imported directly.
-export { type Budget, budgetOf, checkpoint, every, linkedSignal, workwatch } from "./budget.ts";
+export { Budget, checkpoint, every, linkedSignal, workwatch } from "./budget.ts";
 export { type Deadline, deadlineIn, epochSeconds, repeatEvery, stopwatch, timeoutSignal } from "./clock.ts";
+export { type CutShort, type Limit, LimitReached } from "./limit-reached.ts";
 export { ThreadGrant, threadGrant } from "./thread-grant.ts";
 export { ticks, tuning } from "./tuning.ts";
 export { metered, muteWork, spend, spendSeconds, ticksPerSecond, ticksSpent, uncounted } from "./work.ts";

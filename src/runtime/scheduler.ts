@@ -1,5 +1,4 @@
-import { checkpoint } from "./budget.ts";
-import type { Deadline } from "./clock.ts";
+import { type Budget, checkpoint } from "./budget.ts";
 import type { Listener, Running } from "./executor.ts";
 import { tuning } from "./tuning.ts";
 
@@ -24,8 +23,7 @@ export interface SchedulerOptions {
   readonly workers: number;
   /** Returns the processors whose work is owed in this round, if not all. Tasks may run ahead on the others. */
   readonly processors?: () => number;
-  readonly signal: AbortSignal;
-  readonly deadline: Deadline;
+  readonly budget: Budget;
 }
 
 interface Task<Event> {
@@ -72,14 +70,15 @@ export class Scheduler<Event> {
     };
   }
 
-  /** Runs until `seconds` reaches `endsAt()`, or no task is left, and stops all tasks. If the deadline or the signal
-   *  comes first, all events so far are delivered, whatever their round. */
+  /** Runs until `seconds` reaches `endsAt()`, or no task is left, and stops all tasks. If the budget is spent
+   *  first, all events so far are delivered, whatever their round. */
   async run(endsAt: () => number): Promise<void> {
-    const { signal, deadline } = this.#options;
+    const { budget } = this.#options;
+    const { signal, deadline } = budget;
     const wake = (): void => this.#wake();
     const cancelTimer = deadline.onExpiry(wake);
     signal.addEventListener("abort", wake);
-    const isCut = (): boolean => signal.aborted || deadline.expired();
+    const isCut = (): boolean => budget.spent() !== null;
     const isOver = (): boolean => isCut() || this.#tasks.size === 0 || this.seconds >= endsAt();
     try {
       while (!isOver()) {

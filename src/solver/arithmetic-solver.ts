@@ -2,7 +2,7 @@ import { tuning } from "../runtime/index.ts";
 import { blastingSolver } from "./blasting-solver.ts";
 import { takeTurns } from "./portfolio.ts";
 import type { SatOptions } from "./sat-solver.ts";
-import { type Answer, budgetSpent, type CheckLimits, deadlineOf, type Solver, timeLimitOf } from "./solver.ts";
+import { type Answer, budgetSpent, type CheckLimits, type Solver } from "./solver.ts";
 import { SolverUnavailable } from "./solver-unavailable.ts";
 import { FALSE, type Term, type TermTable } from "./term/term-table.ts";
 import { z3Solver } from "./threads.node.ts";
@@ -52,7 +52,6 @@ export class ArithmeticSolver implements Solver {
 
   async check(assumptions: readonly Term[], limits: CheckLimits = {}): Promise<Answer> {
     if (assumptions.includes(FALSE)) return { kind: "unsat", core: [FALSE] };
-    const deadline = deadlineOf(limits);
     const solvers = this.#isWide ? [this.#z3, ...this.#approximations] : [this.#bits, this.#z3];
     solvers.sort((a, b) => Number(b === this.#leader) - Number(a === this.#leader));
     const { winner, answer } = await takeTurns(solvers, assumptions, limits, this.#z3);
@@ -60,7 +59,7 @@ export class ArithmeticSolver implements Solver {
     this.#trustsZ3 ||= winner === this.#z3;
     const gaveUp = answer.kind === "unknown" && answer.reason === "incomplete" && answer.detail !== budgetSpent.detail;
     if (!gaveUp || !this.#isWide || this.#table.integers.width === Infinity) return answer;
-    return this.#bits.check(assumptions, { ...limits, ...timeLimitOf(deadline) });
+    return this.#bits.check(assumptions, limits);
   }
 
   statistics(): Readonly<Record<string, number>> {

@@ -1,6 +1,6 @@
 import { tuning, workwatch } from "../runtime/index.ts";
 import type { Term } from "./term/term-table.ts";
-import { type Answer, type CheckLimits, deadlineOf, type Solver, timeLimitOf } from "./solver.ts";
+import type { Answer, CheckLimits, Solver } from "./solver.ts";
 
 /** A program that Talus has not brought along, with its answers checked: a model by evaluating the formula, and
  *  "unsat", which no program proves here, by asking `own` as well. On the shipped specs that takes our core no longer
@@ -41,7 +41,6 @@ class DoubleChecked implements Solver {
 
   async check(assumptions: readonly Term[], { conflicts: _, ...limits }: CheckLimits = {}): Promise<Answer> {
     if (this.#trusted === "own") return this.#own.check(assumptions, limits);
-    const deadline = deadlineOf(limits);
     const answer = await this.#program.check(assumptions, limits);
     const wrongModel =
       answer.kind === "sat" && ![...this.#asserted, ...assumptions].every((t) => answer.model.truth(t));
@@ -52,7 +51,7 @@ class DoubleChecked implements Solver {
         : answer;
     const budget = wrongModel ? {} : { workSeconds: this.#budget() };
     const worked = workwatch();
-    const second = await this.#own.check(assumptions, { ...limits, ...timeLimitOf(deadline), ...budget });
+    const second = await this.#own.check(assumptions, { ...limits, ...budget });
     this.#worked += worked();
     if (wrongModel || second.kind === "sat") this.#trusted = "own";
     else if (second.kind === "unknown") this.#trusted = "program";

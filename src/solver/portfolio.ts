@@ -1,7 +1,7 @@
 import { tuning, workwatch } from "../runtime/index.ts";
 import { invariant } from "../base/invariant.ts";
 import type { Term } from "./term/term-table.ts";
-import { type Answer, budgetSpent, type CheckLimits, deadlineOf, type Solver, timeLimitOf } from "./solver.ts";
+import { type Answer, budgetSpent, type CheckLimits, type Solver } from "./solver.ts";
 
 /** Several solvers on one problem. They take turns with growing budgets, in the order of the list, until one answers sat
  *  or unsat. Unknown only if all say so. */
@@ -47,7 +47,6 @@ export async function takeTurns(
   { conflicts: _, ...limits }: CheckLimits,
   main?: Solver,
 ): Promise<Result> {
-  const deadline = deadlineOf(limits);
   const worked = workwatch();
   const open = new Set(solvers);
   let reason: Answer | undefined;
@@ -55,7 +54,7 @@ export async function takeTurns(
     for (const solver of open) {
       const workSeconds = Math.min(open.size === 1 ? Infinity : turn, (limits.workSeconds ?? Infinity) - worked());
       if (workSeconds <= 0) return { winner: null, answer: budgetSpent };
-      const answer = await solver.check(assumptions, { ...limits, ...timeLimitOf(deadline), workSeconds });
+      const answer = await solver.check(assumptions, { ...limits, workSeconds });
       if (answer.kind !== "unknown") return { winner: solver, answer };
       if (answer.detail !== budgetSpent.detail) open.delete(solver);
       else if (open.size === 1) return { winner: null, answer };

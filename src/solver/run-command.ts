@@ -3,7 +3,7 @@ import { spawn, type ChildProcess } from "node:child_process";
 import { accessSync, constants } from "node:fs";
 import { delimiter, join } from "node:path";
 import { type Leftover, noteLeftover } from "../base/leftover.ts";
-import { budgetSpent, type CheckLimits, deadlineOf } from "./solver.ts";
+import { budgetSpent, type CheckLimits } from "./solver.ts";
 import { SolverUnavailable } from "./solver-unavailable.ts";
 
 /** Throws `SolverUnavailable` unless the program can be run. */
@@ -33,12 +33,12 @@ export async function runCommand(
   input: Iterable<string>,
   limits: CheckLimits,
 ): Promise<CommandResult> {
-  if (limits.signal?.aborted === true) return { kind: "interrupted" };
+  if (limits.budget?.signal.aborted === true) return { kind: "interrupted" };
   const running = spawnCommand(command, args, input, limits);
   await limits.passTurn?.();
   const stopCharging = repeatEvery(tuning.scheduler.slice, () => spendSeconds(tuning.scheduler.slice));
   const result = await running.finally(stopCharging);
-  await checkpoint(limits.signal);
+  await checkpoint(limits.budget?.signal);
   return result;
 }
 
@@ -61,15 +61,15 @@ function spawnCommand(
       killGroup(child);
     };
     const abort = (): void => end({ kind: "interrupted" });
-    limits.signal?.addEventListener("abort", abort);
+    limits.budget?.signal.addEventListener("abort", abort);
     const timers = [
-      deadlineOf(limits).onExpiry(() => end({ kind: "timeout" })),
+      limits.budget?.deadline.onExpiry(() => end({ kind: "timeout" })),
       deadlineIn(limits.workSeconds ?? null).onExpiry(() => end({ kind: "failed", detail: budgetSpent.detail })),
     ];
     const finish = (result: CommandResult): void => {
       if (leftover !== null) noteLeftover(leftover, false);
-      for (const cancel of timers) cancel();
-      limits.signal?.removeEventListener("abort", abort);
+      for (const cancel of timers) cancel?.();
+      limits.budget?.signal.removeEventListener("abort", abort);
       resolve(ending ?? result);
     };
     child.stdout.setEncoding("utf8").on("data", (text: string) => output.push(text));

@@ -1,4 +1,4 @@
-import { workwatch } from "../runtime/index.ts";
+import { Budget, workwatch } from "../runtime/index.ts";
 import { absurd } from "../base/invariant.ts";
 import type { Term } from "./term/term-table.ts";
 import { flatLemmas, type Lemma, LemmaLog, lemmasIn } from "./lemma-log.ts";
@@ -27,7 +27,9 @@ export class SatSession {
     for (const { glue, literals } of lemmasIn(lemmas))
       this.#log.add({ glue, literals: literals.map((reference) => terms.term(reference)) }, this, 0);
     const assumed = Array.from(assumptions, (reference) => terms.term(reference));
-    const answer = await this.#solver.check(assumed, limits);
+    const { timeoutSeconds, ...effort } = limits;
+    const budget = timeoutSeconds === null ? undefined : new Budget({ timeoutSeconds });
+    const answer = await this.#solver.check(assumed, { ...effort, budget });
     return {
       ...this.#result(id, answer, assumed, this.#solver.statistics()),
       lemmas: this.#learned(),

@@ -7,7 +7,7 @@ import { CnfWriter } from "./cnf.ts";
 import { ProofChecker } from "./proof-checker.ts";
 import { LemmaExchange } from "./lemma-exchange.ts";
 import type { LemmaLog } from "./lemma-log.ts";
-import { type Answer, budgetSpent, type CheckLimits, deadlineOf, type Solver } from "./solver.ts";
+import { type Answer, budgetSpent, type CheckLimits, type Solver } from "./solver.ts";
 
 /** After this much work (some tenths of a second) timers and Ctrl-C get their turn. Counted, not timed, so that the
  *  same problem has the same model in every run. */
@@ -74,8 +74,8 @@ class SatSolver implements Solver {
   }
 
   async check(assumptions: readonly Term[], limits: CheckLimits = {}): Promise<Answer> {
-    if (this.#isCheckpointDue()) await checkpoint(limits.signal);
-    if (limits.signal?.aborted === true) return { kind: "unknown", reason: "interrupted" };
+    if (this.#isCheckpointDue()) await checkpoint(limits.budget?.signal);
+    if (limits.budget?.signal.aborted === true) return { kind: "unknown", reason: "interrupted" };
     if (assumptions.includes(FALSE)) return { kind: "unsat", core: [FALSE] };
     const elapsed = stopwatch();
     const terms = new Map<number, Term>();
@@ -104,7 +104,6 @@ class SatSolver implements Solver {
     assumptions: readonly number[],
     limits: CheckLimits,
   ): Promise<Exclude<SatAnswer, "unknown"> | "timeout" | "interrupted" | "spent"> {
-    const deadline = deadlineOf(limits);
     const worked = workwatch();
     const last = this.#sat.statistics.conflicts + (limits.conflicts ?? Infinity);
     for (;;) {
@@ -112,9 +111,9 @@ class SatSolver implements Solver {
       if (conflicts <= 0) return "timeout";
       const answer = this.#sat.solve(assumptions, { ...slice, conflicts });
       if (answer !== "unknown") return answer;
-      await checkpoint(limits.signal);
-      if (limits.signal?.aborted === true) return "interrupted";
-      if (deadline.expired()) return "timeout";
+      await checkpoint(limits.budget?.signal);
+      const reason = limits.budget?.spent() ?? null;
+      if (reason !== null) return reason;
       if (worked() >= (limits.workSeconds ?? Infinity)) return "spent";
     }
   }

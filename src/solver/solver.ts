@@ -1,4 +1,4 @@
-import { type Deadline, deadlineIn } from "../runtime/index.ts";
+import type { Budget } from "../runtime/index.ts";
 import type { Term } from "./term/term-table.ts";
 import type { Assignment } from "../../encodings/integer-encoding.ts";
 
@@ -19,25 +19,14 @@ export const budgetSpent = {
   detail: "the solver's budget is exhausted",
 } as const;
 
-/** Returns the deadline of a query that begins now. */
-export const deadlineOf = ({ milliseconds }: CheckLimits): Deadline =>
-  deadlineIn(milliseconds === undefined ? null : milliseconds / 1000);
-
-/** Returns the time limit of a query that has to end by `deadline`. */
-export function timeLimitOf(deadline: Pick<Deadline, "left">): Pick<CheckLimits, "milliseconds"> {
-  const left = deadline.left();
-  return left === null ? {} : { milliseconds: left * 1000 };
-}
-
-/** Limits of one check: its time, and a signal that ends it at once. */
+/** The budget of the run that asks, and the effort that this one check may take. */
 export interface CheckLimits {
-  /** What is left of the user's time limit. */
-  readonly milliseconds?: number;
-  /** A counted budget; the answer is `budgetSpent` after it. */
+  /** Its signal and its deadline end the check at once. */
+  readonly budget?: Budget;
+  /** The answer is `budgetSpent` after so much counted work. */
   readonly workSeconds?: number;
   /** The answer is "unknown" for "timeout" after so many conflicts of the propositional core. Other solvers take no notice. */
   readonly conflicts?: number;
-  readonly signal?: AbortSignal;
   /** Awaited after each request to a thread or a program, before its reply: a pool serves its other solvers meanwhile. */
   readonly passTurn?: () => Promise<void>;
 }

@@ -30,7 +30,7 @@ export interface ThreadRequest {
   /** What others have learned, see `flatLemmas`. */
   readonly lemmas: Int32Array;
   readonly assumptions: Int32Array;
-  readonly limits: Omit<CheckLimits, "signal" | "passTurn">;
+  readonly limits: Pick<CheckLimits, "workSeconds" | "conflicts"> & { readonly timeoutSeconds: number | null };
 }
 
 /** To the main thread. */

@@ -1,10 +1,10 @@
-import { spend, stopwatch, ticks } from "../runtime/index.ts";
+import { deadlineIn, spend, stopwatch, ticks } from "../runtime/index.ts";
 import { invariant } from "../base/invariant.ts";
 import { Evaluator } from "./term/evaluate.ts";
 import { FALSE, TRUE, type Term, type TermTable } from "./term/term-table.ts";
 import { flatLemmas, type LemmaLog, lemmasIn } from "./lemma-log.ts";
 import { Slices } from "./slices.ts";
-import { type Answer, budgetSpent, type CheckLimits, deadlineOf, type Solver, timeLimitOf } from "./solver.ts";
+import { type Answer, budgetSpent, type CheckLimits, type Solver } from "./solver.ts";
 import { PacketWriter } from "./packet-writer.ts";
 import type { SolverCounts, ThreadReply, ThreadRequest } from "./thread-protocol.ts";
 
@@ -67,7 +67,7 @@ export class ThreadSolver implements Solver {
 
   async check(assumptions: readonly Term[], limits: CheckLimits = {}): Promise<Answer> {
     invariant(!this.#checking, "one check at a time");
-    if (limits.signal?.aborted === true) return { kind: "unknown", reason: "interrupted" };
+    if (limits.budget?.signal.aborted === true) return { kind: "unknown", reason: "interrupted" };
     if (assumptions.includes(FALSE)) return { kind: "unsat", core: [FALSE] };
     const literals = [...new Set(assumptions)].filter((t) => t !== TRUE);
     const elapsed = stopwatch();
@@ -82,21 +82,20 @@ export class ThreadSolver implements Solver {
   }
 
   async #inSlices(literals: readonly Term[], limits: CheckLimits): Promise<Answer> {
-    const deadline = deadlineOf(limits);
     const lastConflict = (this.#counts.conflicts ?? 0) + (limits.conflicts ?? Infinity);
     for (let index = 0, left = limits.workSeconds ?? Infinity; left > 0; index++) {
-      const workSeconds = await this.#slices.begin(index, left, limits.signal);
-      if (limits.signal?.aborted === true) return { kind: "unknown", reason: "interrupted" };
+      const workSeconds = await this.#slices.begin(index, left, limits.budget?.signal);
+      if (limits.budget?.signal.aborted === true) return { kind: "unknown", reason: "interrupted" };
       const worker = (this.#worker ??= this.#startWorker());
       const conflicts = lastConflict - (this.#counts.conflicts ?? 0);
-      const slice = { ...limits, ...timeLimitOf(deadline), conflicts, workSeconds };
+      const slice = { ...limits, conflicts, workSeconds };
       const asked = this.#ask(worker, this.#request(literals, slice), slice);
       const [ending] = await Promise.all([asked, limits.passTurn?.()]);
       spend(ticks.request);
       if (ending.kind === "reply") this.#slices.end(ending.reply.workSeconds ?? 0);
       const answer = this.#answer(ending, literals);
       if (answer.kind !== "unknown" || answer.detail !== budgetSpent.detail) return answer;
-      if (deadline.expired()) return { kind: "unknown", reason: "timeout" };
+      if (limits.budget?.deadline.expired() === true) return { kind: "unknown", reason: "timeout" };
       left -= workSeconds;
     }
     return budgetSpent;
@@ -127,7 +126,7 @@ export class ThreadSolver implements Solver {
     void worker?.terminate();
   }
 
-  #request(assumptions: readonly Term[], { signal: _, passTurn: __, ...limits }: CheckLimits): ThreadRequest {
+  #request(assumptions: readonly Term[], { budget, workSeconds, conflicts }: CheckLimits): ThreadRequest {
     const assertions = this.#asserted.slice(this.#sent);
     this.#sent = this.#asserted.length;
     const definitions = this.#encoder.packet([...assertions, ...assumptions]);
@@ -139,7 +138,7 @@ export class ThreadSolver implements Solver {
       assertions: references(assertions),
       lemmas: this.#news(),
       assumptions: references(assumptions),
-      limits,
+      limits: { timeoutSeconds: budget?.deadline.left() ?? null, workSeconds, conflicts },
     };
   }
 
@@ -157,7 +156,8 @@ export class ThreadSolver implements Solver {
 
   /** Sends a request and waits for the first of: the reply, the end of the worker, the time limit, the abort. */
   async #ask(worker: SolverThread, request: ThreadRequest, limits: CheckLimits): Promise<Ending> {
-    const { signal, milliseconds } = limits;
+    const signal = limits.budget?.signal;
+    const { timeoutSeconds } = request.limits;
     const cleanups: (() => void)[] = [];
     worker.ref();
     try {
@@ -179,8 +179,8 @@ export class ThreadSolver implements Solver {
         if (signal?.aborted === true) abort();
         signal?.addEventListener("abort", abort);
         cleanups.push(() => signal?.removeEventListener("abort", abort));
-        if (milliseconds !== undefined) {
-          const deadline = deadlineOf({ milliseconds: milliseconds + graceMilliseconds });
+        if (timeoutSeconds !== null) {
+          const deadline = deadlineIn(timeoutSeconds + graceMilliseconds / 1000);
           cleanups.push(deadline.onExpiry(() => resolve({ kind: "timeout" })));
         }
         worker.postMessage(request, [request.packet.buffer as ArrayBuffer]); // not shared memory

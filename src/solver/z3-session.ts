@@ -1,5 +1,5 @@
 import { ticks, ticksPerSecond } from "../runtime/index.ts";
-import { budgetSpent, type CheckLimits } from "./solver.ts";
+import { budgetSpent } from "./solver.ts";
 import { createContext, symbol, type Z3Module } from "./z3-api.ts";
 import { op, type SolverCounts, type ThreadReply, type ThreadRequest } from "./thread-protocol.ts";
 import { absurd, invariant } from "../base/invariant.ts";
@@ -186,14 +186,14 @@ export class Z3Session {
   }
 
   /** Sets the limits of the next check, and returns its `rlimit`. */
-  #limit({ milliseconds, workSeconds = Infinity }: CheckLimits): number {
+  #limit({ timeoutSeconds, workSeconds = Infinity }: ThreadRequest["limits"]): number {
     const steps = Math.min(Math.ceil((workSeconds * ticksPerSecond) / this.#ticksPerStep), 2 ** 31 - 1);
-    const limits = `${milliseconds} ${steps}`;
+    const limits = `${timeoutSeconds} ${steps}`;
     if (limits === this.#limits) return steps;
     this.#limits = limits;
     this.#z3._Z3_params_set_uint(this.#context, this.#parameters, this.#rlimit, steps);
     const value =
-      milliseconds === undefined ? noTimeout : Math.max(1, Math.min(Math.ceil(milliseconds), noTimeout - 1));
+      timeoutSeconds === null ? noTimeout : Math.max(1, Math.min(Math.ceil(timeoutSeconds * 1000), noTimeout - 1));
     this.#z3._Z3_params_set_uint(this.#context, this.#parameters, this.#timeout, value);
     this.#z3._Z3_solver_set_params(this.#context, this.#solver, this.#parameters);
     this.#throwOnError();

@@ -6,7 +6,7 @@ import { explore, exportModel, induct, prove, simulate, tests, trace } from "../
 import { toText } from "../../src/api/report/index.ts";
 import { StateCodec } from "../../src/engines/bfs/state-codec.ts";
 import { StateGraph } from "../../src/engines/bfs/state-graph.ts";
-import { LimitReached } from "../../src/eval/verdict/limits.ts";
+import { LimitReached } from "../../src/runtime/index.ts";
 import { diskHost } from "../../src/frontend/model/disk-host.ts";
 import type { Model } from "../../src/frontend/model/index.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";

@@ -1,6 +1,7 @@
 // What public specs have taught: for each cause of a wrong or missing verdict, a small spec of our own with the verdict
 // that is right.
 import { expect, test } from "vitest";
+import { Budget } from "../../src/runtime/index.ts";
 import { checkBounded } from "../../src/engines/bmc/index.ts";
 import { silentReporter } from "../../src/eval/verdict/report.ts";
 import type { Verdict } from "../../src/eval/verdict/verdict.ts";
@@ -360,8 +361,7 @@ test.each(traces)("an invariant of traces: %s", async (invariant, verdict) => {
       seed: 1,
       solver: "auto",
       encoding: "auto",
-      timeoutSeconds: 60,
-      signal: new AbortController().signal,
+      budget: new Budget({ timeoutSeconds: 60 }),
     },
     silentReporter,
   );
@@ -383,8 +383,7 @@ test.each(rows)("$cause", async ({ module, config, verdict, length }) => {
       seed: 1,
       solver: "auto",
       encoding: "auto",
-      timeoutSeconds: 60,
-      signal: new AbortController().signal,
+      budget: new Budget({ timeoutSeconds: 60 }),
     },
     silentReporter,
   );

@@ -1,5 +1,6 @@
 // Gen of the module Apalache: what it is taken for, by its uses, and what is found with it.
 import { expect, test } from "vitest";
+import { Budget } from "../../src/runtime/index.ts";
 import { checkBounded } from "../../src/engines/bmc/index.ts";
 import { silentReporter } from "../../src/eval/verdict/report.ts";
 import { withGenerators } from "../../src/frontend/generate/index.ts";
@@ -20,8 +21,7 @@ async function check(module: string): Promise<readonly string[]> {
       seed: 1,
       solver: "auto",
       encoding: "auto",
-      timeoutSeconds: 60,
-      signal: new AbortController().signal,
+      budget: new Budget({ timeoutSeconds: 60 }),
     },
     silentReporter,
   );

@@ -2,6 +2,7 @@
 // (November 2026), but where it ends with an error because a next value is missing: there Talus says that it does not
 // know, or (`InLet`) keeps to the definition.
 import { describe, expect, test } from "vitest";
+import { Budget } from "../../src/runtime/index.ts";
 import { checkBounded } from "../../src/engines/bmc/index.ts";
 import { explore } from "../../src/engines/bfs/explore.ts";
 import { silentReporter } from "../../src/eval/verdict/report.ts";
@@ -86,7 +87,7 @@ function text(verdict: Verdict): string {
   return "trace" in verdict ? `${verdict.kind} ${verdict.trace.states.length - 1}` : verdict.kind;
 }
 
-const limits = { timeoutSeconds: null, signal: new AbortController().signal, seed: 1 };
+const limits = { budget: new Budget(), seed: 1 };
 
 const places: readonly {
   readonly place: string;
@@ -104,11 +105,7 @@ const places: readonly {
 describe.each(places)("a module $place", ({ nested, files }) => {
   test.each(rows)("%s: %s", async (invariant, expected) => {
     const problem = problemOf(outer(invariant, nested), "INIT Init\nNEXT Next\nINVARIANT Inv\n", {}, files);
-    const explored = await explore(
-      problem,
-      { ...limits, depth: null, workers: 1, memoryBytes: null, now: () => 0 },
-      silentReporter,
-    );
+    const explored = await explore(problem, { ...limits, depth: null, workers: 1, now: () => 0 }, silentReporter);
     expect(text(explored.verdict)).toBe(expected);
     const checked = await checkBounded(
       problem,

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { Budget } from "../../src/runtime/index.ts";
 import { checkBounded } from "../../src/engines/bmc/index.ts";
 import { explore } from "../../src/engines/bfs/explore.ts";
 import { silentReporter } from "../../src/eval/verdict/report.ts";
@@ -121,9 +122,7 @@ const options = {
   encoding: "auto",
   depth: null,
   workers: 1,
-  timeoutSeconds: null,
-  memoryBytes: null,
-  signal: new AbortController().signal,
+  budget: new Budget(),
   now: () => 0,
 };
 

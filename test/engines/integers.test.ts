@@ -1,5 +1,6 @@
 // Bounded checking with intervals that cannot be enumerated. Most stay within 64 bits, which spares the start of Z3.
 import { expect, onTestFinished, test, vi } from "vitest";
+import { Budget } from "../../src/runtime/index.ts";
 import { checkBounded } from "../../src/engines/bmc/index.ts";
 import { createEvaluator, replay } from "../../src/eval/explicit/index.ts";
 import { silentReporter } from "../../src/eval/verdict/report.ts";
@@ -28,7 +29,6 @@ ${list.map((text, i) => `Inv${i} == ${text}`).join("\n")}
 }
 
 function search(posed: Problem, solver = "auto"): Promise<Result> {
-  const { signal } = new AbortController();
   const options = {
     length: 2,
     maxErrors: 1,
@@ -36,8 +36,7 @@ function search(posed: Problem, solver = "auto"): Promise<Result> {
     seed: 1,
     solver,
     encoding: "auto",
-    timeoutSeconds: null,
-    signal,
+    budget: new Budget(),
   };
   return checkBounded(posed, options, silentReporter);
 }

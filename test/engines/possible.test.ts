@@ -1,6 +1,7 @@
 // _POSSIBLE in `check`: what a behaviour within the bound makes true is possible; where no behaviour is longer, what
 // none has made true is not, as `explore` says.
 import { expect, test } from "vitest";
+import { Budget } from "../../src/runtime/index.ts";
 import { checkBounded } from "../../src/engines/bmc/index.ts";
 import { explore } from "../../src/engines/bfs/explore.ts";
 import { silentReporter } from "../../src/eval/verdict/report.ts";
@@ -77,17 +78,13 @@ function text(verdict: Verdict): string {
 
 test.each(rows)("$config in $length steps", async ({ config, length, checked, explored }) => {
   const problem = problemOf(module, `INIT Init NEXT Next CHECK_DEADLOCK FALSE ${config}`);
-  const limits = { timeoutSeconds: null, signal: new AbortController().signal, seed: 1 };
+  const limits = { budget: new Budget(), seed: 1 };
   const bounded = await checkBounded(
     problem,
     { ...limits, length, maxErrors: 1, view: null, solver: "auto", encoding: "auto" },
     silentReporter,
   );
   expect(allVerdicts(bounded).map(text)).toEqual(checked);
-  const all = await explore(
-    problem,
-    { ...limits, depth: null, workers: 1, memoryBytes: null, now: () => 0 },
-    silentReporter,
-  );
+  const all = await explore(problem, { ...limits, depth: null, workers: 1, now: () => 0 }, silentReporter);
   expect(allVerdicts(all).map(text)).toEqual(explored ?? checked);
 });

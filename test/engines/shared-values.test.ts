@@ -1,6 +1,7 @@
 // Operators are evaluated once for the same arguments, see NOTE(shared). Some need more than that: the condition of the
 // use, or a parameter under ENABLED.
 import { expect, test } from "vitest";
+import { Budget } from "../../src/runtime/index.ts";
 import { checkBounded } from "../../src/engines/bmc/index.ts";
 import { explore } from "../../src/engines/bfs/explore.ts";
 import { silentReporter } from "../../src/eval/verdict/report.ts";
@@ -40,17 +41,13 @@ const invariants: readonly (readonly [invariant: string, steps: number | null])[
 
 test.each(invariants)("%s: %s", async (invariant, steps) => {
   const problem = problemOf(spec(invariant), "INIT Init\nNEXT Next\nINVARIANT Inv\nCHECK_DEADLOCK FALSE\n");
-  const limits = { timeoutSeconds: null, signal: new AbortController().signal, seed: 1 };
+  const limits = { budget: new Budget(), seed: 1 };
   const bounded = await checkBounded(
     problem,
     { ...limits, length: 14, maxErrors: 1, view: null, solver: "auto", encoding: "auto" },
     silentReporter,
   );
-  const explored = await explore(
-    problem,
-    { ...limits, depth: null, workers: 1, memoryBytes: null, now: () => 0 },
-    silentReporter,
-  );
+  const explored = await explore(problem, { ...limits, depth: null, workers: 1, now: () => 0 }, silentReporter);
   for (const verdicts of [bounded, explored].map(allVerdicts))
     expect(verdicts.map((v) => ("trace" in v ? v.trace.states.length - 1 : v.kind))).toEqual([steps ?? "holds"]);
 });

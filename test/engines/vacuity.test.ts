@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { Budget } from "../../src/runtime/index.ts";
 import { assemble } from "../../src/frontend/config/assemble.ts";
 import { parseConfig } from "../../src/frontend/config/parse-config.ts";
 import { checkBounded } from "../../src/engines/bmc/check-bounded.ts";
@@ -23,8 +24,7 @@ async function check(lines: readonly string[], sections: string): Promise<readon
       seed: 1,
       solver: "auto",
       encoding: "auto",
-      timeoutSeconds: null,
-      signal: new AbortController().signal,
+      budget: new Budget(),
       findVacuous: true,
     },
     silentReporter,

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { Budget } from "../../src/runtime/index.ts";
 import { checkBounded } from "../../src/engines/bmc/index.ts";
 import { silentReporter } from "../../src/eval/verdict/report.ts";
 import { problemOf } from "../fuzz/problem-of.ts";
@@ -17,8 +18,7 @@ async function verdict(init: string, next: string, config: string): Promise<stri
       seed: 1,
       solver: "auto",
       encoding: "auto",
-      timeoutSeconds: 60,
-      signal: new AbortController().signal,
+      budget: new Budget({ timeoutSeconds: 60 }),
     },
     silentReporter,
   );

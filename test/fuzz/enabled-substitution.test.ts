@@ -2,6 +2,7 @@
 // makes the action true in the module itself.
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { Budget } from "../../src/runtime/index.ts";
 import { checkBounded } from "../../src/engines/bmc/index.ts";
 import { explore } from "../../src/engines/bfs/explore.ts";
 import { silentReporter } from "../../src/eval/verdict/report.ts";
@@ -115,10 +116,10 @@ test("ENABLED of an instance is what its definition says", async () => {
         {},
         { "Inner.tla": ["---- MODULE Inner ----", "EXTENDS Naturals", ...inner(a), "===="].join("\n") },
       );
-      const signal = new AbortController().signal;
+      const budget = new Budget();
       const { verdict: explored } = await explore(
         problem,
-        { depth: null, workers: 1, seed: 0, timeoutSeconds: null, memoryBytes: null, signal, now: () => 0 },
+        { depth: null, workers: 1, seed: 0, budget, now: () => 0 },
         silentReporter,
       );
       const { verdict: checked } = await checkBounded(
@@ -130,8 +131,7 @@ test("ENABLED of an instance is what its definition says", async () => {
           seed: 1,
           solver: "auto",
           encoding: "auto",
-          timeoutSeconds: null,
-          signal,
+          budget,
         },
         silentReporter,
       );

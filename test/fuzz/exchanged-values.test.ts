@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { Budget } from "../../src/runtime/index.ts";
 import { checkBounded } from "../../src/engines/bmc/index.ts";
 import { exchangesOf } from "../../src/transforms/symmetry/exchanges-of.ts";
 import { explore } from "../../src/engines/bfs/explore.ts";
@@ -30,8 +31,7 @@ const options = {
   seed: 0,
   solver: "auto",
   encoding: "auto",
-  timeoutSeconds: null,
-  signal: new AbortController().signal,
+  budget: new Budget(),
 };
 
 const shown = (verdict: Verdict | undefined): string =>
@@ -44,11 +44,7 @@ const shown = (verdict: Verdict | undefined): string =>
 async function answers(spec: string): Promise<readonly [bounded: string, explicit: string]> {
   const problem = problemOf(spec, config);
   const bounded = await checkBounded(problem, options, silentReporter);
-  const explicit = await explore(
-    problem,
-    { ...options, depth: length, workers: 1, memoryBytes: null, now: () => 0 },
-    silentReporter,
-  );
+  const explicit = await explore(problem, { ...options, depth: length, workers: 1, now: () => 0 }, silentReporter);
   return [shown(bounded.verdict), shown(explicit.verdict)];
 }
 

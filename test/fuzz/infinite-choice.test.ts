@@ -1,6 +1,7 @@
 // Choices from infinite sets against the same ones from an interval that is large enough for a few steps: verdict,
 // property and depth, deadlocks above all.
 import { expect, test } from "vitest";
+import { Budget } from "../../src/runtime/index.ts";
 import { checkBounded } from "../../src/engines/bmc/index.ts";
 import { silentReporter } from "../../src/eval/verdict/report.ts";
 import { problemOf } from "./problem-of.ts";
@@ -73,8 +74,7 @@ async function verdict(body: string, all: string): Promise<string> {
       seed: 1,
       solver: "auto",
       encoding: "auto",
-      timeoutSeconds: 60,
-      signal: new AbortController().signal,
+      budget: new Budget({ timeoutSeconds: 60 }),
     },
     silentReporter,
   );

@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { afterAll, expect, test } from "vitest";
+import { Budget } from "../../src/runtime/index.ts";
 import { holdForAll } from "../../src/eval/first-order/hold-for-all.ts";
 import { checkInductive } from "../../src/certificate/induction/check-inductive.ts";
 import { silentReporter } from "../../src/eval/verdict/report.ts";
@@ -155,8 +156,7 @@ async function isInductive(text: string, nodes: number, values: number, quote = 
       view: null,
       solver: "auto",
       encoding: "auto",
-      timeoutSeconds: null,
-      signal: new AbortController().signal,
+      budget: new Budget(),
     },
     silentReporter,
   );

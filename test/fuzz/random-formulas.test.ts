@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { Budget } from "../../src/runtime/index.ts";
 import { compareEngines, pointsOf } from "../../src/analysis/compare/index.ts";
 import { explore } from "../../src/engines/bfs/explore.ts";
 import { judgeLasso, truthOverLasso } from "../../src/eval/lasso/index.ts";
@@ -114,8 +115,7 @@ const bounded = {
   seed: 0,
   solver: "auto",
   encoding: "auto",
-  timeoutSeconds: null,
-  signal: new AbortController().signal,
+  budget: new Budget(),
   states: 1000,
   now: () => 0,
 };

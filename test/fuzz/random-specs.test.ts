@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { Budget } from "../../src/runtime/index.ts";
 import { type Layer, symbolicLayers } from "../../src/eval/unrolling/symbolic-states.ts";
 import { compareEngines } from "../../src/analysis/compare/compare.ts";
 import { explicitLayers } from "../../src/analysis/compare/explicit-layers.ts";
@@ -73,8 +74,7 @@ test("check and explore say the same of random specs, and accept each other's tr
     seed: 0,
     solver: "auto",
     encoding: "auto",
-    timeoutSeconds: null,
-    signal: new AbortController().signal,
+    budget: new Budget(),
     states: 5000,
     now: () => 0,
   };

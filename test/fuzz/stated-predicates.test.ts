@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { Budget } from "../../src/runtime/index.ts";
 import { explore } from "../../src/index.ts";
 import { silentReporter } from "../../src/eval/verdict/report.ts";
 import { pose } from "../../src/frontend/model/index.ts";
@@ -65,7 +66,7 @@ test("a proof by what the spec says of its states agrees with enumeration", asyn
       const model = readModel({ spec: "Spec.tla" }, { read: (path) => texts[path] ?? null });
       const { problem } = pose(model);
       if (problem === null) return expect.unreachable(text);
-      const limits = { timeoutSeconds: 20, signal: new AbortController().signal, poll: () => {}, now: () => 0 };
+      const limits = { budget: new Budget({ timeoutSeconds: 20 }), now: () => 0 };
       const own = { ...limits, searching: 1, workers: 1, reporter: silentReporter };
       const { report, lemmas } = await proveByStated(model, problem, {}, own);
       const found = report ?? (lemmas.length === 0 ? null : await proveWithGuards(model, problem, {}, own, lemmas));

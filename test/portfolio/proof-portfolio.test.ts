@@ -13,11 +13,11 @@ import { bareResult } from "../../src/eval/verdict/result.ts";
 type Script = readonly [name: string, seconds: number, clauses: number];
 
 function requestOf([name, seconds, clauses]: Script): Request {
-  const run: Strategy["run"] = async ({ run: { signal } }) => {
+  const run: Strategy["run"] = async ({ run: { budget } }) => {
     for (let spent = 0; spent < seconds; spent += 0.05) {
-      if (signal.aborted) return bareResult({ kind: "unknown", depth: 0, reason: "interrupted", detail: "" });
+      if (budget.signal.aborted) return bareResult({ kind: "unknown", depth: 0, reason: "interrupted", detail: "" });
       spendSeconds(0.05);
-      await checkpoint(signal);
+      await checkpoint(budget.signal);
     }
     const anySize = { sets: name === "smaller" ? ["Node"] : [], quorums: [] };
     const texts = { module: "M", text: "", config: "", invariant: "Inv" };

@@ -11,7 +11,7 @@ import { runCheckPortfolio } from "../../src/portfolio/check-portfolio.ts";
 import type { StrategyExecutor } from "../../src/portfolio/executors.ts";
 import { goalOf } from "../../src/portfolio/plan-check.ts";
 import { checkStrategies } from "../../src/portfolio/strategies.ts";
-import { linkedSignal, tuning } from "../../src/runtime/index.ts";
+import { Budget, linkedSignal, tuning } from "../../src/runtime/index.ts";
 
 /** What engines tell, and after how many seconds: `step 3` (no error up to 3 steps), `bounded 10`, `all 7`, `proved`,
  *  `passed 10` (no error up to 10 steps, and it goes on), `wrong 5` (an error after 5 steps), `unlisted 5` (after 5 steps a set was asked for that cannot be listed), `found 5` (such an error, which is being minimized), `frame 2`, `forecast 30 slowing` (work seconds left), `unknown`, `memory`. Where an engine is asked again, it goes on in its list. */
@@ -155,7 +155,10 @@ export async function run(
     hidesStates: hasView,
     executor,
     workers: 4,
-    run: { signal: linkedSignal(abort.signal, abort.signal, afterRound), left: () => limit, reporter: silentReporter },
+    run: {
+      budget: new Budget({ signal: linkedSignal(abort.signal, abort.signal, afterRound), timeoutSeconds: limit }),
+      reporter: silentReporter,
+    },
     onResult: () => {},
   });
   const { verdict, details } = bestOf(attempts, abort.signal.aborted ? "interrupted" : "timeout");

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { Budget } from "../../src/runtime/index.ts";
 import type { EngineName } from "../../src/answer/index.ts";
 import { type Forecast, silentReporter } from "../../src/eval/verdict/report.ts";
 import { bareResult } from "../../src/eval/verdict/result.ts";
@@ -44,7 +45,7 @@ async function simulate(workers: number, forecast: Omit<Forecast, "states">, end
     hidesStates: false,
     executor,
     workers,
-    run: { signal: abort.signal, left: () => null, reporter: silentReporter },
+    run: { budget: new Budget({ signal: abort.signal }), reporter: silentReporter },
     onResult: () => {},
   });
   let [explicit, most] = [0, 0];

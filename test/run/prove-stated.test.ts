@@ -1,3 +1,4 @@
+import { Budget } from "../../src/runtime/index.ts";
 import { certificatePrinter } from "../../src/certificate/invariant/certificate-printer.ts";
 import { expect, test } from "vitest";
 import { silentReporter } from "../../src/eval/verdict/report.ts";
@@ -22,7 +23,7 @@ async function statedOf(body: readonly string[], more = ""): Promise<readonly un
   const model = modelOf(body, more);
   const { problem } = pose(model);
   if (problem === null) throw new Error(JSON.stringify(model.diagnostics));
-  const limits = { timeoutSeconds: 60, signal: new AbortController().signal, poll: () => {}, now: () => 0 };
+  const limits = { budget: new Budget({ timeoutSeconds: 60 }), now: () => 0 };
   const own = { ...limits, searching: 1, workers: 1, reporter: silentReporter };
   const { report, lemmas } = await proveByStated(model, problem, {}, own);
   const { print } = certificatePrinter(problem.program);

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { Budget } from "../../src/runtime/index.ts";
 import { checksOf } from "../../src/core/ir/checks-of.ts";
 import { provedSizes } from "../../src/portfolio/proof/proved-sizes.ts";
 import { problemOf } from "../fuzz/problem-of.ts";
@@ -17,7 +18,7 @@ test.each([
   [["n2"], ["Value"]], // an invariant that speaks of n2 says nothing of a set without it
 ])("with the names %j an invariant holds for any number of %j", async (named, sets) => {
   const problem = problemOf(text, config);
-  const run = { signal: new AbortController().signal, left: () => null };
+  const run = { budget: new Budget() };
   const [candidate] = checksOf(problem, "required", "state");
   expect((await provedSizes(problem, candidate, run, { named })).anySize.sets).toEqual(sets);
 });

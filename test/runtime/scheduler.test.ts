@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Listener, Running } from "../../src/runtime/executor.ts";
-import { budgetOf, checkpoint, deadlineIn, spend, ticksPerSecond, workwatch } from "../../src/runtime/index.ts";
+import { Budget, checkpoint, spend, ticksPerSecond, workwatch } from "../../src/runtime/index.ts";
 import { runInline } from "../../src/runtime/run-inline.ts";
 import { Scheduler } from "../../src/runtime/scheduler.ts";
 
@@ -41,7 +41,7 @@ test("events and the end of a run do not depend on the speed of the workers", as
       async (tasks, workers) => {
         const logOf = async (load: number) => {
           const log: string[] = [];
-          const scheduler = new Scheduler<number>({ workers, signal: never, deadline: deadlineIn(null) });
+          const scheduler = new Scheduler<number>({ workers, budget: new Budget() });
           for (const [i, { events, weight, delay, speeds }] of tasks.entries())
             scheduler.add({
               delay,
@@ -62,7 +62,7 @@ test("events and the end of a run do not depend on the speed of the workers", as
 
 test("Ctrl-C delivers the events of a worker that ran ahead of a stalled one", async () => {
   const abort = new AbortController();
-  const scheduler = new Scheduler<number>({ workers: 2, signal: abort.signal, deadline: deadlineIn(null) });
+  const scheduler = new Scheduler<number>({ workers: 2, budget: new Budget({ signal: abort.signal }) });
   const seen: number[] = [];
   const common = { delay: 0, weight: () => 1, onEvent: (event: number) => seen.push(event) };
   scheduler.add({ ...common, start: (listener) => worker([1], 0, listener) });
@@ -72,10 +72,10 @@ test("Ctrl-C delivers the events of a worker that ran ahead of a stalled one", a
 });
 
 test("inline tasks share the thread by weight, and a budget counts only the work of its own task", async () => {
-  const scheduler = new Scheduler<string>({ workers: 1, signal: never, deadline: deadlineIn(null) });
+  const scheduler = new Scheduler<string>({ workers: 1, budget: new Budget() });
   const log: string[] = [];
   const body = async (emit: (event: string) => void, own: AbortSignal) => {
-    const [{ signal }, worked] = [budgetOf(own, 3), workwatch()];
+    const [{ signal }, worked] = [new Budget({ signal: own }).child({ workSeconds: 3 }), workwatch()];
     for (; !signal.aborted; await checkpoint(signal)) work(0.01);
     emit(worked().toFixed(1));
   };

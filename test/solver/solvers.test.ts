@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { Budget } from "../../src/runtime/index.ts";
 import { LemmaLog, SolverUnavailable, createSolver, solverNames, type SolverName } from "../../src/solver/index.ts";
 import { evaluate } from "../../src/solver/term/evaluate.ts";
 import { FALSE, TRUE, TermTable, not, type Term } from "../../src/solver/term/term-table.ts";
@@ -110,7 +111,10 @@ describe.each(available)("%s", (name) => {
     const solver = await createSolver(name, table);
     const a = table.fresh("a");
     solver.assert(table.implies(a, pigeonhole(table, 12)));
-    expect(await solver.check([a], { milliseconds: 300 })).toMatchObject({ kind: "unknown", reason: "timeout" });
+    expect(await solver.check([a], { budget: new Budget({ timeoutSeconds: 0.3 }) })).toMatchObject({
+      kind: "unknown",
+      reason: "timeout",
+    });
     expect((await solver.check([not(a)])).kind).toBe("sat");
     solver.dispose();
   });
@@ -133,12 +137,13 @@ describe.each(available)("%s", (name) => {
     const a = table.fresh("a");
     solver.assert(table.implies(a, pigeonhole(table, 12)));
     const controller = new AbortController();
+    const budget = new Budget({ signal: controller.signal });
     setTimeout(() => controller.abort(), 200);
-    expect(await solver.check([a], { signal: controller.signal })).toMatchObject({
+    expect(await solver.check([a], { budget })).toMatchObject({
       kind: "unknown",
       reason: "interrupted",
     });
-    expect(await solver.check([a], { signal: controller.signal })).toMatchObject({
+    expect(await solver.check([a], { budget })).toMatchObject({
       kind: "unknown",
       reason: "interrupted",
     });

@@ -137,7 +137,7 @@ describe("the encoding must admit real states", () => {
     const problem = problemOf(`Init == x = 0\n${ring}\nP == x \\in 0..3`, "INVARIANT P");
     const sample = sampleBehaviours(problemOf(`Init == x = 0\nNext == ${step}`));
     const task = { candidate: problem.checks[0], safety: [], complete: true, perAction: true, length: 1, maxErrors: 1 };
-    const means = { view: null, solver: "auto", encoding: "auto", timeoutSeconds: null, signal: begin({}).signal };
+    const means = { view: null, solver: "auto", encoding: "auto", budget: begin({}).budget };
     await expect(checkInductive(problem, { ...task, ...means, sample }, silentReporter)).rejects.toThrow(reason);
   });
 });

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { Budget } from "../../src/runtime/index.ts";
 import { checkInductive } from "../../src/certificate/induction/check-inductive.ts";
 import { endless } from "../../src/eval/symbolic/index.ts";
 import { silentReporter } from "../../src/eval/verdict/report.ts";
@@ -25,9 +26,8 @@ Cand == up \in {Chain, [n \in Nodes |-> n]} /\ broken \in BOOLEAN /\ (${rooted})
 ====`;
   const problem = problemOf(spec, "INIT Init NEXT Next INVARIANT Cand");
   const task = { candidate: problem.checks[0], safety: [], complete: true, perAction: true, length: 1, maxErrors: 1 };
-  const means = { view: null, solver: "auto", encoding: "auto", timeoutSeconds: null, unfolds: true, size: 3 };
-  const { signal } = new AbortController();
-  const { obligations } = await checkInductive(problem, { ...task, ...means, signal }, silentReporter);
+  const means = { view: null, solver: "auto", encoding: "auto", budget: new Budget(), unfolds: true, size: 3 };
+  const { obligations } = await checkInductive(problem, { ...task, ...means }, silentReporter);
   return obligations.filter((o) => o.answer !== "holds").map((o) => o.reason ?? o.answer);
 }
 

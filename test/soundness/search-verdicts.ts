@@ -1,3 +1,4 @@
+import { Budget } from "../../src/runtime/index.ts";
 import { checkBounded } from "../../src/engines/bmc/index.ts";
 import { explore } from "../../src/engines/bfs/explore.ts";
 import { silentReporter } from "../../src/eval/verdict/report.ts";
@@ -5,7 +6,7 @@ import type { Verdict } from "../../src/eval/verdict/verdict.ts";
 import type { Problem } from "../../src/core/ir/ir.ts";
 import { allVerdicts } from "../../src/eval/verdict/result.ts";
 
-const common = { seed: 0, timeoutSeconds: null, signal: new AbortController().signal };
+const common = { seed: 0, budget: new Budget() };
 
 const firstProblem = (verdicts: readonly Verdict[]): Verdict["kind"] =>
   (verdicts.find(({ kind }) => kind !== "holds") ?? verdicts[0]).kind;
@@ -18,6 +19,6 @@ export async function boundedVerdict(problem: Problem, length = 4): Promise<Verd
 
 /** The verdict of the explicit search through all states. */
 export async function explicitVerdict(problem: Problem): Promise<Verdict["kind"]> {
-  const options = { ...common, depth: null, workers: 1, memoryBytes: null, now: () => 0 };
+  const options = { ...common, depth: null, workers: 1, now: () => 0 };
   return firstProblem(allVerdicts(await explore(problem, options, silentReporter)));
 }

@@ -1,6 +1,7 @@
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { Budget } from "../../src/runtime/index.ts";
 import { assemble } from "../../src/frontend/config/assemble.ts";
 import { parseConfig } from "../../src/frontend/config/parse-config.ts";
 import { checkBounded } from "../../src/engines/bmc/index.ts";
@@ -73,8 +74,7 @@ test.each(affordable)(
       seed: 0,
       solver: "auto",
       encoding: "auto",
-      timeoutSeconds: null,
-      signal: new AbortController().signal,
+      budget: new Budget(),
     };
     const report = await checkBounded(problemOf(row.folder, row), options, silentReporter);
     expect(told(report.verdict)).toEqual({ verdict: row.verdict, property: row.property, depth: row.depth });

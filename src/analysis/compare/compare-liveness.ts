@@ -1,4 +1,4 @@
-import { deadlineIn } from "../../runtime/index.ts";
+import type { Budget } from "../../runtime/index.ts";
 import { withoutChecks } from "../../core/ir/checks-of.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Trace } from "../../core/trace/trace.ts";
@@ -26,7 +26,7 @@ export interface LivenessComparison {
 export interface LivenessSettings {
   readonly options: CheckOptions;
   /** Seconds for the next part of the work; null without a time limit. */
-  readonly share: (fraction: number) => number | null;
+  readonly share: (fraction: number) => Budget;
   readonly acceptance: () => AcceptanceOptions;
   readonly engines: Engines;
 }
@@ -43,22 +43,21 @@ export async function compareLiveness(problem: Problem, settings: LivenessSettin
   const names = livenessNames(problem);
   if (names.length === 0) return noLiveness;
   const { options, share, engines } = settings;
-  const deadline = deadlineIn(share(0.2));
-  const expired = (): boolean => options.signal.aborted || deadline.expired();
+  const budget = share(0.2);
+  const expired = (): boolean => budget.spent() !== null;
   const finite = engines.enumerate(about(problem, []), { depth: Infinity, states: mostStates, expired }).complete;
   const opinions = [
     await opinionsOf("check", names, async (some) => {
-      const limited = { ...options, maxErrors: 1, timeoutSeconds: share(0.4) };
+      const limited = { ...options, maxErrors: 1, budget: share(0.4) };
       return opinionOr(
         async () => allVerdicts(await engines.check(about(problem, some), limited, silentReporter)),
         some,
       );
     }),
     await opinionsOf("explore", names, async (some) => {
-      const { seed, signal, length } = options;
+      const { seed, length } = options;
       const depth = finite ? null : length;
-      const limits = { timeoutSeconds: share(0.4), memoryBytes: null, signal };
-      const asked = { ...limits, depth, workers: 1, seed, now: () => 0 };
+      const asked = { budget: share(0.4), depth, workers: 1, seed, now: () => 0 };
       return opinionOr(() => engines.liveness(about(problem, some), asked, () => {}), some);
     }),
   ];

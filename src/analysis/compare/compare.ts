@@ -1,5 +1,4 @@
-import { deadlineIn } from "../../runtime/index.ts";
-import { timeLimitOf } from "../../solver/solver.ts";
+import type { Budget } from "../../runtime/index.ts";
 import { chooseEncoding } from "../../../encodings/index.ts";
 import { createLevelled, replay } from "../../eval/explicit/index.ts";
 import { withoutChecks } from "../../core/ir/checks-of.ts";
@@ -91,15 +90,15 @@ export async function compareEngines(
   const problem: Problem = { ...withoutChecks(given, "possible"), liveness: [], postcondition: null };
   if (checkAssumptions(problem) !== null || problem.init === null || problem.next === null)
     return withoutBehaviour(problem, options, reporter, engines);
-  const share = sharesOf(options.timeoutSeconds);
+  const share = (timeShare: number): Budget => options.budget.child({ timeShare });
   const acceptance = (): AcceptanceOptions => symbolicSettings(options, share(0.4));
-  const checked = await checkOrRefusal(problem, { ...options, timeoutSeconds: share(0.4) }, reporter, engines);
+  const checked = await checkOrRefusal(problem, { ...options, budget: share(0.4) }, reporter, engines);
   const explored = await engines.explore(problem, exploreOptions(options, share(0.3)), reporter);
   const enumeration = enumerateWith(problem, options, share(0.4), engines);
   const asked: Asked = {
     enumeration,
     check: (question, length) =>
-      engines.check(question, { ...options, length, maxErrors: 1, timeoutSeconds: share(0.3) }, silentReporter),
+      engines.check(question, { ...options, length, maxErrors: 1, budget: share(0.3) }, silentReporter),
     explore: (question, onState) =>
       engines.explore(question, { ...exploreOptions(options, share(0.3)), onState }, silentReporter),
   };
@@ -137,12 +136,6 @@ export async function compareEngines(
 
 const nothingAt: LayerComparison = { points: [], lost: null };
 const nothingSpent = { solverSeconds: 0, terms: 0 };
-
-/** Seconds for the next part of the work: so much of what is left of the time limit, null without one. */
-function sharesOf(total: number | null): (fraction: number) => number | null {
-  const { left } = deadlineIn(total);
-  return (fraction) => (total === null ? null : Math.max(0.001, (left() ?? 0) * fraction));
-}
 
 /** Assumptions, and nothing else, are judged by the same evaluator for all engines here: only TLC can say something
  *  new. */
@@ -194,26 +187,18 @@ async function checkOrRefusal(
   }
 }
 
-function exploreOptions(options: CompareOptions, timeoutSeconds: number | null): ExploreOptions {
-  const { length, seed, signal, now } = options;
-  return { depth: length, workers: 1, seed, timeoutSeconds, memoryBytes: null, signal, now };
+function exploreOptions(options: CompareOptions, budget: Budget): ExploreOptions {
+  const { length, seed, now } = options;
+  return { depth: length, workers: 1, seed, budget, now };
 }
 
-function enumerateWith(
-  problem: Problem,
-  options: CompareOptions,
-  seconds: number | null,
-  engines: Engines,
-): Enumeration {
-  const deadline = deadlineIn(seconds);
-  const expired = (): boolean => options.signal.aborted || deadline.expired();
+function enumerateWith(problem: Problem, options: CompareOptions, budget: Budget, engines: Engines): Enumeration {
+  const expired = (): boolean => budget.spent() !== null;
   return engines.enumerate(problem, { depth: options.length, states: options.states, expired });
 }
 
-function symbolicSettings(options: CheckOptions, seconds: number | null): AcceptanceOptions {
-  const deadline = deadlineIn(seconds);
-  const { signal } = options;
-  const limits = (): CheckLimits => ({ signal, ...timeLimitOf(deadline) });
+function symbolicSettings(options: CheckOptions, budget: Budget): AcceptanceOptions {
+  const limits = (): CheckLimits => ({ budget });
   return {
     solver: isSolverName(options.solver) ? options.solver : "auto",
     encoding: chooseEncoding(options.encoding, options.solver),

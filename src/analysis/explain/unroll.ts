@@ -111,7 +111,8 @@ function matches(claim: Target["claim"], verdict: Counterexample): boolean {
 }
 
 /** Throws `NoAnswer` if one of the limits is reached. */
-export function throwAtLimit({ milliseconds = Infinity, workSeconds = Infinity, signal }: CheckLimits): void {
-  if (signal?.aborted === true || milliseconds <= 1) throw new NoAnswer("there was not enough time");
+export function throwAtLimit({ budget, workSeconds = Infinity }: CheckLimits): void {
+  if (budget !== undefined && (budget.signal.aborted || budget.millisecondsLeft() <= 1))
+    throw new NoAnswer("there was not enough time");
   if (workSeconds <= 0) throw new NoAnswer(budgetSpent.detail);
 }

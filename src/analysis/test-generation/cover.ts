@@ -1,11 +1,10 @@
-import { stopwatch } from "../../runtime/index.ts";
+import { type Budget, type Limit, LimitReached, stopwatch } from "../../runtime/index.ts";
 import type { Sources } from "../../core/diagnostic/index.ts";
 import { createLevelled } from "../../eval/explicit/index.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Expr, Problem } from "../../core/ir/ir.ts";
 import type { ActionLabel } from "../../core/trace/index.ts";
 import type { Value } from "../../core/value/index.ts";
-import { type Limit, LimitReached, Limits } from "../../eval/verdict/limits.ts";
 import type { Reporter } from "../../eval/verdict/report.ts";
 import { StateMap } from "../../core/value/state-map.ts";
 import { chooseFew } from "./choose-few.ts";
@@ -20,9 +19,7 @@ export interface CoverOptions {
   readonly length: number | null;
   /** States that are looked at, at most. */
   readonly most: number;
-  readonly timeoutSeconds: number | null;
-  readonly signal: AbortSignal;
-  readonly poll: () => void;
+  readonly budget: Budget;
   /** Texts of the spec, for reasons. */
   readonly sources: Sources;
 }
@@ -96,7 +93,7 @@ class Search {
   async run({ step }: Reporter): Promise<CoverReport["cut"]> {
     const { length, most } = this.#options;
     const elapsed = stopwatch();
-    const limits = new Limits(this.#options);
+    const budget = this.#options.budget.child();
     const { evaluator, atLevel } = this.#levelled;
     for (const { values } of evaluator.initialStates(this.#problem.init)) this.#add(values, null);
     for (let i = 0; i < this.states.length && !this.#judge.isDone; i++) {
@@ -112,9 +109,9 @@ class Search {
       for (const { values, action } of evaluator.successors(this.#problem.next, from.values))
         if (this.#ofSteps.every((e) => evaluator.step(e, from.values, values) === true))
           this.#take(from, action, values);
-      if (!limits.due) continue;
+      if (!budget.due) continue;
       try {
-        await limits.pause(0);
+        await budget.pause(0);
       } catch (error) {
         if (error instanceof LimitReached) return error.limit;
         throw error;

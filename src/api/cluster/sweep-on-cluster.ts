@@ -27,7 +27,7 @@ export async function sweepOnCluster(
   const run = begin(options);
   const bundle = bundleOf(model, combinations);
   const joined = await joinOrReason(url, bundle, (text) => options.onNote?.(text));
-  const rest = { ...options, timeoutSeconds: run.left() ?? undefined };
+  const rest = { ...options, timeoutSeconds: run.budget.deadline.left() ?? undefined };
   if (joined instanceof NoQueue) return alone(await sweep(model, combinations, rest, check), url, joined.message);
   const atOnce = Math.min(combinations.length, Math.max(1, Math.floor(joined.places / leastPlaces)));
   const runner: Runner = { ...joined, places: Math.ceil(joined.places / atOnce) };
@@ -41,5 +41,5 @@ export async function sweepOnCluster(
       void turn.then(() => here.release());
     }
   };
-  return leaveQueue(sweep(model, combinations, rest, ask, atOnce), Promise.resolve(joined), url, run);
+  return leaveQueue(sweep(model, combinations, rest, ask, atOnce), Promise.resolve(joined), url, run.budget.deadline);
 }

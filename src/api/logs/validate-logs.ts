@@ -107,8 +107,8 @@ async function followOne(follower: Follower, log: AsyncIterable<TimedLine>, paus
 function pauseOf(run: Run): Pause {
   let count = 0;
   return async (depth) => {
-    if (++count % tuning.logs.linesPerCheckpoint > 0 && !run.expired()) return false;
-    await checkpoint(run.signal);
+    if (++count % tuning.logs.linesPerCheckpoint > 0 && !run.budget.deadline.expired()) return false;
+    await checkpoint(run.budget.signal);
     run.reporter.step({ depth, done: true, unit: "line", seconds: run.measured({}).wallSeconds, terms: 0 });
     return limitOf(run) !== null;
   };
@@ -142,6 +142,6 @@ function resultOf(found: LineAnswer): Followed["result"] {
 }
 
 function limitOf(run: Run): string | null {
-  if (run.signal.aborted) return "interrupted";
-  return run.expired() ? "the time limit was reached" : null;
+  if (run.budget.signal.aborted) return "interrupted";
+  return run.budget.deadline.expired() ? "the time limit was reached" : null;
 }

@@ -1,5 +1,6 @@
+import { Budget } from "../../runtime/index.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
-import { Budget, Spent } from "../../eval/problem/constant-values.ts";
+import { Budget as EvaluationCount, Spent } from "../../eval/problem/constant-values.ts";
 import { explore } from "../../engines/bfs/explore.ts";
 import { silentReporter } from "../../eval/verdict/report.ts";
 import { allVerdicts } from "../../eval/verdict/result.ts";
@@ -33,9 +34,9 @@ export async function countReachable(
     const { warnings, ...result } = await explore(
       { ...problem, ...ignored, checks, program: { ...program, assumptions: [] } },
       {
-        ...{ depth: null, workers: 1, seed: 1, timeoutSeconds: null, memoryBytes: null, now: () => 0 },
-        signal: new AbortController().signal,
-        profiler: new Budget(maxEvaluations),
+        ...{ depth: null, workers: 1, seed: 1, now: () => 0 },
+        budget: new Budget(),
+        profiler: new EvaluationCount(maxEvaluations),
         onState: (_, steps) => {
           within[steps] = ++states;
           if (states > maxStates) throw new Spent();

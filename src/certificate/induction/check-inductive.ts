@@ -1,4 +1,4 @@
-import { deadlineIn, linkedSignal, stopwatch, tuning, workwatch } from "../../runtime/index.ts";
+import { type Budget, stopwatch, tuning, workwatch } from "../../runtime/index.ts";
 import { invariant } from "../../base/invariant.ts";
 import { chooseEncoding } from "../../../encodings/index.ts";
 import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
@@ -8,7 +8,7 @@ import { createMachine } from "../../eval/unrolling/create-machine.ts";
 import { type Disagreement, Probe, type Sample, testInvariant } from "../cross-check/index.ts";
 import type { NamedAction } from "../../eval/problem/named-actions.ts";
 import type { Reporter } from "../../eval/verdict/report.ts";
-import { Induction, type InductionContext } from "./induction.ts";
+import { Induction } from "./induction.ts";
 import { type Obligation, type Share, undecided } from "./obligation.ts";
 import type { Profiler } from "../../core/profile/index.ts";
 
@@ -35,8 +35,7 @@ export interface InductOptions {
   readonly solver: string;
   /** "auto" is "mixed": bits, and integers of the solver where a range is wide. */
   readonly encoding: string;
-  readonly timeoutSeconds: number | null;
-  readonly signal: AbortSignal;
+  readonly budget: Budget;
   /** Where recursion may go on forever, cut it short, and show that no state of the candidate goes so far. An obligation that
    *  holds then counts only together with all others. Absent: false. */
   readonly unfolds?: boolean;
@@ -82,21 +81,23 @@ export async function checkInductive(
     options.length >= 1 && options.maxErrors >= 1,
     "k-induction assumes at least one state, and an obligation has at least one counterexample",
   );
-  const clocks = { elapsed: stopwatch(), deadline: deadlineIn(options.timeoutSeconds) };
+  const elapsed = stopwatch();
   const partsWith = async (size: number | undefined): Promise<Parts> => {
     const refused = new AbortController();
-    const signal = linkedSignal(options.signal, refused.signal);
-    const parts = await checkWithin(problem, { ...options, size, signal }, reporter, clocks, Infinity, () => {
+    const budget = options.budget.child({ signal: refused.signal });
+    const parts = await checkWithin(problem, { ...options, size, budget }, reporter, elapsed, Infinity, () => {
       if (options.unfolds === true) refused.abort();
     });
-    return refused.signal.aborted ? checkWithin(problem, { ...options, size }, reporter, clocks, fewUnfoldings) : parts;
+    return refused.signal.aborted
+      ? checkWithin(problem, { ...options, size }, reporter, elapsed, fewUnfoldings)
+      : parts;
   };
   // larger values are costly, and needed only for counterexamples
   const parts = await partsWith(options.size === undefined ? undefined : 1);
   const isOpen = parts.some((part) => part.isTruncated || part.obligations.some((o) => o.answer === "unknown"));
   if (!isOpen || options.size === undefined) return reportOf(problem, options, parts);
   const { decideUnbounded } = await import("./unbounded-induction.ts");
-  return reportOf(problem, options, await decideUnbounded(problem, options, parts, partsWith, clocks.deadline));
+  return reportOf(problem, options, await decideUnbounded(problem, options, parts, partsWith));
 }
 
 /** All parts have the same limit of `unfoldings`: one of them shows for all that no state needs more. `tooDeep` is called
@@ -105,7 +106,7 @@ async function checkWithin(
   problem: Problem,
   options: InductOptions,
   reporter: Reporter,
-  clocks: Pick<InductionContext, "elapsed" | "deadline">,
+  elapsed: () => number,
   unfoldings: number,
   tooDeep: () => void = () => {},
 ): Promise<Parts> {
@@ -126,7 +127,7 @@ async function checkWithin(
       // the witness hears nothing of the others: its models would depend on their number
       more: (isApart): Promise<Solver> => createSolver(solverName, terms, isApart ? { isApart, ...shared } : {}),
     });
-    const induction = new Induction({ problem, machine, solvers, options, reporter, probe, ...clocks });
+    const induction = new Induction({ problem, machine, solvers, options, reporter, probe, elapsed });
     const { obligations } = induction;
     let result: T | null = null;
     try {

@@ -1,11 +1,10 @@
-import type { Deadline } from "../../runtime/index.ts";
 import { invariant } from "../../base/invariant.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Check, NamedExpr, Problem } from "../../core/ir/ir.ts";
 import type { Wrong } from "../../core/ir/wrong.ts";
 import type { Lanes } from "../../solver/lanes.ts";
 import { knowsIntegers } from "../../solver/names.ts";
-import { type Answer, type CheckLimits, type Solver, timeLimitOf } from "../../solver/solver.ts";
+import type { Answer, CheckLimits, Solver } from "../../solver/solver.ts";
 import {
   type EncodedPredicate,
   type Machine,
@@ -47,9 +46,8 @@ export interface InductionContext {
   readonly reporter: Reporter;
   /** The explicit evaluator of the cross-check; null where that is off. */
   readonly probe: Probe | null;
-  /** Both are of the whole proof. */
+  /** Of the whole proof. */
   readonly elapsed: () => number;
-  readonly deadline: Deadline;
 }
 
 /** When a conjunct does not hold: it is false, or cannot be evaluated although all conjuncts before it are true. */
@@ -457,9 +455,8 @@ export class Induction {
     solver: Pick<Solver, "check"> = this.#cx.solvers,
     limits: CheckLimits = {},
   ): Promise<Answer> {
-    const { signal } = this.#cx.options;
-    if (signal.aborted) return { kind: "unknown", reason: "interrupted" };
-    if (this.#cx.deadline.expired()) return { kind: "unknown", reason: "timeout" };
-    return solver.check(assumptions, { ...limits, ...timeLimitOf(this.#cx.deadline), signal });
+    const { budget } = this.#cx.options;
+    const reason = budget.spent();
+    return reason === null ? solver.check(assumptions, { ...limits, budget }) : { kind: "unknown", reason };
   }
 }

@@ -10,7 +10,7 @@ import { NotLifted } from "../../eval/first-order/lifted.ts";
 import { type Claimed, SizeQuestions } from "../../eval/first-order/size-questions.ts";
 import { mentionsWideSet } from "../../eval/first-order/unenumerated.ts";
 import { splitConjuncts } from "../../eval/problem/split-conjuncts.ts";
-import { type Deadline, tuning } from "../../runtime/index.ts";
+import { tuning } from "../../runtime/index.ts";
 import { quantifiedSolver } from "../../solver/index.ts";
 import { coveringPaths, Disagreement, pathsIn } from "../cross-check/index.ts";
 import { assignmentsAndTests, assumedBy, untypedVariables } from "./candidate-states.ts";
@@ -25,7 +25,6 @@ export async function decideUnbounded(
   options: InductOptions,
   parts: Parts,
   partsWith: (size: number | undefined) => Promise<Parts>,
-  deadline: Deadline,
 ): Promise<Parts> {
   const all = parts.flatMap((part) => part.obligations);
   const open = all.filter((o) => o.answer === "unknown" && o.reason !== leftToOthers);
@@ -35,7 +34,7 @@ export async function decideUnbounded(
   const assumed = assumedBy(options);
   const isWide = (): boolean => mentionsWideSet(evaluator)(and([assumed.expr, next ?? truth]));
   if (!isTruncated && (open.length === 0 || untypedVariables(program, assumed).length > 0 || !isWide())) return parts;
-  const isOver = (): boolean => options.signal.aborted || deadline.expired();
+  const isOver = (): boolean => options.budget.spent() !== null;
   const needs = {
     initiation: parts[0].obligations.some((o) => open.includes(o)),
     steps: isTruncated || open.some((o) => o.conjunct.name !== noDeadlock),
@@ -46,8 +45,8 @@ export async function decideUnbounded(
   if (!isTruncated) return parts;
   const larger = await partsWith(options.size);
   const bound = `it holds for sets and sequences of up to ${options.size} elements`;
-  const stop = options.signal.aborted ? "interrupted" : "timeout";
-  const reason = isOver() ? stop : isRefuted ? bound : `${bound}; it was not proved for arbitrary sizes: ${obstacle}`;
+  const reason =
+    options.budget.spent() ?? (isRefuted ? bound : `${bound}; it was not proved for arbitrary sizes: ${obstacle}`);
   const [initiation, steps, safety] = revised(isRefuted && isOver() ? parts : larger, (o, part) =>
     o.answer === "holds" && part.isTruncated ? { ...o, answer: "unknown", reason } : o,
   );
@@ -78,7 +77,7 @@ async function obstacleTo(
   const { program, next } = problem;
   const { candidate, safety, complete } = options;
   invariant(next !== null, "there is a next-state relation");
-  const solver = await quantifiedSolver(options.signal);
+  const solver = await quantifiedSolver(options.budget.signal);
   const queries = new SizeQuestions(problem, "arithmetic", evaluator, solver.refutes, isOver);
   const show = async (claim: string, answer: Promise<boolean>): Promise<void> => {
     if (!(await answer)) throw new NotLifted(`Z3 did not prove ${claim}`);

@@ -2,7 +2,7 @@ import { tuning } from "../../runtime/index.ts";
 import { noSpan } from "../../base/span.ts";
 import { type Sample, sampleFor } from "../cross-check/index.ts";
 import { type InductReport, checkInductive } from "../induction/check-inductive.ts";
-import type { RecheckLimits } from "./recheck-limits.ts";
+import type { RecheckOptions } from "./recheck-options.ts";
 import type { Reporter } from "../../eval/verdict/report.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Expr, NamedExpr } from "../../core/ir/ir.ts";
@@ -17,7 +17,7 @@ import { readCertificate } from "./read-certificate.ts";
 export async function recheckCertificate(
   text: CertificateText,
   host: FileHost,
-  limits: RecheckLimits & { readonly workers?: number; readonly sample?: Sample | undefined },
+  options: RecheckOptions & { readonly workers?: number; readonly sample?: Sample | undefined },
   reporter: Reporter,
 ): Promise<InductReport> {
   const read = readCertificate(text, host);
@@ -32,9 +32,9 @@ export async function recheckCertificate(
     {
       candidate,
       ...(constantInit === null ? {} : { constantInit }),
-      safety: limits.isLemma === true ? [] : safety,
+      safety: options.isLemma === true ? [] : safety,
       size: tuning.integerProofs.size,
-      complete: limits.isLemma !== true,
+      complete: options.isLemma !== true,
       perAction: true,
       length: text.certificate.length,
       maxErrors: 1,
@@ -43,8 +43,8 @@ export async function recheckCertificate(
       encoding: "auto",
       unfolds: true,
       isProving: true,
-      ...limits,
-      sample: limits.sample && sampleFor(again, limits.sample),
+      ...options,
+      sample: options.sample && sampleFor(again, options.sample),
     },
     reporter,
   ).catch((error: unknown) => {

@@ -1,7 +1,7 @@
 import { sampleOf } from "../cross-check/index.ts";
 import type { InductReport } from "../induction/check-inductive.ts";
 import type { Certificate } from "../invariant/certificate-module.ts";
-import type { RecheckLimits } from "./recheck-limits.ts";
+import type { RecheckOptions } from "./recheck-options.ts";
 import type { Reporter } from "../../eval/verdict/report.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Model } from "../../frontend/model/index.ts";
@@ -12,11 +12,11 @@ export async function recheckInModel(
   certificate: Certificate,
   problem: Problem,
   model: Model,
-  limits: RecheckLimits & { readonly workers?: number },
+  options: RecheckOptions & { readonly workers?: number },
   reporter: Reporter,
 ): Promise<InductReport> {
   const { recheckCertificate } = await import("./recheck-certificate.ts"); // with the parser
   const text = certificateText(certificate, problem, model);
-  const sample = limits.crossCheck === false ? undefined : sampleOf(problem);
-  return recheckCertificate(text, model.host, { ...limits, sample }, reporter);
+  const sample = options.crossCheck === false ? undefined : sampleOf(problem);
+  return recheckCertificate(text, model.host, { ...options, sample }, reporter);
 }

@@ -1,8 +1,7 @@
-import { every, spend, ticks, tuning, workwatch } from "../../runtime/index.ts";
+import { every, LimitReached, spend, ticks, tuning, workwatch } from "../../runtime/index.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import { Asymmetry } from "../../eval/explicit/index.ts";
 import { isOutOfMemory } from "../../runtime/is-out-of-memory.ts";
-import { LimitReached, type Limits } from "../../eval/verdict/limits.ts";
 import type { Forecast, Reporter } from "../../eval/verdict/report.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 import type { Aspect } from "../../search/aspect.ts";
@@ -20,7 +19,6 @@ import type { SearchTools } from "../../search/search-tools.ts";
 import { type Violation, violationFilter } from "./violations.ts";
 
 export interface BreadthFirstSettings extends ExploreOptions {
-  readonly limits: Limits;
   /** What the problem of the tools is of the one that helper threads read. */
   readonly aspect: Aspect;
   /** Whether all states and steps are to be kept. */
@@ -62,7 +60,10 @@ export class BreadthFirstSearch {
     this.#reporter = reporter;
     this.#saved = settings.checkpoints?.saved ?? null;
     this.#isReported = violationFilter(settings.maxViolations ?? 0);
-    this.#store = new StateStore({ ...settings, keepsLog: settings.checkpoints !== undefined }, note);
+    this.#store = new StateStore(
+      { ...settings, memoryBytes: settings.budget.memoryBytes, keepsLog: settings.checkpoints !== undefined },
+      note,
+    );
     this.graph = new StateGraph(this.#store.codec, settings.workers, tools.problem.program.variables.length);
     this.#threads = new SearchThreads(tools, this.#store, settings, {
       bytes: () => this.#bytes,
@@ -238,7 +239,7 @@ export class BreadthFirstSearch {
     facts.shared.restore(generated, distinct, distinct - saved.queue);
     facts.diameter = saved.diameter;
     for (const _ of restoreStore(this.#store, saved.files, this.#tools, checkpoints.disk))
-      await this.#settings.limits.pause(this.#bytes);
+      await this.#settings.budget.pause(this.#bytes);
     this.#record(saved.violations);
     this.#steps = saved.steps;
     checkpoints.resumed(saved);

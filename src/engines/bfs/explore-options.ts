@@ -1,4 +1,4 @@
-import type { ThreadGrant } from "../../runtime/index.ts";
+import type { Budget, ThreadGrant } from "../../runtime/index.ts";
 import type { Profiler } from "../../core/profile/index.ts";
 import type { Value } from "../../core/value/value.ts";
 import type { SearchStatistics } from "../../search/counters.ts";
@@ -25,13 +25,8 @@ export interface ExploreOptions {
   /** Makes the threads besides the one that `explore` is called in; without it everything happens there. */
   readonly startHelper?: StartHelper;
   readonly seed: number;
-  readonly timeoutSeconds: number | null;
-  /** Limit of the memory for states, in bytes; the search ends with `unknown` before it takes more. Null: none. */
-  readonly memoryBytes: number | null;
-  /** Aborted on Ctrl-C. */
-  readonly signal: AbortSignal;
-  /** Lets in what may abort it, without waiting. */
-  readonly poll?: () => void;
+  /** The search ends with `unknown` before its states exceed the memory of the budget. */
+  readonly budget: Budget;
   /** Seconds since 1970, for JavaTime. */
   readonly now: () => number;
   /** Called with the number of distinct initial states, once all are known. */
@@ -43,7 +38,7 @@ export interface ExploreOptions {
   /** Measures what is evaluated in the thread that `explore` is called in. */
   readonly profiler?: Profiler;
   readonly bound?: Bound;
-  /** Takes the states that exceed `memoryBytes`, except for a liveness graph. */
+  /** Takes the states that exceed that memory, except for a liveness graph. */
   readonly disk?: Disk;
   /** Only for a problem without temporal properties, and with its `disk`. */
   readonly checkpoints?: Checkpoints;

@@ -6,7 +6,7 @@ import { trueOfAll } from "../../eval/temporal/true-of-all.ts";
 import { engineDiagnostic } from "../../eval/verdict/catalogue.ts";
 import { checkAssumptions } from "../../eval/verdict/check-assumptions.ts";
 import { limitOrError } from "../../eval/verdict/limit-verdict.ts";
-import { Limits } from "../../eval/verdict/limits.ts";
+import type { Budget } from "../../runtime/index.ts";
 import { type Reporter, silentReporter } from "../../eval/verdict/report.ts";
 import { restricted, restrictionsOf } from "../../eval/verdict/restriction.ts";
 import type { Untaken } from "../../eval/verdict/untaken.ts";
@@ -33,11 +33,10 @@ import { hiddenInput } from "../../search/hidden-input.ts";
  *  judged along the way, and at the end. SYMMETRY is used for as long as everything that is evaluated treats exchanged
  *  values alike; where something does not, the search begins anew without it. */
 export async function explore(problem: Problem, wanted: ExploreOptions, reporter: Reporter): Promise<ExploreResult> {
-  const options = withSafeWorkers(problem, wanted);
-  const limits = new Limits(options);
+  const options = { ...withSafeWorkers(problem, wanted), budget: wanted.budget.child() };
   const { aspect = "all", warnings = [] } = options.checkpoints?.saved ?? {};
   try {
-    return await searchStates(problem, aspect, options, limits, reporter, [...warnings]);
+    return await searchStates(problem, aspect, options, reporter, [...warnings]);
   } catch (error) {
     if (!(error instanceof Asymmetry) || problem.symmetry === null) throw error;
     const warning = engineDiagnostic(
@@ -47,7 +46,7 @@ export async function explore(problem: Problem, wanted: ExploreOptions, reporter
     );
     options.disk?.clear();
     const checkpoints = options.checkpoints && { ...options.checkpoints, saved: null };
-    return searchStates(problem, "without symmetry", { ...options, checkpoints }, limits, reporter, [warning]);
+    return searchStates(problem, "without symmetry", { ...options, checkpoints }, reporter, [warning]);
   }
 }
 
@@ -73,7 +72,6 @@ async function searchStates(
   given: Problem,
   aspect: Aspect,
   options: ExploreOptions,
-  limits: Limits,
   reporter: Reporter,
   warnings: Diagnostic[],
 ): Promise<ExploreResult> {
@@ -110,7 +108,7 @@ async function searchStates(
       if (Number.isInteger(Math.log2(search.violations.length)))
         options.onViolations?.(report([...search.violations], warnings, search.statistics()));
     };
-    const settings = { ...options, limits, aspect, wantsGraph, warnings, onViolation };
+    const settings = { ...options, aspect, wantsGraph, warnings, onViolation };
     const search = new BreadthFirstSearch(tools, settings, reporter);
     violations = search.violations;
     const observe = (): Promise<null> => {
@@ -119,10 +117,10 @@ async function searchStates(
       return Promise.resolve(null);
     };
     let verdicts = wantsGraph
-      ? await searchBehaviours(problem, search, limits, seed, warn)
+      ? await searchBehaviours(problem, search, options.budget, seed, warn)
       : [(await search.run(observe)) ?? search.holds()];
     if (search.isDone && problem.liveness.length > 0) {
-      if (!isWhole) verdicts = await searchWholeStates(problem, search, options, limits, warn);
+      if (!isWhole) verdicts = await searchWholeStates(problem, search, options, warn);
       verdicts = verdicts.map(openBeyondDepth);
     }
     return finalReport(tools, search, verdicts, warnings);
@@ -184,13 +182,13 @@ function reportOfBound(problem: Problem, search: BreadthFirstSearch, warnings: r
 async function searchBehaviours(
   problem: Problem,
   search: BreadthFirstSearch,
-  limits: Limits,
+  budget: Budget,
   seed: number,
   warn: (warning: Diagnostic) => void,
   most = Infinity,
 ): Promise<readonly Verdict[]> {
   const { graph } = search;
-  const liveness = new LivenessSearch(problem, graph, limits, seed);
+  const liveness = new LivenessSearch(problem, graph, budget, seed);
   const tooMany: Verdict = {
     kind: "unknown",
     depth: 0,
@@ -212,12 +210,11 @@ async function searchWholeStates(
   problem: Problem,
   reduced: BreadthFirstSearch,
   options: ExploreOptions,
-  limits: Limits,
   warn: (warning: Diagnostic) => void,
 ): Promise<readonly Verdict[]> {
   const { distinct } = reduced.statistics();
   const most = problem.view === null ? Infinity : Math.max(fewStates, statesOfOneView * distinct);
-  const verdicts = await checkLiveness(problem, options, warn, limits, most);
+  const verdicts = await checkLiveness(problem, options, warn, most);
   const { depth } = reduced.holds();
   return verdicts.map((v) => (v.kind === "holds" || v.kind === "unknown" ? { ...v, depth } : v));
 }
@@ -229,7 +226,6 @@ export async function checkLiveness(
   problem: Problem,
   options: ExploreOptions,
   warn: (warning: Diagnostic) => void,
-  limits = new Limits(options),
   most = Infinity,
 ): Promise<readonly Verdict[]> {
   const { workers, seed, now } = withSafeWorkers(problem, options);
@@ -241,12 +237,11 @@ export async function checkLiveness(
     workers,
     onState: undefined,
     onInitialStates: undefined,
-    limits,
     aspect,
     wantsGraph: true,
   } as const;
   const search = new BreadthFirstSearch(tools, settings, silentReporter);
-  return searchBehaviours(problem, search, limits, seed, warn, most);
+  return searchBehaviours(problem, search, options.budget, seed, warn, most);
 }
 
 /** Nothing is known of the behaviours that go beyond the depth. */

@@ -6,7 +6,7 @@ import type { ExploreOptions } from "./explore-options.ts";
 import type { Claim, Finding } from "../../search/finding.ts";
 import type { FingerprintSet } from "./fingerprint-set.ts";
 import { ByteWriter } from "./byte-writer.ts";
-import { LimitReached } from "../../eval/verdict/limits.ts";
+import { LimitReached } from "../../runtime/index.ts";
 import { writeLink } from "./predecessors.ts";
 import { IntList } from "../../base/int-list.ts";
 import { rebuild } from "../../search/rebuild-trace.ts";

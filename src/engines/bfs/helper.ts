@@ -1,9 +1,8 @@
 import { type MessagePort, receiveMessageOnPort } from "node:worker_threads";
-import { ThreadGrant } from "../../runtime/index.ts";
+import { LimitReached, ThreadGrant } from "../../runtime/index.ts";
 import { invariant } from "../../base/invariant.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { aspectOf } from "../../search/aspect.ts";
-import { LimitReached } from "../../eval/verdict/limits.ts";
 import { DiskFailure } from "./disk/disk.ts";
 import { openReader } from "./disk/file-access.node.ts";
 import { recordingDataFiles } from "./disk/model-identity.node.ts";

@@ -1,5 +1,4 @@
-import { LimitReached } from "../../eval/verdict/limits.ts";
-import { muteWork, tuning, workwatch } from "../../runtime/index.ts";
+import { LimitReached, muteWork, tuning, workwatch } from "../../runtime/index.ts";
 import { nextTurn } from "../../runtime/next-turn.ts";
 import { isExitRequested } from "../../search/exit-request.ts";
 import type { Finding } from "../../search/finding.ts";
@@ -169,7 +168,7 @@ export class SearchThreads {
         const finding = explorer.next(steps + 1);
         if (finding !== null) return [finding];
         if (explorer.violations.length > 0) this.#hooks.violations(explorer.violations.splice(0));
-        if (this.#settings.limits.due) await this.#pause();
+        if (this.#settings.budget.due) await this.#pause();
       }
       if (this.#store.set.isNumbered) edges[firstEdges + i] = explorer.edges;
     }
@@ -177,10 +176,10 @@ export class SearchThreads {
   }
 
   async #pause(): Promise<void> {
-    const { limits, checkpoints } = this.#settings;
+    const { budget, checkpoints } = this.#settings;
     this.rate?.chargeUpTo(this.#shared.expanded);
     try {
-      await limits.pause(this.#hooks.bytes());
+      await budget.pause(this.#hooks.bytes());
     } catch (error) {
       if (checkpoints === undefined || !(error instanceof LimitReached)) throw error;
       this.limit = error;
@@ -190,15 +189,15 @@ export class SearchThreads {
     this.#hooks.progress();
   }
 
-  /** Checks the limits while the successors of one state, or the initial states, are enumerated. */
+  /** Checks the budget while the successors of one state, or the initial states, are enumerated. */
   #look(): void {
-    const { limits, checkpoints } = this.#settings;
+    const { budget, checkpoints } = this.#settings;
     if (this.explorer.outputBytes >= this.#store.maxOutputBytes) {
       this.#store.add(this.explorer.takeStates());
       this.#store.trim();
     }
     try {
-      limits.look(this.#hooks.bytes());
+      budget.look(this.#hooks.bytes());
     } catch (error) {
       // a half-expanded state cannot be saved, so it gets a little time to finish
       const mayFinish = checkpoints !== undefined && this.#lateLooks++ < tuning.disk.slicesToFinish;
@@ -272,7 +271,7 @@ export class SearchThreads {
       this.#attemptsAtRoom = 0;
       if (!set.needsRoom || this.#failure !== null) return;
       try {
-        this.#store.makeRoom(this.#settings.limits.allows(this.#hooks.bytes() + set.bytes));
+        this.#store.makeRoom(this.#hooks.bytes() + set.bytes <= this.#settings.budget.memoryBytes);
         this.helpers.tellSet(set.memory);
       } catch (error) {
         this.#fail(error);

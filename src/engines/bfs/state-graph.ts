@@ -1,6 +1,6 @@
 import type { Value } from "../../core/value/value.ts";
 import { IntList } from "../../base/int-list.ts";
-import { LimitReached } from "../../eval/verdict/limits.ts";
+import { LimitReached } from "../../runtime/index.ts";
 import { BytePages } from "./byte-pages.ts";
 import { type Batch, BatchReader } from "./state-batches.ts";
 import type { StateCodec } from "./state-codec.ts";

@@ -1,5 +1,4 @@
-import { LimitReached } from "../../eval/verdict/limits.ts";
-import { spend, tuning } from "../../runtime/index.ts";
+import { LimitReached, spend, tuning } from "../../runtime/index.ts";
 import type { Disk, StoredFile } from "./disk/disk.ts";
 import { FingerprintSet } from "./fingerprint-set.ts";
 import { Predecessors } from "./predecessors.ts";
@@ -15,7 +14,7 @@ export interface NewStates {
 
 export interface StoreSettings {
   readonly workers: number;
-  readonly memoryBytes: number | null;
+  readonly memoryBytes: number;
   readonly wantsGraph: boolean;
   readonly disk?: Disk | undefined;
   readonly keepsLog: boolean;
@@ -46,7 +45,7 @@ export class StateStore {
   constructor({ workers, memoryBytes, wantsGraph, disk, keepsLog }: StoreSettings, note: (text: string) => void) {
     const { shares, roundBytes, budgetPerValue } = tuning.disk;
     this.#disk = wantsGraph ? undefined : disk;
-    this.#budget = this.#disk === undefined ? Infinity : (memoryBytes ?? Infinity);
+    this.#budget = this.#disk === undefined ? Infinity : memoryBytes;
     this.#roundBytes = Math.min(workers * roundBytes, this.#budget * shares.round);
     this.#note = note;
     this.maxOutputBytes = wantsGraph ? Infinity : (2 * this.#roundBytes) / workers;

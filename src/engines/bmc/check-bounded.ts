@@ -12,7 +12,7 @@ import { Search } from "./search.ts";
 import { invariant } from "../../base/invariant.ts";
 import { type EncodingName, chooseEncoding } from "../../../encodings/index.ts";
 import { createLevelled } from "../../eval/explicit/levelled.ts";
-import { deadlineIn, tuning } from "../../runtime/index.ts";
+import { tuning } from "../../runtime/index.ts";
 
 /** Bounded model checking (Biere, Cimatti, Clarke, Zhu, TACAS'99): unrolls Next step by step and asks, at each depth,
  *  for something bad. So the first counterexample is a shortest one, unless an arithmetic query was postponed.
@@ -26,12 +26,10 @@ export async function checkBounded(problem: Problem, options: CheckOptions, repo
   if (problem.init === null || problem.next === null)
     return report({ kind: "holds", depth: 0, complete: true }, 0, options.solver);
   const encoding = chooseEncoding(options.encoding, options.solver);
-  const deadline = deadlineIn(options.timeoutSeconds);
   let exchanges = options.maxErrors > 1 ? [] : exchangesOf(problem); // each counterexample stands for its permutations
   for (let attempt = 0; ; ) {
     try {
-      const own = { ...options, attempt, timeoutSeconds: deadline.left() };
-      const found = await searchWith(problem, own, reporter, encoding, exchanges);
+      const found = await searchWith(problem, { ...options, attempt }, reporter, encoding, exchanges);
       if (found !== null) return found;
       attempt++;
     } catch (error) {

@@ -1,9 +1,9 @@
-import { type Deadline, deadlineIn, stopwatch } from "../../runtime/index.ts";
+import { stopwatch } from "../../runtime/index.ts";
 import { InternalError } from "../../base/invariant.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import type { Expr, Problem } from "../../core/ir/ir.ts";
 import type { SatOptions } from "../../solver/sat-solver.ts";
-import { type Answer, type Solver, timeLimitOf } from "../../solver/solver.ts";
+import type { Answer, Solver } from "../../solver/solver.ts";
 import {
   type Machine,
   OrderMatters,
@@ -61,7 +61,6 @@ export class Search {
   readonly #reporter: Reporter;
   readonly #steps: Step[] = []; // steps[k].state is the state after k steps
   readonly #elapsed = stopwatch();
-  readonly #deadline: Deadline;
   readonly #vacuity: Vacuity | null;
   readonly #assertions: Assertions;
   readonly #liveness: BoundedLiveness | null;
@@ -73,7 +72,6 @@ export class Search {
     this.#machine = machine;
     this.#solver = solver;
     this.#options = options;
-    this.#deadline = deadlineIn(options.timeoutSeconds);
     this.#reporter = reporter;
     this.#vacuity =
       options.findVacuous === true
@@ -319,10 +317,9 @@ export class Search {
   }
 
   async #answer(assumptions: readonly Term[], workSeconds?: number): Promise<Answer> {
-    const { signal } = this.#options;
-    if (signal.aborted) return { kind: "unknown", reason: "interrupted" };
-    if (this.#deadline.expired()) return { kind: "unknown", reason: "timeout" };
-    return this.#solver.check(assumptions, { signal, workSeconds, ...timeLimitOf(this.#deadline) });
+    const { budget } = this.#options;
+    const reason = budget.spent();
+    return reason === null ? this.#solver.check(assumptions, { budget, workSeconds }) : { kind: "unknown", reason };
   }
 
   #stop(answer: Extract<Answer, { kind: "unknown" }>): false {

@@ -1,6 +1,6 @@
 import type { Problem } from "../../core/ir/ir.ts";
 import { checkAssumptions } from "../../eval/verdict/check-assumptions.ts";
-import { LimitReached, Limits } from "../../eval/verdict/limits.ts";
+import { type Budget, LimitReached } from "../../runtime/index.ts";
 import type { Reporter } from "../../eval/verdict/report.ts";
 import { restricted, restrictionsOf } from "../../eval/verdict/restriction.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
@@ -16,10 +16,7 @@ import { vacuityOf } from "../../search/vacuity-of.ts";
 export interface DepthFirstOptions {
   /** Greatest number of steps. */
   readonly length: number;
-  readonly timeoutSeconds: number | null;
-  readonly signal: AbortSignal;
-  /** Lets in what may abort it, without waiting. */
-  readonly poll?: () => void;
+  readonly budget: Budget;
   /** Seconds since 1970, for JavaTime. */
   readonly now: () => number;
 }
@@ -36,8 +33,8 @@ export async function searchDepthFirst(
   const { now } = options;
   const print = (text: string): void => reporter.note(text);
   const tools = searchTools(problem, { mode: "dfs", shared: new SharedSearch(1), seed: 0, now, print });
-  const limits = new Limits(options);
-  const search = new DepthFirstSearch(tools, options.length, () => limits.look(0));
+  const budget = options.budget.child();
+  const search = new DepthFirstSearch(tools, options.length, () => budget.look(0));
   const report = (verdict: Verdict): Result => {
     const { counts } = search.expander;
     const seen = verdict.kind === "holds" ? vacuityOf(problem, verdict, counts) : null;
@@ -57,8 +54,8 @@ export async function searchDepthFirst(
   try {
     for (let verdict = search.start(); ; verdict = search.next()) {
       if (verdict !== null) return report(verdict);
-      if (!limits.due) continue;
-      await limits.pause(0);
+      if (!budget.due) continue;
+      await budget.pause(0);
       const { generated, distinct } = tools.facts.shared;
       const states = { generated, distinct, queue: search.waiting };
       reporter.step({ depth: search.steps, seconds: tools.facts.duration(), terms: 0, states });

@@ -1,7 +1,7 @@
 import type { Expr } from "../../core/ir/ir.ts";
 import type { Value } from "../../core/value/index.ts";
 import { decodeState } from "../../eval/symbolic/index.ts";
-import { tuning } from "../../runtime/index.ts";
+import { type Budget, tuning } from "../../runtime/index.ts";
 import type { Answer, Solver } from "../../solver/solver.ts";
 import { FALSE, not, type Term } from "../../solver/term/term-table.ts";
 import type { IntegerSystem } from "../../transforms/integers/integer-system.ts";
@@ -26,13 +26,13 @@ export class CandidateQueries {
   readonly system: IntegerSystem;
   readonly type: Candidate;
   readonly #solver: Solver;
-  readonly #signal: AbortSignal;
+  readonly #budget: Budget;
 
-  constructor(system: IntegerSystem, type: Candidate, solver: Solver, signal: AbortSignal) {
+  constructor(system: IntegerSystem, type: Candidate, solver: Solver, budget: Budget) {
     this.system = system;
     this.type = type;
     this.#solver = solver;
-    this.#signal = signal;
+    this.#budget = budget;
   }
 
   /** One round of Houdini: finds the candidates that fail initially, or else after a step from all of them. */
@@ -64,7 +64,7 @@ export class CandidateQueries {
         states.push(decodeState(m, state, null, answer.model).values);
         groups.push(open);
       } else if (answer.kind === "unknown") {
-        if (open.length === 1 || this.#signal.aborted) for (const c of open) broken.add(c);
+        if (open.length === 1 || this.#budget.signal.aborted) for (const c of open) broken.add(c);
         else groups.push(...open.map((c) => [c]));
       }
     }
@@ -115,7 +115,7 @@ export class CandidateQueries {
   async #check(assumptions: readonly Term[], isGroup = false): Promise<Answer> {
     const workSeconds = tuning.integerProofs[isGroup ? "groupQuery" : "query"];
     if (assumptions.includes(FALSE)) return { kind: "unsat", core: [FALSE] };
-    if (this.#signal.aborted) return { kind: "unknown", reason: "interrupted" };
-    return this.#solver.check(assumptions, { signal: this.#signal, workSeconds });
+    if (this.#budget.signal.aborted) return { kind: "unknown", reason: "interrupted" };
+    return this.#solver.check(assumptions, { budget: this.#budget, workSeconds });
   }
 }

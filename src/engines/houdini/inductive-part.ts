@@ -1,4 +1,4 @@
-import { budgetOf, deadlineIn, tuning } from "../../runtime/index.ts";
+import { tuning } from "../../runtime/index.ts";
 import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
 import { initialStep, isUnsupported, predicate } from "../../eval/symbolic/index.ts";
 import { TRUE } from "../../solver/term/term-table.ts";
@@ -20,18 +20,16 @@ export interface InductivePart {
 export async function inductivePart(
   problem: Problem,
   predicates: readonly NamedExpr[],
-  options: Pick<InductOptions, "safety" | "timeoutSeconds" | "signal" | "workers">,
+  options: Pick<InductOptions, "safety" | "budget" | "workers">,
 ): Promise<InductivePart | null> {
   const { program } = problem;
-  const { timeoutSeconds } = options;
-  const deadline = deadlineIn(timeoutSeconds);
   const check = (part: readonly NamedExpr[], complete: boolean): Promise<InductReport> => {
     const [{ name, span }] = part;
     const candidate = { name, expr: { kind: "and", items: part.map(({ expr }) => expr), span }, span } as const;
-    const { signal } = complete ? budgetOf(options.signal, tuning.budgets.houdiniSafety) : options;
+    const budget = complete ? options.budget.child({ workSeconds: tuning.budgets.houdiniSafety }) : options.budget;
     const asked = { candidate, complete, safety: complete ? options.safety : [], perAction: true, length: 1 };
     const means = { maxErrors: 1, view: null, solver: "auto", encoding: "auto", workers: options.workers };
-    return checkInductive(problem, { ...asked, ...means, signal, timeoutSeconds: deadline.left() }, silentReporter);
+    return checkInductive(problem, { ...asked, ...means, budget }, silentReporter);
   };
   const all = predicates.flatMap((predicate) => splitConjuncts(program, predicate));
   let part = withValues(problem, [...new Map(all.map((conjunct) => [conjunct.expr, conjunct])).values()]);

@@ -6,13 +6,13 @@ import type { InductReport } from "../../certificate/induction/check-inductive.t
 import type { CheckOptions } from "../../eval/verdict/report.ts";
 import type { EngineDetails, Result } from "../../eval/verdict/result.ts";
 import type { Certificate, CertificateSubject } from "../../certificate/invariant/certificate-module.ts";
-import type { RecheckLimits } from "../../certificate/validate/recheck-limits.ts";
+import type { RecheckOptions } from "../../certificate/validate/recheck-options.ts";
 import type { Predicate } from "../../transforms/predicates/with-predicates.ts";
 
 /** What is left of `CheckOptions` where there is no bound. */
 export interface ProveOptions extends Omit<CheckOptions, "length" | "maxErrors"> {
   /** Checks the text of the certificate. Uses nothing of the search that found it. */
-  readonly recheck: (certificate: Certificate, limits: RecheckLimits) => Promise<InductReport>;
+  readonly recheck: (certificate: Certificate, options: RecheckOptions) => Promise<InductReport>;
   /** How long each way to bound the variables is tried; default `defaultTurns`. */
   readonly turns?: readonly Turn[];
   /** So many reachable states may give the variables their first values; absent: `mostStates`. */

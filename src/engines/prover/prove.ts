@@ -1,8 +1,7 @@
 import { UnboundedInteger } from "../../../encodings/unsupported.ts";
-import { checkpoint, type Deadline, deadlineIn, every, stopwatch, tuning, workwatch } from "../../runtime/index.ts";
+import { checkpoint, every, stopwatch, tuning, workwatch } from "../../runtime/index.ts";
 import { plural } from "../../base/format-count.ts";
 import { InternalError, invariant } from "../../base/invariant.ts";
-import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { type Machine, endless, fewUnfoldings, isUnsupported, predicate } from "../../eval/symbolic/index.ts";
 import { type Held, holdCounters, mayHideDeadlock } from "../../core/ir/hold-counters.ts";
@@ -24,17 +23,13 @@ import { type Untaken, untakenFindings } from "../../eval/verdict/untaken.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 import { mapVerdicts, type Result } from "../../eval/verdict/result.ts";
 import { certificate } from "../../certificate/invariant/certificate.ts";
-import {
-  type Certificate,
-  type CertificateContent,
-  type Conjuncts,
-  certificateModule,
-} from "../../certificate/invariant/certificate-module.ts";
+import type { Certificate } from "../../certificate/invariant/certificate-module.ts";
 import { type BitLiteral, type Cube, bitOf, isPositive } from "../../transforms/finite-domains/cube.ts";
 import type { Ic3Result } from "../ic3/ic3.ts";
 import { kInduction } from "../k-induction/k-induction.ts";
 import { hasLengths } from "../../certificate/invariant/needed-modules.ts";
 import { defaultTurns, type ProveOptions, type ProofResult } from "./prove-options.ts";
+import { contentOf, inductionCertificate, nameableInvariants, type SharedContent } from "./proof-certificate.ts";
 import { proofMachine } from "./proof-machine.ts";
 import { provedNames } from "../../certificate/invariant/proved-names.ts";
 import { searchTogether } from "../ic3/search-together.ts";
@@ -51,7 +46,7 @@ import type { Decided, Escape } from "./search-outcome.ts";
  *  transition system. `proved` is said only after the certificate's text was checked again by `recheck`; so neither the
  *  system nor IC3 nor symmetry has to be trusted. */
 export async function prove(problem: Problem, options: ProveOptions, reporter: Reporter): Promise<ProofResult> {
-  const clocks = { elapsed: stopwatch(), worked: workwatch(), deadline: deadlineIn(options.timeoutSeconds) };
+  const clocks = { elapsed: stopwatch(), worked: workwatch() };
   const initial = await settledAtFirst(problem, options, reporter);
   if (initial !== null) return initial;
   let seen: ProofResult | null = null;
@@ -68,11 +63,10 @@ export async function prove(problem: Problem, options: ProveOptions, reporter: R
   return atLeast(await new Proof(problem, { ...options, onSeen }, reporter, clocks, fewUnfoldings).run());
 }
 
-/** All three run from the start of a proof. */
+/** Both run from the start of a proof. */
 interface Clocks {
   readonly elapsed: () => number;
   readonly worked: () => number;
-  readonly deadline: Deadline;
 }
 
 const termOf = (system: TransitionSystem, l: BitLiteral): Term =>
@@ -139,8 +133,7 @@ class Proof {
         const { initial, start } = built.growth;
         if (widening === null) {
           this.#step(0, "sampling reachable states");
-          const limits = { ...this.#options, timeoutSeconds: this.#clocks.deadline.left() };
-          const { found, ...nearby } = await shapesNearby(this.#machine.m, this.#problem, start, limits);
+          const { found, ...nearby } = await shapesNearby(this.#machine.m, this.#problem, start, this.#options);
           if (found?.verdict.kind === "holds") this.#searchedAll(found);
           else if (found !== null) return this.#counters.size === 0 ? found : this.#counterexample(found.depth + 1);
           widening = {
@@ -176,8 +169,8 @@ class Proof {
 
   /** Whether the search has to end. Others work in between. */
   async #isOver(): Promise<boolean> {
-    if (this.#isCheckpointDue()) await checkpoint(this.#options.signal);
-    return this.#expired();
+    if (this.#isCheckpointDue()) await checkpoint(this.#options.budget.signal);
+    return this.#options.budget.spent() !== null;
   }
 
   async #closed(system: TransitionSystem): Promise<ProofResult> {
@@ -267,8 +260,8 @@ class Proof {
   /** Has the clauses checked as text: first as a person reads them best, then as they were found. Null: refused. Half of
    *  the time that is left is for the check. */
   async #write(system: TransitionSystem, cubes: readonly Cube[], symmetry: Symmetry): Promise<ProofResult | null> {
-    const left = this.#clocks.deadline.left();
-    const hasTime = (): boolean => left === null || (this.#clocks.deadline.left() ?? 0) > left / 2;
+    const { deadline } = this.#options.budget.child({ timeShare: 1 / 2 });
+    const hasTime = (): boolean => !deadline.expired();
     for (const isReadable of [true, false]) {
       this.#step(0, "certificate");
       const { program, definitions: named } = this.#spoken;
@@ -279,34 +272,14 @@ class Proof {
     return null;
   }
 
-  /** The fields that all certificates of this proof share. */
-  #content(
-    system: TransitionSystem,
-  ): Omit<CertificateContent, "program" | "named" | "excluded" | "length" | "conjuncts"> {
-    return {
-      system,
-      variables: this.#problem.program.variables,
-      counters: this.#counters,
-      definitions: this.#expressions().definitions,
-      lemmas: (this.#options.lemmas ?? []).map(({ expr }) => expr),
-      taken: this.#taken(),
-      properties: provedNames(this.#problem),
-      within: constraintsOf(this.#problem),
-      about: this.#options.about,
-    };
+  #content(system: TransitionSystem): SharedContent {
+    return { ...contentOf(this.#problem, this.#options), system, counters: this.#counters, taken: this.#taken() };
   }
 
   /** Do the invariants prove themselves, by induction over a few steps? Null: that is not so, or not known. */
   async #induct(system: TransitionSystem): Promise<ProofResult | null> {
-    const { program } = this.#problem;
-    const invariants = checksOf(this.#problem, "required", "state");
-    if (this.#options.induction === 0) return null;
-    const { nameOf } = this.#expressions();
-    // a certificate can only name what is defined
-    const nameable = (name: string): boolean =>
-      /^\w+$/.test(nameOf(name)) &&
-      program.definitions.some((d) => d.name === name && d.parameters.length === 0 && d.level <= 1);
-    if (!invariants.every((p) => nameable(p.name))) return null;
+    const invariants = nameableInvariants(this.#problem, this.#options);
+    if (this.#options.induction === 0 || invariants === null) return null;
     const elapsed = stopwatch();
     const result = kInduction(system, invariants, {
       length: this.#options.induction ?? 1,
@@ -316,25 +289,10 @@ class Proof {
     if (result.kind === "open") return null;
     if (result.kind === "reachable") return this.#counterexample(result.depth);
     this.#engine = "k-induction";
-    const conjuncts = (): Conjuncts => ({
-      shapes: system.shapes,
-      lines: result.invariants.map((p) => [`  /\\ ${nameOf(p.name)}`]),
-    });
-    const cert = certificateModule({
-      ...this.#content(system),
-      program,
-      named: [],
-      excluded: [],
-      length: result.length,
-      conjuncts,
-    });
+    const cert = inductionCertificate(this.#problem, this.#options, this.#content(system), result);
     const report = cert === null ? null : await this.#certify(system, cert);
     if (report === null) this.#engine = "ic3";
     return report;
-  }
-
-  #expressions(): NonNullable<ProveOptions["expressions"]> {
-    return this.#options.expressions ?? { definitions: [], nameOf: (text) => text };
   }
 
   /** What the lemmas say, over state bits. */
@@ -354,10 +312,7 @@ class Proof {
     const properties = provedNames(this.#problem);
     const size = `${plural(system.bits.length, "state bit")}, ${plural(cert.clauses, "clause")}`;
     this.#reporter.note(`Inductive invariant found: ${size}. Validating the certificate.`);
-    const { obligations, proved, stats } = await this.#options.recheck(cert, {
-      signal: this.#options.signal,
-      timeoutSeconds: this.#clocks.deadline.left(),
-    });
+    const { obligations, proved, stats } = await this.#options.recheck(cert, { budget: this.#options.budget });
     this.#seconds += stats.solverSeconds;
     const counts = { clauses: cert.clauses };
     if (proved) {
@@ -367,7 +322,7 @@ class Proof {
     }
     const failed = obligations.find((o) => o.answer === "fails");
     if (failed === undefined) {
-      if (this.#expired()) return { ...this.#stopped(), details: { certificate: cert } };
+      if (this.#options.budget.spent() !== null) return { ...this.#stopped(), details: { certificate: cert } };
       const why = obligations.find((o) => o.answer === "unknown");
       return this.#report(
         {
@@ -418,13 +373,7 @@ class Proof {
     this.#step(depth, "looking for a trace", { isErrorReachable });
     const report = await checkBounded(
       this.#given,
-      {
-        ...this.#options,
-        length: depth + 1,
-        maxErrors: 1,
-        crossCheck: false,
-        timeoutSeconds: this.#clocks.deadline.left(),
-      },
+      { ...this.#options, length: depth + 1, maxErrors: 1, crossCheck: false },
       this.#reporter,
     );
     if (report.verdict.kind !== "holds") return report;
@@ -437,10 +386,6 @@ class Proof {
   #contradicted(expected: string): ProofResult {
     if (this.#counters.size === 0) throw new InternalError(expected);
     return this.#unknown("a step may give a counter two values");
-  }
-
-  #expired(): boolean {
-    return this.#options.signal.aborted || this.#clocks.deadline.expired();
   }
 
   #step(depth: number, phase: string, finding: Pick<StepProgress, "isErrorReachable"> = {}): void {
@@ -462,7 +407,7 @@ class Proof {
   }
 
   #stopped(): ProofResult {
-    const reason = this.#options.signal.aborted ? "interrupted" : "timeout";
+    const reason = this.#options.budget.spent() ?? "timeout";
     return this.#report({ kind: "unknown", depth: 0, reason, detail: "the proof was not finished" }, null);
   }
 

@@ -1,4 +1,4 @@
-import { budgetOf, linkedSignal, tuning } from "../../runtime/index.ts";
+import { tuning } from "../../runtime/index.ts";
 import { withoutChecks } from "../../core/ir/checks-of.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Ground } from "../../eval/symbolic/sym.ts";
@@ -36,7 +36,7 @@ export async function shapesNearby(
   m: SymTable,
   problem: Problem,
   shapes: readonly Shape[],
-  { states = mostStates, seed, signal, timeoutSeconds }: ProveOptions,
+  { states = mostStates, seed, budget }: ProveOptions,
 ): Promise<Nearby> {
   const asGiven = { shapes, isComplete: false };
   if (states === 0) return { ...asGiven, found: null };
@@ -56,9 +56,7 @@ export async function shapesNearby(
       depth: null,
       workers: 1,
       seed,
-      timeoutSeconds,
-      memoryBytes: maxBytes,
-      signal: linkedSignal(budgetOf(signal, tuning.budgets.sampleStates).signal, enough.signal),
+      budget: budget.child({ workSeconds: tuning.budgets.sampleStates, memoryBytes: maxBytes, signal: enough.signal }),
       now: () => 0,
       onState: (state, steps) => {
         if (++count === states || steps === mostSteps) enough.abort();

@@ -1,9 +1,8 @@
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Trace } from "../../core/trace/trace.ts";
-import type { Limits } from "../../eval/verdict/limits.ts";
 import { type Counterexample, isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
 import type { Result } from "../../eval/verdict/result.ts";
-import { metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
+import { type Budget, metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
 import { aspectOf } from "../../search/aspect.ts";
 import type { Facts } from "../../search/facts.ts";
 import { searchTools } from "../../search/search-tools.ts";
@@ -21,7 +20,7 @@ import { Stepper } from "./stepper.ts";
 export async function minimizeVerdict(
   problem: Problem,
   verdict: Verdict,
-  limits: Limits,
+  budget: Budget,
   { mode, seed, simulation }: Pick<Facts, "mode" | "seed" | "simulation">,
   effort: "quick" | "full" = "full",
   known: ReadonlySet<Cause> = new Set(),
@@ -36,9 +35,9 @@ export async function minimizeVerdict(
   const stepper = new Stepper(tools, seed, isLasso ? lassoGoal(tools, conjuncts) : undefined);
   const found = metered(tuning.minimize.reduce * ticksPerSecond, () => retrace(stepper, verdict)).result;
   if (found?.path == null) return verdict;
-  const minimizer = new Minimizer(stepper, limits, found, known);
+  const minimizer = new Minimizer(stepper, budget, found, known);
   await minimizer.reduce();
-  const walker = new GuidedWalker(stepper, prefixesOf(found.path)[0], () => limits.look(0));
+  const walker = new GuidedWalker(stepper, prefixesOf(found.path)[0], () => budget.look(0));
   if (effort === "full") await minimizer.searchAgain(walker);
   if (prefixesOf(minimizer.best.path).length >= statesOf(verdict.trace).length) return verdict;
   const shorter = stepper.replayer.verdictOf(minimizer.best);
@@ -50,11 +49,11 @@ export async function minimizeVerdict(
 export async function minimizeReport<Report extends Result>(
   problem: Problem,
   report: Report,
-  limits: Limits,
+  budget: Budget,
   mode: Facts["mode"],
 ): Promise<Report> {
   const first = report.verdict;
-  const verdict = await minimizeVerdict(problem, first, limits, { mode, seed: 1 });
+  const verdict = await minimizeVerdict(problem, first, budget, { mode, seed: 1 });
   if (verdict === first || !isCounterexample(verdict)) return report;
   return { ...report, verdict, depth: Math.min(report.depth, verdict.trace.states.length - 1) };
 }

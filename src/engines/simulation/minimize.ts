@@ -1,6 +1,5 @@
 import { hashValue } from "../../core/value/hash.ts";
-import { LimitReached, type Limits } from "../../eval/verdict/limits.ts";
-import { tuning, workwatch } from "../../runtime/index.ts";
+import { type Budget, LimitReached, tuning, workwatch } from "../../runtime/index.ts";
 import { type Cause, causeOf } from "./cause-of.ts";
 import type { GuidedWalker } from "./guided-walk.ts";
 import { mix } from "./mix.ts";
@@ -17,14 +16,14 @@ const depthOf = ({ path }: Violation): number => path?.depth ?? 0;
 export class Minimizer {
   best: Violation;
   readonly #stepper: Stepper;
-  readonly #limits: Limits;
+  readonly #budget: Budget;
   readonly #known: ReadonlySet<Cause>;
 
   /** `known`: the causes of earlier errors, which a shorter trace must not have. */
-  constructor(stepper: Stepper, limits: Limits, found: Violation, known: ReadonlySet<Cause>) {
+  constructor(stepper: Stepper, budget: Budget, found: Violation, known: ReadonlySet<Cause>) {
     this.#known = known;
     this.#stepper = stepper;
-    this.#limits = limits;
+    this.#budget = budget;
     this.best = found;
   }
 
@@ -46,7 +45,7 @@ export class Minimizer {
       while (worked() < Math.min(seconds, improvedAt + withoutGain)) {
         if (this.#stepper.tools.muted(() => pieces.next()).done === true) return;
         if (depthOf(this.best) < depth) [depth, improvedAt] = [depthOf(this.best), worked()];
-        if (this.#limits.due) await this.#limits.pause(0);
+        if (this.#budget.due) await this.#budget.pause(0);
       }
     } catch (error) {
       if (!(error instanceof LimitReached)) throw error;

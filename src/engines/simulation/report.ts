@@ -1,7 +1,7 @@
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { type Coverage, coverageWarnings } from "../../eval/verdict/coverage.ts";
-import { type Limit, LimitReached } from "../../eval/verdict/limits.ts";
+import { type Limit, LimitReached } from "../../runtime/index.ts";
 import { constraintsOf, restrictionText } from "../../eval/verdict/restriction.ts";
 import { isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
 import type { EngineDetails, Result } from "../../eval/verdict/result.ts";

@@ -4,12 +4,11 @@ import type { Problem } from "../../core/ir/ir.ts";
 import type { Profiler } from "../../core/profile/index.ts";
 import { checkAssumptions } from "../../eval/verdict/check-assumptions.ts";
 import { type Coverage, noCoverage } from "../../eval/verdict/coverage.ts";
-import { type Limit, LimitReached, Limits } from "../../eval/verdict/limits.ts";
 import { noStates } from "../../eval/verdict/no-states.ts";
 import type { Reporter, StepProgress } from "../../eval/verdict/report.ts";
 import { constraintsOf, restricted } from "../../eval/verdict/restriction.ts";
 import { isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
-import { every, tuning, workwatch } from "../../runtime/index.ts";
+import { type Budget, every, type Limit, LimitReached, tuning, workwatch } from "../../runtime/index.ts";
 import { type SearchTools, searchTools } from "../../search/search-tools.ts";
 import { SharedSearch } from "../../search/shared-search.ts";
 import { type Cause, causeOf } from "./cause-of.ts";
@@ -34,10 +33,7 @@ export interface SimulateOptions {
   readonly mode?: "bfs" | "generate";
   /** Everything random follows from it: the same seed gives the same walks. */
   readonly seed: number;
-  readonly timeoutSeconds: number | null;
-  readonly signal: AbortSignal;
-  /** Lets in what may abort it, without waiting. */
-  readonly poll?: () => void;
+  readonly budget: Budget;
   /** Seconds since 1970, for JavaTime. */
   readonly now: () => number;
   /** Measures what is evaluated. */
@@ -55,7 +51,7 @@ export async function simulate(
   const { minimize = "full", maxErrors = 1 } = options;
   let walks = 0;
   const tools = toolsFor(problem, options, reporter, warnings, () => walks);
-  const limits = new Limits(options);
+  const budget = options.budget.child();
   const wrong = checkAssumptions(problem, tools.evaluator);
   if (wrong !== null || problem.init === null || problem.next === null)
     return reportOf(wrong ?? { kind: "holds", depth: 0, complete: true }, noCoverage, warnings);
@@ -68,7 +64,7 @@ export async function simulate(
       warnings,
       maxErrors > 1 ? errors.length : undefined,
     );
-  const settings = { tools, limits, minimize, known, onFound: (found: Verdict) => options.onFound?.(report([found])) };
+  const settings = { tools, budget, minimize, known, onFound: (found: Verdict) => options.onFound?.(report([found])) };
   const guided = options.uniform !== true && isResumable(problem) ? guidedSimulation(settings) : null;
   const simulation: Simulation = guided ?? uniformSimulation(settings);
   const [goesOn, isProgressDue] = [budgetFor(options, guided), every(tuning.progress)];
@@ -91,7 +87,7 @@ export async function simulate(
       }
       walks++;
       if (isProgressDue()) reporter.step(walksProgress(coverage(), tools.facts.duration()));
-      if (limits.due) await limits.pause(0);
+      if (budget.due) await budget.pause(0);
     }
   } catch (error) {
     if (!(error instanceof LimitReached)) throw error;
@@ -131,9 +127,10 @@ export function walksProgress(coverage: Coverage, seconds: number): StepProgress
 }
 
 /** Returns a function that tells whether to go on after so many walks. */
-function budgetFor({ walks, timeoutSeconds }: SimulateOptions, guided: Simulation | null): (taken: number) => boolean {
+function budgetFor({ walks, budget }: SimulateOptions, guided: Simulation | null): (taken: number) => boolean {
   const { uniformWalks, minWalks, maxSeconds } = tuning.simulate;
   if (walks !== undefined || guided === null) return (taken) => taken < (walks ?? uniformWalks);
   const worked = workwatch();
-  return (taken) => (taken < minWalks || guided.isGrowing()) && (timeoutSeconds !== null || worked() < maxSeconds);
+  const hasTimeLimit = budget.deadline.left() !== null;
+  return (taken) => (taken < minWalks || guided.isGrowing()) && (hasTimeLimit || worked() < maxSeconds);
 }

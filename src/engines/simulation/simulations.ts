@@ -1,8 +1,7 @@
 import { randomFrom } from "../../eval/explicit/runtime/random.ts";
 import type { Coverage } from "../../eval/verdict/coverage.ts";
-import type { Limits } from "../../eval/verdict/limits.ts";
 import { isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
-import { tuning } from "../../runtime/index.ts";
+import { type Budget, tuning } from "../../runtime/index.ts";
 import type { SearchTools } from "../../search/search-tools.ts";
 import { untakenBy } from "../../search/vacuity-of.ts";
 import { type Cause, causeOf } from "./cause-of.ts";
@@ -27,7 +26,7 @@ export type Minimization = "none" | "quick" | "full";
 
 export interface SimulationSettings {
   readonly tools: SearchTools;
-  readonly limits: Limits;
+  readonly budget: Budget;
   readonly minimize: Minimization;
   /** The causes of the errors so far; the caller adds to it. */
   readonly known: ReadonlySet<Cause>;
@@ -36,9 +35,9 @@ export interface SimulationSettings {
 }
 
 /** Walks that begin in an initial state and choose uniformly among all successors. */
-export function uniformSimulation({ tools, limits, minimize, known, onFound }: SimulationSettings): Simulation {
+export function uniformSimulation({ tools, budget, minimize, known, onFound }: SimulationSettings): Simulation {
   const { problem, facts } = tools;
-  const walker = new RandomWalker(tools, randomFrom(facts.seed), () => limits.look(0));
+  const walker = new RandomWalker(tools, randomFrom(facts.seed), () => budget.look(0));
   walker.known = known;
   let longest = 0;
   return {
@@ -51,7 +50,7 @@ export function uniformSimulation({ tools, limits, minimize, known, onFound }: S
       if (known.has(causeOf(verdict))) return null;
       if (minimize === "none") return Promise.resolve(verdict);
       onFound(verdict);
-      return minimizeVerdict(problem, verdict, limits, facts, minimize, known);
+      return minimizeVerdict(problem, verdict, budget, facts, minimize, known);
     },
     isGrowing: () => false,
     coverage: () => {
@@ -62,7 +61,7 @@ export function uniformSimulation({ tools, limits, minimize, known, onFound }: S
 }
 
 /** Guided search; null if sampling finds no initial state, so that Init must be enumerated. */
-export function guidedSimulation({ tools, limits, minimize, known, onFound }: SimulationSettings): Simulation | null {
+export function guidedSimulation({ tools, budget, minimize, known, onFound }: SimulationSettings): Simulation | null {
   const stepper = new Stepper(tools, tools.facts.seed);
   // a breadth-first search in parallel checks all initial states itself
   const bad = tools.facts.mode === "bfs" ? null : stepper.badInitialState();
@@ -75,7 +74,7 @@ export function guidedSimulation({ tools, limits, minimize, known, onFound }: Si
     return verdict.kind === "unknown" ? { ...verdict, depth: -1 } : verdict;
   };
   const walkerFrom = (from: Stepped): GuidedWalker | null =>
-    from?.kind === "path" ? new GuidedWalker(stepper, from, () => limits.look(0)) : null;
+    from?.kind === "path" ? new GuidedWalker(stepper, from, () => budget.look(0)) : null;
   let walker = walkerFrom(start); // null until an initial state has no error
   let atError: Omit<Coverage, "walks"> | undefined;
   const coverage: Simulation["coverage"] = () =>
@@ -89,7 +88,7 @@ export function guidedSimulation({ tools, limits, minimize, known, onFound }: Si
     atError = coverage();
     if (walker === null) return verdictOf(found);
     if (found.path !== null) walker.close(found.path);
-    const minimizer = new Minimizer(stepper, limits, found, known);
+    const minimizer = new Minimizer(stepper, budget, found, known);
     if (minimize !== "none") await minimizer.reduce();
     const verdict = verdictOf(minimizer.best);
     if (minimize !== "full" || !isCounterexample(verdict)) return verdict;

@@ -1,3 +1,4 @@
+import type { Budget } from "../../runtime/index.ts";
 import type { Expr, NamedExpr, Program } from "../../core/ir/ir.ts";
 import type { Profiler } from "../../core/profile/index.ts";
 import type { Coverage } from "./coverage.ts";
@@ -18,11 +19,8 @@ export interface CheckOptions {
   readonly solver: string;
   /** "auto" or the name of an integer encoding. */
   readonly encoding: string;
-  /** Wall-clock limit of the whole check; null: none. A check that runs into it ends with `unknown`, reason
-   *  "timeout". */
-  readonly timeoutSeconds: number | null;
-  /** Aborted on Ctrl-C: the check ends soon after with what it knows, `unknown` with reason "interrupted". */
-  readonly signal: AbortSignal;
+  /** Once it is spent, the check ends with what it knows: `unknown`, with the reason of the budget. */
+  readonly budget: Budget;
   /** Look for signs that the check could not have found anything, and warn of them; absent: no. */
   readonly findVacuous?: boolean;
   /** Test a "no error" against sampled behaviours (`cross-check`); absent: yes. */

@@ -92,11 +92,11 @@ export async function search(
       const onFound = (partial: Result): void =>
         options.onDraft?.(
           checked("check", model, problem, withoutHistory(partial), posed.diagnostics, run),
-          (run.left() ?? Infinity) * 1000,
+          run.budget.millisecondsLeft(),
         );
       const found = await checkBounded(
         chosen.problem,
-        { ...asked, ...(asked.maxErrors > 1 ? { onFound } : {}), timeoutSeconds: run.left() },
+        { ...asked, ...(asked.maxErrors > 1 ? { onFound } : {}) },
         run.reporter,
       );
       return posed.generated ? withException(found, chosen.isAll) : found;
@@ -120,8 +120,11 @@ export async function search(
 function lemmaTask(model: Model, problem: Problem, options: Options, run: Run): SideTask<Lemmas | null> | null {
   if (options.profile === true || (model.request.first ?? []).length > 0) return null;
   const find = async (signal: AbortSignal): Promise<Lemmas | null> =>
-    (await import("../proof/integers/search-lemmas.ts")).searchLemmas(model, problem, { ...run, signal });
-  return sideTask(find, tuning.integerProofs.lemmas, run.signal);
+    (await import("../proof/integers/search-lemmas.ts")).searchLemmas(model, problem, {
+      ...run,
+      budget: run.budget.child({ signal }),
+    });
+  return sideTask(find, tuning.integerProofs.lemmas, run.budget.signal);
 }
 
 /** What holds is said of the values of Gen that were chosen from. */

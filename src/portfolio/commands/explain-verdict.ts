@@ -7,7 +7,6 @@ import type { Counterexample } from "../../eval/verdict/verdict.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import { isSolverName, SolverUnavailable } from "../../solver/index.ts";
-import { timeLimitOf } from "../../solver/solver.ts";
 import type { Run } from "../run/options.ts";
 import type { Options } from "../options.ts";
 
@@ -25,16 +24,16 @@ export async function explainVerdict(
   const from = options.trace === undefined ? { length: options.length ?? 10 } : { trace: options.trace };
   const unknown = (reason: string): Checked => answer({ explained, choices: { kind: "unknown", reason }, from });
   if (explained.why.kind === "fair") return unknown("they are not computed for liveness violations");
-  options.onDraft?.(unknown("there was not enough time"), (run.left() ?? Infinity) * 1000);
+  options.onDraft?.(unknown("there was not enough time"), run.budget.millisecondsLeft());
   const worked = workwatch();
-  const budget = run.left() === null ? tuning.budgets.choices : Infinity;
+  const maxWork = run.budget.deadline.left() === null ? tuning.budgets.choices : Infinity;
   const { solver = "auto", encoding = "mixed" } = options;
   let choices: ChoicesResult;
   try {
     choices = await choicesOf(problem, verdict, explained.flow, {
       solver: isSolverName(solver) ? solver : "auto",
       encoding: chooseEncoding(encoding, solver),
-      limits: () => ({ ...timeLimitOf(run), workSeconds: budget - worked(), signal: run.signal }),
+      limits: () => ({ budget: run.budget, workSeconds: maxWork - worked() }),
     });
   } catch (error) {
     if (error instanceof SolverUnavailable) return unknown(error.message);

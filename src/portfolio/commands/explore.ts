@@ -6,7 +6,6 @@ import { openStorage } from "../run/open-storage.node.ts";
 import type { Storage } from "../../engines/bfs/disk/storage.ts";
 import type { ExploreResult } from "../../engines/bfs/explore-options.ts";
 import { type Diagnostic, hasErrors } from "../../core/diagnostic/index.ts";
-import { Limits } from "../../eval/verdict/limits.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 import { allVerdicts, splitVerdicts, type Result } from "../../eval/verdict/result.ts";
 import type { Problem } from "../../core/ir/ir.ts";
@@ -60,8 +59,8 @@ async function searchIn(
   const grant = options.eagerThreads === true ? undefined : threadGrant();
   const resources =
     grant !== undefined
-      ? { grant, secondsAlone: tuning.check.sample, memoryBytes: bytes(converging), bytesWhileGrowing: bytes(growing) }
-      : { secondsAlone: options.workers === undefined ? tuning.secondsAlone : 0, memoryBytes: bytes(1) };
+      ? { grant, secondsAlone: tuning.check.sample, bytesWhileGrowing: bytes(growing) }
+      : { secondsAlone: options.workers === undefined ? tuning.secondsAlone : 0 };
   const startHelper = startExploreHelper(model, Math.max(tuning.memory.minHeap, memoryMegabytes / workers));
   const { onBound, length: steps = defaultLength } = options;
   const refusals = refusalsOf({
@@ -79,13 +78,14 @@ async function searchIn(
         depth: options.depth ?? null,
         workers: common.profiler === undefined && startHelper !== undefined ? workers : 1,
         ...resources,
+        budget: run.budget.child({ memoryBytes: bytes(grant === undefined ? 1 : converging) }),
         eagerThreads: options.eagerThreads,
         startHelper,
         disk,
         checkpoints,
         onInitialStates: options.onInitialStates,
         maxViolations: options.continue === true ? (options.maxErrors ?? tuning.bfs.maxViolations) : undefined,
-        onViolations: (partial) => options.onDraft?.(answer(partial, {}), (run.left() ?? Infinity) * 1000),
+        onViolations: (partial) => options.onDraft?.(answer(partial, {}), run.budget.millisecondsLeft()),
         seed: options.seed ?? 1,
         ...(onBound === undefined
           ? {}
@@ -103,18 +103,13 @@ async function searchIn(
 }
 
 /** The search reaches a cycle by a shortest path, but builds the cycle greedily. A POSTCONDITION has already seen the trace. */
-async function withShorterLasso(
-  problem: Problem,
-  report: Result,
-  { seed = 1, poll }: Options,
-  run: Run,
-): Promise<Result> {
+async function withShorterLasso(problem: Problem, report: Result, { seed = 1 }: Options, run: Run): Promise<Result> {
   const verdicts = allVerdicts(report);
   const at = verdicts.findIndex((v) => v.kind === "violated" && v.of === "liveness");
   if (at < 0 || problem.postcondition !== null) return report;
   const { minimizeVerdict } = await import("../../engines/simulation/minimize-verdict.ts");
-  const limits = new Limits({ timeoutSeconds: run.left(), signal: run.signal, poll });
-  const shorter = await minimizeVerdict(problem, verdicts[at], limits, { mode: "bfs", seed });
+  const budget = run.budget.child();
+  const shorter = await minimizeVerdict(problem, verdicts[at], budget, { mode: "bfs", seed });
   return { ...report, ...splitVerdicts(verdicts.with(at, shorter)) };
 }
 

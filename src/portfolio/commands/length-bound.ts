@@ -30,7 +30,7 @@ export async function withinBound(options: Options, unlimited: Ask, limited: Ask
   const aside = setAside(found, bound);
   if (aside === found) return found.verdict.kind === "unknown" ? (passed.at(0) ?? found) : found;
   options.onBound?.(aside);
-  const again = { ...options, timeoutSeconds: run.left() ?? undefined, onNote: undefined };
+  const again = { ...options, timeoutSeconds: run.budget.deadline.left() ?? undefined, onNote: undefined };
   const decided = passed.at(0) ?? withoutLongLasso(await limited(again));
   return { ...decided, details: { ...decided.details, ...aside.details } };
 }

@@ -50,7 +50,7 @@ export async function prove(model: Model, options: Options = {}): Promise<Checke
     const { certificate } = known.details;
     if (certificate !== undefined && problem.liveness.length > 0) return; // `withBehaviours` reports them
     const whole = answer({ report: known, certificates: [] }, certificate === undefined ? {} : detailsOf(certificate));
-    options.onDraft?.(whole, (run.left() ?? Infinity) * 1000);
+    options.onDraft?.(whole, run.budget.millisecondsLeft());
   };
   const report = await proveModel(model, problem, options, run, { workers, onKnown: draft });
   const { certificate } = report.details;
@@ -62,7 +62,7 @@ export async function prove(model: Model, options: Options = {}): Promise<Checke
   if (problem.liveness.length === 0) return answer({ report, certificates: [] }, details);
   run.reporter.note("Safety is proved. Checking the temporal properties.");
   const whole = await withBehaviours(report, task, (known) =>
-    options.onDraft?.(answer(known, details), (run.left() ?? Infinity) * 1000),
+    options.onDraft?.(answer(known, details), run.budget.millisecondsLeft()),
   );
   return answer(whole, details);
 }

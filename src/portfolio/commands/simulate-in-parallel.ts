@@ -9,7 +9,7 @@ import { isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
 import { allVerdicts } from "../../eval/verdict/result.ts";
 import type { ModelCopy } from "../../frontend/model/index.ts";
 import type { Listener, Running } from "../../runtime/executor.ts";
-import { deadlineIn, stopwatch, tuning } from "../../runtime/index.ts";
+import { stopwatch, tuning } from "../../runtime/index.ts";
 import { heapOfWorker } from "../../runtime/memory.node.ts";
 import { runInline } from "../../runtime/run-inline.ts";
 import { Scheduler } from "../../runtime/scheduler.ts";
@@ -34,8 +34,8 @@ export async function simulateInParallel(
   reporter: Reporter,
   threads: Threads,
 ): Promise<SimulateResult> {
-  const [deadline, elapsed] = [deadlineIn(options.timeoutSeconds), stopwatch()];
-  const scheduler = new Scheduler<StrategyEvent>({ workers: threads.threads, signal: options.signal, deadline });
+  const elapsed = stopwatch();
+  const scheduler = new Scheduler<StrategyEvent>({ workers: threads.threads, budget: options.budget });
   const walks = options.walks ?? (options.uniform === true ? tuning.simulate.uniformWalks : undefined);
   const isDivided = Number.isFinite(walks);
   const coverages = new Map<number, Coverage>([[0, noCoverage]]);
@@ -80,8 +80,7 @@ export async function simulateInParallel(
   if (errors.verdicts.length > 0) return report([...errors.verdicts, ...ending].slice(0, maxErrors), warnings);
   if (failure !== undefined && failure.failure !== "memory") throw failure.error ?? new InternalError(failure.message);
   if (own !== undefined && !own.details.isMiss) return own;
-  const cut = options.signal.aborted ? "interrupted" : deadline.expired() ? "timeout" : null;
-  return missReport(problem, failure === undefined ? cut : "memory", coverage(), warnings);
+  return missReport(problem, failure === undefined ? options.budget.spent() : "memory", coverage(), warnings);
 }
 
 function startHere(
@@ -92,11 +91,15 @@ function startHere(
 ): Running {
   const body = (emit: (event: StrategyEvent) => void, signal: AbortSignal): Promise<void> =>
     emitEvents(emit, async (reporter, onPartial) => {
-      const report = await simulate(problem, { ...options, signal, onFound: onPartial }, reporter);
+      const report = await simulate(
+        problem,
+        { ...options, budget: options.budget.child({ signal }), onFound: onPartial },
+        reporter,
+      );
       onReport(report);
       return report;
     });
-  return runInline(body, listener, options.signal);
+  return runInline(body, listener, options.budget.signal);
 }
 
 function startWorker(

@@ -1,4 +1,4 @@
-import { budgetOf, tuning } from "../../runtime/index.ts";
+import { tuning } from "../../runtime/index.ts";
 import { checkBounded } from "../../engines/bmc/check-bounded.ts";
 import type { CheckOptions, Reporter } from "../../eval/verdict/report.ts";
 import { allVerdicts } from "../../eval/verdict/result.ts";
@@ -25,9 +25,8 @@ export async function withinRanges(
       seed: options.seed,
       solver: "auto",
       encoding: "auto",
-      timeoutSeconds: options.timeoutSeconds === null ? null : options.timeoutSeconds / 4,
       crossCheck: options.crossCheck,
-      signal: budgetOf(options.signal, tuning.budgets.withinRanges).signal,
+      budget: options.budget.child({ timeShare: 1 / 4, workSeconds: tuning.budgets.withinRanges }),
     },
     { ...reporter, step: (progress) => reporter.step({ ...progress, done: false }) },
   );

@@ -24,7 +24,7 @@ export async function generalCertificate(
   certificate: Certificate,
   sets: readonly string[],
   patience: number,
-  run: Pick<Run, "signal" | "left">,
+  run: Pick<Run, "budget">,
 ): Promise<Certificate | null> {
   if (certificate.property !== null) return null;
   const { readCertificate } = await import("../../certificate/validate/read-certificate.ts"); // with the parser
@@ -36,13 +36,14 @@ export async function generalCertificate(
     ...statedPredicates(read.model.lowered, again).filter(({ span }) => span.file !== candidate.span.file),
     ...effectLemmas(again.program, read.again.next).map((expr) => ({ ...candidate, expr })),
   ];
-  const { seconds, signal, isOver } = shareOfRun(run, patience);
-  const inductive = await inductivePart(again, claims, { safety: [], signal, workers: 1, timeoutSeconds: seconds });
+  const budget = shareOfRun(run.budget, patience);
+  const isOver = (): boolean => budget.spent() !== null;
+  const inductive = await inductivePart(again, claims, { safety: [], budget, workers: 1 });
   if (inductive === null) return null;
   const holds = new Set(inductive.conjuncts.map(({ expr }) => expr));
   const known = claims.filter((claim) => splitConjuncts(again.program, claim).every(({ expr }) => holds.has(expr)));
   const free = freeSets(again.program).filter(({ name }) => sets.includes(name));
-  const solver = await quantifiedSolver(signal);
+  const solver = await quantifiedSolver(budget.signal);
   try {
     const part = await partForAll(again, known, free, createEvaluator(again.program), solver.refutes, isOver);
     const conjuncts = part?.map(({ expr }) => expr);

@@ -3,9 +3,8 @@ import type { Problem } from "../../core/ir/ir.ts";
 import { checkLiveness } from "../../engines/bfs/explore.ts";
 import { minimizeVerdict } from "../../engines/simulation/minimize-verdict.ts";
 import { EvaluationError } from "../../eval/explicit/index.ts";
-import { Limits } from "../../eval/verdict/limits.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
-import { budgetOf, tuning } from "../../runtime/index.ts";
+import { tuning } from "../../runtime/index.ts";
 import { asksForQueue } from "../../search/facts.ts";
 import { hiddenInput } from "../../search/hidden-input.ts";
 import type { Run } from "../run/options.ts";
@@ -20,16 +19,14 @@ export type GraphResult =
 export async function livenessByGraph(problem: Problem, seed: number, run: Run): Promise<GraphResult | null> {
   if (hiddenInput(problem) !== null || asksForQueue(problem)) return null;
   const { seconds, bytes } = tuning.prove.stateGraph;
-  const left = run.left();
-  const limits = { timeoutSeconds: left === null ? null : left / 2, signal: budgetOf(run.signal, seconds).signal };
-  const options = { ...limits, memoryBytes: bytes, depth: null, workers: 1, seed, now: run.now };
+  const budget = run.budget.child({ timeShare: 1 / 2, workSeconds: seconds, memoryBytes: bytes });
+  const options = { budget, depth: null, workers: 1, seed, now: run.now };
   const warnings: Diagnostic[] = [];
   try {
     const [verdict] = await checkLiveness(problem, options, (warning) => void warnings.push(warning));
     if (verdict.kind === "holds" && verdict.complete) return { kind: "holds", warnings };
     if (verdict.kind !== "violated") return null;
-    const own = new Limits({ timeoutSeconds: run.left(), signal: run.signal });
-    const shorter = await minimizeVerdict(problem, verdict, own, { mode: "bfs", seed });
+    const shorter = await minimizeVerdict(problem, verdict, run.budget.child(), { mode: "bfs", seed });
     return { kind: "violated", property: verdict.property, verdict: shorter };
   } catch (error) {
     if (error instanceof EvaluationError) return null;

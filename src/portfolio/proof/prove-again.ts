@@ -11,7 +11,7 @@ export async function proveAgain(model: Model, certificate: Certificate, options
   const run = begin(options);
   const { problem } = pose(model);
   if (problem === null) return false;
-  const limits = { crossCheck: run.crossCheck, signal: run.signal, timeoutSeconds: run.left() };
+  const limits = { crossCheck: run.crossCheck, budget: run.budget };
   const { proved } = await recheckInModel(certificate, problem, model, limits, run.reporter);
   if (proved && run.crossCheck) testClaim(problem, sampleOf(problem), {});
   return proved;

@@ -11,7 +11,7 @@ import { isUnsupported } from "../../eval/symbolic/index.ts";
 import { createMachine } from "../../eval/unrolling/create-machine.ts";
 import { silentReporter } from "../../eval/verdict/report.ts";
 import type { Model } from "../../frontend/model/index.ts";
-import { budgetOf, checkpoint, metered, stopwatch, tuning } from "../../runtime/index.ts";
+import { type Budget, checkpoint, metered, stopwatch, tuning } from "../../runtime/index.ts";
 import { blastingSolver } from "../../solver/blasting-solver.ts";
 import { not } from "../../solver/term/term-table.ts";
 import { typeOf } from "../../transforms/integers/state-type.ts";
@@ -36,13 +36,12 @@ export async function proveAsWritten(model: Model, posed: Problem, options: Prov
   const types = module.invariants.length < length ? null : missingTypes(module, posed, isWide);
   if (types === null) return null;
   const conjuncts = [...types, ...module.invariants.map(({ expr }) => expr)];
-  await checkpoint(options.signal);
-  if (!(await mayBeInductive(module, conjuncts, isWide, options.signal))) return null;
+  const budget = options.budget.child({ timeoutSeconds: null }); // the scheduler keeps the time
+  await checkpoint(budget.signal);
+  if (!(await mayBeInductive(module, conjuncts, isWide, budget))) return null;
   const certificate = module.certificate(conjuncts);
-  const { signal } = budgetOf(options.signal, tuning.asWritten.validation);
   const checked = await options.recheck(certificate, {
-    signal,
-    timeoutSeconds: null,
+    budget: budget.child({ workSeconds: tuning.asWritten.validation }),
     encoding: isWide ? "auto" : "bits",
   });
   return checked.proved ? { ...reportOf(problem, certificate, checked, seconds()), engine: "induction" } : null;
@@ -80,7 +79,7 @@ async function mayBeInductive(
   module: ProofModule,
   conjuncts: readonly Expr[],
   isWide: boolean,
-  signal: AbortSignal,
+  budget: Budget,
 ): Promise<boolean> {
   const machine = createMachine(module.problem.program, isWide ? "integers" : "bits");
   const { terms } = machine.m;
@@ -93,7 +92,7 @@ async function mayBeInductive(
     if (result === undefined || (!isWide && result.isTruncated)) return false;
     const { system, type } = result;
     const broken = (["initial", "next"] as const).map((at) => terms.and(system[at].when, not(type[at])));
-    const limits = { signal, workSeconds: tuning.asWritten.query };
+    const limits = { budget, workSeconds: tuning.asWritten.query };
     const { kind } = await solver.check([terms.any([...broken, system.badInitially, system.bad])], limits);
     return isWide ? kind !== "sat" : kind === "unsat";
   } catch (error) {

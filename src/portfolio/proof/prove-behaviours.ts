@@ -6,7 +6,7 @@ import { constraintsOf, restricted } from "../../eval/verdict/restriction.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 import { allVerdicts, mapVerdicts, splitVerdicts } from "../../eval/verdict/result.ts";
 import type { Problem } from "../../core/ir/ir.ts";
-import { budgetOf, tuning } from "../../runtime/index.ts";
+import { tuning } from "../../runtime/index.ts";
 import type { GraphResult } from "./liveness-by-graph.ts";
 import type { LivenessResult, LivenessTask } from "./prove-liveness.ts";
 
@@ -49,10 +49,10 @@ export async function withBehaviours(
         : `Looking for a fair behaviour that violates ${name}.`,
     );
     const modules = certificates.map((c) => c.module);
-    const left = run.left();
+    const left = run.budget.deadline.left();
     const seconds = left === null ? null : left / (problem.liveness.length - i);
-    const { signal } = graph === null ? run : budgetOf(run.signal, tuning.prove.afterStateGraph);
-    const found = await proveLiveness(property, { ...task, run: { ...run, signal }, seconds, modules });
+    const budget = graph === null ? run.budget : run.budget.child({ workSeconds: tuning.prove.afterStateGraph });
+    const found = await proveLiveness(property, { ...task, run: { ...run, budget }, seconds, modules });
     if (found.kind === "violated") {
       invariant(graph?.kind !== "holds", `the state graph has the lasso that violates ${name}`);
       return violatedBy(found.verdict, report);

@@ -21,7 +21,7 @@ import { type WatchedModel, watchedModels } from "./watched-model.ts";
 import { type ProofRequest, runProofPortfolio } from "../proof-portfolio.ts";
 import { noProof } from "../result.ts";
 import type { Strategy } from "../strategy.ts";
-import { deadlineIn, tuning } from "../../runtime/index.ts";
+import { tuning } from "../../runtime/index.ts";
 import { sampleOf } from "../../certificate/cross-check/index.ts";
 import type { Options } from "../options.ts";
 
@@ -88,13 +88,13 @@ function proveWatched(watched: WatchedModel, property: NamedExpr, task: Liveness
     const run: Strategy["run"] = async (own) => (await provers[name]({ ...task, run: own.run })) ?? noProof;
     return { strategy: { name, ...tuning.strategies[name], run }, options: {} };
   });
-  const { left, expired } = deadlineIn(task.seconds);
+  const budget = task.run.budget.child({ timeoutSeconds: task.seconds });
   const { reporter: outer } = task.run;
   // an error of an inexact monitor need not be one of the spec
   const reporter: Reporter = watched.monitor.isExact
     ? outer
     : { ...outer, step: ({ isErrorReachable: _, ...progress }) => outer.step(progress) };
-  return runProofPortfolio({ model: task.model, problem, run: { ...task.run, left, expired, reporter } }, { requests });
+  return runProofPortfolio({ model: task.model, problem, run: { ...task.run, budget, reporter } }, { requests });
 }
 
 /** Null: the spec has no action property that helps, or it does not say what finite sets its variables are in. Without
@@ -129,9 +129,8 @@ function optionsOf(
   names: readonly string[],
 ): EngineOptions {
   return {
-    timeoutSeconds: run.left(),
     crossCheck: run.crossCheck,
-    signal: run.signal,
+    budget: run.budget,
     workers,
     view: null,
     seed: options.seed ?? 1,

@@ -17,7 +17,7 @@ import { type ProofPortfolioOptions, runProofPortfolio } from "../proof-portfoli
 import { proofStrategies } from "../strategies.ts";
 import type { ProofStrategy } from "../strategy.ts";
 import { untypedVariables } from "../../certificate/induction/candidate-states.ts";
-import { budgetOf, tuning, workwatch } from "../../runtime/index.ts";
+import { type Budget, tuning, workwatch } from "../../runtime/index.ts";
 import { hasWideIntegers, startsWide } from "./integers/has-wide-integers.ts";
 import { proofTraits } from "../proof-traits.ts";
 import { type Options, plainOptions } from "../options.ts";
@@ -43,13 +43,13 @@ export async function proveModel(
   const report = await runProofPortfolio({ model, problem, run }, { ...plan, onKnown });
   if (options.besideOthers === true) return report; // `check` does not wait for other sizes
   const { generalizing: effort, generalizingSmaller } = tuning.prove;
-  const budget = (): AbortSignal => budgetOf(run.signal, isForAll ? generalizingSmaller : effort).signal;
+  const budget = (): Budget => run.budget.child({ workSeconds: isForAll ? generalizingSmaller : effort });
   const generalized = async (found: ProofResult): Promise<ProofResult> => {
     if (allVerdicts(found).some((v) => v.kind === "proved" && v.anySize !== undefined)) return found;
     const generalizing = workwatch();
     return forAnySize(model, problem, found, run, effort, async () => {
       if (options.profile === true || (generalizing() > 1.5 * effort && !isForAll)) return null;
-      return proveWithGuards(model, problem, options, { ...quietly(run, workers), signal: budget() });
+      return proveWithGuards(model, problem, options, { ...quietly(run, workers), budget: budget() });
     });
   };
   const best = await generalized(report);
@@ -57,7 +57,7 @@ export async function proveModel(
   const isGeneral = countAnySize(best) === freeSets(problem.program).length;
   if (report.engine !== "induction" || isGeneral || requests.length === 0 || hasWideIntegers(problem)) return best;
   // an inferred invariant may hold for more sizes than the written one
-  const rest = { ...run, signal: budget() };
+  const rest = { ...run, budget: budget() };
   const inferred = await generalized(await runProofPortfolio({ model, problem, run: rest }, { ...plan, requests }));
   return countAnySize(inferred) > countAnySize(best) || isCounterexample(inferred.verdict) ? inferred : best;
 }
@@ -149,7 +149,7 @@ async function proveGenerally(
   const general =
     certificate === undefined ? null : await generalCertificate(model, problem, certificate, sets, seconds, run);
   if (general === null) return null;
-  const limits = { signal: run.signal, timeoutSeconds: run.left(), crossCheck: run.crossCheck };
+  const limits = { budget: run.budget, crossCheck: run.crossCheck };
   if (!(await recheckInModel(general, problem, model, limits, silentReporter)).proved) return null;
   const restated = mapVerdicts(report, (v) => (v.kind === "proved" ? { ...v, invariant: general.text } : v));
   return {

@@ -18,12 +18,12 @@ export interface OneWayOptions extends EngineOptions {
 }
 
 /** Returns the options of a search that is not profiled, and reports only whether an error is reachable. */
-export function quietly({ signal, now, left, reporter: { step } }: Run, workers = 1): OneWayOptions {
+export function quietly({ budget, now, reporter: { step } }: Run, workers = 1): OneWayOptions {
   const reporter: Reporter = {
     ...silentReporter,
     step: (progress) => (progress.isErrorReachable === undefined ? undefined : step(progress)),
   };
-  return { signal, now, timeoutSeconds: left(), poll: () => {}, reporter, searching: workers, workers };
+  return { budget, now, reporter, searching: workers, workers };
 }
 
 /** One search for a proof of the model as it is. `guarded`: predicates for its clauses, and known invariants. */
@@ -72,6 +72,6 @@ export async function proveWithGuards(
   lemmas: readonly NamedExpr[] = [],
 ): Promise<ProofResult | null> {
   const predicates = guardPredicates(problem);
-  if (predicates.length + lemmas.length === 0 || own.signal.aborted) return null;
+  if (predicates.length + lemmas.length === 0 || own.budget.signal.aborted) return null;
   return proveOneWay(model, problem, options, { predicates, lemmas }, own);
 }

@@ -57,7 +57,7 @@ export async function proveSmaller(
   }
   if (last?.details.certificate === undefined) return null;
   run.reporter.note("Checking the invariant at the configured size.");
-  const limits = { signal: run.signal, timeoutSeconds: run.left(), crossCheck: run.crossCheck, workers };
+  const limits = { budget: run.budget, crossCheck: run.crossCheck, workers };
   const { proved } = await recheckInModel(last.details.certificate, problem, model, limits, run.reporter);
   if (!proved) return null;
   if (checksOf(problem, "required", "initial state").length > 0) {

@@ -1,5 +1,5 @@
 import { isPrintable } from "../../frontend/print/index.ts";
-import { deadlineIn, stopwatch } from "../../runtime/index.ts";
+import { stopwatch } from "../../runtime/index.ts";
 import type { NamedExpr, Problem, Program } from "../../core/ir/ir.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
 import type { InductReport } from "../../certificate/induction/check-inductive.ts";
@@ -30,19 +30,18 @@ export async function proveStated(
   options: ProveOptions,
   reporter: Reporter,
 ): Promise<StatedResult> {
-  const { signal, workers } = options;
+  const { budget, workers } = options;
   const seconds = stopwatch();
-  const { left } = deadlineIn(options.timeoutSeconds);
   const nothing = { report: null, lemmas: [] };
   if ((await settledAtFirst(problem, options, reporter)) !== null) return nothing;
   const safety = checksOf(problem, "required", "state");
-  const part = await inductivePart(problem, stated, { safety, signal, workers, timeoutSeconds: left() });
+  const part = await inductivePart(problem, stated, { safety, budget, workers });
   if (part === null) return nothing;
   const lemmas = regrouped(problem.program, stated, part.conjuncts);
   if (!part.isProof) return { report: null, lemmas };
   const certificate = certificateOf(problem, lemmas, options);
   // Z3 compares sums at once, and bits one by one
-  const checked = await options.recheck(certificate, { signal, timeoutSeconds: left(), encoding: "integers" });
+  const checked = await options.recheck(certificate, { budget, encoding: "integers" });
   return { report: checked.proved ? reportOf(problem, certificate, checked, seconds()) : null, lemmas };
 }
 

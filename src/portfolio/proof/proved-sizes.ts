@@ -30,12 +30,13 @@ interface Known {
 export async function provedSizes(
   problem: Problem,
   candidate: NamedExpr,
-  run: Pick<Run, "signal" | "left">,
+  run: Pick<Run, "budget">,
   { types = candidate, named = [], patience = 10 }: Known = {},
 ): Promise<ProvedSizes> {
   const { program, next } = problem;
   const evaluator = createEvaluator(program);
-  const { signal, isOver } = shareOfRun(run, patience);
+  const budget = shareOfRun(run.budget, patience);
+  const isOver = (): boolean => budget.spent() !== null;
   const askable = await askableSets(problem, types, freeSets(program), evaluator, isOver);
   const sizes = (sets: readonly FreeSet[], quorums: readonly string[]): ProvedSizes => ({
     anySize: { sets: sets.map((s) => s.name), quorums },
@@ -44,7 +45,7 @@ export async function provedSizes(
   });
   const free = askable.filter((set) => !set.elements.some((v) => named.includes(printValue(v))));
   if (free.length === 0) return sizes([], []);
-  const solver = await quantifiedSolver(signal);
+  const solver = await quantifiedSolver(budget.signal);
   const ask = (sets: readonly FreeSet[]): ReturnType<typeof holdForAll> =>
     holdForAll(problem, candidate, sets, evaluator, solver.refutes, isOver);
   try {

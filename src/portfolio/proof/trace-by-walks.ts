@@ -11,13 +11,7 @@ export const traceByWalks: ProofStrategy = {
   ...tuning.prove.walks,
   run: async ({ problem, options: { seed = 1 }, run }) => {
     const { simulate } = await import("../../engines/simulation/simulate.ts");
-    const limits = {
-      length: tuning.simulate.length,
-      seed,
-      timeoutSeconds: run.left(),
-      signal: run.signal,
-      now: run.now,
-    };
+    const limits = { length: tuning.simulate.length, seed, budget: run.budget, now: run.now };
     const report = await simulate({ ...problem(), liveness: [] }, limits, silentReporter);
     if (!isCounterexample(report.verdict)) return noProof;
     run.reporter.note("Guided search found a trace first. It may not be a shortest one.");

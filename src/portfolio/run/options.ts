@@ -1,4 +1,4 @@
-import { deadlineIn, epochSeconds, repeatEvery, stopwatch, workwatch } from "../../runtime/index.ts";
+import { Budget, epochSeconds, repeatEvery, stopwatch, workwatch } from "../../runtime/index.ts";
 import { type Profile, summarize } from "../../analysis/profile/index.ts";
 import type { Reporter } from "../../eval/verdict/report.ts";
 import type { Program } from "../../core/ir/ir.ts";
@@ -10,9 +10,7 @@ export const defaultLength = 10;
 
 /** The options that all engines take. */
 export interface EngineOptions {
-  readonly timeoutSeconds: number | null;
-  readonly signal: AbortSignal;
-  readonly poll: () => void;
+  readonly budget: Budget;
   /** Seconds since 1970. */
   readonly now: () => number;
   /** Measures expressions of the program; absent without `profile`. */
@@ -25,7 +23,7 @@ export interface Run {
   /** Other engines share the question, so this one may leave obligations to them. */
   readonly isPartial: boolean;
   readonly reporter: Reporter;
-  readonly signal: AbortSignal;
+  readonly budget: Budget;
   /** Seconds since 1970. */
   readonly now: () => number;
   /** The report of an engine that works on the program. `onProfile` is called until the engine ends, also with an
@@ -33,10 +31,6 @@ export interface Run {
   engine<T>(program: Program, work: (options: EngineOptions) => Promise<T>): Promise<T>;
   /** What the engine's expressions cost; absent without `profile`. */
   profile(program: Program): Profile | undefined;
-  /** Seconds that are left, above 0; null without a limit. */
-  left(): number | null;
-  /** Whether the time limit is reached. */
-  expired(): boolean;
   /** Counts of an engine, rounded, with the time and the memory that the run took. */
   measured(stats: Readonly<Record<string, number>>): Readonly<Record<string, number>>;
 }
@@ -45,29 +39,26 @@ export interface Run {
 export function begin(options: Options): Run {
   const spent = stopwatch();
   const worked = workwatch();
-  const { left, expired } = deadlineIn(options.timeoutSeconds ?? null);
-  const signal = options.signal ?? new AbortController().signal;
+  const budget = new Budget(options);
   const now = epochSeconds;
   let profiler: Profiler | undefined;
   return {
     crossCheck: options.crossCheck ?? true,
     isPartial: options.besideOthers === true,
     reporter: { step: (progress) => options.onProgress?.(progress), note: (text) => options.onNote?.(text) },
-    signal,
+    budget,
     now,
     engine: async (program, work) => {
       const drafting = options.profile === true ? draftingProfiler(program, options.onProfile) : null;
       profiler = drafting?.profiler;
       try {
-        return await work({ timeoutSeconds: left(), signal, poll: options.poll ?? (() => {}), now, profiler });
+        return await work({ budget, now, profiler });
       } finally {
         drafting?.end();
       }
     },
     profile: (program) =>
       options.profile === true ? profileOf(profiler ?? new Profiler(() => 0), program) : undefined,
-    left,
-    expired,
     measured: (stats) => ({
       wallSeconds: round(spent()),
       workSeconds: round(worked()),

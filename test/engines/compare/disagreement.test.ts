@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { Budget } from "../../../src/runtime/index.ts";
 import { conclusion, type Engines, pointsOf, realEngines } from "../../../src/analysis/compare/index.ts";
 import { compareEngines } from "../../../src/analysis/compare/compare.ts";
 import { ReplayRefused } from "../../../src/eval/verdict/confirm.ts";
@@ -23,8 +24,7 @@ const options = {
   seed: 0,
   solver: "auto",
   encoding: "auto",
-  timeoutSeconds: null,
-  signal: new AbortController().signal,
+  budget: new Budget(),
   states: 1000,
   now: () => 0,
 } as const;

@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { Budget } from "../../../src/runtime/index.ts";
 import { explainCounterexample } from "../../../src/analysis/explain/index.ts";
 import { choicesOf } from "../../../src/analysis/explain/choices.ts";
 import type { Problem } from "../../../src/core/ir/ir.ts";
@@ -61,7 +62,7 @@ test("without time the choices are not known", async () => {
       : await choicesOf(problem, verdict, flow, {
           solver: "auto",
           encoding: "mixed",
-          limits: () => ({ milliseconds: 0 }),
+          limits: () => ({ budget: new Budget({ timeoutSeconds: 0 }) }),
         }),
   ).toMatchObject({ kind: "unknown" });
 });

@@ -1,3 +1,4 @@
+import { Budget } from "../../../src/runtime/index.ts";
 import { checkBounded } from "../../../src/engines/bmc/index.ts";
 import { type Choices, type Explained, explainCounterexample } from "../../../src/analysis/explain/index.ts";
 import { choicesOf } from "../../../src/analysis/explain/choices.ts";
@@ -14,8 +15,7 @@ export async function counterexampleOf(problem: Problem, length: number): Promis
     seed: 0,
     solver: "auto",
     encoding: "auto",
-    timeoutSeconds: null,
-    signal: new AbortController().signal,
+    budget: new Budget(),
   };
   const { verdict } = await checkBounded(problem, options, silentReporter);
   return isCounterexample(verdict) ? verdict : null;

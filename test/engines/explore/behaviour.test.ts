@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { Budget } from "../../../src/runtime/index.ts";
 import { aliasOf } from "../../../src/portfolio/run/apply-alias.ts";
 import { checkBounded } from "../../../src/engines/bmc/index.ts";
 import { explore } from "../../../src/engines/bfs/explore.ts";
@@ -17,9 +18,7 @@ const options = {
   workers: 2,
   walks: 20,
   seed: 1,
-  timeoutSeconds: null,
-  memoryBytes: null,
-  signal: new AbortController().signal,
+  budget: new Budget(),
   now: () => 0,
 };
 

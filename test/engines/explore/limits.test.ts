@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { Budget } from "../../../src/runtime/index.ts";
 import { explore } from "../../../src/engines/bfs/explore.ts";
 import type { ExploreOptions, ExploreResult } from "../../../src/engines/bfs/explore-options.ts";
 import { simulate } from "../../../src/engines/simulation/simulate.ts";
@@ -34,13 +35,13 @@ test.each([
 });
 
 test("time that runs out ends as unknown", async () => {
-  const report = await search({ timeoutSeconds: 0.3 });
+  const report = await search({ budget: new Budget({ timeoutSeconds: 0.3 }) });
   expect(report.verdict).toMatchObject({ kind: "unknown", reason: "timeout", depth: report.details.search.depth - 2 });
   expect(report.details.search.distinct).toBeGreaterThan(10);
 });
 
 test("memory that runs out ends as unknown", async () => {
-  const report = await search({ memoryBytes: 400_000 });
+  const report = await search({ budget: new Budget({ memoryBytes: 400_000 }) });
   expect(report.verdict).toMatchObject({ kind: "unknown", reason: "memory" });
   expect(report.details.search.bytes).toBeLessThan(600_000);
 });
@@ -49,7 +50,7 @@ test("an interruption ends as unknown, with what is known", async () => {
   const stop = new AbortController();
   const seen: StepProgress[] = [];
   const report = await search(
-    { signal: stop.signal },
+    { budget: new Budget({ signal: stop.signal }) },
     {
       note: () => {},
       step(progress) {
@@ -76,8 +77,6 @@ const quiet = {
   depth: null,
   workers: 1,
   seed: 1,
-  timeoutSeconds: null,
-  memoryBytes: null,
   now: () => 0,
   uniform: true,
   walks: 5,
@@ -89,14 +88,13 @@ test.each([
   ["the states after one", branching, 0],
 ] as const)("time that runs out, and an interruption, end the listing of %s", async (_, problem, depth) => {
   for (const run of [explore, simulate]) {
-    const { signal } = new AbortController();
-    const late = await run(problem, { ...quiet, signal, timeoutSeconds: 0.2 }, silentReporter);
+    const late = await run(problem, { ...quiet, budget: new Budget({ timeoutSeconds: 0.2 }) }, silentReporter);
     expect(late.verdict).toMatchObject({ kind: "unknown", reason: "timeout", depth: run === explore ? depth : -1 });
     const stop = new AbortController();
     let polls = 0;
     const stopped = await run(
       problem,
-      { ...quiet, signal: stop.signal, poll: () => void (++polls === 3 && stop.abort()) },
+      { ...quiet, budget: new Budget({ signal: stop.signal, poll: () => void (++polls === 3 && stop.abort()) }) },
       silentReporter,
     );
     expect(stopped.verdict).toMatchObject({

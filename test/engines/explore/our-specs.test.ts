@@ -1,6 +1,7 @@
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { Budget } from "../../../src/runtime/index.ts";
 import { diskHost } from "../../../src/frontend/model/disk-host.ts";
 import { pose } from "../../../src/frontend/model/index.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
@@ -50,9 +51,7 @@ async function search(row: (typeof rows)[number], workers: number, eagerThreads 
       workers,
       eagerThreads,
       seed: 1,
-      timeoutSeconds: null,
-      memoryBytes: null,
-      signal: new AbortController().signal,
+      budget: new Budget(),
       now: () => 0,
       startHelper: startExploreHelper(model, 1024),
     },

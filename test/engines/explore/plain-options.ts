@@ -1,10 +1,9 @@
+import { Budget } from "../../../src/runtime/index.ts";
 /** A search through all states, without limits, in one thread. */
 export const plainOptions = {
   depth: null,
   workers: 1,
   seed: 1,
-  timeoutSeconds: null,
-  memoryBytes: null,
-  signal: new AbortController().signal,
+  budget: new Budget(),
   now: () => 0,
 };

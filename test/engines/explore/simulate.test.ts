@@ -1,3 +1,4 @@
+import { Budget } from "../../../src/runtime/index.ts";
 import { checksOf } from "../../../src/core/ir/checks-of.ts";
 import { expect, test } from "vitest";
 import type { SimulateResult } from "../../../src/engines/simulation/report.ts";
@@ -19,8 +20,7 @@ function walks(
       walks: 200,
       length: 40,
       seed: 1,
-      timeoutSeconds: null,
-      signal: new AbortController().signal,
+      budget: new Budget(),
       now: () => 0,
       ...options,
     },

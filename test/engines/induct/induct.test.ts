@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { Budget } from "../../../src/runtime/index.ts";
 import { checkInductive } from "../../../src/certificate/induction/check-inductive.ts";
 import { describe as text } from "../../../src/certificate/induction/obligation.ts";
 import { silentReporter } from "../../../src/eval/verdict/report.ts";
@@ -52,8 +53,7 @@ async function check(
       view: problem.view,
       solver: "auto",
       encoding: "auto",
-      timeoutSeconds: null,
-      signal: new AbortController().signal,
+      budget: new Budget(),
     },
     silentReporter,
   );

@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { Budget } from "../../../src/runtime/index.ts";
 import { leftToOthers, type Share } from "../../../src/certificate/induction/obligation.ts";
 import { checkInductive, type InductReport } from "../../../src/certificate/induction/check-inductive.ts";
 import { silentReporter } from "../../../src/eval/verdict/report.ts";
@@ -118,8 +119,7 @@ function reportOf(
       view: null,
       solver: "auto",
       encoding: "auto",
-      timeoutSeconds: null,
-      signal: new AbortController().signal,
+      budget: new Budget(),
       workers,
       share,
     },

@@ -1,3 +1,4 @@
+import { Budget } from "../../../src/runtime/index.ts";
 import { checkBounded } from "../../../src/engines/bmc/index.ts";
 import { explore } from "../../../src/engines/bfs/explore.ts";
 import { type Profile, summarize } from "../../../src/analysis/profile/index.ts";
@@ -61,8 +62,7 @@ export async function profiledCheck(): Promise<{
     seed: 1,
     solver: "sat",
     encoding: "bits",
-    timeoutSeconds: null,
-    signal: new AbortController().signal,
+    budget: new Budget(),
     profiler,
   };
   const report = await checkBounded(problem, options, silentReporter);

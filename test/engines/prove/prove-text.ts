@@ -1,3 +1,4 @@
+import { Budget } from "../../../src/runtime/index.ts";
 import { assemble } from "../../../src/frontend/config/assemble.ts";
 import { parseConfig } from "../../../src/frontend/config/parse-config.ts";
 import { certificateConfig } from "../../../src/certificate/validate/certificate-config.ts";
@@ -40,7 +41,7 @@ export function provingOf(text: string, configText: string): Proving {
     throw new Error(
       [...lowering.diagnostics, ...(assembled?.diagnostics ?? [])].map((d) => `${d.code} ${d.message}`).join("\n"),
     );
-  const signal = new AbortController().signal;
+  const budget = new Budget();
   const notes: string[] = [];
   const recheck = (certificate: Certificate): Promise<InductReport> =>
     recheckCertificate(
@@ -51,7 +52,7 @@ export function provingOf(text: string, configText: string): Proving {
         problem,
       },
       host,
-      { timeoutSeconds: null, signal },
+      { budget },
       silentReporter,
     );
   return {
@@ -68,8 +69,7 @@ export function provingOf(text: string, configText: string): Proving {
           seed: 1,
           solver: "sat",
           encoding: "auto",
-          timeoutSeconds: null,
-          signal,
+          budget,
           names: lowered.names,
           recheck: check,
         },

@@ -11,7 +11,7 @@ import { readModel } from "../../../src/frontend/model/read-model.ts";
 import { bounded } from "../../../src/portfolio/commands/bounded.ts";
 import { explore } from "../../../src/portfolio/commands/explore.ts";
 import { prove } from "../../../src/portfolio/commands/prove.ts";
-import { budgetOf } from "../../../src/runtime/index.ts";
+import { Budget } from "../../../src/runtime/index.ts";
 import { type LaidOut, layOut } from "./lay-out.ts";
 import { layouts } from "./layout.ts";
 import { tinyModel } from "./tiny-model.ts";
@@ -57,7 +57,7 @@ test("no layout of a model changes its verdict", async () => {
     fc.asyncProperty(inputs, async ({ model: tiny, layout, strategies: some, crossCheck }) => {
       const laidOut = layOut(tiny, layout);
       const model = readModel(laidOut.request, memoryHost(laidOut.files));
-      const limits = () => ({ workers: 1, crossCheck, signal: budgetOf(new AbortController().signal, 5).signal });
+      const limits = () => ({ workers: 1, crossCheck, signal: new Budget().child({ workSeconds: 5 }).signal });
       const check = (engine: string, answer: Checked, expected: string): void => {
         const { verdict, warnings } = answer;
         expect([expected, "unknown"], `${engine}\n${textOf(laidOut)}`).toContain(errorOf(answer));

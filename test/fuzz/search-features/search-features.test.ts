@@ -96,7 +96,7 @@ test.runIf(hasTlc)(
         jar: jar ?? "",
         java: "java",
         milliseconds: null,
-        signal: plainOptions.signal,
+        signal: plainOptions.budget.signal,
       });
       if (answer.kind !== "ran") throw new Error("TLC did not run");
       const { run, output } = answer;

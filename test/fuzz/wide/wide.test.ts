@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { Budget } from "../../../src/runtime/index.ts";
 import { compareEngines } from "../../../src/analysis/compare/compare.ts";
 import { conclusion, pointsOf } from "../../../src/analysis/compare/index.ts";
 import { EvaluationError } from "../../../src/eval/explicit/index.ts";
@@ -20,8 +21,6 @@ const options = {
   seed: 0,
   solver: "auto",
   encoding: "auto",
-  timeoutSeconds: 30,
-  signal: new AbortController().signal,
   states: 3000,
   now: () => 0,
 };
@@ -41,7 +40,11 @@ async function disagreement(
     if (/^E(334|404)/.test(message)) return null;
     return `refused: ${message}\n${spec}`;
   }
-  const comparison = await compareEngines(problem, { ...options, ...changes }, silentReporter);
+  const comparison = await compareEngines(
+    problem,
+    { ...options, ...changes, budget: new Budget({ timeoutSeconds: 30 }) },
+    silentReporter,
+  );
   const all = pointsOf(comparison);
   return conclusion(all) === "disagree"
     ? `${spec}\n${config}\n${JSON.stringify(

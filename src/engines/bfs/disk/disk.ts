@@ -1,5 +1,4 @@
-import { LimitReached } from "../../../eval/verdict/limits.ts";
-import type { Verdict } from "../../../eval/verdict/verdict.ts";
+import { type CutShort, LimitReached } from "../../../runtime/index.ts";
 
 export type FileKind = "queue" | "states" | "values" | "fingerprints";
 
@@ -42,7 +41,7 @@ export class DiskFailure extends LimitReached {
     this.message = message;
   }
 
-  override verdict(depth: number): Extract<Verdict, { kind: "unknown" }> {
+  override verdict(depth: number): CutShort {
     return { kind: "unknown", depth, reason: "incomplete", cause: "disk", detail: this.message };
   }
 }

@@ -1,6 +1,5 @@
-import { spend, ticks } from "../../../runtime/index.ts";
+import { type Budget, spend, ticks } from "../../../runtime/index.ts";
 import type { Conditions, Strong } from "../../../eval/temporal/conditions.ts";
-import type { Limits } from "../../../eval/verdict/limits.ts";
 import type { Product } from "./product.ts";
 import type { Tableau } from "./tableau.ts";
 import type { Valuation } from "./valuation.ts";
@@ -56,7 +55,7 @@ export class FairComponents {
   count = 0;
   readonly #acceptance: Acceptance;
   readonly #requirements: readonly Requirement[];
-  readonly #limits: Limits;
+  readonly #budget: Budget;
   readonly #region: Int32Array; // -1: removed
   readonly #index: Int32Array; // of Tarjan's algorithm; 0: not visited
   readonly #low: Int32Array;
@@ -67,11 +66,11 @@ export class FairComponents {
   #visited = 0;
   readonly #alone = new Int32Array(1);
 
-  constructor(acceptance: Acceptance, limits: Limits) {
+  constructor(acceptance: Acceptance, budget: Budget) {
     const { size } = acceptance.product;
     this.#acceptance = acceptance;
     this.#requirements = requirementsOf(acceptance);
-    this.#limits = limits;
+    this.#budget = budget;
     this.componentOf = new Int32Array(size);
     this.#region = new Int32Array(size);
     this.#index = new Int32Array(size);
@@ -100,7 +99,7 @@ export class FairComponents {
       stack.push(vertex);
       path.push(vertex);
       edges.push(product.firstEdge(vertex));
-      if (this.#visited % 65_536 === 0) this.#limits.check(0);
+      if (this.#visited % 65_536 === 0) this.#budget.check(0);
     };
     enter(root);
     while (path.length > 0) {

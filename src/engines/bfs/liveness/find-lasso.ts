@@ -8,7 +8,7 @@ import {
   type Requirement,
   requirementsOf,
 } from "./fair-components.ts";
-import type { Limits } from "../../../eval/verdict/limits.ts";
+import type { Budget } from "../../../runtime/index.ts";
 
 /** An infinite behaviour as nodes of a state graph: after the last one it goes on with that at `loop`. No node follows
  *  itself, unless it is repeated forever. */
@@ -18,8 +18,8 @@ export interface NodeLasso {
 }
 
 /** A behaviour that satisfies everything, with a short way to its cycle; null if there is none. */
-export function findLasso(acceptance: Acceptance, limits: Limits): NodeLasso | null {
-  const components = new FairComponents(acceptance, limits);
+export function findLasso(acceptance: Acceptance, budget: Budget): NodeLasso | null {
+  const components = new FairComponents(acceptance, budget);
   components.run();
   return components.count === 0 ? null : new LassoSearch(acceptance, components.componentOf).run();
 }

@@ -9,7 +9,7 @@ import { limitOrError, limitVerdict } from "../../../eval/verdict/limit-verdict.
 import { asksForQueue } from "../../../search/facts.ts";
 import { Moments } from "../moments.ts";
 import type { StateGraph } from "../state-graph.ts";
-import { LimitReached, type Limits } from "../../../eval/verdict/limits.ts";
+import { type Budget, LimitReached } from "../../../runtime/index.ts";
 import { nothingFair } from "../../../eval/verdict/no-states.ts";
 import type { Verdict } from "../../../eval/verdict/verdict.ts";
 import { alternativesOf, type Conditions } from "../../../eval/temporal/conditions.ts";
@@ -41,7 +41,7 @@ export class LivenessSearch {
   readonly #levelled: Levelled;
   readonly #graph: StateGraph;
   readonly #moments: Moments;
-  readonly #limits: Limits;
+  readonly #budget: Budget;
   readonly #seed: number;
   readonly #translator: Translator;
   readonly #valuation: Valuation;
@@ -57,12 +57,12 @@ export class LivenessSearch {
   /** A violation among the behaviours so far, if one is known. */
   found: Verdict | null = null;
 
-  constructor(problem: Problem, graph: StateGraph, limits: Limits, seed: number) {
+  constructor(problem: Problem, graph: StateGraph, budget: Budget, seed: number) {
     this.#problem = problem;
     this.#graph = graph;
     this.#moments = new Moments(graph);
     this.#levelled = createLevelled(problem.program, { seed }, (state) => this.#moments.of(state - 1));
-    this.#limits = limits;
+    this.#budget = budget;
     this.#seed = seed;
     const { evaluator, atLevel } = this.#levelled;
     this.#translator = new Translator(problem.program, evaluator, problem.next);
@@ -183,8 +183,8 @@ export class LivenessSearch {
   async #lasso(alternatives: readonly Conditions[]): Promise<NodeLasso | null> {
     for (const conditions of alternatives) {
       const { tableau, product } = await this.#productWith(conditions);
-      this.#limits.check(this.#graph.bytes + product.bytes + this.#valuation.bytes);
-      const lasso = findLasso({ product, conditions, tableau, valuation: this.#valuation }, this.#limits);
+      this.#budget.check(this.#graph.bytes + product.bytes + this.#valuation.bytes);
+      const lasso = findLasso({ product, conditions, tableau, valuation: this.#valuation }, this.#budget);
       if (lasso !== null) return lasso;
     }
     return null;
@@ -197,7 +197,7 @@ export class LivenessSearch {
     const product =
       rest.kind === "true"
         ? plainProduct(this.#graph)
-        : await buildProduct(this.#graph, tableau, this.#valuation, this.#limits);
+        : await buildProduct(this.#graph, tableau, this.#valuation, this.#budget);
     return (this.#last = { rest, tableau, product });
   }
 

@@ -1,6 +1,5 @@
-import { spend, ticks } from "../../../runtime/index.ts";
+import { type Budget, spend, ticks } from "../../../runtime/index.ts";
 import { IntList } from "../../../base/int-list.ts";
-import type { Limits } from "../../../eval/verdict/limits.ts";
 import type { StateGraph } from "../state-graph.ts";
 import type { Tableau } from "./tableau.ts";
 import type { Valuation } from "./valuation.ts";
@@ -42,13 +41,13 @@ export async function buildProduct(
   graph: StateGraph,
   tableau: Tableau,
   valuation: Valuation,
-  limits: Limits,
+  budget: Budget,
 ): Promise<Product> {
   const product = new ReachableProduct(graph);
   for (const node of initialNodes(graph)) product.initial.push(product.vertex(node, tableau.initial));
   for (let vertex = 0; vertex < product.size; vertex++) {
     product.expand(vertex, tableau, valuation);
-    if (vertex % 256 === 0 && limits.due) await limits.pause(product.bytes + graph.bytes + valuation.bytes);
+    if (vertex % 256 === 0 && budget.due) await budget.pause(product.bytes + graph.bytes + valuation.bytes);
   }
   return product;
 }

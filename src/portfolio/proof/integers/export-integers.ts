@@ -1,3 +1,4 @@
+import type { Budget } from "../../../runtime/index.ts";
 import type { Problem } from "../../../core/ir/ir.ts";
 import { isUnsupported } from "../../../eval/symbolic/index.ts";
 import type { Model } from "../../../frontend/model/index.ts";
@@ -10,10 +11,10 @@ import { proofModule } from "./proof-module.ts";
 export async function exportIntegers(
   model: Model,
   problem: Problem,
-  signal: AbortSignal,
+  budget: Budget,
 ): Promise<{ readonly text: string; readonly cells: number } | string> {
   const module = proofModule(model, problem);
-  const search = new InvariantSearch(module, signal);
+  const search = new InvariantSearch(module, budget);
   try {
     const typed = (await search.houdini("types"))?.typed;
     if (typed === undefined) return "no inductive type invariant was found";

@@ -10,7 +10,7 @@ import type { Candidate } from "../../../engines/houdini/candidate-queries.ts";
 import { spacer } from "../../../engines/spacer/spacer.ts";
 import { decodeState, initialStep, type Machine } from "../../../eval/symbolic/index.ts";
 import { createMachine } from "../../../eval/unrolling/create-machine.ts";
-import { checkpoint, tuning } from "../../../runtime/index.ts";
+import { type Budget, checkpoint, tuning } from "../../../runtime/index.ts";
 import { autoSolver } from "../../../solver/auto-solver.ts";
 import type { Solver } from "../../../solver/index.ts";
 import { mineCandidates, type Stated } from "../../../transforms/integers/mine-candidates.ts";
@@ -39,27 +39,27 @@ const maxWidenings = 16;
  *  which the next round infers wider types and weaker candidates. Methods throw `Unsupported`. */
 export class InvariantSearch {
   readonly #module: ProofModule;
-  readonly #signal: AbortSignal;
+  readonly #budget: Budget;
   readonly #machine: Machine;
   readonly #solver: Solver;
   #typed: TypedSystem | null = null;
   #stated: readonly Stated[] | null = null;
 
-  constructor(module: ProofModule, signal: AbortSignal) {
+  constructor(module: ProofModule, budget: Budget) {
     this.#module = module;
-    this.#signal = signal;
+    this.#budget = budget.child({ timeoutSeconds: null }); // its queries are limited by counted work
     this.#machine = createMachine(module.problem.program, "integers");
     this.#solver = autoSolver(this.#machine.m.terms, {});
   }
 
   /** Returns the largest inductive set of candidates. Null: `budget` has ended,
    *  or the solver cannot decide the type invariant. */
-  async houdini(templates: Templates, budget: AbortSignal = this.#signal): Promise<Inductive | null> {
+  async houdini(templates: Templates, budget: Budget = this.#budget): Promise<Inductive | null> {
     const { glossary } = this.#module;
     const states = await this.#reachableStates();
     const dropped = new Set<string>();
     let exprs: readonly Expr[] = [];
-    for (let [round, widenings] = [0, 0]; !budget.aborted && states.length > 0; round++) {
+    for (let [round, widenings] = [0, 0]; !budget.signal.aborted && states.length > 0; round++) {
       const types = glossary.variables.map((_, v) =>
         typeOf(
           states.map((state) => state[v]),
@@ -72,7 +72,7 @@ export class InvariantSearch {
         exprs = mineCandidates(types, states, this.#stated, glossary, templates);
       }
       exprs = exprs.filter((expr) => !dropped.has(expressionKey(expr))).slice(0, tuning.integerProofs.candidates);
-      await checkpoint(this.#signal);
+      await checkpoint(this.#budget.signal);
       const lemmas = typed.candidates(exprs);
       const found = await typed.queries.refute(lemmas);
       if (found.broken.size === 0) return { typed, lemmas };
@@ -87,14 +87,14 @@ export class InvariantSearch {
   async spacer({ typed, lemmas: all }: Inductive): Promise<Inductive | null> {
     const lemmas = await typed.queries.irredundant(all);
     const { clauses, cells } = typed.hornClauses(lemmas);
-    const solution = this.#signal.aborted ? null : await spacer(clauses, cells, this.#signal);
+    const solution = this.#budget.signal.aborted ? null : await spacer(clauses, cells, this.#budget.signal);
     return solution === null ? null : { typed, lemmas: [...lemmas, ...typed.candidates(solution)] };
   }
 
   #systemFor(types: readonly StateType[]): TypedSystem {
     const key = typeInvariant(types, this.#module.glossary).map(expressionKey).join();
     if (this.#typed?.conjuncts.map(expressionKey).join() === key) return this.#typed;
-    this.#typed = typedSystem(this.#module, types, this.#machine, this.#solver, this.#signal);
+    this.#typed = typedSystem(this.#module, types, this.#machine, this.#solver, this.#budget);
     return this.#typed;
   }
 
@@ -106,7 +106,7 @@ export class InvariantSearch {
       return [...new Map(sampled.map(({ values }) => [hashOf(values), values])).values()];
     const { inputs, taken, state } = initialStep(this.#machine, problem.init);
     const answer = await this.#solver.check([...inputs, taken], {
-      signal: this.#signal,
+      budget: this.#budget,
       workSeconds: tuning.integerProofs.houdini,
     });
     return answer.kind === "sat" ? [decodeState(this.#machine.m, state, null, answer.model).values] : [];

@@ -5,7 +5,7 @@ import type { Candidate } from "../../../engines/houdini/candidate-queries.ts";
 import { isUnsupported } from "../../../eval/symbolic/index.ts";
 import { silentReporter } from "../../../eval/verdict/report.ts";
 import type { Model } from "../../../frontend/model/index.ts";
-import { budgetOf, stopwatch, tuning } from "../../../runtime/index.ts";
+import { stopwatch, tuning } from "../../../runtime/index.ts";
 import { SolverUnavailable } from "../../../solver/index.ts";
 import type { ProveOptions, ProofResult } from "../../../engines/prover/prove-options.ts";
 import { reportOf } from "../prove-stated.ts";
@@ -50,8 +50,8 @@ class IntegerProof {
   }
 
   async run(stages: readonly Templates[]): Promise<ProofResult> {
-    const { signal } = this.#options;
-    const search = new InvariantSearch(this.#module, signal);
+    const { budget } = this.#options;
+    const search = new InvariantSearch(this.#module, budget);
     try {
       const report = isRefutedBySample(this.#module.problem) ? null : await this.#prove(search, stages);
       if (report !== null) return report;
@@ -63,8 +63,8 @@ class IntegerProof {
     }
     const report = await this.#search(tuning.integerProofs.deepSearch);
     if (hasError(report)) return report;
-    const reason = signal.aborted ? "interrupted" : "incomplete";
-    const detail = signal.aborted ? "the proof was not finished" : this.#reason;
+    const reason = budget.spent() ?? "incomplete";
+    const detail = reason === "incomplete" ? this.#reason : "the proof was not finished";
     return {
       ...report,
       engine: "spacer",
@@ -76,11 +76,10 @@ class IntegerProof {
   }
 
   async #prove(search: InvariantSearch, stages: readonly Templates[]): Promise<ProofResult | null> {
-    const { signal } = this.#options;
-    const budget = budgetOf(signal, tuning.integerProofs.houdini);
+    const budget = this.#options.budget.child({ workSeconds: tuning.integerProofs.houdini });
     let found: Inductive | null = null;
     for (const templates of stages) {
-      const stronger = await search.houdini(templates, budget.signal);
+      const stronger = await search.houdini(templates, budget);
       found = stronger ?? found;
       const report = stronger === null ? null : await this.#certify(stronger, "houdini");
       if (report !== null) return report;
@@ -95,18 +94,17 @@ class IntegerProof {
 
   /** Validates the fewest lemmas that suffice in the system; then all, which deadlock freedom or larger sets may need. */
   async #certify({ typed, lemmas }: Inductive, engine: string): Promise<ProofResult | null> {
-    const { signal, recheck } = this.#options;
+    const { budget, recheck } = this.#options;
     const validate = async (some: readonly Candidate[]): Promise<ProofResult | null> => {
       const certificate = this.#module.certificate([...typed.conjuncts, ...some.map(({ expr }) => expr)]);
       const limits = {
-        signal: budgetOf(signal, tuning.integerProofs.validation).signal,
-        timeoutSeconds: null,
+        budget: budget.child({ workSeconds: tuning.integerProofs.validation, timeoutSeconds: null }),
         encoding: "integers",
       };
       const checked = await recheck(certificate, limits);
       if (checked.proved) return { ...reportOf(this.#module.problem, certificate, checked, this.#seconds()), engine };
       const open = checked.obligations.find((o) => o.answer !== "holds");
-      if (open?.reason != null && !limits.signal.aborted)
+      if (open?.reason != null && !limits.budget.signal.aborted)
         this.#reason = `a candidate invariant was found, but not validated: ${open.reason}`;
       return null;
     };
@@ -119,8 +117,8 @@ class IntegerProof {
   }
 
   async #search({ length, seconds }: { readonly length: number; readonly seconds: number }): Promise<ProofResult> {
-    const { signal } = budgetOf(this.#options.signal, seconds);
-    const limits = { length, maxErrors: 1, crossCheck: false, encoding: "integers", signal };
+    const budget = this.#options.budget.child({ workSeconds: seconds });
+    const limits = { length, maxErrors: 1, crossCheck: false, encoding: "integers", budget };
     return checkBounded(this.#module.problem, { ...this.#options, ...limits }, silentReporter);
   }
 }

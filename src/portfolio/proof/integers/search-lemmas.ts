@@ -8,7 +8,7 @@ import type { Problem } from "../../../core/ir/ir.ts";
 import { isUnsupported } from "../../../eval/symbolic/index.ts";
 import { type Lemmas, silentReporter } from "../../../eval/verdict/report.ts";
 import type { Model } from "../../../frontend/model/index.ts";
-import { budgetOf, tuning } from "../../../runtime/index.ts";
+import { tuning } from "../../../runtime/index.ts";
 import type { Run } from "../../run/options.ts";
 import { hasWideIntegers } from "./has-wide-integers.ts";
 import { type Inductive, InvariantSearch } from "./invariant-search.ts";
@@ -22,8 +22,8 @@ export async function searchLemmas(model: Model, problem: Problem, run: Run): Pr
   if (checksOf(problem, "restriction", "step").length > 0 || !hasWideIntegers(problem) || isRefutedBySample(problem))
     return null;
   const module = proofModule(model, problem);
-  const { signal } = budgetOf(run.signal, tuning.integerProofs.houdiniForLemmas);
-  const search = new InvariantSearch(module, signal);
+  const budget = run.budget.child({ workSeconds: tuning.integerProofs.houdiniForLemmas });
+  const search = new InvariantSearch(module, budget);
   let lemmas = new Set<string>();
   let certificate: Certificate | null = null;
   try {
@@ -46,10 +46,9 @@ export async function searchLemmas(model: Model, problem: Problem, run: Run): Pr
   } finally {
     search.dispose();
   }
-  if (certificate === null || run.signal.aborted) return null;
+  if (certificate === null || run.budget.signal.aborted) return null;
   const limits = {
-    signal: budgetOf(run.signal, tuning.integerProofs.validation).signal,
-    timeoutSeconds: run.left(),
+    budget: run.budget.child({ workSeconds: tuning.integerProofs.validation }),
     crossCheck: run.crossCheck,
     encoding: "integers",
     isLemma: true,

@@ -5,7 +5,7 @@ import { assumedBy, candidateStates } from "../../../certificate/induction/candi
 import type { Expr } from "../../../core/ir/ir.ts";
 import { type Candidate, CandidateQueries } from "../../../engines/houdini/candidate-queries.ts";
 import { isUnsupported, type Machine } from "../../../eval/symbolic/index.ts";
-import { tuning } from "../../../runtime/index.ts";
+import { type Budget, tuning } from "../../../runtime/index.ts";
 import type { Solver } from "../../../solver/index.ts";
 import { FALSE, TRUE } from "../../../solver/term/term-table.ts";
 import { type Cells, cellsOf } from "../../../transforms/integers/cells.ts";
@@ -32,7 +32,7 @@ export function typedSystem(
   types: readonly StateType[],
   machine: Machine,
   solver: Solver,
-  signal: AbortSignal,
+  budget: Budget,
 ): TypedSystem {
   const { glossary } = module;
   const conjuncts = typeInvariant(types, glossary);
@@ -50,7 +50,7 @@ export function typedSystem(
   };
   return {
     conjuncts,
-    queries: new CandidateQueries(system, type, solver, signal),
+    queries: new CandidateQueries(system, type, solver, budget),
     candidates: (exprs) => exprs.flatMap(ifSupported),
     hornClauses(lemmas) {
       const { cells, omitted } = cellsOf(types, glossary);

@@ -1,11 +1,11 @@
+import type { Budget } from "../../runtime/index.ts";
 import type { CheckOptions } from "../../eval/verdict/report.ts";
 
 /** The options of validating a certificate. */
-export interface RecheckLimits extends Pick<CheckOptions, "crossCheck"> {
+export interface RecheckOptions extends Pick<CheckOptions, "crossCheck"> {
   /** How integers become formulas; absent: "auto". */
   readonly encoding?: string;
   /** The invariant only has to be inductive, and need not imply the properties. */
   readonly isLemma?: boolean;
-  readonly timeoutSeconds: number | null;
-  readonly signal: AbortSignal;
+  readonly budget: Budget;
 }
