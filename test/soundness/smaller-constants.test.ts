@@ -6,12 +6,12 @@ import { proveSmaller } from "../../src/portfolio/proof/prove-smaller.ts";
 import { modelOfLines, nodes } from "./model-of-lines.ts";
 
 /** Proves a model of six nodes through smaller ones, without the direct search that `prove` runs in parallel. */
-function check(lines: readonly string[], config = ""): Promise<ProofResult | null> {
+function check(lines: readonly string[], config = "", notes: string[] = []): Promise<ProofResult | null> {
   const model = modelOfLines(
     ["CONSTANT Node", "VARIABLE in", "Init == in = {}", "Join(S) == \\E n \\in S : in' = in \\union {n}", ...lines],
     `INIT Init NEXT Next INVARIANT Inv CHECK_DEADLOCK FALSE CONSTANT ${nodes(6)} ${config}`,
   );
-  const run = begin({});
+  const run = begin({ onNote: (text) => void notes.push(text) });
   return proveSmaller(model, pose(model).problem ?? expect.unreachable("the model is valid"), {}, run, 1);
 }
 
@@ -42,4 +42,11 @@ test("other sets are generalized at the configured number of nodes", async () =>
   );
   expect(limited).toMatchObject({ verdict: { kind: "proved", anySize: { sets: [] } }, others: [] });
   expect(limited?.verdict).not.toHaveProperty("restsOn");
+});
+
+test("an error of a smaller instance is not announced as one of the model", async () => {
+  const notes: string[] = [];
+  expect(await check(["Next == Cardinality(in) < 4 /\\ Join(Node)", "Inv == in # Node"], "", notes)).toBeNull();
+  expect(notes.filter((text) => text.includes("An error is reachable"))).not.toEqual([]);
+  expect(notes.filter((text) => text.startsWith("An error is reachable"))).toEqual([]);
 });

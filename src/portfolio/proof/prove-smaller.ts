@@ -49,7 +49,10 @@ export async function proveSmaller(
     if (posed === null || namesDropped(posed.program, sized, size)) return null;
     if (problemDifference(problem, posed, resized) !== null) return null;
     run.reporter.note(`Trying a smaller instance with ${size} elements in ${names.join(" and ")}.`);
-    last = await proveModel(smaller, posed, options, run, { workers, isForAll: true });
+    // an error of the smaller instance need not be one of the model
+    const note = (text: string): void => run.reporter.note(`Smaller instance: ${text}`);
+    const own = { ...run, reporter: { ...run.reporter, note } };
+    last = await proveModel(smaller, posed, options, own, { workers, isForAll: true });
     const proof = allVerdicts(last).find((v) => v.kind === "proved");
     if (proof === undefined) return null;
     if (names.every((name) => proof.anySize?.sets.includes(name)))
