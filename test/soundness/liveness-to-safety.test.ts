@@ -3,7 +3,7 @@ import { pose } from "../../src/frontend/model/index.ts";
 import { explore } from "../../src/portfolio/commands/explore.ts";
 import { prove } from "../../src/portfolio/commands/prove.ts";
 import { begin } from "../../src/portfolio/run/options.ts";
-import { proveByProgress } from "../../src/portfolio/proof/prove-liveness.ts";
+import { proveByProgress, proveLiveness } from "../../src/portfolio/proof/prove-liveness.ts";
 import { watchedModels } from "../../src/portfolio/proof/watched-model.ts";
 import { modelOfLines } from "./model-of-lines.ts";
 
@@ -58,6 +58,7 @@ test.each([
     `S == ${set}`,
     "I == INSTANCE Inner",
     "AtStart == I!TypeOK",
+    "TypeOK == x \\in S",
     "Init == x = 0",
     "Next == x + 1 \\in S /\\ x' = x + 1",
     "Spec == Init /\\ [][Next]_x /\\ WF_x(Next)",
@@ -70,4 +71,18 @@ test.each([
   const [watched] = await watchedModels(model, problem, property);
   const task = { model, problem, options: {}, run: begin({}), workers: 1, seconds: null, modules: [] };
   expect((await proveByProgress(watched, property, task))?.verdict.kind).toBe(expected);
+});
+
+test.each([
+  ["<>(x = 7)", "violated"],
+  ["<>(x = 1)", "proved"],
+])("entries for undeclared names override nothing in a monitor or certificate: %s is %s", async (live, expected) => {
+  const lines = ["VARIABLE x", "Spec == x = 0 /\\ [][x' = 1 - x]_x /\\ WF_x(x' = 1 - x)", `Live == ${live}`];
+  const stale = "CONSTANTS NoReturn = TRUE WatchedNext = FALSE InductiveInvariant = TRUE Shape = 3";
+  const model = modelOfLines(lines, `SPECIFICATION Spec PROPERTY Live ${stale}`);
+  const problem = pose(model).problem ?? expect.unreachable("the model is valid");
+  const options = { workers: 1, crossCheck: false, besideOthers: true };
+  const task = { model, problem, options, run: begin(options), workers: 1, seconds: null, modules: [] };
+  expect((await proveLiveness(problem.liveness[0], task)).kind).toBe(expected);
+  expect((await prove(model, options)).verdict.kind).toBe(expected);
 });

@@ -2,6 +2,7 @@ import type { Config } from "../config/config.ts";
 import type { Name } from "../syntax/tree.ts";
 import { withLocalNames } from "./local-names.ts";
 import type { Model } from "./model.ts";
+import { takenNames } from "./taken-names.ts";
 
 /** How the expressions of a request stand in files: a module that extends the root module defines them, and its
  *  configuration names them. */
@@ -15,9 +16,9 @@ export interface WrittenExpressions {
 }
 
 export function writtenExpressions(model: Model): WrittenExpressions {
-  const { expressions, lowered } = model;
+  const { expressions } = model;
   const { lines, config } = withLocalNames(model);
-  const taken = new Set([...(lowered?.names ?? []), ...(lowered?.program.variables ?? []).map((v) => v.name)]);
+  const taken = new Set(takenNames(model));
   const names = new Map<string, string>();
   let number = 0;
   for (const text of expressions) {

@@ -2,7 +2,7 @@ import type { ProofResult, ProveOptions as EngineProveOptions } from "../../engi
 import { prove } from "../../engines/prover/prove.ts";
 import { type Reporter, silentReporter } from "../../eval/verdict/report.ts";
 import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
-import { type Model, writtenExpressions } from "../../frontend/model/index.ts";
+import { type Model, takenNames, writtenExpressions } from "../../frontend/model/index.ts";
 import { guardPredicates } from "../../transforms/predicates/guard-predicates.ts";
 import type { EngineOptions, Run } from "../run/options.ts";
 import { recheckInModel } from "../../certificate/validate/recheck-in-model.ts";
@@ -56,7 +56,7 @@ export function engineOptions(
     seed: options.seed ?? 1,
     solver: "auto",
     encoding: options.encoding ?? "auto",
-    names: model.lowered?.names ?? [],
+    names: takenNames(model),
     expressions: writtenExpressions(model),
     recheck: (certificate, limits) =>
       recheckInModel(certificate, problem, model, { ...limits, workers, crossCheck: options.crossCheck }, reporter),

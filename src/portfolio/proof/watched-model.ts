@@ -12,7 +12,7 @@ import { isGuess } from "../../frontend/generate/index.ts";
 import { problemDifference } from "../../core/ir/problem-difference.ts";
 import type { Lowered } from "../../frontend/lower/lowered.ts";
 import { memoryHost } from "../../frontend/model/memory-host.ts";
-import { type Model, type ModelRequest, pose, writtenExpressions } from "../../frontend/model/index.ts";
+import { type Model, type ModelRequest, pose, takenNames, writtenExpressions } from "../../frontend/model/index.ts";
 
 /** A spec with the monitor for one of its properties, read from text. */
 export interface WatchedModel {
@@ -43,7 +43,7 @@ export async function watchedModels(
   if (model.lowered === null || model.request.mutation !== undefined) throw unwritable();
   // nor that of an action whose Guess has become a quantifier
   if (problem.program.definitions.some(isGuess)) throw unwritable();
-  const taken = takenNames(model);
+  const taken = new Set([...takenNames(model), ...lowerCaseWords(model)]);
   const variables = problem.program.variables.map((v) => v.name);
   const spec: Scope = { lowered: model.lowered, sources: model.sources, variables, taken };
   const { readModel } = await import("../../frontend/model/read-model.ts"); // with the parser
@@ -101,8 +101,7 @@ const withoutChecks: Pick<Config, "invariants" | "properties"> = { invariants: [
 
 const beside = ({ files }: Model, name: string): string => inDirectory(directoryOf(files.spec), name);
 
-/** The names of the spec, and those that its texts use for bound variables: a monitor repeats parts of them. */
-function takenNames({ lowered, sources }: Model): ReadonlySet<string> {
-  const own = [...sources].flatMap(([file, text]) => (file.startsWith("<") ? [] : (text.match(/\b[a-z]\w*/g) ?? [])));
-  return new Set([...own, ...(lowered?.names ?? []), ...(lowered?.program.variables ?? []).map((v) => v.name)]);
+/** Includes the names that the texts of the spec use for bound variables: a monitor repeats parts of them. */
+function lowerCaseWords({ sources }: Model): readonly string[] {
+  return [...sources].flatMap(([file, text]) => (file.startsWith("<") ? [] : (text.match(/\b[a-z]\w*/g) ?? [])));
 }

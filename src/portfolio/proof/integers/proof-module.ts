@@ -7,7 +7,7 @@ import { freeLocals } from "../../../core/ir/free-locals.ts";
 import type { Expr, NamedExpr, Problem } from "../../../core/ir/ir.ts";
 import { Unsupported } from "../../../eval/symbolic/index.ts";
 import { constraintsOf } from "../../../eval/verdict/restriction.ts";
-import { type Model, pose, writtenExpressions } from "../../../frontend/model/index.ts";
+import { type Model, pose, takenNames, writtenExpressions } from "../../../frontend/model/index.ts";
 import { isPrintable, printExpression } from "../../../frontend/print/index.ts";
 import { type Glossary, glossaryOf } from "../../../transforms/integers/glossary.ts";
 import { NameSupply } from "../../../transforms/text/name-supply.ts";
@@ -28,7 +28,7 @@ export interface ProofModule {
 export function proofModule(model: Model, problem: Problem): ProofModule {
   const { program } = problem;
   const { variables } = program;
-  const taken = new Set([...(model.lowered?.names ?? []), ...variables.map((v) => v.name)]);
+  const taken = new Set([...takenNames(model), ...variables.map((v) => v.name)]);
   const supply = new NameSupply(taken);
   const { names } = namedValues(program, supply);
   const textOf = (e: Expr): string => {
