@@ -1,16 +1,9 @@
-import type { Expr, NamedExpr, Program } from "../../core/ir/ir.ts";
+import type { Program } from "../../core/ir/ir.ts";
 import type { TransitionSystem } from "../../transforms/finite-domains/transition-system.ts";
 import type { SetValue, Value } from "../../core/value/value.ts";
-import type { Restriction } from "../../eval/verdict/restriction.ts";
 import { absentKey, withoutKeys } from "./absent-keys.ts";
 import { type Clause, clauseOf, guardSaying, type Implication, implicationOf } from "./clause.ts";
-import {
-  type CertificateContent,
-  type Certificate,
-  type CertificateSubject,
-  type Conjuncts,
-  certificateModule,
-} from "./certificate-module.ts";
+import { type CertificateContent, type Certificate, type Conjuncts, certificateModule } from "./certificate-module.ts";
 import { clauseLines } from "./clause-layout.ts";
 import { type Cube, bitOf, subsumes } from "../../transforms/finite-domains/cube.ts";
 import { Cover, Folder, type Unit, singleUnit } from "./fold.ts";
@@ -24,11 +17,7 @@ import { Simplifier } from "./simplify.ts";
 import type { Symmetry } from "../../transforms/symmetry/symmetry-of.ts";
 import { type Names, valueText } from "../../transforms/text/value-text.ts";
 
-export interface CertificateInput {
-  readonly program: Program;
-  readonly variables: Program["variables"];
-  readonly system: TransitionSystem;
-  readonly counters: CertificateContent["counters"];
+export interface CertificateInput extends Omit<CertificateContent, "excluded" | "length" | "conjuncts"> {
   /** Their negations together are inductive, and exclude all that is bad. */
   readonly cubes: readonly Cube[];
   readonly symmetry: Symmetry;
@@ -36,17 +25,6 @@ export interface CertificateInput {
   readonly isReadable: boolean;
   /** False: the clauses are to be written as they are by now. */
   readonly hasTime: () => boolean;
-  /** Lines of definitions for invariants that the spec does not define. */
-  readonly definitions: readonly string[];
-  readonly named: readonly NamedExpr[];
-  /** Conjuncts that the clauses rely on. */
-  readonly lemmas: readonly Expr[];
-  /** Names that are taken in the root module. */
-  readonly taken: ReadonlySet<string>;
-  /** What the invariant implies, for the head comment. */
-  readonly properties: readonly string[];
-  readonly within: readonly Restriction[];
-  readonly about?: CertificateSubject | undefined;
 }
 
 /** Writes a module that extends the spec and defines the inductive invariant: the shape of each variable, and clauses.
