@@ -200,7 +200,7 @@ export class BreadthFirstSearch {
   /** In a portfolio, only a search that is likely to end may take the memory of the others, and fill the disk. */
   #yieldMemory(): void {
     const { bytesWhileGrowing = Infinity, disk } = this.#settings;
-    if (this.#bytes + (disk?.peakBytes ?? 0) <= bytesWhileGrowing) return;
+    if (this.#store.queued === 0 || this.#bytes + (disk?.peakBytes ?? 0) <= bytesWhileGrowing) return;
     if ((this.#levels.forecast()?.trend ?? "growing") === "growing") throw new LimitReached("memory");
   }
 

@@ -7,11 +7,14 @@ export class LevelSizes {
   readonly #totals: number[] = [0];
   /** The greatest mean size of a window of levels so far. */
   #peak = 0;
+  /** The number of levels at the end of that window. */
+  #peakAt = 0;
 
   /** Records the next level. */
   add(size: number): void {
     this.#totals.push(this.total + size);
-    this.#peak = Math.max(this.#peak, this.#mean(this.#count));
+    const mean = this.#mean(this.#count);
+    if (mean > this.#peak) [this.#peak, this.#peakAt] = [mean, this.#count];
   }
 
   /** Forecasts the number of reachable states. The level sizes of a finite model are roughly bell-shaped, so their growth
@@ -37,7 +40,9 @@ export class LevelSizes {
     const measured = count < 4 * width ? 0 : (this.#rate(count - 2 * width) - rate) / (2 * width);
     const least = Math.max(Math.abs(rate), 1 / count) / count;
     const fall = Math.max(measured, least);
-    const isConverging = recent < (1 - tolerance) * this.#peak;
+    // an infinite model may start wide and then grow from a few states, so an early peak does not count
+    const half = Math.ceil(count / 2);
+    const isConverging = recent < (1 - tolerance) * (this.#peakAt >= half ? this.#peak : this.#mean(half));
     return {
       states: Math.ceil(this.total + last * bellArea(rate - fall * (width - 0.5), fall)),
       trend: isConverging ? "converging" : measured > slowing * least ? "slowing" : "growing",

@@ -41,7 +41,15 @@ test.each([
   expect(forecastOf(sizes)).toBeNull();
 });
 
-test("initial states that lead nowhere new are all states", () => {
+test("initial states without new successors are all states", () => {
   expect(forecastOf([50_000])).toBeNull();
   expect(forecastOf([50_000], 0)).toEqual({ states: 50_000, trend: "converging" });
+});
+
+test("levels that grow again long after a wide start do not converge", () => {
+  expect(forecastOf(series(600, (k) => (k === 0 ? 3000 : k)))?.trend).toBe("growing");
+});
+
+test("levels that keep shrinking long after a wide start converge", () => {
+  expect(forecastOf(series(600, (k) => (k === 0 ? 3000 : 700 - k)))?.trend).toBe("converging");
 });
