@@ -17,7 +17,7 @@ import { refused } from "../portfolio/run/refused.ts";
 import { timeoutSignal } from "../runtime/clock.ts";
 import { checkpoint, linkedSignal, stopwatch, tuning } from "../runtime/index.ts";
 import { check } from "./check.ts";
-import type { OptionsOf } from "./options.ts";
+import type { Options, OptionsOf } from "./options.ts";
 import { type MutantChecker, mutantCheckers } from "./jobs/mutant-checkers.ts";
 
 export type MutateOptions = OptionsOf<"seed" | "workers" | "memoryMegabytes" | "onDraft" | "mutant" | "threshold">;
@@ -44,7 +44,9 @@ export async function mutateWith(
   const signal = linkedSignal(run.budget.signal, timeoutSignal(run.budget.deadline.left()));
   const quiet = { timeoutSeconds: undefined, onDraft: undefined, onProgress: undefined };
   run.reporter.note("Checking the original.");
-  const original = await check(model, { ...options, ...quiet, signal });
+  // the effort of the original sets the budget of every mutant
+  const limited: Options = { ...options, ...quiet, signal, waitsForSearch: false, diskMegabytes: 0 };
+  const original = await check(model, limited);
   if (exitCodeOf(original) !== 0) {
     run.reporter.note("The original does not pass, so no mutant was checked.");
     const { verdict } = original;

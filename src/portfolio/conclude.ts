@@ -74,11 +74,16 @@ function obligationsOf(
     ...(s.answer === null || (isRefuted && isInexact(s)) ? [] : listOf(s.answer)),
     ...(s.failure?.failure === "bug" ? [] : s.proved),
   ]);
-  const progress = states
-    .filter((s) => s.isThorough && (s.isRunning || s.failure !== null))
-    .flatMap(({ depth }) =>
-      listOf(bareResult({ kind: "unknown", depth, reason: "interrupted", detail: "", within: constraintsOf(problem) })),
-    );
+  const progress = states.flatMap(({ isThorough, isRunning, failure, answer, depth }) => {
+    if (!isThorough) return [];
+    const within = constraintsOf(problem);
+    const reached = listOf(bareResult({ kind: "unknown", depth, reason: "interrupted", detail: "", within }));
+    if (isRunning || failure !== null) return reached;
+    // a search that went on beyond its bound, and then gave up, has got further with what it was checking
+    const held = answer === null ? [] : listOf(answer).filter(({ result }) => result.status === "holds");
+    const isDeeper = answer?.verdict.kind === "holds" && answer.verdict.depth < depth;
+    return reached.filter(({ kind, name }) => isDeeper && held.some((one) => one.kind === kind && one.name === name));
+  });
   // how far the others had come at a violation depends on timing, and is left out
   const known = isViolated ? answers.filter(({ result }) => result.status === "proved") : [...answers, ...progress];
   return mergeObligations([listOf(best), known, asked], "strongest");

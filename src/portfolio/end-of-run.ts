@@ -23,6 +23,8 @@ export interface Goal {
   readonly asksFor: "all" | "length" | "beyond";
   readonly hasTimeLimit: boolean;
   readonly maxErrors: number;
+  /** False: the forecast of the explicit search does not keep the run going. */
+  readonly waitsForSearch?: boolean;
 }
 
 /** Returns the second of the schedule at which `check` ends: 0 for now, `Infinity` for not yet. It ends with a complete
@@ -31,7 +33,8 @@ export interface Goal {
 export function endOfRun(states: readonly Attempt[], goal: Goal): number {
   const end = endOfBudget(states, goal);
   const isOpen = end > 0 && goal.asksFor === "all" && violationsIn(states).length === 0;
-  return isOpen ? Math.max(end, ...states.map((state) => patienceFor(state, end))) : end;
+  const awaited = states.filter((state) => goal.waitsForSearch !== false || !coversStates(state));
+  return isOpen ? Math.max(end, ...awaited.map((state) => patienceFor(state, end))) : end;
 }
 
 /** `endOfRun` without the wait for strategies that make progress. */

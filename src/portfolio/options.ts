@@ -69,6 +69,8 @@ export interface PlainOptions {
   readonly beyondLength?: boolean;
   /** False: the searches of `check` stop at `length`, and do not try for a complete answer. Default true. */
   readonly looksBeyond?: boolean;
+  /** False: `check` does not extend its budget for an explicit search that is forecast to end. Default true. */
+  readonly waitsForSearch?: boolean;
   /** The maximum number of steps of `explore` and `tests`: states at that depth are checked but not expanded. Default: no
    *  limit. */
   readonly depth?: number;

@@ -58,9 +58,9 @@ export const boundOf = ({ length, beyondLength = false }: Options): number | und
   beyondLength ? undefined : length;
 
 export function goalOf(options: Options): Goal {
-  const { length = defaultLength, maxErrors = 1, timeoutSeconds } = options;
+  const { length = defaultLength, maxErrors = 1, timeoutSeconds, waitsForSearch } = options;
   const asksFor = boundOf(options) !== undefined ? "length" : length === defaultLength ? "all" : "beyond";
-  return { length, asksFor, hasTimeLimit: timeoutSeconds !== undefined, maxErrors };
+  return { length, asksFor, hasTimeLimit: timeoutSeconds !== undefined, maxErrors, waitsForSearch };
 }
 
 /** Returns the threads that a strategy starts with, of so many in all. */

@@ -78,3 +78,17 @@ test.each([
     stdout: expect.stringContaining(text),
   });
 });
+
+test("no partial result has a lasso beyond the bound as its verdict", async () => {
+  const live = `${cycle}Spec == Init /\\ [][Next]_x /\\ WF_x(Next)\nP == <>(x = 9)`;
+  const drafts: string[] = [];
+  const answer = await check(counterModel(live, "SPECIFICATION Spec PROPERTY P"), {
+    length: 2,
+    engines: ["proof"],
+    workers: 1,
+    onDraft: ({ verdict }) => void drafts.push(verdict.kind),
+  });
+  expect(toJson(answer)).toMatchObject({ verdict: "holds", beyond: { verdict: "violated" } });
+  expect(drafts).toContain("unknown");
+  expect(drafts).not.toContain("violated");
+});

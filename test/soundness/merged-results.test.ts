@@ -4,8 +4,12 @@ import type { Verdict } from "../../src/eval/verdict/verdict.ts";
 import { bareResult } from "../../src/eval/verdict/result.ts";
 import { toText } from "../../src/index.ts";
 import { fileOfAnswer, readJob } from "../../src/api/jobs/index.ts";
+import { prove } from "../../src/api/prove.ts";
 import { jobStarter } from "../../src/api/jobs/start-jobs.ts";
 import { afterEvent, isShortest, newAttempt } from "../../src/portfolio/attempt.ts";
+import { checkAbilities, conclude } from "../../src/portfolio/conclude.ts";
+import { pose } from "../../src/frontend/model/index.ts";
+import { begin } from "../../src/portfolio/run/options.ts";
 import { goalOf } from "../../src/portfolio/plan-check.ts";
 import { endOfRun } from "../../src/portfolio/end-of-run.ts";
 import { counterModel, splitAndMerge } from "./counter-model.ts";
@@ -68,4 +72,41 @@ test("walks get a finite budget once every other strategy has given up", () => {
   const goal = goalOf({});
   expect(endOfRun([newAttempt("walks"), newAttempt("proof")], goal)).toBe(Infinity);
   expect(endOfRun([newAttempt("walks"), proof], goal)).toBeLessThan(Infinity);
+});
+
+test("a search that runs out of memory beyond its bound gives the verdict and the obligations the same depth", () => {
+  const model = ring("P CHECK_DEADLOCK FALSE");
+  const own = {
+    kind: "invariant",
+    name: "P",
+    required: true,
+    result: { status: "holds", depth: 10, within: [] },
+  } as const;
+  const passed = { ...bareResult({ kind: "holds", depth: 10, complete: false }), obligations: [own] };
+  const full = bareResult({ kind: "unknown", depth: 30, reason: "memory", detail: "" });
+  const bounded = afterEvent(newAttempt("explore"), { kind: "bound", answer: passed }, 1);
+  const ended = afterEvent(bounded, { kind: "answer", answer: full }, 2);
+  const { verdict, obligations } = conclude(model, pose(model, checkAbilities), [ended], begin({}));
+  expect(verdict).toMatchObject({ kind: "holds", depth: 30 });
+  expect(obligations?.find(({ name }) => name === "P")?.result).toMatchObject({ status: "holds", depth: 30 });
+});
+
+test("the original of `mutate` does not wait for a converging search", () => {
+  const forecast = { states: 1e7, seconds: 500, trend: "converging", threads: 1 } as const;
+  const passed = bareResult({ kind: "holds", depth: 10, complete: false });
+  const attempts = [
+    afterEvent(newAttempt("bounded"), { kind: "answer", answer: passed }, 1),
+    { ...newAttempt("explore"), forecast },
+  ];
+  expect(endOfRun(attempts, goalOf({}))).toBeGreaterThan(500);
+  expect(endOfRun(attempts, goalOf({ waitsForSearch: false }))).toBeLessThan(60);
+});
+
+test("an invariant stays proved when `prove` finds a lasso", async () => {
+  const live = "Next == x' = (x + 1) % 4\nSpec == Init /\\ [][Next]_x\nP == x < 4\nL == <>(x = 9)";
+  const { obligations = [] } = await prove(counterModel(live, "SPECIFICATION Spec INVARIANT P PROPERTY L"), {
+    workers: 1,
+  });
+  const statuses = Object.fromEntries(obligations.map(({ name, result }) => [name, result.status]));
+  expect(statuses).toMatchObject({ P: "proved", L: "violated" });
 });

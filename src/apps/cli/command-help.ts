@@ -29,8 +29,9 @@ export const commandHelp: Readonly<Record<CommandName, CommandHelp>> = {
       "Checks invariants, temporal properties, deadlock, assertions and evaluation errors with a portfolio of",
       "engines: symbolic bounded model checking, explicit-state search, guided simulation and invariant inference.",
       "Every counterexample is replayed, and is a shortest one unless the result says otherwise. Without --timeout,",
-      "the other engines continue after the bounded search for as much work again (5 to 60 seconds on an idle",
-      "machine), or for a minute while coverage grows. With --length, an error beyond the bound is only a warning.",
+      "the run continues after the bounded search while an engine makes progress: for about a minute, or until the",
+      "explicit search ends if its forecast is under ten minutes. With --length, an error beyond the bound is only a",
+      "warning.",
     ],
     examples: [
       "talus check Spec.tla",

@@ -26,7 +26,8 @@ export async function withinBound(options: Options, unlimited: Ask, limited: Ask
     passed.push(run.isPartial ? answer : requireObligations(answer));
     options.onBound?.(answer);
   };
-  const found = await unlimited({ ...options, onBound });
+  const onDraft: Options["onDraft"] = (draft, left) => options.onDraft?.(setAside(draft, bound), left);
+  const found = await unlimited({ ...options, onBound, onDraft });
   const aside = setAside(found, bound);
   if (aside === found) return found.verdict.kind === "unknown" ? (passed.at(0) ?? found) : found;
   options.onBound?.(aside);

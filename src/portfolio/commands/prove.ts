@@ -1,4 +1,5 @@
 import type { Checked } from "../../answer/index.ts";
+import { mergeObligations } from "../../eval/verdict/obligation.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { type Model, pose } from "../../frontend/model/index.ts";
 import { certificateText } from "../../certificate/validate/certificate-text.ts";
@@ -11,6 +12,7 @@ import { judge, type Refusals, refusalsOf } from "../run/judge.ts";
 import { begin } from "../run/options.ts";
 import { afterCompleteSearch, withBehaviours, type WithBehaviours } from "../proof/prove-behaviours.ts";
 import { proveModel } from "../proof/prove-model.ts";
+import { violatesLiveness } from "../rank.ts";
 import { refused } from "../run/refused.ts";
 import { workersFor } from "../run/workers.ts";
 import type { Options } from "../options.ts";
@@ -55,16 +57,28 @@ export async function prove(model: Model, options: Options = {}): Promise<Checke
   const report = await proveModel(model, problem, options, run, { workers, onKnown: draft });
   const { certificate } = report.details;
   const task = { model, problem, options, run, workers };
+  const withSafety = (whole: WithBehaviours, details: Checked["details"]): Checked => {
+    const found = answer(whole, details);
+    return whole.report !== report && violatesLiveness(found.verdict)
+      ? withProofsOf(answer({ report, certificates: [] }, {}), found)
+      : found;
+  };
   if (certificate === undefined || !allVerdicts(report).some((v) => v.kind === "proved"))
-    return answer({ report: await afterCompleteSearch(report, task), certificates: [] }, {});
+    return withSafety({ report: await afterCompleteSearch(report, task), certificates: [] }, {});
   const theorem = await theoremOfCertificate(certificate, problem, model, report);
   const details = { ...detailsOf(certificate), ...(theorem === null ? {} : { theorem }) };
   if (problem.liveness.length === 0) return answer({ report, certificates: [] }, details);
   run.reporter.note("Safety is proved. Checking the temporal properties.");
   const whole = await withBehaviours(report, task, (known) =>
-    options.onDraft?.(answer(known, details), run.budget.millisecondsLeft()),
+    options.onDraft?.(withSafety(known, details), run.budget.millisecondsLeft()),
   );
-  return answer(whole, details);
+  return withSafety(whole, details);
+}
+
+/** An invariant that is proved stays proved if a temporal property is violated. */
+function withProofsOf({ obligations = [] }: Checked, answer: Checked): Checked {
+  const proved = obligations.filter(({ result }) => result.status === "proved");
+  return { ...answer, obligations: mergeObligations([answer.obligations ?? [], proved], "strongest") };
 }
 
 /** Whoever names invariants asks about them, and not about how the behaviours of the configuration go on. */
