@@ -28,8 +28,8 @@ const development: readonly Line[] = [
   ["LamportMutex", `${examples}/lamport_mutex`, "MCLamportMutex.tla", "explore"],
   ["Disruptor", `${examples}/Disruptor`, "Disruptor_MPMC.tla", "explore"],
   ["Chameneos", `${examples}/Chameneos`, "Chameneos.tla", "explore"],
-  ["Bakery", `${examples}/Bakery-Boulangerie`, "MCBakery.tla", "explore"],
-  ["GameOfLife", `${examples}/GameOfLife`, "GameOfLife.tla", "explore"],
+  ["Bakery", `${examples}/Bakery-Boulangerie`, "MCBakery.tla", "proof"],
+  ["GameOfLife", `${examples}/GameOfLife`, "GameOfLife.tla", "proof"],
   // finite, with liveness
   ["Allocator", `${examples}/allocator`, "AllocatorImplementation.tla", "explore"],
   ["Elevator", `${examples}/MultiCarElevator`, "Elevator.tla --config ElevatorLivenessMedium.cfg", "explore"],
@@ -41,13 +41,13 @@ const development: readonly Line[] = [
     "membership-bug",
     "./specs/cluster-membership",
     "ClusterMembership.tla --config ClusterMembership_Buggy.cfg",
-    "bounded",
+    "walks",
   ],
   ["SlidingPuzzles", `${examples}/SlidingPuzzles`, "SlidingPuzzles.tla", "explore"],
   ["BlockingQueue", "BlockingQueue-2fa4839", "BlockingQueue.tla --no-deadlock", "explore"],
   ["braft-1", `${studies}/braft/spec`, "MC.tla --config MC-bug1.cfg", "walks"],
   ["dragonboat-3", `${studies}/dragonboat/spec`, "MC.tla --config MC-bug3.cfg", "walks"],
-  ["libgomp", `${studies}/libgomp/spec`, "MC.tla --config MC_hunt_detach_deadlock.cfg", "walks"],
+  ["libgomp", `${studies}/libgomp/spec`, "MC.tla --config MC_hunt_detach_deadlock.cfg", "explore"],
   // proofs
   ["membership", "./specs/cluster-membership", "ClusterMembership.tla", "proof"],
   ["Multi-Paxos", "universal-sync-f992ed3/paxos/spec", "MultiPaxos.tla", "proof"],
@@ -55,8 +55,8 @@ const development: readonly Line[] = [
   // wide integers
   ["Vault", wide, "Vault.tla --inv Safe --no-deadlock", "walks"],
   ["Wallet", wide, "Wallet.tla --inv Inv --no-deadlock", "bounded"],
-  ["Tape", own, "Tape.tla --inv Fits --length 20", "bounded"],
-  ["Ledger-bug", "./specs/integers", "Ledger.tla --config Ledger_Buggy.cfg", "bounded"],
+  ["Tape", own, "Tape.tla --inv Fits --length 20", "walks"],
+  ["Ledger-bug", "./specs/integers", "Ledger.tla --config Ledger_Buggy.cfg", "walks"],
   // infinite
   ["Group", own, "Group.tla --inv Good", "proof"],
   ["Tally", own, "Tally.tla --inv Good", "proof"],
