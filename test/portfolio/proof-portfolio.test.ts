@@ -1,13 +1,18 @@
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import type { ProofResult } from "../../src/engines/prover/prove-options.ts";
 import { pose } from "../../src/frontend/model/index.ts";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
 import { type ProofRequest as Request, runProofPortfolio } from "../../src/portfolio/proof-portfolio.ts";
+import { prove } from "../../src/portfolio/commands/prove.ts";
+import { traceByWalks } from "../../src/portfolio/proof/trace-by-walks.ts";
+import { noProof } from "../../src/portfolio/result.ts";
+import { provers } from "../../src/portfolio/provers.ts";
 import { begin } from "../../src/portfolio/run/options.ts";
 import type { Strategy } from "../../src/portfolio/strategy.ts";
 import { checkpoint, spendSeconds } from "../../src/runtime/index.ts";
 import { bareResult } from "../../src/eval/verdict/result.ts";
+import { modelOfLines } from "../soundness/model-of-lines.ts";
 
 /** A strategy finds a proof with so many clauses after so many work seconds; that of `smaller` is for any size. */
 type Script = readonly [name: string, seconds: number, clauses: number];
@@ -52,6 +57,26 @@ test.each([
   const claimant: Request = { strategy: { name: "ic3", delay: 0, weight: 1, run }, options: {} };
   const { verdict, details } = await reportOf([claimant, requestOf(["smaller", 1, 2])]);
   expect([verdict.kind, details.certificate !== undefined]).toEqual([expected, expected === "proved"]);
+});
+
+test("an error that the search for a more general proof finds reachable vetoes the first proof", async () => {
+  const ic3 = vi.spyOn(provers, "ic3").mockResolvedValueOnce(null);
+  vi.spyOn(traceByWalks, "run").mockResolvedValue(noProof);
+  onTestFinished(() => void vi.restoreAllMocks());
+  ic3.mockImplementation(async ({ run }) => {
+    run.reporter.step({ depth: 0, seconds: 0, terms: 0, isErrorReachable: true });
+    return null;
+  });
+  const lines = [
+    "CONSTANT Node VARIABLE s",
+    "Init == s = {}",
+    "Next == \\E n \\in Node : s' = s \\union {n}",
+    "Inv == s \\in SUBSET Node /\\ Cardinality(s) < 3",
+  ];
+  const model = modelOfLines(lines, "INIT Init NEXT Next INVARIANT Inv CONSTANT Node = {a, b}");
+  const { verdict } = await prove(model, { workers: 1, strategies: ["ic3", "inductive"] });
+  expect(ic3).toHaveBeenCalledTimes(2);
+  expect(verdict).toMatchObject({ kind: "unknown", detail: expect.stringContaining("an error is reachable") });
 });
 
 test("guided search finds the trace of a reachable error if the strategy itself is slow to", async () => {

@@ -15,13 +15,14 @@ import { proveModel } from "../proof/prove-model.ts";
 import { violatesLiveness } from "../rank.ts";
 import { refused } from "../run/refused.ts";
 import { workersFor } from "../run/workers.ts";
+import { withVeto } from "../veto-proofs.ts";
 import type { Options } from "../options.ts";
 import { allVerdicts } from "../../eval/verdict/result.ts";
 
 /** Proves the properties by inferring an inductive invariant, or finds a counterexample. `details.certificate` has the
  *  invariant, which is parsed again and validated before the proof is reported. */
 export async function prove(model: Model, options: Options = {}): Promise<Checked> {
-  const run = begin(options);
+  const { run, veto } = withVeto(begin(options));
   const { problem: posed, diagnostics } = pose(model);
   if (posed === null || model.lowered === null) return refused("prove", model, diagnostics, run);
   const problem = options.besideOthers === true ? posed : asked(model, posed);
@@ -54,7 +55,7 @@ export async function prove(model: Model, options: Options = {}): Promise<Checke
     const whole = answer({ report: known, certificates: [] }, certificate === undefined ? {} : detailsOf(certificate));
     options.onDraft?.(whole, run.budget.millisecondsLeft());
   };
-  const report = await proveModel(model, problem, options, run, { workers, onKnown: draft });
+  const report = veto(await proveModel(model, problem, options, run, { workers, onKnown: draft }));
   const { certificate } = report.details;
   const task = { model, problem, options, run, workers };
   const withSafety = (whole: WithBehaviours, details: Checked["details"]): Checked => {
@@ -72,7 +73,7 @@ export async function prove(model: Model, options: Options = {}): Promise<Checke
   const whole = await withBehaviours(report, task, (known) =>
     options.onDraft?.(withSafety(known, details), run.budget.millisecondsLeft()),
   );
-  return withSafety(whole, details);
+  return withSafety({ ...whole, report: veto(whole.report) }, details);
 }
 
 /** An invariant that is proved stays proved if a temporal property is violated. */
