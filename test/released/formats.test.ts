@@ -53,6 +53,7 @@ test.each<Row>([
     "explore Ring.tla --config Ring_Random.cfg --checkpoint checkpoint-random --continue --max-error 2",
     { code: 12, stats: { resumedStates: 33, distinct: 199, violations: 62 } },
   ],
+  ["dd2316c", "explore Pick.tla --checkpoint checkpoint-guess", { code: 20, stats: { resumedStates: 3, distinct: 6 } }],
 ])("files of %s: talus %s", async (release, line, report) => {
   expect(await reportOf(line, folderOf(release))).toMatchObject(report);
 });

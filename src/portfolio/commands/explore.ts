@@ -7,7 +7,7 @@ import type { Storage } from "../../engines/bfs/disk/storage.ts";
 import type { ExploreResult } from "../../engines/bfs/explore-options.ts";
 import { type Diagnostic, hasErrors } from "../../core/diagnostic/index.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
-import { allVerdicts, splitVerdicts, type Result } from "../../eval/verdict/result.ts";
+import { allVerdicts, mapVerdicts, splitVerdicts, type Result } from "../../eval/verdict/result.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { type Model, pose } from "../../frontend/model/index.ts";
 import { noSpan } from "../../base/span.ts";
@@ -46,7 +46,7 @@ function isFinished({ verdict, others, details: { search } }: Checked): boolean 
 }
 
 async function searchIn(
-  { problem, disk, checkpoints }: Storage,
+  { problem, disk, checkpoints, gap }: Storage,
   model: Model,
   diagnostics: readonly Diagnostic[],
   options: Options,
@@ -94,12 +94,21 @@ async function searchIn(
       run.reporter,
     ),
   );
-  const judged = judge(await withShorterLasso(problem, report, options, run), refusals);
+  const judged = judge(withGap(await withShorterLasso(problem, report, options, run), gap), refusals);
   const search = { ...report.details.search, whole: isWhole(report, allVerdicts(judged)) };
   if (options.graph !== true) return answer(judged, { search });
   const graph = await drawnGraph(problem, judged.verdict);
   const cut = graph.isWhole ? [] : [runDiagnostic("W781", { states: graph.states.states.length }, noSpan)];
   return answer({ ...judged, warnings: [...judged.warnings, ...cut] }, { search, graph });
+}
+
+/** Withdraws every claim but the counterexamples from a search that has left out states for this reason. */
+function withGap(report: Result, detail: string | undefined): Result {
+  if (detail === undefined) return report;
+  const open: Verdict = { kind: "unknown", depth: -1, reason: "incomplete", detail };
+  return mapVerdicts({ ...report, warnings: report.warnings.filter(({ code }) => code !== "W603") }, (v) =>
+    "trace" in v ? v : open,
+  );
 }
 
 /** The search reaches a cycle by a shortest path, but builds the cycle greedily. A POSTCONDITION has already seen the trace. */

@@ -19,7 +19,13 @@ import {
   manifestText,
   readManifest,
 } from "../../engines/bfs/disk/manifest.node.ts";
-import { changesSince, identify, recordingDataFiles } from "../../engines/bfs/disk/model-identity.node.ts";
+import {
+  changesSince,
+  guessesFreely,
+  identify,
+  meaningOfGuess,
+  recordingDataFiles,
+} from "../../engines/bfs/disk/model-identity.node.ts";
 import type { CheckpointEvent, Storage, StorageRequest } from "../../engines/bfs/disk/storage.ts";
 
 /** Prepares the files of a search; touches none unless a folder is named. Diagnostics: E780, E781, W780, W782, W783. */
@@ -74,7 +80,8 @@ function openFolder(
         disk.close();
         accessing(folder, unlock);
       });
-    return { problem: recordingDataFiles(problem, checkpoints.dataFiles), diagnostics, disk, checkpoints, close };
+    const gap = manifest !== null && lacksGuesses(manifest, model, problem) ? oneGuess : undefined;
+    return { problem: recordingDataFiles(problem, checkpoints.dataFiles), diagnostics, disk, checkpoints, close, gap };
   } catch (error) {
     unlock();
     throw error;
@@ -92,7 +99,9 @@ function checkpointsIn(
   const { resume, depth = Infinity, checkpointSeconds = tuning.disk.checkpointSeconds } = request;
   if (manifest === null && resume === true) throw new CannotResume("it holds no checkpoint");
   if (manifest !== null) {
-    const changes = changesSince(manifest.model, model, problem, request);
+    const changes = changesSince(manifest.model, model, problem, request).filter(
+      (name) => name !== meaningOfGuess || !lacksGuesses(manifest, model, problem),
+    );
     if (changes.length > 0) throw new CannotResume(`${changes.join(", ")} changed since the checkpoint`);
     const reached = manifest.search.diameter - 1;
     if (reached > depth) throw new CannotResume(`the checkpoint is at depth ${reached}, beyond the bound of ${depth}`);
@@ -121,6 +130,12 @@ function checkpointsIn(
     },
   };
 }
+
+/** A search that began in format 1 took `Guess` for CHOOSE. Its states are reachable, but it has left out others. */
+const lacksGuesses = ({ search }: Manifest, { request }: Model, problem: Problem): boolean =>
+  search.hasLegacyFingerprints && guessesFreely(request, problem);
+
+const oneGuess = "the checkpoint has only one choice of each Guess; search again with an empty folder";
 
 function warningsAbout({ builds, search }: Manifest, folder: string): readonly Diagnostic[] {
   const others = builds.filter((build) => build !== buildId).join(", ");

@@ -66,9 +66,14 @@ export function recordingDataFiles(problem: Problem, digests: Map<string, string
   return { ...problem, program: { ...problem.program, outside: { ...outside, read } } };
 }
 
+export const meaningOfGuess = "the meaning of Guess";
+
+/** Whether the model has a `Guess` that is a free choice, and not CHOOSE. */
+export const guessesFreely = ({ deterministicGuess }: Model["request"], { program }: Problem): boolean =>
+  deterministicGuess !== true && program.definitions.some(isGuess);
+
 function inputsOf({ modules, sources, files, request }: Model, problem: Problem, options: StorageRequest): Digests {
-  const { spec: _spec, config: _config, libraries: _libraries, deterministicGuess, ...overrides } = request;
-  const guessesFreely = deterministicGuess !== true && problem.program.definitions.some(isGuess);
+  const { spec: _spec, config: _config, libraries: _libraries, deterministicGuess: _guess, ...overrides } = request;
   const settings = { ...overrides, seed: options.seed, continue: options.continue || undefined };
   const { environment } = problem.program.outside;
   const inputs: readonly (readonly [string, unknown])[] = [
@@ -76,7 +81,7 @@ function inputsOf({ modules, sources, files, request }: Model, problem: Problem,
     ...modules
       .filter(({ file }) => !file.startsWith("<"))
       .map(({ name, file }) => [`module ${name}`, sources.get(file)] as const),
-    ["the meaning of Guess", guessesFreely || undefined],
+    [meaningOfGuess, guessesFreely(request, problem) || undefined],
     ["the configuration", files.config === null ? undefined : sources.get(files.config)],
     ...Object.entries(settings).map(([name, value]) => [`the option '${name}'`, value] as const),
     ...environmentNames(problem).map((name) => [`environment variable ${name}`, environment.get(name)] as const),

@@ -43,6 +43,8 @@ export interface Storage {
   readonly problem: Problem;
   readonly disk?: Disk;
   readonly checkpoints?: Checkpoints;
+  /** Why the checkpoint lacks reachable states, if it does: the search can then only find errors. */
+  readonly gap?: string;
   /** An error refuses the search. */
   readonly diagnostics: readonly Diagnostic[];
   /** Removes the files, except for the checkpoint of an unfinished search; returns whether one is left. */
