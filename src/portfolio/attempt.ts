@@ -108,7 +108,14 @@ function afterProgress<Name extends string>(
   spent: number,
 ): Attempt<Name> {
   const { done, depth, unit, forecast = state.forecast, isErrorReachable = state.isErrorReachable } = progress;
-  const told = { ...state, progress, forecast, isErrorReachable, spent };
+  // a search repeats the steps of its trial, whose forecast is better meanwhile
+  const told = {
+    ...state,
+    progress,
+    forecast: depth > state.depth ? forecast : state.forecast,
+    isErrorReachable,
+    spent,
+  };
   if (done !== true || unit === "frame" || depth <= state.depth) return told;
   const finished = [...state.finished, ...Array.from({ length: depth - state.depth }, () => spent)];
   return { ...told, depth, finished, lastStep: progress };

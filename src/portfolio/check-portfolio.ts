@@ -1,10 +1,10 @@
 import { type EngineName, headline } from "../answer/index.ts";
-import type { Forecast, Reporter } from "../eval/verdict/report.ts";
+import type { Reporter } from "../eval/verdict/report.ts";
 import { tuning } from "../runtime/index.ts";
-import { type Attempt, isBounded, isShortest, lengthOf, newAttempt, violationsIn } from "./attempt.ts";
+import { afterEvent, type Attempt, isBounded, isShortest, lengthOf, newAttempt, violationsIn } from "./attempt.ts";
 import { endOfRun, findsMoreErrors, type Goal } from "./end-of-run.ts";
 import type { Request, StrategyExecutor } from "./executors.ts";
-import { phaseOf } from "./phase-of.ts";
+import { delaysAfter, phaseOf } from "./phase-of.ts";
 import { type Policy, Portfolio } from "./portfolio.ts";
 import type { Run } from "./run/options.ts";
 import { isLast, type StrategyEvent } from "./strategy.ts";
@@ -16,8 +16,8 @@ export interface CheckPortfolio {
   readonly goal: Goal;
   /** Whether a VIEW or a hidden input may hide states from the explicit search. */
   readonly hidesStates: boolean;
-  /** From an unfinished trial of the explicit search. */
-  readonly forecast?: Forecast | null;
+  /** The events of an unfinished trial of the explicit search. */
+  readonly trialEvents?: readonly StrategyEvent[];
   readonly executor: StrategyExecutor<EngineName>;
   readonly workers: number;
   readonly run: Pick<Run, "budget" | "reporter">;
@@ -27,8 +27,8 @@ export interface CheckPortfolio {
 
 /** Runs the strategies of `check` until `endOfRun`, and returns what each has found. */
 export function runCheckPortfolio(given: CheckPortfolio): Promise<readonly Attempt[]> {
-  const { requests, goal, run, workers, forecast = null } = given;
-  const { weights, delays, hopeless } = tuning.check;
+  const { requests, goal, run, workers } = given;
+  const { weights } = tuning.check;
   const [report, shorten] = [progressReporter(run.reporter), traceShortener(given)];
   const threadsOf = (attempts: readonly Attempt[]): number => attempts.find(coversStates)?.forecast?.threads ?? 1;
   const policy: Policy<EngineName> = {
@@ -52,13 +52,23 @@ export function runCheckPortfolio(given: CheckPortfolio): Promise<readonly Attem
     },
   };
   const portfolio = new Portfolio(given.executor, policy, workers, run);
-  const isUrgent = workers >= requests.length || (forecast?.seconds ?? 0) > hopeless;
-  for (const request of requests) {
-    const { name } = request.strategy;
-    const delay = isUrgent ? Math.min(delays[name], tuning.scheduler.round) : delays[name];
-    portfolio.add(request, delay, newAttempt(name, given.hidesStates));
+  const attempts = requests.map(({ strategy }) => firstAttempt(strategy.name, given));
+  const delays = delaysAfter(attempts.find(coversStates));
+  for (const [i, attempt] of attempts.entries()) {
+    const delay = Math.min(delays[attempt.engine], workers >= requests.length ? tuning.scheduler.round : Infinity);
+    portfolio.add(requests[i], delay, attempt);
+    if (coversBehaviours(attempt) && attempts.some(isBounded)) portfolio.cancel(attempt.engine);
   }
+  if (attempts.some(isBounded)) given.onResult(portfolio.attempts);
   return portfolio.run();
+}
+
+/** The attempt of a strategy before it starts, with the steps, the forecast and the partial result of its trial. */
+function firstAttempt(engine: EngineName, { hidesStates, trialEvents = [] }: CheckPortfolio): Attempt {
+  return (coversStates({ engine }) ? trialEvents : []).reduce(
+    (attempt, event) => (event.kind === "progress" || event.kind === "bound" ? afterEvent(attempt, event, 0) : attempt),
+    newAttempt(engine, hidesStates),
+  );
 }
 
 /** Passes on notes, and the progress of each strategy under its name. A step is `done` once, when the first search that

@@ -1,3 +1,4 @@
+import type { EngineName } from "../answer/index.ts";
 import { tuning } from "../runtime/index.ts";
 import { type Attempt, isBounded, isGrowing, violationsIn } from "./attempt.ts";
 import { endOfBudget, type Goal, isMinimizing } from "./end-of-run.ts";
@@ -8,7 +9,7 @@ export type Phase = keyof typeof tuning.check.weights;
 
 /** Returns the phase of `check` after so many seconds of the schedule: effort follows progress. */
 export function phaseOf(attempts: readonly Attempt[], goal: Goal, seconds: number): Phase {
-  const { equalFor, forecastAfter, farBehind, lead, hopeless, guidedAfter, patience } = tuning.check;
+  const { equalFor, forecastAfter, farBehind, lead, guidedAfter, patience } = tuning.check;
   const violations = violationsIn(attempts);
   if (violations.length > 0) return violations.some(isMinimizing) ? "minimizing" : "shortening";
   const [symbolic, explicit] = [attempts.find(coversBehaviours), attempts.find(coversStates)];
@@ -16,12 +17,13 @@ export function phaseOf(attempts: readonly Attempt[], goal: Goal, seconds: numbe
   const isPastBound = explicit !== undefined && isBounded(explicit);
   const isNear = forecast !== null && forecast.seconds / forecast.threads <= lead * Math.max(1, seconds);
   if (isNear && forecast.trend !== "growing") return "converging";
-  const isHopeless = forecast !== null && forecast.seconds > hopeless;
+  const isHopeless = explicit !== undefined && hasNoEnd(explicit);
   if (seconds < equalFor && !isHopeless) return "opening";
   const isGuided = goal.asksFor === "all" && attempts.some(isGrowing) && seconds < patience.maxGuided;
-  if (isNear) return "promising";
+  const fits = forecast !== null && forecast.seconds <= patience.growing.fits;
+  if (isNear || (fits && (isPastBound || forecast.trend !== "growing"))) return "promising";
   if (isGuided && seconds >= endOfBudget(attempts, { ...goal, hasTimeLimit: false })) return "guided";
-  if (isPastBound) return "beyondBound";
+  if (isPastBound && !isHopeless) return "beyondBound";
   const isBehind =
     seconds > forecastAfter &&
     explicit?.isThorough === true &&
@@ -30,6 +32,22 @@ export function phaseOf(attempts: readonly Attempt[], goal: Goal, seconds: numbe
   if (isBehind) return "explicitAhead";
   return isHopeless || (isGuided && seconds >= guidedAfter) ? "hopeless" : "searching";
 }
+
+/** Returns the second at which each strategy starts, from the trial of the explicit search. Each start costs about a
+ *  second of cold code, so the likely winners go first. */
+export function delaysAfter(trial: Attempt | undefined): Readonly<Record<EngineName, number>> {
+  const { delays, lead } = tuning.check;
+  if (trial === undefined || hasNoEnd(trial))
+    return trial !== undefined && isBounded(trial) ? delays.endless : delays.hopeless;
+  const { forecast } = trial;
+  return forecast === null || (forecast.trend !== "growing" && forecast.seconds <= 2 * lead)
+    ? delays.near
+    : delays.open;
+}
+
+/** Whether the explicit search has far too many states, or levels that have long been steady. */
+const hasNoEnd = ({ forecast, depth }: Attempt): boolean =>
+  forecast === null ? depth > tuning.forecast.steadyLevels : forecast.seconds > tuning.check.hopeless;
 
 /** Forecasts the work seconds until a search has done `length` steps, if the cost of a step keeps growing at its recent
  *  rate. `Infinity`: too few steps to tell. */

@@ -1,6 +1,5 @@
 import type { Checked, EngineName } from "../answer/index.ts";
 import { noSpan } from "../base/span.ts";
-import type { Forecast } from "../eval/verdict/report.ts";
 import type { ModelCopy, Posed } from "../frontend/model/index.ts";
 import { stopwatch, tuning } from "../runtime/index.ts";
 import { defaultMegabytes, heapOfWorker } from "../runtime/memory.node.ts";
@@ -57,7 +56,7 @@ export async function runCheck(
     requests,
     goal,
     hidesStates: hidesStates(problem),
-    forecast: tried === null ? null : lastForecast(tried),
+    trialEvents: tried?.isFinished === false ? tried.events : [],
     executor: elsewhere === undefined ? executor : alsoRemote(executor, elsewhere),
     workers,
     run,
@@ -96,9 +95,4 @@ async function tryExplicitSearch(
     request,
     ...(await trial<StrategyEvent>(tuning.check.trial, (emit) => body(emit, subject.run.budget.signal))),
   };
-}
-
-function lastForecast({ events }: Trial<StrategyEvent>): Forecast | null {
-  const forecasts = events.map((event) => (event.kind === "progress" ? event.progress.forecast : undefined));
-  return forecasts.findLast((forecast) => forecast !== undefined) ?? null;
 }

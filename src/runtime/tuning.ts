@@ -426,9 +426,15 @@ export const tuning = {
     trial: 0.15,
     /** Its cost per state is sampled for this long before it takes further threads. */
     sample: 0.2,
-    /** When each strategy starts. Later starts spare small models the cold workers; walks wait a round for the trial's
-     *  answer. Nothing waits for a hopeless explicit search, or if there are threads for all. */
-    delays: { explore: 0, walks: 0.05, bounded: 0.8, proof: 1 },
+    /** When each strategy starts, unless there are threads for all. Walks wait a round for the trial's answer. */
+    delays: {
+      /** The explicit search is about to end, or nothing is known of it. */
+      near: { explore: 0, walks: 0.05, bounded: 0.8, proof: 1 },
+      open: { explore: 0, walks: 0.05, bounded: 0.5, proof: 0.4 },
+      hopeless: { explore: 0.5, walks: 0.05, bounded: 0.05, proof: 0.5 },
+      /** It is hopeless, but has covered the bound. */
+      endless: { explore: 0.5, walks: 0.3, bounded: 0, proof: 0 },
+    },
     /** The claims on the processors in each phase. */
     weights: {
       /** Walks and the explicit search find most of their errors early. */
@@ -465,8 +471,9 @@ export const tuning = {
     /** After the bound, the others get as long again, within these: a user waits for a stronger answer, but not long. */
     minBeyondBound: 5,
     maxBeyondBound: 60,
-    /** For showing that no trace is shorter, and for looking beyond a written length: as long again, and at least this. */
-    minNicety: 2,
+    /** For showing that no trace is shorter, and for looking beyond a written length: as long again, and at least this.
+     *  The code is mostly cold then, and takes two or three times its counted work. */
+    minNicety: 1,
     /** For a shorter trace. The error is known by then, so the wait must be short. */
     maxShortening: 10,
     /** Until which second an undecided run waits for a strategy that makes progress. */

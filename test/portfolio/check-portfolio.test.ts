@@ -189,7 +189,7 @@ test("growing coverage extends only an undecided run without a length, and up to
     await run({ ...growing, proof: [[3, "proved"]] }),
     await run(growing, null, Infinity, false, 10),
   ];
-  expect(outcomes.map(({ seconds }) => seconds)).toEqual([tuning.check.patience.maxGuided, 20, 3, 3]);
+  expect(outcomes.map(({ seconds }) => seconds)).toEqual([tuning.check.patience.maxGuided, 20, 3, 2]);
 });
 
 test("a VIEW hides states from the explicit search, whose steps then say nothing", async () => {
@@ -236,9 +236,9 @@ test.each<{ readonly what: string; readonly script: Script; readonly outcome: Ou
     outcome: { verdict: "violated 7 or fewer", seconds: 6, asked: ["bounded 6"] },
   },
   {
-    what: "showing that no trace is shorter gets two seconds",
+    what: "showing that no trace is shorter gets a second",
     script: { bounded: [[9, "wrong 7"]], walks: [[1, "wrong 64"]] },
-    outcome: { verdict: "violated 64 or fewer", seconds: 3, asked: ["walks 63"] },
+    outcome: { verdict: "violated 64 or fewer", seconds: 2, asked: ["walks 63"] },
   },
   {
     what: "a trace that is being minimized is waited for",
@@ -422,7 +422,7 @@ test.each<readonly [what: string, script: Script, verdict: string, seconds: numb
   expect(await run({ ...settled, ...script })).toEqual({ verdict, seconds, asked: [] });
 });
 
-test("beyond a written length, the run waits two seconds or as long again, whatever converges", async () => {
+test("beyond a written length, the run waits a second or as long again, whatever converges", async () => {
   const script: Script = {
     ...settled,
     explore: [
@@ -432,7 +432,7 @@ test("beyond a written length, the run waits two seconds or as long again, whate
   };
   const late: Script = { ...script, bounded: [[4, "bounded 10"]] };
   const outcomes = [await run(script, null, Infinity, false, 10), await run(late, null, Infinity, false, 10)];
-  expect(outcomes.map(({ seconds }) => seconds)).toEqual([3, 8]);
+  expect(outcomes.map(({ seconds }) => seconds)).toEqual([2, 8]);
   expect((await run(script, 30, Infinity, false, 10)).verdict).toBe("holds 40");
 });
 

@@ -67,7 +67,7 @@ function eventOf(text: string): StrategyEvent {
   if (what === "forecast") {
     const trend = (["growing", "slowing", "converging"] as const).find((one) => text.endsWith(one));
     const forecast = trend === undefined ? null : { states: 1, seconds: Number(number), trend, threads: 1 };
-    return { kind: "progress", progress: { depth: 0, seconds: 0, terms: 0, forecast } };
+    return { kind: "progress", progress: { depth: 1, seconds: 0, terms: 0, forecast } };
   }
   if (what === "growing" || what === "levelled") {
     const coverage = { ...noCoverage, guided: { cells: 1, isGrowing: what === "growing" } };

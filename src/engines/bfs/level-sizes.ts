@@ -43,8 +43,9 @@ export class LevelSizes {
     // an infinite model may start wide and then grow from a few states, so an early peak does not count
     const half = Math.ceil(count / 2);
     const isConverging = recent < (1 - tolerance) * (this.#peakAt >= half ? this.#peak : this.#mean(half));
+    const size = Math.min(last, recent * Math.exp((rate * (width - 1)) / 2));
     return {
-      states: Math.ceil(this.total + last * bellArea(rate - fall * (width - 0.5), fall)),
+      states: Math.ceil(this.total + size * bellArea(rate - fall * (width - 0.5), fall)),
       trend: isConverging ? "converging" : measured > slowing * least ? "slowing" : "growing",
     };
   }
