@@ -139,6 +139,8 @@ Ends == <>(x = 3)`;
     ["x = 0", "x = 1", "Init differs"],
     ["x < 9", "x < 8", "a constraint differs in Low"],
   ])("has no monitor: %s becomes %s", async (from, to, reason) => {
-    expect(await edited(from, to, "PROPERTY Ends\nCONSTRAINT Low", {}, "Safety is proved")).toContain(reason);
+    expect(
+      await edited(from, to, "PROPERTY Ends\nCONSTRAINT Low", { strategies: ["ic3"] }, "Safety is proved"),
+    ).toContain(reason);
   });
 });
