@@ -38,8 +38,8 @@ export function runCheckPortfolio(given: CheckPortfolio): Promise<readonly Attem
     // a search that cannot use its share must not wait until the others have used it up
     processors: ({ attempts, seconds }) => {
       if (phaseOf(attempts, goal, seconds) !== "converging") return Infinity;
-      const total = Object.values(weights.converging).reduce((sum, weight) => sum + weight, 0);
-      return (threadsOf(attempts) * total) / weights.converging.explore;
+      const all = Object.values(weights.converging);
+      return (threadsOf(attempts) * all.reduce((sum, weight) => sum + weight, 0)) / Math.max(...all);
     },
     react: (portfolio, attempt, event) => {
       if ("answer" in event) {

@@ -10,7 +10,9 @@ import { skipsStates, strengthOf } from "./rank.ts";
 import { begin, defaultLength } from "./run/options.ts";
 import { refused } from "./run/refused.ts";
 import { checkStrategies } from "./strategies.ts";
-import type { Options, PlainOptions } from "./options.ts";
+import type { Options } from "./options.ts";
+import { optionsOf } from "./plan-check.ts";
+import { coversBehaviours, isProver } from "./traits.ts";
 
 export interface MutantOptions extends Options {
   /** The engine that decided the original. It is the most likely to decide a survivor. */
@@ -32,7 +34,7 @@ export async function checkMutant(model: Model, options: MutantOptions): Promise
 }
 
 async function decide(model: Model, options: MutantOptions): Promise<Checked> {
-  const { lead, workSeconds, seed, crossCheck, memoryMegabytes } = options;
+  const { lead, workSeconds, memoryMegabytes } = options;
   const { hunt, besideLead } = tuning.mutation;
   const run = begin(options);
   const posed = pose(model, checkAbilities);
@@ -47,20 +49,18 @@ async function decide(model: Model, options: MutantOptions): Promise<Checked> {
     react: () => {},
   };
   const portfolio = new Portfolio(inlineExecutor({ model, problem, run }), policy, 1, run);
-  const plain: PlainOptions = {
-    seed,
-    crossCheck,
+  const own: Options = {
+    ...options,
     memoryMegabytes: memoryMegabytes && memoryMegabytes / checkStrategies.length,
-    workers: 1,
     diskMegabytes: 0,
-    walks: Infinity,
     minimize: "quick",
-    besideOthers: true,
-    besideSearch: true,
     findVacuous: false,
   };
-  const delays = { explore: 0, walks: 0, proof: hunt, bounded: lead === "bounded" ? hunt : workSeconds / 2 };
-  for (const strategy of checkStrategies)
-    portfolio.add({ strategy, options: plain }, delays[strategy.name], newAttempt(strategy.name, hidesStates(problem)));
+  for (const strategy of checkStrategies) {
+    const attempt = newAttempt(strategy.name, hidesStates(problem));
+    const isLate = coversBehaviours(attempt) && attempt.engine !== lead;
+    const delay = isLate ? workSeconds / 2 : coversBehaviours(attempt) || isProver(attempt) ? hunt : 0;
+    portfolio.add({ strategy, options: optionsOf(strategy.name, own, 1) }, delay, attempt);
+  }
   return conclude(model, posed, await portfolio.run(), run);
 }

@@ -172,6 +172,8 @@ export const tuning = {
     tolerance: 0.05,
     /** Finite models have plateaus too, but rarely one that is still flat at this depth. */
     steadyLevels: 200,
+    /** Wider steady levels may belong to a large finite model, and are forecast to go on for as long again. */
+    tinyLevel: 100,
     /** The growth of an infinite model slows down too: by twice the least rate, if it is polynomial. */
     slowing: 3,
   },

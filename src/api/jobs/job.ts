@@ -58,10 +58,11 @@ export function newJob(job: Omit<Job, "talus">): Job {
 
 /** What an engine is told, as far as a job can have it; walks without an end are many. */
 export function optionsFor(options: PlainOptions, timeoutSeconds: number): JobOptions {
-  const { length, bound, walks, walkLength, seed, encoding, besideSearch, besideOthers, crossCheck } = options;
-  const known = { length, bound, walkLength, seed, encoding, besideSearch, besideOthers, crossCheck };
+  const { walks } = options;
+  // the memory is that of the machine which answers
+  const isOfJob = (name: string): boolean => Object.hasOwn(optionFields, name) && name !== "memoryMegabytes";
   return {
-    ...Object.fromEntries(Object.entries(known).filter(([, value]) => value !== undefined)),
+    ...Object.fromEntries(Object.entries(options).filter(([name, value]) => isOfJob(name) && value !== undefined)),
     ...(walks === undefined ? {} : { walks: Math.min(walks, Number.MAX_SAFE_INTEGER) }),
     findVacuous: false,
     timeoutSeconds,

@@ -19,7 +19,7 @@ export class LevelSizes {
 
   /** Forecasts the number of reachable states. The level sizes of a finite model are roughly bell-shaped, so their growth
    *  rate is taken to keep falling as it does now, and at least to reach zero at twice the depth. That is optimistic
-   *  while the levels grow. Null: there are too few levels, or their size has long been steady, as under an endless
+   *  while the levels grow. Null: there are too few levels, or they have long been tiny and steady, as under an endless
    *  counter. `next`: an estimate of a level that is not complete yet. */
   forecast(next?: number): { readonly states: number; readonly trend: Trend } | null {
     if (next === undefined) return this.#forecast();
@@ -30,12 +30,13 @@ export class LevelSizes {
   }
 
   #forecast(): ReturnType<LevelSizes["forecast"]> {
-    const { steadyLevels, tolerance, slowing } = tuning.forecast;
+    const { steadyLevels, tinyLevel, tolerance, slowing } = tuning.forecast;
     const [count, width, recent] = [this.#count, this.#width, this.#mean(this.#count)];
     if (count < 2) return null;
     const last = this.total - this.#totals[count - 1];
     if (last === 0) return { states: this.total, trend: "converging" };
-    if (count > steadyLevels && Math.abs(Math.log(recent / this.#mean(count - 2 * width))) < tolerance) return null;
+    const isSteady = count > steadyLevels && Math.abs(Math.log(recent / this.#mean(count - 2 * width))) < tolerance;
+    if (isSteady && recent <= tinyLevel) return null;
     const rate = this.#rate(count);
     const measured = count < 4 * width ? 0 : (this.#rate(count - 2 * width) - rate) / (2 * width);
     const least = Math.max(Math.abs(rate), 1 / count) / count;

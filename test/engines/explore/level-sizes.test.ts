@@ -53,3 +53,9 @@ test("levels that grow again long after a wide start do not converge", () => {
 test("levels that keep shrinking long after a wide start converge", () => {
   expect(forecastOf(series(600, (k) => (k === 0 ? 3000 : 700 - k)))?.trend).toBe("converging");
 });
+
+test("wide steady levels may end, but do not count as converging", () => {
+  const forecast = forecastOf(series(1000, () => 1600));
+  expect(forecast?.trend).toBe("growing");
+  expect(forecast?.states).toBeLessThan(3 * 1000 * 1600);
+});

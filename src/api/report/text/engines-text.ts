@@ -25,7 +25,7 @@ export function enginesText(
   const winner = all.find(
     (one) => one.verdict?.kind === (others.find(isComplete) ?? verdict).kind && isComplete(one.verdict),
   );
-  const engines = isComplete(verdict) && winner !== undefined ? [winner] : all;
+  const engines = isComplete(verdict) && winner !== undefined ? [winner] : all.filter((one) => !isSuperseded(one, all));
   const { faint } = paintFor(color);
   if (isShortest === true) return "";
   if (isShortest === false) {
@@ -41,6 +41,14 @@ export function enginesText(
     .map((e) => `${faint(`  ${names[e.engine].padEnd(width)}  ${finding(e, hasLonger)}${covered(e)}`)}\n`)
     .join("");
 }
+
+/** The bounded search does not start if the explicit one has covered its bound. */
+const isSuperseded = ({ engine, verdict, depth, failure }: EngineSummary, all: readonly EngineSummary[]): boolean =>
+  engine === "bounded" &&
+  verdict === null &&
+  failure === null &&
+  depth < 0 &&
+  all.some((one) => one.verdict?.kind === "holds");
 
 const isComplete = (verdict: Verdict | null): boolean =>
   verdict?.kind === "proved" || (verdict?.kind === "holds" && verdict.complete);
