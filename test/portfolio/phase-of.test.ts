@@ -54,7 +54,7 @@ test.each([
   ["converging", 20, 5, "converging"],
   ["slowing", 20, 5, "converging"],
   ["growing", 20, 5, "promising"],
-  ["converging", 200, 5, "searching"],
+  ["converging", 200, 5, "promising"],
   ["converging", 200, 50, "converging"],
   ["growing", 1e6, 0.5, "hopeless"],
 ] as const)("levels that are %s with %d work seconds left, at second %d: %s", (trend, left, seconds, phase) => {

@@ -115,7 +115,8 @@ test.each([
   ["explore", "INVARIANT Guessed", 20, explicit],
   ["explore", "PROPERTY Same", 20, explicit],
   ["explore", "PROPERTY Moves", 0, explicit],
-  ["prove", "PROPERTY Moves", 20, proved],
+  ["prove", "PROPERTY Moves", 0, proved],
+  ["prove", "PROPERTY Top", 13, proved],
   ["explore", "PROPERTY Top", 13, explicit],
 ])("%s, %s: exit code %d", async (_, checked, code, run) => {
   expect(exitCodeOf(await run(modelOf(counter, `SPECIFICATION Spec ${checked}`)))).toBe(code);
