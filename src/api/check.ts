@@ -24,7 +24,8 @@ export async function check(model: Model, options: CheckOptions = {}): Promise<C
   const { problem } = posed;
   if (problem === null) return refused("check", model, posed.diagnostics, run);
   const { names, warnings } = chooseEngines(options);
-  const warned = (answer: Checked): Checked => ({ ...answer, warnings: [...answer.warnings, ...warnings] });
+  const warned = (answer: Checked): Checked =>
+    answer.verdict.kind === "error" ? answer : { ...answer, warnings: [...answer.warnings, ...warnings] };
   const own: Options = {
     ...options,
     onDraft: options.onDraft && ((draft, left) => options.onDraft?.(warned(draft), left)),

@@ -4,7 +4,7 @@ import { tuning } from "../runtime/index.ts";
 import { afterEvent, type Attempt, isBounded, isShortest, lengthOf, newAttempt, violationsIn } from "./attempt.ts";
 import { endOfRun, findsMoreErrors, type Goal } from "./end-of-run.ts";
 import type { Request, StrategyExecutor } from "./executors.ts";
-import { delaysAfter, phaseOf } from "./phase-of.ts";
+import { delaysAfter, explicitThreads, phaseOf, processorsIn } from "./phase-of.ts";
 import { type Policy, Portfolio } from "./portfolio.ts";
 import type { Run } from "./run/options.ts";
 import { isLast, type StrategyEvent } from "./strategy.ts";
@@ -30,17 +30,14 @@ export function runCheckPortfolio(given: CheckPortfolio): Promise<readonly Attem
   const { requests, goal, run, workers } = given;
   const { weights } = tuning.check;
   const [report, shorten] = [progressReporter(run.reporter), traceShortener(given)];
-  const threadsOf = (attempts: readonly Attempt[]): number => attempts.find(coversStates)?.forecast?.threads ?? 1;
   const policy: Policy<EngineName> = {
     endsAt: ({ attempts }) => endOfRun(attempts, goal),
     weight: ({ attempts, seconds }, name) => weights[phaseOf(attempts, goal, seconds)][name],
-    elasticThreads: ({ attempts }, name) => (traits[name].threads === "elastic" ? threadsOf(attempts) : undefined),
-    // a search that cannot use its share must not wait until the others have used it up
-    processors: ({ attempts, seconds }) => {
-      if (phaseOf(attempts, goal, seconds) !== "converging") return Infinity;
-      const all = Object.values(weights.converging);
-      return (threadsOf(attempts) * all.reduce((sum, weight) => sum + weight, 0)) / Math.max(...all);
-    },
+    elasticThreads: ({ attempts }, name) =>
+      traits[name].threads === "elastic" ? explicitThreads(attempts) : undefined,
+    processors: ({ attempts, seconds }) => processorsIn(phaseOf(attempts, goal, seconds), attempts),
+    // the time for a shorter trace is brief
+    isUrgent: ({ attempts }) => violationsIn(attempts).length > 0,
     react: (portfolio, attempt, event) => {
       if ("answer" in event) {
         if (event.kind === "bound" && isBounded(attempt))
@@ -53,7 +50,7 @@ export function runCheckPortfolio(given: CheckPortfolio): Promise<readonly Attem
   };
   const portfolio = new Portfolio(given.executor, policy, workers, run);
   const attempts = requests.map(({ strategy }) => firstAttempt(strategy.name, given));
-  const delays = delaysAfter(attempts.find(coversStates));
+  const delays = delaysAfter(attempts.find(coversStates), given.trialEvents !== undefined);
   for (const [i, attempt] of attempts.entries()) {
     const delay = Math.min(delays[attempt.engine], workers >= requests.length ? tuning.scheduler.round : Infinity);
     portfolio.add(requests[i], delay, attempt);

@@ -90,7 +90,7 @@ export const findsMoreErrors = (state: Pick<Attempt, "engine">, { maxErrors }: P
 
 /** The second until which the progress of a strategy keeps an undecided run going; `end`: that of its budget. */
 function patienceFor(state: Attempt, end: number): number {
-  const { maxGuided, converging, growing, finiteProof, otherProof } = tuning.check.patience;
+  const { maxGuided, finiteProof, otherProof } = tuning.check.patience;
   if (!state.isRunning) return 0;
   if (isGrowing(state)) return maxGuided;
   if (isProver(state)) {
@@ -99,7 +99,7 @@ function patienceFor(state: Attempt, end: number): number {
     return spent >= finiteProof.work ? 0 : isFinite ? finiteProof.until : otherProof * end;
   }
   if (state.forecast === null) return 0;
-  const { fits, until } = state.forecast.trend === "converging" ? converging : growing;
+  const { fits, until } = tuning.check.patience[state.forecast.trend];
   return state.forecast.seconds <= fits ? until : 0;
 }
 

@@ -33,12 +33,28 @@ export function phaseOf(attempts: readonly Attempt[], goal: Goal, seconds: numbe
   return isHopeless || (isGuided && seconds >= guidedAfter) ? "hopeless" : "searching";
 }
 
+/** Returns the processors whose work a round waits for. Where one strategy is to finish soon, its result must not wait
+ *  until the others have used the processors that it leaves; they run ahead on those. */
+export function processorsIn(phase: Phase, attempts: readonly Attempt[]): number {
+  if (phase !== "converging" && phase !== "minimizing" && phase !== "shortening") return Infinity;
+  const weights = attempts
+    .filter(({ isRunning }) => isRunning)
+    .map(({ engine }) => tuning.check.weights[phase][engine]);
+  const threads = phase === "converging" ? explicitThreads(attempts) : 1;
+  return (threads * weights.reduce((sum, weight) => sum + weight, 0)) / Math.max(...weights);
+}
+
+/** Returns the threads that the explicit search can keep busy. */
+export const explicitThreads = (attempts: readonly Attempt[]): number =>
+  attempts.find(coversStates)?.forecast?.threads ?? 1;
+
 /** Returns the second at which each strategy starts, from the trial of the explicit search. Each start costs about a
  *  second of cold code, so the likely winners go first. */
-export function delaysAfter(trial: Attempt | undefined): Readonly<Record<EngineName, number>> {
+export function delaysAfter(trial: Attempt | undefined, wasTried: boolean): Readonly<Record<EngineName, number>> {
   const { delays, lead } = tuning.check;
-  if (trial === undefined || hasNoEnd(trial))
-    return trial !== undefined && isBounded(trial) ? delays.endless : delays.hopeless;
+  if (trial === undefined) return delays.hopeless;
+  if (hasNoEnd(trial)) return isBounded(trial) ? delays.symbolic : delays.hopeless;
+  if (wasTried && trial.depth < 0 && trial.forecast === null) return delays.symbolic;
   const { forecast } = trial;
   return forecast === null || (forecast.trend !== "growing" && forecast.seconds <= 2 * lead)
     ? delays.near

@@ -16,6 +16,8 @@ export interface Policy<Name extends string> {
   readonly elasticThreads?: (portfolio: Portfolio<Name>, name: Name) => number | undefined;
   /** Returns the processors whose work the next round waits for; default: all. */
   readonly processors?: (portfolio: Portfolio<Name>) => number;
+  /** Whether all strategies start now, whatever their delays. */
+  readonly isUrgent?: (portfolio: Portfolio<Name>) => boolean;
   /** Called after each event; may start and cancel strategies. */
   readonly react: (portfolio: Portfolio<Name>, attempt: Attempt<Name>, event: StrategyEvent) => void;
 }
@@ -51,6 +53,7 @@ export class Portfolio<Name extends string> {
     this.#attempts.set(strategy.name, { ...attempt, isRunning: true });
     const cancel = this.#scheduler.add({
       delay,
+      isUrgent: () => this.#policy.isUrgent?.(this) === true,
       start: (listener) => this.#executor(request, listener),
       weight: () => this.#policy.weight(this, strategy.name),
       threads: () => elasticThreads() ?? request.threads ?? 1,

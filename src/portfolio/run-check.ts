@@ -56,7 +56,7 @@ export async function runCheck(
     requests,
     goal,
     hidesStates: hidesStates(problem),
-    trialEvents: tried?.isFinished === false ? tried.events : [],
+    trialEvents: tried?.isFinished === false ? tried.events : undefined,
     executor: elsewhere === undefined ? executor : alsoRemote(executor, elsewhere),
     workers,
     run,
@@ -83,7 +83,7 @@ export async function runCheck(
   };
 }
 
-/** The explicit search needs no worker if a short trial in this thread finishes it. Null: it is not among the requests. */
+/** The explicit search needs no worker if a short trial in this thread finishes it. Null: there was no trial. */
 async function tryExplicitSearch(
   subject: Subject,
   requests: readonly Request<EngineName>[],
@@ -91,8 +91,6 @@ async function tryExplicitSearch(
   const request = requests.find(({ strategy }) => coversStates({ engine: strategy.name }));
   if (request === undefined) return null;
   const body = bodyOf(subject, { ...request, options: { ...request.options, workers: 1, diskMegabytes: 0 } });
-  return {
-    request,
-    ...(await trial<StrategyEvent>(tuning.check.trial, (emit) => body(emit, subject.run.budget.signal))),
-  };
+  const tried = await trial<StrategyEvent>(tuning.check.trial, (emit) => body(emit, subject.run.budget.signal));
+  return tried && { ...tried, request };
 }

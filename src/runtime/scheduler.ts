@@ -7,6 +7,8 @@ export interface Entry<Event> {
   readonly start: (listener: Listener<Event>) => Running;
   /** Seconds of the schedule before it starts; it starts sooner if nothing else runs. */
   readonly delay: number;
+  /** Whether it starts now, whatever its delay. */
+  readonly isUrgent?: () => boolean;
   /** Returns its claim on the processors, relative to the others; above 0. */
   readonly weight: () => number;
   /** Returns the threads that it can use; default 1. */
@@ -112,7 +114,8 @@ export class Scheduler<Event> {
     const all = [...this.#tasks];
     const now =
       this.#started.length > 0 ? this.seconds : Math.max(this.seconds, Math.min(...all.map((t) => t.startsAt)));
-    for (const task of all) if (task.running === null && task.startsAt <= now) this.#start(task);
+    for (const task of all)
+      if (task.running === null && (task.startsAt <= now || task.entry.isUrgent?.() === true)) this.#start(task);
     const inline = this.#started.filter((task) => task.running?.isInline);
     const apart = this.#started.filter((task) => !task.running?.isInline);
     owe(inline, 1);

@@ -15,13 +15,13 @@ export interface Trial<Event> {
 }
 
 /** Runs a task in this thread for so many work seconds, to save a small one the start of a worker. It is abandoned by an
- *  exception from `spend`, which would hit unrelated work too, so it does not start in a thread that is not dedicated. */
+ *  exception from `spend`, which would hit unrelated work too, so the result is null in a thread that is not dedicated. */
 export async function trial<Event>(
   seconds: number,
   body: (emit: (event: Event) => void) => Promise<void>,
-): Promise<Trial<Event>> {
+): Promise<Trial<Event> | null> {
+  if (!isDedicated) return null;
   const events: Event[] = [];
-  if (!isDedicated) return { events, isFinished: false };
   const outer = currentAccount();
   const own = new Account(outer);
   const isSpent = (): boolean => own.ticks > seconds * ticksPerSecond;

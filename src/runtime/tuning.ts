@@ -36,6 +36,8 @@ export const ticks = {
   /** One expression in the symbolic evaluator, and one operation on a symbolic value or a finite domain. */
   symbolicExpr: 150,
   symbolicValue: 25,
+  /** One link of a path condition in which a literal is looked up. */
+  pathLink: 2,
   /** One expression in the first-order encoding. */
   firstOrderExpr: 300,
   /** SAT solver: a cache line in unit propagation, a conflict, a new clause with its encoding, a query. */
@@ -425,23 +427,23 @@ export const tuning = {
 
   check: {
     /** The explicit search first runs this long without a worker: about the cost of starting one. */
-    trial: 0.15,
+    trial: 0.1,
     /** Its cost per state is sampled for this long before it takes further threads. */
     sample: 0.2,
     /** When each strategy starts, unless there are threads for all. Walks wait a round for the trial's answer. */
     delays: {
-      /** The explicit search is about to end, or nothing is known of it. */
+      /** The explicit search is about to end, or has had no trial. */
       near: { explore: 0, walks: 0.05, bounded: 0.8, proof: 1 },
-      open: { explore: 0, walks: 0.05, bounded: 0.5, proof: 0.4 },
+      open: { explore: 0, walks: 0.05, bounded: 0.7, proof: 0.15 },
       hopeless: { explore: 0.5, walks: 0.05, bounded: 0.05, proof: 0.5 },
-      /** It is hopeless, but has covered the bound. */
-      endless: { explore: 0.5, walks: 0.3, bounded: 0, proof: 0 },
+      /** It has covered the bound and has no end, or has not got beyond the initial states. */
+      symbolic: { explore: 0.3, walks: 0.3, bounded: 0, proof: 0 },
     },
     /** The claims on the processors in each phase. */
     weights: {
-      /** Walks and the explicit search find most of their errors early. */
-      opening: { bounded: 1, explore: 1, walks: 1, proof: 1 },
-      searching: { bounded: 1, explore: 0.5, walks: 0.5, proof: 1 },
+      /** Walks and the explicit search find most of their errors early, and most proofs are quick. */
+      opening: { bounded: 0.8, explore: 1, walks: 1, proof: 1.3 },
+      searching: { bounded: 0.8, explore: 0.5, walks: 0.5, proof: 1.2 },
       /** The explicit search has far too many states, or guided search still finds new ones. */
       hopeless: { bounded: 1, explore: 0.15, walks: 0.8, proof: 1 },
       /** The explicit search will reach the bound long before the bounded one. */
@@ -454,8 +456,8 @@ export const tuning = {
       /** It will end soon: it gets four fifths of the processors. */
       converging: { bounded: 0.25, explore: 6, walks: 0.25, proof: 1 },
       /** A violation is known. The proof is cancelled then. */
-      minimizing: { bounded: 1, explore: 0.2, walks: 1, proof: 0.1 },
-      shortening: { bounded: 1, explore: 0.7, walks: 0.3, proof: 0.1 },
+      minimizing: { bounded: 0.6, explore: 0.1, walks: 1, proof: 0.01 },
+      shortening: { bounded: 1, explore: 0.4, walks: 0.2, proof: 0.01 },
     },
     equalFor: 1.5,
     /** By then both searches have shown how their steps grow. */
@@ -482,8 +484,9 @@ export const tuning = {
     patience: {
       /** Guided search, while its coverage grows. */
       maxGuided: 55,
-      /** The explicit search, while the rest of its forecast fits: past its largest level, and before. */
+      /** The explicit search, while the rest of its forecast fits: by the trend of its levels. */
       converging: { fits: 600, until: 1200 },
+      slowing: { fits: 300, until: 200 },
       growing: { fits: 300, until: 90 },
       /** IC3 decides a finite system in the end, so it gets this much work. */
       finiteProof: { work: 55, until: 90 },

@@ -47,7 +47,7 @@ test.each<{ readonly what: string; readonly states: readonly Attempt[]; readonly
     return weights.bounded - weights.explore;
   };
   expect(lead(5) > 0 ? "bounded" : "explore").toBe(first);
-  expect(lead(0.5)).toBe(0); // too early
+  expect(phaseOf(states, goalOf({}), 0.5)).toBe("opening"); // too early
 });
 
 test.each([

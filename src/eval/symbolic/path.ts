@@ -1,3 +1,4 @@
+import { spend, ticks } from "../../runtime/index.ts";
 import { FALSE, TRUE, type Term, type TermTable, nodeKind, not } from "../../solver/term/term-table.ts";
 
 /** The condition under which an expression is evaluated: a conjunction that grows from the root to the expression. */
@@ -22,6 +23,7 @@ export function decided(path: Path, t: Term): boolean | null {
   const negated = not(t);
   for (let p: Path | null = path; p !== null; p = p.parent) {
     if (p.length > 0 && p.length % stride === 0 && path.length - p.length >= stride / 4) p = p.summary ??= summarize(p);
+    spend(ticks.pathLink);
     if (p.literals.has(t)) return true;
     if (p.literals.has(negated)) return false;
   }

@@ -49,7 +49,7 @@ const grid = [
   "VARIABLES x, y, r",
   "vars == <<x, y, r>>",
   "Init == x \\in 0..1199 /\\ y = 0 /\\ r = 0",
-  "Up == y < 40 /\\ y' = y + 1 /\\ x' = x /\\ r' = RandomElement(0..1)",
+  "Up == y < 40 /\\ y' = y + 1 /\\ x' = x /\\ r' = (x * y) % 2",
   "Side == x' = (x + 1) % 1200 /\\ UNCHANGED <<y, r>>",
   "Top == y = 40 /\\ x = 5 /\\ y' = 0 /\\ r' = 0 /\\ x' = x",
   "Rising == Init /\\ [][Up \\/ Side \\/ Top]_vars /\\ WF_vars(Up)",
