@@ -1,6 +1,6 @@
 import type { EngineName } from "../answer/index.ts";
 import { tuning } from "../runtime/index.ts";
-import { type Attempt, isBounded, isGrowing, violationsIn } from "./attempt.ts";
+import { type Attempt, isBounded, isGrowing, lengthOf, violationsIn } from "./attempt.ts";
 import { endOfBudget, type Goal, isMinimizing } from "./end-of-run.ts";
 import { coversBehaviours, coversStates } from "./traits.ts";
 
@@ -11,7 +11,8 @@ export type Phase = keyof typeof tuning.check.weights;
 export function phaseOf(attempts: readonly Attempt[], goal: Goal, seconds: number): Phase {
   const { equalFor, forecastAfter, farBehind, lead, guidedAfter, patience } = tuning.check;
   const violations = violationsIn(attempts);
-  if (violations.length > 0) return violations.some(isMinimizing) ? "minimizing" : "shortening";
+  if (violations.some(isMinimizing)) return "minimizing";
+  if (violations.length > 0) return lengthOf(violations[0]) > goal.length ? "deepShortening" : "shortening";
   const [symbolic, explicit] = [attempts.find(coversBehaviours), attempts.find(coversStates)];
   const forecast = explicit?.isRunning === true ? explicit.forecast : null;
   const isPastBound = explicit !== undefined && isBounded(explicit);

@@ -458,6 +458,8 @@ export const tuning = {
       /** A violation is known. The proof is cancelled then. */
       minimizing: { bounded: 0.6, explore: 0.1, walks: 1, proof: 0.01 },
       shortening: { bounded: 1, explore: 0.4, walks: 0.2, proof: 0.01 },
+      /** Beyond the bound, the walks are the most likely to find a shorter trace. */
+      deepShortening: { bounded: 0.8, explore: 0.7, walks: 1, proof: 0.01 },
     },
     equalFor: 1.5,
     /** By then both searches have shown how their steps grow. */
