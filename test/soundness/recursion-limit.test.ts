@@ -41,3 +41,11 @@ test.each([
   expect(await validate(3, rooted, "up = Chain")).toEqual(["fails"]);
   expect(await validate(3, rooted, "up # Chain")).toEqual([]);
 });
+
+test("a step in which recursion is cut is undecided, and no counterexample", async () => {
+  expect(new Set(await validate(10, "up = Chain", "~Rooted(10)"))).toEqual(new Set([endless]));
+});
+
+test("an argument is as deep as its application, wherever it is used", async () => {
+  expect(await validate(6, "Through(6, Through(6, TRUE))", "up # Chain")).toEqual([]);
+});

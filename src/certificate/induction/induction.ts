@@ -419,7 +419,9 @@ export class Induction {
       const answer = await this.#check([...bad, ...blocked], witness);
       if (answer.kind === "unknown") reason = answer.detail ?? answer.reason;
       if (answer.kind !== "sat") break;
-      if (answer.model.truth(endless)) {
+      // a step in which recursion was cut leads to an arbitrary state
+      const cuts = this.#steps.flatMap(({ failures }) => failures.filter(({ kind }) => kind === "endless"));
+      if ([endless, ...cuts.map(({ guard }) => guard)].some((t) => answer.model.truth(t))) {
         reason = mayBeEndless;
         break;
       }

@@ -43,7 +43,7 @@ export function testOfAction(cx: Context, e: Expr): Term {
     case "builtin":
       return testOfImplication(cx, e);
     case "let":
-      return testOfAction({ ...cx, env: bindDefinitions(cx.env, e.definitions, cx.path) }, e.body);
+      return testOfAction({ ...cx, env: bindDefinitions(cx.env, e.definitions, cx) }, e.body);
     case "apply":
       return testOfDefinition(cx, e);
     case "local":
@@ -97,7 +97,7 @@ function testOfDefinition(cx: Context, e: Extract<Expr, { kind: "apply" }>): Ter
   const definition = cx.machine.program.definitions[e.definition];
   if (definition.parameters.length === 0 && !definition.recursive && definition.level <= 1)
     return remembered(cx, definition);
-  const env = bindArguments(null, definition.parameters, e.arguments, cx.env, cx.path);
+  const env = bindArguments(null, definition.parameters, e.arguments, cx.env, cx);
   const inside = enter(cx, definition, env, e.span);
   return inside === null ? TRUE : testOfAction(inside, definition.body);
 }
@@ -134,7 +134,7 @@ function testOfLocal(cx: Context, e: Extract<Expr, { kind: "local" | "apply-loca
   if (binding.kind === "thunk" && branches(cx.machine.program, binding.expr))
     return testOfAction({ ...cx, env: binding.env, depth: cx.depth + 1 }, binding.expr);
   if (binding.kind !== "closure") return evaluateBool(cx, e);
-  const inside = enter(cx, binding, bindArguments(binding.env, binding.parameters, args, cx.env, cx.path), e.span);
+  const inside = enter(cx, binding, bindArguments(binding.env, binding.parameters, args, cx.env, cx), e.span);
   return inside === null ? TRUE : testOfAction(inside, binding.body);
 }
 

@@ -88,7 +88,13 @@ function walk(ax: ActionContext, e: Expr, start: Outcome): readonly Outcome[] {
       return conditional(ax, e, start);
     case "let":
       return explore(
-        { ...ax, cx: { ...at(ax, start), env: bindDefinitions(ax.cx.env, e.definitions, start.path) } },
+        {
+          ...ax,
+          cx: {
+            ...at(ax, start),
+            env: bindDefinitions(ax.cx.env, e.definitions, { path: start.path, unfoldings: ax.cx.unfoldings }),
+          },
+        },
         e.body,
         start,
       );
@@ -333,7 +339,10 @@ function application(ax: ActionContext, e: Extract<Expr, { kind: "apply" }>, sta
   const definition = ax.cx.machine.program.definitions[e.definition];
   const cx = at(ax, start);
   if (cx.depth > cx.machine.limits.recursion) throw tooDeep(cx, e.span);
-  const env = bindArguments(null, definition.parameters, e.arguments, cx.env, start.path);
+  const env = bindArguments(null, definition.parameters, e.arguments, cx.env, {
+    path: start.path,
+    unfoldings: ax.cx.unfoldings,
+  });
   const label =
     ax.label === undefined
       ? undefined
@@ -371,13 +380,10 @@ function applicationOfLocal(
     return explore({ ...ax, cx: { ...ax.cx, env: binding.env, depth } }, binding.expr, start);
   if (binding.kind !== "closure") return guard(ax, e, start);
   if (depth > ax.cx.machine.limits.recursion) throw tooDeep(ax.cx, e.span);
-  const env = bindArguments(
-    binding.env,
-    binding.parameters,
-    e.kind === "local" ? [] : e.arguments,
-    ax.cx.env,
-    start.path,
-  );
+  const env = bindArguments(binding.env, binding.parameters, e.kind === "local" ? [] : e.arguments, ax.cx.env, {
+    path: start.path,
+    unfoldings: ax.cx.unfoldings,
+  });
   return explore({ ...ax, cx: { ...ax.cx, env, depth } }, binding.body, start);
 }
 
@@ -432,9 +438,9 @@ export function assigned(ax: ActionContext, e: Expr, env: Environment | null, wa
   const { program } = ax.cx.machine;
   if (e.kind === "apply" && isName(program, e)) {
     const { body, parameters } = program.definitions[e.definition];
-    return assigned(ax, body, bindArguments(null, parameters, e.arguments, env, ax.cx.path), wantsPrime);
+    return assigned(ax, body, bindArguments(null, parameters, e.arguments, env, ax.cx), wantsPrime);
   }
-  if (e.kind === "let") return assigned(ax, e.body, bindDefinitions(env, e.definitions, ax.cx.path), wantsPrime);
+  if (e.kind === "let") return assigned(ax, e.body, bindDefinitions(env, e.definitions, ax.cx), wantsPrime);
   return null;
 }
 
@@ -448,7 +454,16 @@ function unchanged(ax: ActionContext, e: Expr, start: Outcome, span: Span): read
   if (e.kind === "apply" && isName(program, e)) {
     const { body, parameters } = program.definitions[e.definition];
     return unchanged(
-      { ...ax, cx: { ...ax.cx, env: bindArguments(null, parameters, e.arguments, ax.cx.env, start.path) } },
+      {
+        ...ax,
+        cx: {
+          ...ax.cx,
+          env: bindArguments(null, parameters, e.arguments, ax.cx.env, {
+            path: start.path,
+            unfoldings: ax.cx.unfoldings,
+          }),
+        },
+      },
       body,
       start,
       span,

@@ -24,7 +24,7 @@ export function applyDefinition(cx: Context, e: Extract<Expr, { kind: "apply" }>
   const definition = cx.machine.program.definitions[e.definition];
   const computed = isShareable(cx, definition) ? sharedOrNull(cx, definition, e) : null;
   if (computed !== null) return used(cx, computed);
-  const env = bindArguments(null, definition.parameters, e.arguments, cx.env, cx.path);
+  const env = bindArguments(null, definition.parameters, e.arguments, cx.env, cx);
   const inside = enter(cx, definition, env, e.span);
   return inside === null ? cx.m.ground(false) : evaluate(inside, definition.body);
 }

@@ -54,7 +54,7 @@ export function bindVariable(cx: Context, variable: BoundVariable, value: Sym, s
       fail(cx, cx.m.terms.and(p.guard, not(fits)), "kind", span);
     }
   }
-  return { ...cx, env: bindDefinitions(env, variable.tuple, cx.path) };
+  return { ...cx, env: bindDefinitions(env, variable.tuple, cx) };
 }
 
 const inRange = (key: Value | undefined, size: number): boolean => typeof key === "number" && key >= 1 && key <= size;

@@ -83,7 +83,7 @@ function variablesIn(ax: ActionContext, e: Expr): readonly VariableId[] {
   if (e.kind === "tuple") return e.elements.flatMap((part) => variablesIn(ax, part));
   if (e.kind === "apply" && isName(program, e) && !program.definitions[e.definition].recursive) {
     const { body, parameters } = program.definitions[e.definition];
-    return inside(body, bindArguments(null, parameters, e.arguments, ax.cx.env, ax.cx.path));
+    return inside(body, bindArguments(null, parameters, e.arguments, ax.cx.env, ax.cx));
   }
   const binding = e.kind === "local" ? lookup(ax.cx.env, e.id, e.name) : null;
   return binding?.kind === "thunk" ? inside(binding.expr, binding.env) : [];

@@ -20,8 +20,13 @@ export interface Thunk {
   readonly expr: Expr;
   readonly env: Environment | null;
   readonly path: Path; // where it was made: what is computed under it may be used under every path that grew from it
+  /** The `Context.unfoldings` where it was made. */
+  readonly unfoldings: number;
   readonly memo: ThunkMemo[];
 }
+
+/** The place at which thunks are made. */
+type Site = Pick<Thunk, "path" | "unfoldings">;
 
 export interface ThunkMemo {
   readonly state: StateSym | null;
@@ -77,30 +82,30 @@ export function bindArguments(
   parameters: readonly Parameter[],
   args: readonly Argument[],
   env: Environment | null,
-  path: Path,
+  site: Site,
 ): Environment | null {
   let result: Environment | null = target;
   parameters.forEach((parameter, i) => {
-    result = bind(result, parameter.id, bindArgument(args[i], env, path));
+    result = bind(result, parameter.id, bindArgument(args[i], env, site));
   });
   return result;
 }
 
-function bindArgument(argument: Argument, env: Environment | null, path: Path): Binding {
+function bindArgument(argument: Argument, env: Environment | null, { path, unfoldings }: Site): Binding {
   if (argument.kind === "lambda") {
     const { parameters, body } = argument;
     return { kind: "closure", parameters, body, recursive: false, env };
   }
   // what has a value needs no memo, which would get an entry for each next state that an action builds
   const bound = argument.kind === "local" ? lookup(env, argument.id, argument.name) : null;
-  return bound?.kind === "value" ? bound : { kind: "thunk", expr: argument, env, path, memo: [] };
+  return bound?.kind === "value" ? bound : { kind: "thunk", expr: argument, env, path, unfoldings, memo: [] };
 }
 
 /** Binds the definitions of a LET; each may refer to all of them. */
 export function bindDefinitions(
   env: Environment | null,
   definitions: readonly LocalDefinition[],
-  path: Path,
+  site: Site,
 ): Environment | null {
   const closures: Closure[] = [];
   const thunks: { env: Environment | null }[] = [];
@@ -111,7 +116,8 @@ export function bindDefinitions(
         kind: "thunk",
         expr: d.body,
         env,
-        path,
+        path: site.path,
+        unfoldings: site.unfoldings,
         memo: [],
       };
       thunks.push(thunk);

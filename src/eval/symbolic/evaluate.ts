@@ -135,7 +135,7 @@ function valueOf(cx: Context, e: Expr): Sym {
     case "case":
       return evaluateBranches(cx, e);
     case "let":
-      return evaluate({ ...cx, env: bindDefinitions(cx.env, e.definitions, cx.path) }, e.body);
+      return evaluate({ ...cx, env: bindDefinitions(cx.env, e.definitions, cx) }, e.body);
     case "prime":
       return evaluate(primed(cx, e.span), e.body);
     case "unbounded":
@@ -202,7 +202,7 @@ function conditionOf(cx: Context, e: Expr): Term {
         : parts.reduceRight((rest, { taken, truth }) => terms.ite(taken, truth, rest), last.truth);
     }
     case "let":
-      return evaluateBool({ ...cx, env: bindDefinitions(cx.env, e.definitions, cx.path) }, e.body);
+      return evaluateBool({ ...cx, env: bindDefinitions(cx.env, e.definitions, cx) }, e.body);
     case "prime":
       return evaluateBool(primed(cx, e.span), e.body);
     default:

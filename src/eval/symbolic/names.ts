@@ -65,7 +65,9 @@ export function readLocal(cx: Context, e: Extract<Expr, { kind: "local" }>): Sym
  *  its uses; but what reaches a recursive operator is computed under the path of the use, which may be what ends the
  *  recursion. TLC keeps what it has computed when it was first asked, see NOTE(applied): as the function of an
  *  application it stays that. */
-function force(cx: Context, thunk: Thunk, span: Span): Sym {
+function force(use: Context, thunk: Thunk, span: Span): Sym {
+  // Under a limit, recursion counts from where the thunk was made, which no memo can change: NOTE(recursion limit).
+  const cx = use.machine.limits.unfoldings === Infinity ? use : { ...use, unfoldings: thunk.unfoldings };
   const recursive = reachesRecursion(cx.machine.program, thunk.expr);
   const path = recursive ? cx.path : thunk.path;
   let known: ThunkMemo | null = null;
@@ -147,7 +149,7 @@ export function applyLocal(cx: Context, e: Extract<Expr, { kind: "apply-local" }
 }
 
 function applyClosure(cx: Context, closure: Closure, args: readonly Argument[], span: Span): Sym {
-  const env = bindArguments(closure.env, closure.parameters, args, cx.env, cx.path);
+  const env = bindArguments(closure.env, closure.parameters, args, cx.env, cx);
   const inside = enter(cx, closure, env, span);
   return inside === null ? cx.m.ground(false) : evaluate(inside, closure.body);
 }
