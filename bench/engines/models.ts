@@ -8,7 +8,7 @@ export interface Row {
   /** Relative to this project if it begins with "./", and else to the checkouts. */
   readonly folder: string;
   readonly args: readonly string[];
-  /** The engine that gives the strongest answer soonest, by the part `screen`. */
+  /** The engine that gives the strongest answer soonest. The part `screen` checks this choice. */
   readonly best: Engine;
 }
 
