@@ -77,10 +77,7 @@ const heldOut: readonly Line[] = [
   ["Stamps", unbounded, "Stamps.tla --config Safe.cfg", "proof"],
 ];
 
-const undecided: readonly Line[] = [
-  ["Counters", own, "Counters.tla --inv Irrational", "bounded"],
-  ["dragonboat", `${studies}/dragonboat/spec`, "MC.tla --config MC.cfg", "bounded"],
-];
+const undecided: readonly Line[] = [["Counters", own, "Counters.tla --inv Irrational", "bounded"]];
 
 const rowsOf = (set: Row["set"], lines: readonly Line[]): readonly Row[] =>
   lines.map(([name, folder, args, best]) => ({ name, set, folder, args: args.split(" "), best }));
