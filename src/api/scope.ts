@@ -9,7 +9,7 @@ import { forInduction, listObligations } from "../portfolio/obligations/list-obl
 import { hiddenInput } from "../search/hidden-input.ts";
 import type { Options } from "./options.ts";
 
-/** What a run sets out to check, and what may qualify its progress. A supervisor reports it if it kills the run. */
+/** The obligations of a run, and the restrictions on its progress. A supervisor reports it if it kills the run. */
 export interface Scope {
   readonly obligations: readonly Obligation[];
   readonly within: readonly Restriction[];

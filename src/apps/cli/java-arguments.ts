@@ -7,7 +7,7 @@ export interface JavaArguments {
   readonly properties: ReadonlyMap<string, string>;
   /** Directories with modules: TLA-Library, then those on the class path. */
   readonly libraries: readonly string[];
-  /** What may bring Java overrides: `-Dtlc2.overrides...`, and jars other than those whose modules are built in. */
+  /** Possible sources of Java overrides: `-Dtlc2.overrides...`, and jars other than those whose modules are built in. */
   readonly foreignCode: readonly string[];
   readonly rest: readonly string[];
 }

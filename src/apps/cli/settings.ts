@@ -16,7 +16,7 @@ export interface Changes extends Partial<ClientSettings> {
   readonly options?: PlainOptions;
 }
 
-/** What the client itself acts on: which function of the API it calls, and how it presents the answer. */
+/** The settings of the client itself: which function of the API it calls, and how it presents the answer. */
 interface ClientSettings {
   /** The operands of `test`: folders, configurations and modules. The folder of `split` and `merge`, the job of `run-job`,
    *  or the queue address of `worker`. */

@@ -14,7 +14,7 @@ const names: Readonly<Record<EngineName, string>> = {
   proof: "proof",
 };
 
-/** What each engine of a run has found out, a line each. A complete answer lists only the engine that gave it, and a
+/** Returns a line with the result of each engine. A complete answer lists only the engine that gave it, and a
  *  counterexample only whether there may be a shorter one. */
 export function enginesText(
   all: readonly EngineSummary[],
