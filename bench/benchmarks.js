@@ -11,7 +11,6 @@ export const benchmarks = {
   prove: { about: "proofs of the TLA+ Examples" },
   protocols: { about: "proofs of the protocols of Endive or Recomp-Verify" },
   "integer-proofs": { about: "proofs over unbounded integers" },
-  ic3: { about: "IC3 with and without counterexamples to generalization" },
   load: { about: "the portfolio's answers and times, idle and under load" },
   engines: { about: "plain check beside the best of its engines" },
   workers: { about: "speed-up from threads" },

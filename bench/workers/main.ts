@@ -5,8 +5,8 @@ import { mkdirSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { runCase } from "../corpus/run-case.ts";
-import { publicModels } from "../ic3/models.ts";
-import { systemOf } from "../ic3/system-of.ts";
+import { publicModels } from "./proved-models.ts";
+import { systemOf } from "./system-of.ts";
 import { timedModels, type TimedModel } from "./models.ts";
 import { queriesTogether } from "./shared-clauses.ts";
 

@@ -1,7 +1,7 @@
 import { ClauseLog } from "../../src/engines/ic3/clause-log.ts";
 import { Ic3 } from "../../src/engines/ic3/ic3.ts";
 import { symmetryOf } from "../../src/transforms/symmetry/symmetry-of.ts";
-import type { Subject } from "../ic3/system-of.ts";
+import type { Subject } from "./system-of.ts";
 
 /** Queries that each of so many searches makes until the first of them has the proof, all at the same speed. They take
  *  turns in one thread, so that the number does not depend on the machine. */

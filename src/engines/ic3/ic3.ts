@@ -30,17 +30,11 @@ export interface Ic3Options {
   readonly stop: (progress: Ic3Progress) => Promise<boolean>;
   /** Bits that are to stay in clauses as long as possible. */
   readonly preferred?: (bit: number) => boolean;
-  /** How deep counterexamples to generalization are blocked inside one another; absent: 0, not at all
-   *  (docs/internals/proofs.md). */
-  readonly nesting?: number;
   /** Clauses of other searches for the same proof, and for them. */
   readonly log?: ClauseLog;
   /** How much each bit literal counts at first, for another order than that of the bits. */
   readonly bias?: (literal: number) => number;
 }
-
-/** So many counterexamples to generalization are blocked for one literal. */
-const mostBlocked = 3;
 
 /** Cubes that are images of one another, excluded from the same frames. An answer for the first is one for all. */
 type Orbit = readonly Cube[];
@@ -53,7 +47,7 @@ interface Obligation {
 
 /** IC3, property directed reachability (Bradley, VMCAI'11; Een, Mishchenko, Brayton, FMCAD'11): frames of clauses,
  *  proof obligations by level, predecessors lifted by unsatisfiable cores, clauses generalized by cores and by dropping
- *  literals, on demand with counterexamples to generalization blocked (Hassan, Bradley, Somenzi, FMCAD'13). */
+ *  literals. */
 export class Ic3 {
   readonly #queries: Queries;
   readonly #options: Ic3Options;
@@ -131,7 +125,7 @@ export class Ic3 {
         queue.push(obligation, { cube: this.#queries.liftedPredecessor(cube), level: level - 1, depth: depth + 1 });
         continue;
       }
-      const clause = this.#generalize(this.#awayFromInit(answer.core, cube), level, 0);
+      const clause = this.#generalize(this.#awayFromInit(answer.core, cube), level);
       const top = this.#learn(clause, level);
       if (this.#asymmetric) return null;
       // of a step out of the shapes it matters that the behaviour to it is no longer than there are frames: those say
@@ -165,53 +159,17 @@ export class Ic3 {
   }
 
   /** Drops literals as long as the rest is inductive relative to F_(level - 1). */
-  #generalize(cube: Cube, level: number, nesting: number): Cube {
+  #generalize(cube: Cube, level: number): Cube {
     let result = cube;
     const order = [...cube].sort((a, b) => this.#activity[a] - this.#activity[b]);
     for (const literal of order) {
       if (result.length === 1 || !result.includes(literal)) continue;
-      const smaller = this.#down(sortCube(result.filter((l) => l !== literal)), level, nesting, result);
-      if (smaller !== null) result = smaller;
+      const smaller = sortCube(result.filter((l) => l !== literal));
+      if (this.#queries.containsInitial(smaller)) continue;
+      const answer = this.#queries.predecessors(smaller, level - 1, true);
+      if (answer.kind === "none") result = this.#awayFromInit(answer.core, smaller);
     }
     return result;
-  }
-
-  /** `cube` or a part of it, if that is inductive relative to F_(level - 1); else null. States in the way are blocked
-   *  where that is easy, or else the cube has to contain them. */
-  #down(cube: Cube, level: number, nesting: number, whole: Cube): Cube | null {
-    let candidate = cube;
-    for (let blocked = 0; ; ) {
-      if (this.#queries.containsInitial(candidate)) return null;
-      const answer = this.#queries.predecessors(candidate, level - 1, true);
-      if (answer.kind === "none") return this.#awayFromInit(answer.core, candidate);
-      if (nesting >= (this.#options.nesting ?? 0)) return null;
-      const obstacle = this.#queries.liftedPredecessor(candidate);
-      if (blocked < mostBlocked && level > 1 && this.#blockObstacle(obstacle, level - 1, nesting + 1)) {
-        blocked++;
-        continue;
-      }
-      blocked = 0;
-      const common = new Set(obstacle);
-      const met = sortCube(candidate.filter((l) => common.has(l)));
-      if (met.length === 0 || met.length === candidate.length || met.length === whole.length) return null;
-      candidate = met;
-    }
-  }
-
-  /** Excludes a cube from F_level, and from what is above as far as that is possible. False: it has a predecessor in
-   *  F_(level - 1), or is initial. */
-  #blockObstacle(cube: Cube, level: number, nesting: number): boolean {
-    if (this.#queries.containsInitial(cube)) return false;
-    let core: Cube | null = null;
-    let top = level - 1;
-    for (; top < this.#frames.length - 1; top++) {
-      const answer = this.#queries.predecessors(cube, top, true);
-      if (answer.kind === "some") break;
-      core = answer.core;
-    }
-    if (core === null) return false;
-    this.#learn(this.#generalize(this.#awayFromInit(core, cube), top, nesting), top);
-    return true;
   }
 
   /** Adds a clause, and its images, as far up as it is inductive; the level it got to. */

@@ -10,7 +10,7 @@ import type { Shape } from "../../src/transforms/finite-domains/shape.ts";
 import type { TransitionSystem } from "../../src/transforms/finite-domains/transition-system.ts";
 import { not } from "../../src/solver/term/term-table.ts";
 import { bitOf, isPositive } from "../../src/transforms/finite-domains/cube.ts";
-import type { Model } from "./models.ts";
+import type { Model } from "./proved-models.ts";
 
 export interface Subject {
   readonly program: Program;
@@ -42,23 +42,4 @@ export async function systemOf(model: Model): Promise<Subject> {
       ),
     );
   }
-}
-
-/** The same system with its bits in another order, which decides ties all over the search. `seed` 0: as it is. */
-export function permuted(system: TransitionSystem, seed: number): TransitionSystem {
-  if (seed === 0) return system;
-  const order = system.bits.map((_, i) => i);
-  let state = seed;
-  for (let i = order.length - 1; i > 0; i--) {
-    state = (Math.imul(state, 1103515245) + 12345) >>> 0;
-    const j = (state >>> 8) % (i + 1);
-    [order[i], order[j]] = [order[j], order[i]];
-  }
-  const moved = <T>(list: readonly T[]): readonly T[] => order.map((i) => list[i]);
-  return {
-    ...system,
-    bits: moved(system.bits),
-    next: moved(system.next),
-    initial: { ...system.initial, values: moved(system.initial.values) },
-  };
 }
