@@ -22,6 +22,7 @@ const layers: readonly (string | readonly string[])[] = [
   "src/frontend/lower",
   "src/frontend/print",
   "src/frontend/config",
+  "src/frontend/types",
   "src/frontend/generate",
   "src/frontend/mutation",
   "src/frontend/model",

@@ -1,7 +1,7 @@
 import { type BuiltinName, builtin } from "../../core/ir/builtins.ts";
 import type { Argument, Lambda } from "../../core/ir/ir.ts";
 import type { Sort } from "../../core/ir/sort.ts";
-import { elementOf, setOf, Unknown } from "./shape.ts";
+import { atom, elementOf, functionOf, integer, itemsOf, setOf, truth, Unknown } from "./shape.ts";
 
 /** The shape of the value of a built-in operator, by the shapes of its arguments, which become known better. `infer`
  *  looks at an argument, `call` applies an operator. */
@@ -46,9 +46,8 @@ function match(x: Unknown, sort: Sort, letters: Letters): void {
 
 /** Of a record or a tuple only the keys are of one sort. */
 function matchFunction(x: Unknown, { key, value }: Extract<Sort, { kind: "function" }>, letters: Letters): void {
-  const kind = x.shape?.kind;
-  if (kind === "sequence" || kind === "tuple") return match(integer(), key, letters);
-  if (kind === "record") return match(shapeOf({ kind: "string" }, letters), key, letters);
+  if (itemsOf(x.shape) !== null) return match(integer(), key, letters);
+  if (x.shape?.kind === "record") return match(atom(), key, letters);
   Unknown.unify(x, shapeOf({ kind: "function", key, value }, letters));
 }
 
@@ -57,11 +56,11 @@ function shapeOf(sort: Sort, letters: Letters): Unknown {
     case "anything":
       return new Unknown();
     case "boolean":
-      return new Unknown({ kind: "boolean" });
+      return truth();
     case "integer":
       return integer();
     case "string":
-      return new Unknown({ kind: "atom", seen: new Map() });
+      return atom();
     case "letter":
       return letters[sort.letter];
     case "set":
@@ -69,11 +68,9 @@ function shapeOf(sort: Sort, letters: Letters): Unknown {
     case "sequence":
       return new Unknown({ kind: "sequence", element: shapeOf(sort.element, letters) });
     case "function":
-      return new Unknown({ kind: "function", key: shapeOf(sort.key, letters), value: shapeOf(sort.value, letters) });
+      return functionOf(shapeOf(sort.key, letters), shapeOf(sort.value, letters));
   }
 }
-
-const integer = (): Unknown => new Unknown({ kind: "integer", seen: new Set() });
 
 /** The integers of a short interval between constants. */
 function interval(ends: readonly Argument[], infer: (a: Argument) => Unknown): Unknown {
@@ -82,14 +79,14 @@ function interval(ends: readonly Argument[], infer: (a: Argument) => Unknown): U
     low === null || high === null || high - low > 32
       ? []
       : Array.from({ length: Math.max(0, high - low + 1) }, (_, i) => low + i);
-  return new Unknown({ kind: "integer", seen: new Set(seen) });
+  return integer(...seen);
 }
 
 /** The number that is written in the spec as a literal, by a name or as a sum of such; null for everything else. */
 function constant(e: Argument, infer: (a: Argument) => Unknown): number | null {
   if (e.kind === "literal" || e.kind === "apply") {
     const { shape } = infer(e);
-    return shape?.kind === "integer" && shape.seen.size === 1 ? [...shape.seen][0] : null;
+    return shape?.kind === "integers" && shape.seen?.size === 1 ? [...shape.seen][0] : null;
   }
   if (e.kind !== "builtin") return null;
   const [a = null, b = null] = e.arguments.map((x) => constant(x, infer));

@@ -11,10 +11,11 @@ import type {
   Program,
   VariableId,
 } from "../../core/ir/ir.ts";
+import { isTuple } from "../types/state-type.ts";
 import { shapeOfBuiltin } from "./builtin-shapes.ts";
 import { shapeOfValue } from "./shape-of-value.ts";
 import type { Value } from "../../core/value/value.ts";
-import { elementOf, setOf, Unknown } from "./shape.ts";
+import { elementOf, functionOf, recordOf, setOf, truth, tupleOf, Unknown } from "./shape.ts";
 
 /** What a local stands for: a value, or an operator with the scope that it was written in. */
 type Entry =
@@ -124,25 +125,13 @@ export class Inference {
       case "function":
         return this.#function(e, scope);
       case "record":
-        return new Unknown({
-          kind: "record",
-          open: false,
-          fields: new Map(e.fields.map((f) => [f.name, this.#infer(f.value, scope)])),
-        });
+        return recordOf(e.fields.map((f) => [f.name, this.#infer(f.value, scope)]));
       case "record-set":
-        return setOf(
-          new Unknown({
-            kind: "record",
-            open: false,
-            fields: new Map(e.fields.map((f) => [f.name, this.#elementOf(f.value, scope)])),
-          }),
-        );
+        return setOf(recordOf(e.fields.map((f) => [f.name, this.#elementOf(f.value, scope)])));
       case "tuple":
-        return new Unknown({ kind: "tuple", open: false, elements: e.elements.map((x) => this.#infer(x, scope)) });
+        return tupleOf(e.elements.map((x) => this.#infer(x, scope)));
       case "product":
-        return setOf(
-          new Unknown({ kind: "tuple", open: false, elements: e.factors.map((x) => this.#elementOf(x, scope)) }),
-        );
+        return setOf(tupleOf(e.factors.map((x) => this.#elementOf(x, scope))));
       case "select":
         return this.#selected(this.#infer(e.function, scope), e.argument, scope);
       case "except":
@@ -194,7 +183,7 @@ export class Inference {
     const inner: Scope = new Map([...scope, [variable.id, { kind: "value", value }]]);
     if (variable.tuple === null) return inner;
     const elements = variable.tuple.map(() => new Unknown());
-    Unknown.unify(value, new Unknown({ kind: "tuple", open: false, elements }));
+    Unknown.unify(value, tupleOf(elements));
     return new Map([
       ...inner,
       ...variable.tuple.map((part, i): [LocalId, Entry] => [part.id, { kind: "value", value: elements[i] }]),
@@ -271,11 +260,7 @@ export class Inference {
   #function(e: Extract<Expr, { kind: "function" }>, scope: Scope): Unknown {
     const keys = e.bindings.map((b) => this.#elementOf(b.set, scope));
     const value = new Unknown();
-    const whole = new Unknown({
-      kind: "function",
-      key: keys.length === 1 ? keys[0] : new Unknown({ kind: "tuple", open: false, elements: keys }),
-      value,
-    });
+    const whole = functionOf(keys.length === 1 ? keys[0] : tupleOf(keys), value);
     const inner = e.bindings.reduce((s, b, i) => this.#with(b.variable, keys[i], s), scope);
     Unknown.unify(
       this.#infer(e.body, e.self === null ? inner : new Map([...inner, [e.self, { kind: "value", value: whole }]])),
@@ -288,16 +273,17 @@ export class Inference {
     const value = new Unknown();
     const shape = f.shape;
     if (argument.kind === "literal" && typeof argument.value === "string" && shape?.kind !== "function") {
-      Unknown.unify(f, new Unknown({ kind: "record", open: true, fields: new Map([[argument.value, value]]) }));
+      Unknown.unify(f, recordOf([[argument.value, value]], true));
       return value;
     }
-    if (argument.kind === "literal" && isPlace(argument.value) && (shape === null || shape.kind === "tuple")) {
+    const mayBeTuple = shape === null || (shape.kind === "record" && isTuple(shape));
+    if (argument.kind === "literal" && isPlace(argument.value) && mayBeTuple) {
       const elements = Array.from({ length: argument.value }, () => new Unknown());
-      Unknown.unify(f, new Unknown({ kind: "tuple", open: true, elements }));
+      Unknown.unify(f, tupleOf(elements, true));
       return elements[argument.value - 1];
     }
     const key = this.#infer(argument, scope);
-    Unknown.unify(f, new Unknown({ kind: "function", key, value }));
+    Unknown.unify(f, functionOf(key, value));
     return value;
   }
 
@@ -313,8 +299,6 @@ export class Inference {
 
 /** Could it be the number of an element of a tuple? */
 const isPlace = (value: Value): value is number => typeof value === "number" && value >= 1 && value <= 16;
-
-const truth = (): Unknown => new Unknown({ kind: "boolean" });
 
 function memo<K>(map: Map<K, Unknown>, key: K): Unknown {
   const known = map.get(key);

@@ -1,5 +1,6 @@
 import { makeInteger, makeSet, modelValue } from "../../core/value/construct.ts";
 import type { Value } from "../../core/value/value.ts";
+import { isBoolean } from "../types/state-type.ts";
 import type { Unknown } from "./shape.ts";
 
 export type Samples = readonly Value[];
@@ -10,6 +11,10 @@ const integers = [3, 2, 1, 0, 4, 5, 10];
 
 /** Constants that stand for the absence of a value of some other kind. */
 const absence = /^(?:\w*(?:[Nn]one|NONE|[Nn]ull|NULL|[Nn]il|NIL)|(?:Null|Nil|No[A-Z]|NO_)\w*|Bottom|Undefined)$/;
+
+/** Returns the strings and model values that a use has met; null if it has another type. */
+const atomsOf = ({ shape }: Unknown): Samples | null =>
+  shape === null ? [] : shape.kind === "finite" && !isBoolean(shape.values) ? shape.values.elements : null;
 
 /** Samples of constants by name; `uses` has what is known of all of them. */
 export function createSamples(
@@ -34,13 +39,12 @@ export function createSamples(
   /** The elements of a set with such elements, null where nothing fits. */
   const elementsOf = (element: Unknown, owner: string): Samples | null => {
     const { shape } = element;
+    if (atomsOf(element) !== null)
+      return elements.map((i) => modelValue(`${prefixOf(setOwner(element) ?? owner)}${i}`));
     switch (shape?.kind) {
-      case undefined:
-      case "atom":
-        return elements.map((i) => modelValue(`${prefixOf(setOwner(element) ?? owner)}${i}`));
-      case "integer":
+      case "integers":
         return elements;
-      case "boolean":
+      case "finite":
         return [false, true];
       case "set": {
         const inner = elementsOf(shape.element, owner);
@@ -56,27 +60,26 @@ export function createSamples(
     const shape = use?.shape ?? null;
     if (use === undefined) return [];
     if (absence.test(name)) return [modelValue(name), name.toLowerCase()];
-    if (shape === null || shape.kind === "atom") {
+    const atoms = atomsOf(use);
+    if (shape === null || atoms !== null) {
       const isAbsence = (value: Value): boolean => typeof value === "string" && absence.test(value);
-      const seen = [...(shape?.seen.values() ?? [])].sort((a, b) => Number(isAbsence(b)) - Number(isAbsence(a)));
+      const seen = (atoms ?? []).toSorted((a, b) => Number(isAbsence(b)) - Number(isAbsence(a)));
       const absent = [...uses].filter(([other, same]) => other !== name && absence.test(other) && same.is(use));
       const owner = setOwner(use);
       const among = owner === null ? [] : (elementsOf(use, owner) ?? []).slice(0, 1);
       const others = [...absent.map(([other]) => modelValue(other)), ...among, ...seen];
       return [modelValue(name), ...others, name.toLowerCase()];
     }
-    if (shape.kind === "integer") return integers.map(makeInteger);
-    if (shape.kind === "boolean") return [true, false];
+    if (shape.kind === "integers") return integers.map(makeInteger);
+    if (shape.kind === "finite") return [true, false];
     if (shape.kind !== "set") return [];
-    const isPlain = shape.element.shape === null || shape.element.shape.kind === "atom";
+    const seen = atomsOf(shape.element);
     const shared = elementsOf(shape.element, name);
     // sets of one kind are seldom the same set
-    const all = isPlain ? elements.map((i) => modelValue(`${prefixOf(name)}${i}`)) : shared;
-    const { element } = shape;
-    const seen = element.shape?.kind === "atom" ? [...element.shape.seen.values()] : [];
+    const all = seen !== null ? elements.map((i) => modelValue(`${prefixOf(name)}${i}`)) : shared;
     if (all === null) return [];
     const smaller = [...(shared === null ? [] : [makeSet(shared)]), ...[2, 1].map((n) => makeSet(all.slice(0, n)))];
     const strings = makeSet(elements.map((i) => `${prefixOf(name)}${i}`));
-    return [makeSet(all), ...(seen.length === 0 ? [] : [makeSet(seen)]), ...smaller, strings];
+    return [makeSet(all), ...(seen?.length ? [makeSet(seen)] : []), ...smaller, strings];
   };
 }

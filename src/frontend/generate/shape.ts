@@ -1,34 +1,21 @@
-import type { Value } from "../../core/value/value.ts";
+import { booleanSet, makeSet, type Value } from "../../core/value/index.ts";
+import { isBoolean, isTuple, type Variant } from "../types/state-type.ts";
 
-/** What is known of a value from its uses; children are looked up with `known`. Uses of one value join their shapes
- *  (`unify`). */
-export type InferredShape =
-  | { readonly kind: "boolean" }
-  /** `seen`: integers that are written where one of these is. */
-  | { readonly kind: "integer"; readonly seen: ReadonlySet<number> }
-  /** A string or a model value, one of those that are written where one of these is, by their texts. */
-  | { readonly kind: "atom"; readonly seen: ReadonlyMap<string, Value> }
-  | { readonly kind: "set"; readonly element: Unknown }
-  | { readonly kind: "function"; readonly key: Unknown; readonly value: Unknown }
-  | { readonly kind: "sequence"; readonly element: Unknown }
-  /** `open`: other fields are possible. */
-  | { readonly kind: "record"; readonly fields: ReadonlyMap<string, Unknown>; readonly open: boolean }
-  /** `open`: more elements are possible, and it may be a function or a sequence. */
-  | { readonly kind: "tuple"; readonly elements: readonly Unknown[]; readonly open: boolean }
-  /** Uses that do not fit together. */
-  | { readonly kind: "several" };
+/** The variant that all uses of a value have so far, or their conflict. */
+type Shape = Variant<Unknown, Unknown> | { readonly kind: "several" };
+type Of<Kind> = Extract<Shape, { kind: Kind }>;
 
-/** A value of which more may become known. */
+/** A type variable, in a union-find structure. */
 export class Unknown {
   #same: Unknown | null = null;
-  #shape: InferredShape | null;
+  #shape: Shape | null;
 
-  constructor(shape: InferredShape | null = null) {
+  constructor(shape: Shape | null = null) {
     this.#shape = shape;
   }
 
   /** What is known by now; null: nothing. */
-  get shape(): InferredShape | null {
+  get shape(): Shape | null {
     return this.#root().#shape;
   }
 
@@ -56,81 +43,79 @@ export class Unknown {
   }
 }
 
-function join(p: InferredShape, q: InferredShape): InferredShape {
-  if (p.kind === "integer" && q.kind === "integer") return { kind: "integer", seen: new Set([...p.seen, ...q.seen]) };
-  if (p.kind === "atom" && q.kind === "atom") return { kind: "atom", seen: new Map([...p.seen, ...q.seen]) };
-  if (p.kind === "set" && q.kind === "set") return joined(q, [[p.element, q.element]]);
-  if (p.kind === "sequence" && q.kind === "sequence") return joined(q, [[p.element, q.element]]);
+function join(p: Shape, q: Shape): Shape {
+  if (p.kind === "integers" && q.kind === "integers")
+    return { kind: "integers", seen: new Set([...(p.seen ?? []), ...(q.seen ?? [])]) };
+  if (p.kind === "finite" && q.kind === "finite" && isBoolean(p.values) === isBoolean(q.values))
+    return { kind: "finite", values: makeSet([...p.values.elements, ...q.values.elements]) };
+  if ((p.kind === "set" || p.kind === "sequence") && q.kind === p.kind) return joined(q, [[p.element, q.element]]);
   if (p.kind === "function" && q.kind === "function")
     return joined(q, [
-      [p.key, q.key],
-      [p.value, q.value],
+      [p.keys, q.keys],
+      [p.range, q.range],
     ]);
-  if (p.kind === "tuple" && q.kind === "tuple" && fits(p, q)) return joinTuples(p, q);
-  if ((p.kind === "tuple" || p.kind === "sequence") && (q.kind === "tuple" || q.kind === "sequence"))
-    return joinSequences(p, q);
-  if (p.kind === "record" && q.kind === "record") return joinRecords(p, q);
-  if (p.kind === "boolean" && q.kind === "boolean") return p;
-  if (p.kind === "atom" && q.kind === "sequence") return p; // a string
-  if (p.kind === "sequence" && q.kind === "atom") return q;
-  return joinFunction(p, q) ?? joinFunction(q, p) ?? { kind: "several" };
+  if (p.kind === "record" && q.kind === "record" && isTuple(p) === isTuple(q) && admits(p, q) && admits(q, p))
+    return joinRecords(p, q);
+  const [first, second] = [itemsOf(p), itemsOf(q)];
+  if (first === null || second === null) return joinMixed(p, q) ?? joinMixed(q, p) ?? { kind: "several" };
+  const element = new Unknown(); // tuples of different lengths are sequences
+  return joined(
+    { kind: "sequence", element },
+    [...first, ...second].map((item) => [item, element]),
+  );
 }
 
-function joined(result: InferredShape, pairs: readonly (readonly [Unknown, Unknown])[]): InferredShape {
+function joined(result: Shape, pairs: readonly (readonly [Unknown, Unknown])[]): Shape {
   for (const [a, b] of pairs) Unknown.unify(a, b);
   return result;
 }
 
-type Tuple = Extract<InferredShape, { kind: "tuple" }>;
+/** Returns the elements of a sequence or a tuple; null for any other shape. */
+export const itemsOf = (shape: Shape | null): readonly Unknown[] | null =>
+  shape?.kind === "sequence" ? [shape.element] : shape?.kind === "record" && isTuple(shape) ? shape.fields : null;
 
-/** Can both be one tuple? */
-const fits = (p: Tuple, q: Tuple): boolean =>
-  (p.open || p.elements.length >= q.elements.length) && (q.open || q.elements.length >= p.elements.length);
+const admits = (p: Of<"record">, q: Of<"record">): boolean =>
+  p.isOpen === true || q.keys.every((key) => p.keys.includes(key));
 
-function joinTuples(p: Tuple, q: Tuple): InferredShape {
-  const [shorter, longer] = p.elements.length < q.elements.length ? [p, q] : [q, p];
+function joinRecords(p: Of<"record">, q: Of<"record">): Shape {
+  const fields = new Map(q.keys.map((key, i) => [key, q.fields[i]]));
+  p.keys.forEach((key, i) => {
+    Unknown.unify(p.fields[i], fields.get(key) ?? p.fields[i]);
+    fields.set(key, p.fields[i]);
+  });
+  return recordShape(fields, p.isOpen === true && q.isOpen === true);
+}
+
+function recordShape(fields: ReadonlyMap<Value, Unknown>, isOpen: boolean): Shape {
+  const entries = [...fields].sort(([a], [b]) => (a < b ? -1 : 1));
+  return { kind: "record", keys: entries.map(([key]) => key), fields: entries.map(([, field]) => field), isOpen };
+}
+
+/** A string is a sequence, and sequences and tuples are functions. */
+function joinMixed(p: Shape, q: Shape): Shape | null {
+  if (p.kind === "finite" && !isBoolean(p.values) && q.kind === "sequence") return p;
+  const items = itemsOf(q);
+  if (p.kind !== "function" || items === null || (p.keys.shape?.kind ?? "integers") !== "integers") return null;
   return joined(
-    { kind: "tuple", elements: longer.elements, open: p.open && q.open },
-    shorter.elements.map((e, i) => [e, longer.elements[i]]),
+    q.kind === "record" && q.isOpen === true ? p : q,
+    items.map((item) => [item, p.range]),
   );
 }
 
-/** Tuples of different lengths are sequences. */
-function joinSequences(...both: readonly Extract<InferredShape, { kind: "tuple" | "sequence" }>[]): InferredShape {
-  const element = new Unknown();
-  return joined(
-    { kind: "sequence", element },
-    both.flatMap((s) => (s.kind === "tuple" ? s.elements : [s.element])).map((e) => [e, element]),
-  );
-}
+export const truth = (): Unknown => new Unknown({ kind: "finite", values: booleanSet });
 
-/** Sequences, tuples and records are functions too: what is applied may turn out to be one. */
-function joinFunction(f: InferredShape, other: InferredShape): InferredShape | null {
-  if (f.kind !== "function") return null;
-  const key = f.key.shape?.kind ?? null;
-  if (other.kind === "sequence" && (key === null || key === "integer"))
-    return joined(other, [[f.value, other.element]]);
-  if (other.kind === "tuple" && (key === null || key === "integer"))
-    return joined(
-      other.open ? f : other,
-      other.elements.map((e) => [e, f.value]),
-    );
-  return null;
-}
+export const integer = (...seen: readonly number[]): Unknown => new Unknown({ kind: "integers", seen: new Set(seen) });
 
-function joinRecords(
-  p: Extract<InferredShape, { kind: "record" }>,
-  q: Extract<InferredShape, { kind: "record" }>,
-): InferredShape {
-  const missing = (from: typeof p, in_: typeof p): boolean =>
-    !in_.open && [...from.fields.keys()].some((name) => !in_.fields.has(name));
-  if (missing(p, q) || missing(q, p)) return { kind: "several" };
-  for (const [name, value] of p.fields) {
-    const other = q.fields.get(name);
-    if (other !== undefined) Unknown.unify(value, other);
-  }
-  return { kind: "record", fields: new Map([...q.fields, ...p.fields]), open: p.open && q.open };
-}
+/** A string or a model value, such as these. */
+export const atom = (...seen: readonly Value[]): Unknown => new Unknown({ kind: "finite", values: makeSet(seen) });
+
+export const functionOf = (keys: Unknown, range: Unknown): Unknown => new Unknown({ kind: "function", keys, range });
+
+export const recordOf = (fields: Iterable<readonly [Value, Unknown]>, isOpen = false): Unknown =>
+  new Unknown(recordShape(new Map(fields), isOpen));
+
+export const tupleOf = (fields: readonly Unknown[], isOpen = false): Unknown =>
+  new Unknown({ kind: "record", keys: fields.map((_, i) => i + 1), fields, isOpen });
 
 /** A set of such elements. */
 export function setOf(element: Unknown): Unknown {

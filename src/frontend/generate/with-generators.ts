@@ -6,7 +6,8 @@ import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
 import { generateDiagnostic } from "./catalogue.ts";
 import { type Generator, type Replace, isGenerator, replaceGenerators } from "./generators.ts";
 import { Inference } from "./infer.ts";
-import { type Described, setOfShape } from "./set-of-shape.ts";
+import { type Described, describeType } from "./describe-type.ts";
+import { resolveType } from "./resolve-type.ts";
 import { shapeOfType } from "./shape-of-type.ts";
 import type { Types } from "../../core/trace/type.ts";
 
@@ -31,11 +32,10 @@ export function withGenerators(problem: Problem, types?: Types): Generated {
   const fresh = freshLocals(program, checked);
   const describe = (generator: Generator, how: { readonly near: boolean; readonly any?: true }): Described | string => {
     const [size] = generator.arguments;
-    const text = size.kind === "literal" && typeof size.value === "number" ? String(size.value) : "n";
-    const limit = size.kind === "lambda" || how.any === true ? null : { expr: size, text };
-    const writing = { span: generator.span, size: limit, near: how.near, fresh };
-    const sets = inferences.map((inference) => setOfShape(inference.generated(generator), writing));
-    return sets.find((set) => typeof set !== "string") ?? sets[0];
+    const found = inferences.map((inference) => resolveType(inference.generated(generator), how.near));
+    const type = found.find((one) => typeof one !== "string") ?? found[0];
+    const maxSize = size.kind === "lambda" || how.any === true ? undefined : size;
+    return typeof type === "string" ? type : describeType(program, type, { maxSize, span: generator.span }, fresh);
   };
   const diagnostics = new Map<Generator, Diagnostic>();
   const all = replaced(problem, (generator) => {

@@ -14,7 +14,7 @@ import type { Model } from "../../frontend/model/index.ts";
 import { type Budget, checkpoint, metered, stopwatch, tuning } from "../../runtime/index.ts";
 import { blastingSolver } from "../../solver/blasting-solver.ts";
 import { not } from "../../solver/term/term-table.ts";
-import { typeOf } from "../../transforms/integers/state-type.ts";
+import { typeOf } from "../../transforms/integers/type-of.ts";
 import { typeInvariant } from "../../transforms/integers/type-invariant.ts";
 import { statedPredicates } from "../../transforms/predicates/stated-predicates.ts";
 import { hasWideIntegers } from "./integers/has-wide-integers.ts";

@@ -1,8 +1,8 @@
 import type { Expr } from "../../core/ir/ir.ts";
 import { call, conditional, field, junction, literal, select } from "../../core/ir/build.ts";
 import { makeRecord, makeTuple, type Value } from "../../core/value/index.ts";
+import type { StateType, Variant } from "../../frontend/types/state-type.ts";
 import type { Glossary } from "./glossary.ts";
-import type { StateType, Variant } from "./state-type.ts";
 import { variantTest } from "./type-invariant.ts";
 
 /** An integer or Boolean part of the state, as an expression that is defined in every state of the types. */
@@ -49,9 +49,9 @@ export function cellsOf(types: readonly StateType[], glossary: Glossary): Cells 
       case "sequence":
         number(call("Len", e), when);
         // the type invariant bounds only sequences that are always present
-        if (variant.maxLength === null || when.length > 0) return omitted.push(e);
+        if (variant.maxLength === undefined || when.length > 0) return omitted.push(e);
         for (let i = 1; i <= variant.maxLength; i++)
-          visit(field(e, i), variant.item, [call("\\geq", call("Len", e), literal(i))]);
+          visit(field(e, i), variant.element, [call("\\geq", call("Len", e), literal(i))]);
         return;
       case "record":
         return variant.keys.forEach((key, i) => visit(field(e, key), variant.fields[i], when));

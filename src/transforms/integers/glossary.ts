@@ -4,6 +4,7 @@ import { call, literal } from "../../core/ir/build.ts";
 import type { BoundVariable, Expr, LocalId, Problem } from "../../core/ir/ir.ts";
 import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
 import { levelOf } from "../../frontend/lower/levels.ts";
+import type { TypeSetOptions } from "../../frontend/types/type-set.ts";
 import { isInteger, type SetValue, type Value } from "../../core/value/index.ts";
 import { createEvaluator } from "../../eval/explicit/index.ts";
 import { unenumerated } from "../../eval/first-order/unenumerated.ts";
@@ -11,7 +12,7 @@ import { constantValues } from "../../eval/problem/constant-values.ts";
 import type { NameSupply } from "../text/name-supply.ts";
 
 /** The parts of a spec from which candidate invariants are written. */
-export interface Glossary {
+export interface Glossary extends TypeSetOptions {
   readonly variables: readonly Expr[];
   /** Small constant sets of scalars, smallest first. */
   readonly sets: readonly SetValue[];
@@ -19,8 +20,6 @@ export interface Glossary {
   readonly numbers: ReadonlyMap<bigint, Expr>;
   /** The spec multiplies or divides by a value that is not constant. */
   readonly isNonlinear: boolean;
-  /** Returns a standard set, or the definition that overrides it. */
-  readonly standard: (name: "Nat" | "Int" | "Seq", ...args: readonly Expr[]) => Expr;
   /** Returns a variable to bind within `scope`, named after a letter or a set. Its id depends only on the depth. */
   readonly bound: (after: string | Expr, scope: readonly BoundVariable[]) => BoundVariable;
 }

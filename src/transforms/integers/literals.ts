@@ -4,7 +4,7 @@ import { equalValues, isElement, type Value } from "../../core/value/index.ts";
 import { spend, ticks } from "../../runtime/index.ts";
 import type { Glossary } from "./glossary.ts";
 import { elementsIn, isNumeric, numberIn, type Operand, type Row, type Scope } from "./scopes.ts";
-import { isSubset } from "./state-type.ts";
+import { isSubset } from "./type-of.ts";
 
 /** A formula over the operands of a scope. */
 export interface Literal {

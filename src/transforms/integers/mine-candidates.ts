@@ -6,7 +6,7 @@ import type { Glossary } from "./glossary.ts";
 import { comparison, nullSpace } from "./linear.ts";
 import { type Column, columnsOf, comparisonChains, finiteLiterals, type Literal, rowsWhere } from "./literals.ts";
 import { type Row, type Scope, scopesOf } from "./scopes.ts";
-import type { StateType } from "./state-type.ts";
+import type { StateType } from "../../frontend/types/state-type.ts";
 
 /** A state predicate of the spec. */
 export interface Stated {

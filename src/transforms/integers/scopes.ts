@@ -11,11 +11,13 @@ import {
   rangeList,
   type Value,
 } from "../../core/value/index.ts";
+import type { StateType } from "../../frontend/types/state-type.ts";
+import { finiteSet } from "../../frontend/types/type-set.ts";
 import { spend, ticks } from "../../runtime/index.ts";
 import { valuesOf } from "./cells.ts";
 import type { Glossary } from "./glossary.ts";
-import { isOfVariant, isSubset, type StateType } from "./state-type.ts";
-import { finiteSet, variantTest } from "./type-invariant.ts";
+import { variantTest } from "./type-invariant.ts";
+import { isOfVariant, isSubset } from "./type-of.ts";
 
 /** The values of the variables, and then of the binders of a scope. */
 export type Row = readonly Value[];
@@ -144,7 +146,7 @@ function bindersOver(whole: Operand, scope: Scope, glossary: Glossary): readonly
       ? { expr, type: [{ kind: "finite", values: only.keys }], uses: isTotal ? 1 << index : uses, at, isKey: true }
       : { expr, type: natural, uses, at };
   if (isTotal) return [{ ...binder, uses: 0, operands: [key] }];
-  const type = only.kind === "function" ? only.range : only.item;
+  const type = only.kind === "function" ? only.range : only.element;
   const item: Operand = { expr: select(whole.expr, expr), type, uses, at: (row) => valueAt(whole.at(row), at(row)) };
   const twin = scope.binders.findIndex((b) => b.key === binder.key);
   if (twin < 0 || only.kind === "function") return [{ ...binder, uses: whole.uses, operands: [key, item] }];

@@ -8,7 +8,7 @@ import { type ProofModule, proofModule } from "../../../src/portfolio/proof/inte
 import { cellsOf } from "../../../src/transforms/integers/cells.ts";
 import { mineCandidates } from "../../../src/transforms/integers/mine-candidates.ts";
 import { type Row, scopesOf } from "../../../src/transforms/integers/scopes.ts";
-import { typeOf } from "../../../src/transforms/integers/state-type.ts";
+import { typeOf } from "../../../src/transforms/integers/type-of.ts";
 import { typeInvariant } from "../../../src/transforms/integers/type-invariant.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";
 

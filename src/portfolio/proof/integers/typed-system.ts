@@ -11,7 +11,7 @@ import { FALSE, TRUE } from "../../../solver/term/term-table.ts";
 import { type Cells, cellsOf } from "../../../transforms/integers/cells.ts";
 import { integerHornClauses } from "../../../transforms/integers/horn-clauses.ts";
 import { type IntegerSystem, integerSystem } from "../../../transforms/integers/integer-system.ts";
-import type { StateType } from "../../../transforms/integers/state-type.ts";
+import type { StateType } from "../../../frontend/types/state-type.ts";
 import { typeInvariant } from "../../../transforms/integers/type-invariant.ts";
 import type { ProofModule } from "./proof-module.ts";
 

@@ -9,20 +9,9 @@ import {
   type SetValue,
   type Value,
 } from "../../core/value/index.ts";
+import type { StateType, Variant } from "../../frontend/types/state-type.ts";
 import { spend, ticks } from "../../runtime/index.ts";
 import { isFieldName } from "../text/value-text.ts";
-
-/** A guess at the set of values of a variable, or of a part of one: the union of its variants. */
-export type StateType = readonly Variant[];
-
-export type Variant =
-  | { readonly kind: "finite"; readonly values: SetValue }
-  | { readonly kind: "integers"; readonly isNatural: boolean }
-  | { readonly kind: "set"; readonly element: StateType }
-  | { readonly kind: "sequence"; readonly item: StateType; readonly maxLength: number | null }
-  /** A record or a tuple. */
-  | { readonly kind: "record"; readonly keys: readonly Value[]; readonly fields: readonly StateType[] }
-  | { readonly kind: "function"; readonly keys: SetValue; readonly range: StateType; readonly isPartial: boolean };
 
 /** A sequence that has been longer is taken to be unbounded. */
 const maxBoundedLength = 5;
@@ -69,7 +58,7 @@ function functionTypes(functions: readonly Mapping[], named: readonly SetValue[]
   const isNamed = named.some((set) => equalValues(set, keys));
   if (functions.every((f) => f.kind === "tuple")) {
     if (isPartial || length === 0)
-      return [{ kind: "sequence", item: range(), maxLength: length > maxBoundedLength ? null : length }];
+      return [{ kind: "sequence", element: range(), maxLength: length > maxBoundedLength ? undefined : length }];
     if (length > 1 && (range().length > 1 || !isNamed)) return [recordType(functions, named)];
   }
   if (!isNamed && functions.every((f) => f.kind === "record" && f.fields.every(isFieldName))) {

@@ -1,0 +1,36 @@
+import { makeSet } from "../../core/value/index.ts";
+import type { StateType, Variant } from "../types/state-type.ts";
+import type { Unknown } from "./shape.ts";
+
+/** A deeper type is rejected, such as that of a value that would contain itself. */
+const maxDepth = 10;
+
+/** Returns the type that a type variable stands for, or the reason why there is none. Strings and the keys of functions
+ *  are those that the spec writes; with `isNear`, so are integers. */
+export function resolveType({ shape }: Unknown, isNear: boolean, depth = 0): StateType | string {
+  if (depth > maxDepth) return "its type would be recursive";
+  if (shape === null) return depth === 0 ? "its type cannot be inferred" : "its element type cannot be inferred";
+  const withParts = (parts: readonly Unknown[], build: (types: StateType[]) => Variant): StateType | string => {
+    const types = parts.map((part) => resolveType(part, isNear, depth + 1));
+    return types.find((type) => typeof type === "string") ?? [build(types.filter((type) => typeof type !== "string"))];
+  };
+  switch (shape.kind) {
+    case "several":
+      return "its uses have conflicting types";
+    case "integers":
+      return isNear && shape.seen?.size ? [{ kind: "finite", values: makeSet(shape.seen) }] : [shape];
+    case "finite":
+      return shape.values.elements.length === 0 ? "the spec has no string literals for it" : [shape];
+    case "set":
+    case "sequence":
+      return withParts([shape.element], ([element]) => ({ ...shape, element }));
+    case "record":
+      return withParts(shape.fields, (fields) => ({ ...shape, fields }));
+    case "function": {
+      const type = resolveType(shape.keys, true, depth + 1);
+      const keys = typeof type === "string" ? null : type[0];
+      if (keys?.kind !== "finite") return "the domains of its functions cannot be inferred";
+      return withParts([shape.range], ([range]) => ({ kind: "function", keys: keys.values, range, isPartial: true }));
+    }
+  }
+}
