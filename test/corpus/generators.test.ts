@@ -42,6 +42,9 @@ async function check(module: string): Promise<readonly string[]> {
  *  refused. */
 const rows: readonly (readonly [init: string, inv: string, ...expected: string[]])[] = [
   ["x = Gen(1)", "x # 7", "violated 0", "Int"],
+  ["x = Gen(1)", "x[1] # 7", "violated 0", "[{1} -> Int]"],
+  ["x = Gen(1)", "x = <<>>", "holds 2", "{<<>>}"],
+  ["x = Gen(1 + 1)", "x # {5, 6}", "violated 0", "{x \\in SUBSET Int : Cardinality(x) <= n}"],
   ["x = Gen(1)", "x < 0 \\/ x >= 0", "holds 2", "Int"],
   ["x = Gen(3)", "Cardinality(x) < 3 \\/ 2 \\notin x", "violated 0", "{x \\in SUBSET Int : Cardinality(x) <= 3}"],
   ["x = Gen(2)", "Cardinality(x) < 3 \\/ 2 \\notin x", "holds 2", "{x \\in SUBSET Int : Cardinality(x) <= 2}"],
