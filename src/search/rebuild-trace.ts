@@ -1,8 +1,8 @@
 import { EvaluationError, type Evaluator, truthOf } from "../eval/explicit/index.ts";
 import type { Check, Expr, Problem } from "../core/ir/ir.ts";
 import type { Trace, TraceState } from "../core/trace/trace.ts";
-import { printValue } from "../core/value/print.ts";
 import { equalValues } from "../core/value/compare.ts";
+import { StateMap } from "../core/value/state-map.ts";
 import type { Value } from "../core/value/value.ts";
 import { errorVerdict } from "../eval/verdict/error-verdict.ts";
 import { falseConjunct } from "../eval/problem/false-conjunct.ts";
@@ -46,12 +46,11 @@ function backtrack<T>(
   const states: TraceState[] = [];
   const untried: TraceState[][] = []; // for each position, the next candidate last
   // a state that failed at a position fails there after any prefix, unless the spec reads the prefix
-  const tried = asksForBehaviour(tools.problem) ? null : new Set<string>();
-  const keyOf = (position: number, state: TraceState): string => `${position} ${textOf(state)}`;
+  const tried = asksForBehaviour(tools.problem) ? null : new StateMap<true>();
   for (;;) {
     if (states.length < path.length) {
       const candidates = fitting(states, path[states.length], constraints, tools);
-      untried.push(candidates.filter((state) => tried?.has(keyOf(states.length, state)) !== true).reverse());
+      untried.push(candidates.filter((state) => tried?.get([states.length, ...state.values]) !== true).reverse());
     } else {
       const found = conclude(states);
       if (found !== null) return found;
@@ -61,7 +60,7 @@ function backtrack<T>(
     if (candidate === undefined) return null;
     states.length = untried.length - 1;
     states.push(candidate);
-    tried?.add(keyOf(states.length - 1, candidate));
+    tried?.set([states.length - 1, ...candidate.values], true);
   }
 }
 
@@ -72,7 +71,8 @@ function fitting(
   constraints: readonly Check[],
   tools: SearchTools,
 ): TraceState[] {
-  const found = new Map<string, TraceState>();
+  const found = new StateMap<true>();
+  const distinct: TraceState[] = [];
   for (const candidate of followers(states, tools)) {
     tools.facts.level = states.length + 1; // a VIEW may ask for it
     try {
@@ -82,13 +82,12 @@ function fitting(
       continue; // a state without a VIEW has no fingerprint, so it is not on the path
     }
     if (tools.identity.words[0] !== word) continue;
-    const key = textOf(candidate);
-    if (!found.has(key) && isWithin(constraints, states, candidate, tools)) found.set(key, candidate);
+    if (found.get(candidate.values) === true || !isWithin(constraints, states, candidate, tools)) continue;
+    found.set(candidate.values, true);
+    distinct.push(candidate);
   }
-  return [...found.values()];
+  return distinct;
 }
-
-const textOf = ({ values }: TraceState): string => values.map(printValue).join("\n");
 
 /** Whether `next`, and the step to it from the last of `states`, satisfy the constraints. */
 function isWithin(

@@ -40,6 +40,17 @@ test.each(["explore", "dfs --length 20000", "simulate --length 20000"])("a long 
   expect(run.stdout.split("\n")[0]).toBe("Invariant Safe is violated after 10000 steps.");
 });
 
+test("a long trace of large states is printed, although its JSON would not fit", async () => {
+  const files = spec(
+    "Init == x = [a \\in 1..4096 |-> 0]",
+    "Next == x' = [x EXCEPT ![1] = @ + 1]",
+    "Safe == x[1] < 1500",
+  );
+  const { code, stdout } = await talus.run(["explore", "M.tla", "--memory", "200"], files);
+  expect(code).toBe(12);
+  expect(stdout).toContain("x[1]: 1499 -> 1500");
+});
+
 test.each([
   { cause: "memory ran out", files: doubling },
   { cause: "the run was interrupted", files: counter(`IF N = 0 THEN x < 2 ELSE PrintT("stuck") /\\ ${endless}`) },

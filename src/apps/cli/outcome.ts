@@ -16,6 +16,7 @@ export interface Outcome {
   readonly text: string;
   /** The beginning of `text` that shows the counterexample of a portfolio. */
   readonly counterexample?: string;
+  /** Its traces have states only with `--json`. */
   readonly json: Report;
   readonly files: readonly OutFile[];
   /** Where the files go; null: they are not wanted. */
@@ -53,7 +54,7 @@ export function outcomeOf(answer: Answer, order: RunOrder, now: number): Outcome
     ...(answer.kind === "checked" && answer.details.isShortest !== undefined && answer.details.sweep === undefined
       ? { counterexample: verdictsText(answer, { color, width, full: settings.full }) }
       : {}),
-    json: toJson(timed),
+    json: toJson(settings.json ? timed : withoutStates(timed)),
     files:
       directory === null ? [] : isPageOnly ? pageFiles(answer) : filesOf(answer, new Date(startedAt), new Date(now)),
     directory,
@@ -61,6 +62,10 @@ export function outcomeOf(answer: Answer, order: RunOrder, now: number): Outcome
     next: nextCommand(timed, settings),
   };
 }
+
+/** The text shows what each step changes, but JSON repeats whole states, which may not fit in memory. */
+const withoutStates = (answer: Answer): Answer =>
+  answer.kind === "checked" ? { ...answer, shown: ({ variables }) => ({ variables, states: [] }) } : answer;
 
 /** Time, sizes and the speed of a search. */
 function summaryOf(answer: Answer): string {

@@ -37,6 +37,7 @@ function collect(path: Path, before: Value, after: Value): readonly Change[] {
         return { path: [...path, kept + i + 1], kind: "new", value };
       });
       if (dropped > 0) return [{ path, kind: "drops", elements: before.elements.slice(0, dropped) }, ...added];
+      if (before.elements.length === after.elements.length) return elementChanges(path, before, after);
     }
     const left = mappingOf(before);
     const right = mappingOf(after);
@@ -46,6 +47,19 @@ function collect(path: Path, before: Value, after: Value): readonly Change[] {
     }
   }
   return [{ path, kind: "becomes", before, after }];
+}
+
+/** The changes between sequences of one length. It allocates nothing for an unchanged element. */
+function elementChanges(
+  path: Path,
+  { elements: before }: TupleValue,
+  { elements: after }: TupleValue,
+): readonly Change[] {
+  const changes: Change[] = [];
+  for (let i = 0; i < after.length; i++)
+    if (before[i] !== after[i])
+      for (const change of collect([...path, i + 1], before[i], after[i])) changes.push(change);
+  return changes;
 }
 
 function setChanges(path: Path, before: readonly Value[], after: readonly Value[]): readonly Change[] {
@@ -68,11 +82,12 @@ function gainsAndLosses(
 
 /** How many elements were taken from the front, where that says it in fewer changes than element by element. */
 function dropsOf({ elements: before }: TupleValue, { elements: after }: TupleValue): number {
-  const atSamePlace = before.filter((value, i) => i < after.length && equalValues(value, after[i])).length;
-  for (let n = 1; n < before.length; n++) {
+  let differing = Math.max(before.length, after.length);
+  for (let i = 0; i < before.length && i < after.length; i++) if (equalValues(before[i], after[i])) differing--;
+  for (let n = Math.max(1, before.length - after.length); n < before.length; n++) {
     const kept = before.length - n;
-    if (kept > after.length || !before.every((value, i) => i < n || equalValues(value, after[i - n]))) continue;
-    return n + after.length - kept < Math.max(before.length, after.length) - atSamePlace ? n : 0;
+    if (n + after.length - kept >= differing) break;
+    if (before.every((value, i) => i < n || equalValues(value, after[i - n]))) return n;
   }
   return 0;
 }
@@ -113,14 +128,17 @@ function sharesKeys(left: Mapping, right: Mapping): boolean {
 }
 
 function mappingChanges(path: Path, left: Mapping, right: Mapping): readonly Change[] {
+  const changes: Change[] = [];
+  let old = 0;
+  for (const [i, key] of right.keys.entries()) {
+    while (old < left.keys.length && compareValues(left.keys[old], key) < 0) old++;
+    if (old === left.keys.length || !equalValues(left.keys[old], key))
+      changes.push({ path: [...path, key], kind: "new", value: right.values[i] });
+    else if (left.values[old] !== right.values[i])
+      for (const change of collect([...path, key], left.values[old], right.values[i])) changes.push(change);
+  }
   return [
-    ...right.keys.flatMap((key, i): readonly Change[] => {
-      const old = left.keys.findIndex((k) => equalValues(k, key));
-      const at = [...path, key];
-      return old < 0
-        ? [{ path: at, kind: "new", value: right.values[i] }]
-        : collect(at, left.values[old], right.values[i]);
-    }),
+    ...changes,
     ...difference(left.keys, right.keys).map((key): Change => ({ path: [...path, key], kind: "gone" })),
   ];
 }
