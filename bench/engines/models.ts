@@ -77,7 +77,11 @@ const heldOut: readonly Line[] = [
   ["Stamps", unbounded, "Stamps.tla --config Safe.cfg", "proof"],
 ];
 
-const undecided: readonly Line[] = [["Counters", own, "Counters.tla --inv Irrational", "bounded"]];
+const undecided: readonly Line[] = [
+  ["Counters", own, "Counters.tla --inv Irrational", "bounded"],
+  ["Backlog", own, "Backlog.tla --inv Balanced", "bounded"],
+  ["autobahn", `${studies}/autobahn/spec`, "MC.tla", "bounded"],
+];
 
 const rowsOf = (set: Row["set"], lines: readonly Line[]): readonly Row[] =>
   lines.map(([name, folder, args, best]) => ({ name, set, folder, args: args.split(" "), best }));

@@ -29,6 +29,8 @@ export interface Attempt<Name extends string = EngineName> {
   /** Its report after its last finished step. Unlike `progress`, that of a parallel search does not depend on timing. */
   readonly lastStep: StepProgress | null;
   readonly forecast: Forecast | null;
+  /** When its Houdini last refuted candidates, in seconds of the schedule. */
+  readonly refutedAt?: number;
   /** Its own work seconds at its last event. */
   readonly spent: number;
   /** Steps that it has finished without an error; -1 for none. */
@@ -72,7 +74,9 @@ export function afterEvent<Name extends string>(
 ): Attempt<Name> {
   switch (event.kind) {
     case "progress":
-      return afterProgress(state, event.progress, spent);
+      return event.progress.hasRefutedCandidates === true
+        ? { ...state, refutedAt: seconds, spent }
+        : afterProgress(state, event.progress, spent);
     case "bound": {
       const { verdict, obligations = [], details } = event.answer;
       const proofs = skipsStates(verdict) ? [] : obligations.filter(({ result }) => result.status === "proved");

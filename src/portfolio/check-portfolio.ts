@@ -75,7 +75,7 @@ function progressReporter(reporter: Reporter): (all: readonly Attempt[], from: A
   let depth = -1;
   return (all, from, event) => {
     if (event.kind === "note") reporter.note(event.text);
-    if (event.kind === "progress") {
+    if (event.kind === "progress" && event.progress.hasRefutedCandidates !== true) {
       const done = event.progress.done === true && from.isThorough && event.progress.depth > depth;
       if (done) depth = event.progress.depth;
       shown.add(from.engine);

@@ -90,17 +90,21 @@ export const findsMoreErrors = (state: Pick<Attempt, "engine">, { maxErrors }: P
 
 /** The second until which the progress of a strategy keeps an undecided run going; `end`: that of its budget. */
 function patienceFor(state: Attempt, end: number): number {
-  const { maxGuided, finiteProof, otherProof } = tuning.check.patience;
+  const { maxGuided, proof, uncertain } = tuning.check.patience;
   if (!state.isRunning) return 0;
   if (isGrowing(state)) return maxGuided;
   if (isProver(state)) {
-    const { progress, spent } = state;
-    const isFinite = progress?.unit === "frame" && progress.depth > 0;
-    return spent >= finiteProof.work ? 0 : isFinite ? finiteProof.until : otherProof * end;
+    const { progress, spent, refutedAt = 0 } = state;
+    if (spent >= proof.work) return 0;
+    if (progress?.unit === "frame" && progress.depth > 0) return proof.until;
+    return Math.max(uncertain * end, Math.min(proof.until, proof.afterHoudini * refutedAt));
   }
   if (state.forecast === null) return 0;
-  const { fits, until } = tuning.check.patience[state.forecast.trend];
-  return state.forecast.seconds <= fits ? until : 0;
+  const { trend, seconds } = state.forecast;
+  const { fits, until } = tuning.check.patience[trend];
+  if (seconds > fits) return 0;
+  // so many levels that still grow come from counters, which are more often unbounded than not
+  return trend === "growing" && state.depth > tuning.forecast.steadyLevels ? uncertain * end : until;
 }
 
 /** The strategy that ended last, once only those are left that never end by themselves. */

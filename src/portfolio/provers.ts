@@ -1,6 +1,6 @@
 import type { ProofEngineName } from "../answer/engine-names.ts";
 import type { ProofResult } from "../engines/prover/prove-options.ts";
-import { silentReporter } from "../eval/verdict/report.ts";
+import { type StepProgress, silentReporter } from "../eval/verdict/report.ts";
 import { proveByStated } from "./proof/prove-by-stated.ts";
 import { engineOptions, proveOneWay, proveWithGuards, quietly } from "./proof/prove-one-way.ts";
 import { proveSmaller } from "./proof/prove-smaller.ts";
@@ -46,6 +46,8 @@ export const provers: Readonly<Record<ProofEngineName, (task: Task) => Promise<P
   },
 };
 
+const refuted: StepProgress = { depth: 0, seconds: 0, terms: 0, hasRefutedCandidates: true };
+
 /** Unless the user has named the strategy, it runs only where integers are wide, so that finite models do not load Z3. */
 async function overIntegers(
   { model, problem, options, run }: Task,
@@ -57,5 +59,6 @@ async function overIntegers(
   return proveOverIntegers(model, problem(), stages, {
     ...engineOptions(model, problem(), options, quietly(run)),
     besideOthers: options.besideOthers,
+    onRefuted: options.besideOthers === true ? () => run.reporter.step(refuted) : undefined,
   });
 }

@@ -490,10 +490,11 @@ export const tuning = {
       converging: { fits: 600, until: 1200 },
       slowing: { fits: 300, until: 200 },
       growing: { fits: 300, until: 90 },
-      /** IC3 decides a finite system in the end, so it gets this much work. */
-      finiteProof: { work: 55, until: 90 },
-      /** Any other proof lengthens the run by this factor. */
-      otherProof: 1.5,
+      /** IC3 decides a finite system in the end, so it gets this much work. Houdini ends too: each round that refutes
+       *  candidates lets the run last `afterHoudini` times as long, for the next round or the validation. */
+      proof: { work: 55, until: 90, afterHoudini: 2.5 },
+      /** Any other proof, or a search that is probably endless, lengthens the run by this factor. */
+      uncertain: 1.5,
     },
     /** Of the memory budget, for the states of the explicit search: while it grows, and once it is likely to end. */
     statesShare: { growing: 1 / 4, converging: 3 / 4 },

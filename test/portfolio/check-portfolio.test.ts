@@ -417,6 +417,41 @@ test.each<readonly [what: string, script: Script, verdict: string, seconds: numb
     "holds 10",
     60,
   ],
+  [
+    "Houdini while it refutes candidates",
+    {
+      proof: [
+        [8, "refuted"],
+        [18, "refuted"],
+        [40, "proved"],
+      ],
+    },
+    "proved",
+    40,
+  ],
+  [
+    "Houdini until it is stuck",
+    {
+      proof: [
+        [8, "refuted"],
+        [40, "proved"],
+      ],
+    },
+    "holds 10",
+    20,
+  ],
+  [
+    "hundreds of growing levels, half as long again",
+    {
+      explore: [
+        [2, "forecast 100 growing"],
+        [3, "step 300"],
+        [60, "all 900"],
+      ],
+    },
+    "holds 300",
+    9,
+  ],
   ["another proof, half as long again", { proof: [[50, "proved"]] }, "holds 10", 9],
 ])("the run waits for %s", async (_, script, verdict, seconds) => {
   expect(await run({ ...settled, ...script })).toEqual({ verdict, seconds, asked: [] });

@@ -62,6 +62,8 @@ function eventOf(text: string): StrategyEvent {
     return { kind: "progress", progress: { depth: Number(number), done: true, seconds: 0, terms: 0 } };
   if (what === "reachable")
     return { kind: "progress", progress: { depth: 0, seconds: 0, terms: 0, isErrorReachable: true } };
+  if (what === "refuted")
+    return { kind: "progress", progress: { depth: 0, seconds: 0, terms: 0, hasRefutedCandidates: true } };
   if (what === "frame")
     return { kind: "progress", progress: { depth: Number(number), unit: "frame", seconds: 0, terms: 0 } };
   if (what === "forecast") {

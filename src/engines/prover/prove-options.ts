@@ -25,6 +25,8 @@ export interface ProveOptions extends Omit<CheckOptions, "length" | "maxErrors">
   readonly onSeen?: (report: ProofResult) => void;
   /** Other engines look for counterexamples meanwhile. */
   readonly besideOthers?: boolean | undefined;
+  /** Called after each round of Houdini that refutes a candidate. */
+  readonly onRefuted?: (() => void) | undefined;
   /** Threads that search; absent: 1. */
   readonly workers?: number;
   /** What clauses may speak of besides the variables. */

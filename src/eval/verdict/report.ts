@@ -63,6 +63,8 @@ export interface StepProgress {
   readonly done?: boolean;
   /** Of a proof: Next alone has not bounded the variables so far. */
   readonly hasOpenDomains?: boolean;
+  /** Only for the scheduler, and in place of a step: a round of Houdini has refuted candidates. */
+  readonly hasRefutedCandidates?: true;
   /** True: an error is reachable, and its trace is being sought. This vetoes all proofs until false withdraws it. */
   readonly isErrorReachable?: boolean;
   /** In a portfolio: the engine that reports. */

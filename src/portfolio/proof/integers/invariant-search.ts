@@ -54,8 +54,12 @@ export class InvariantSearch {
   }
 
   /** Returns the largest inductive set of candidates. Null: `budget` has ended,
-   *  or the solver cannot decide the type invariant. */
-  async houdini(templates: Templates, budget: Budget = this.#budget): Promise<Inductive | null> {
+   *  or the solver cannot decide the type invariant. `onRefuted`: after each round that finds a counterexample. */
+  async houdini(
+    templates: Templates,
+    budget: Budget = this.#budget,
+    onRefuted?: () => void,
+  ): Promise<Inductive | null> {
     const { glossary } = this.#module;
     const states = await this.#reachableStates();
     const dropped = new Set<string>();
@@ -80,6 +84,7 @@ export class InvariantSearch {
       if (found.broken.has(typed.queries.type) && (found.states.length === 0 || ++widenings > maxWidenings)) break;
       for (const { expr } of found.broken) dropped.add(expressionKey(expr));
       states.push(...found.states);
+      if (found.states.length > 0) onRefuted?.();
     }
     return null;
   }

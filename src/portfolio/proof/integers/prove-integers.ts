@@ -79,7 +79,11 @@ class IntegerProof {
     const budget = this.#options.budget.child({ workSeconds: tuning.integerProofs.houdini });
     let found: Inductive | null = null;
     for (const templates of stages) {
-      const stronger = await search.houdini(templates, budget);
+      const stronger = await search.houdini(
+        templates,
+        budget,
+        templates === "types" ? undefined : this.#options.onRefuted,
+      );
       found = stronger ?? found;
       const report = stronger === null ? null : await this.#certify(stronger, "houdini");
       if (report !== null) return report;
