@@ -1,0 +1,26 @@
+import { booleanSet, equalValues, type SetValue, type Value } from "../../core/value/index.ts";
+
+/** A guess at the set of values of a variable, or of a part of one: the union of its variants. It is inferred from
+ *  sampled values for proofs, and by unification for `Gen` and `init`. No verdict depends on a right guess. */
+export type StateType = readonly Variant[];
+
+/** During unification, `Part` and `Keys` are type variables. */
+export type Variant<Part = StateType, Keys = SetValue> =
+  | { readonly kind: "finite"; readonly values: SetValue }
+  /** `seen`: the literals that the spec uses with them. */
+  | { readonly kind: "integers"; readonly isNatural?: boolean; readonly seen?: ReadonlySet<number> }
+  | { readonly kind: "set"; readonly element: Part }
+  | { readonly kind: "sequence"; readonly element: Part; readonly maxLength?: number }
+  /** A record or a tuple. `isOpen`: it may have more keys. */
+  | {
+      readonly kind: "record";
+      readonly keys: readonly Value[];
+      readonly fields: readonly Part[];
+      readonly isOpen?: boolean;
+    }
+  /** `isPartial`: the domain may be any subset of the keys. */
+  | { readonly kind: "function"; readonly keys: Keys; readonly range: Part; readonly isPartial?: boolean };
+
+export const isBoolean = (values: SetValue): boolean => equalValues(values, booleanSet);
+
+export const isTuple = ({ keys }: { readonly keys: readonly Value[] }): boolean => typeof keys[0] !== "string";
