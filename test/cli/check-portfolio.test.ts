@@ -69,6 +69,19 @@ test("an invariant stays proved while liveness is open, and the answer says that
   expect(code).toBe(0);
 });
 
+test("a sweep says first that it is incomplete", async () => {
+  const files = model(
+    `${plain} CONSTANT N = 1`,
+    "CONSTANT N",
+    "VARIABLE x",
+    "Init == x = 0",
+    "Next == x' = (x + 1) % N",
+    "Low == x < N",
+  );
+  const { stdout } = await talus.run("check Spec.tla --sweep N=2,N=50 --engine bounded,walks".split(" "), files);
+  expect(stdout).toMatch(/^Incomplete\..*\nN=2 .*\nN=50 +No error up to/);
+});
+
 /** 9^6 states in 49 levels. */
 const dials = model(
   plain,

@@ -93,6 +93,8 @@ function mainText(answer: Checked, options: TextOptions): string {
   const { sweep, ...others } = details;
   if (sweep !== undefined) {
     const text = sweepText(sweep, options, details.induction?.candidate.name ?? null);
+    if (verdict.kind === "holds" && details.completion !== undefined)
+      return `${paintFor(options.color).warning("Incomplete. Some models were checked only up to a bound.")}\n${text}`;
     return isCounterexample(verdict) ? `${text}\n${mainText({ ...answer, details: others }, options)}` : text;
   }
   const { induction, exported, explanation, search, walks } = details;
