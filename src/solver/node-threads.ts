@@ -2,9 +2,11 @@ import type { TermTable } from "./term/term-table.ts";
 import { heapForHelper } from "../runtime/memory.node.ts";
 import type { SatOptions } from "./sat-solver.ts";
 import type { Solver } from "./solver.ts";
+import type { ThreadPort } from "./solver-thread.ts";
 import type { SatStart, Z3Start } from "./thread-protocol.ts";
 import { ThreadSolver } from "./thread-solver.ts";
 import { startWorker } from "../runtime/start-worker.node.ts";
+import { defaultMegabytes } from "./z3-api.ts";
 import { z3Module } from "./z3-module.ts";
 
 export interface Z3Options {
@@ -14,16 +16,18 @@ export interface Z3Options {
   readonly worker?: URL;
 }
 
-/** Beyond this size a WebAssembly memory of 2 GiB is about to end. */
-export const defaultMegabytes = 1800;
-
-/** Z3 compiled to WebAssembly, in a thread of its own. */
-export async function z3Solver(table: TermTable, options: Z3Options = {}): Promise<Solver> {
-  const start: Z3Start = { module: await z3Module(), megabytes: options.megabytes ?? defaultMegabytes };
-  return new ThreadSolver("z3-wasm", table, () => startWorker(options.worker ?? "z3-worker", start, { isMuted: true }));
+/** Returns a function that starts Z3, compiled to WebAssembly, in a thread of its own. */
+export async function z3Thread({ megabytes = defaultMegabytes, worker }: Z3Options = {}): Promise<() => ThreadPort> {
+  const start: Z3Start = { module: await z3Module(), megabytes };
+  return () => startWorker(worker ?? "z3-worker", start, { isMuted: true });
 }
 
-/** Our own propositional core, in a thread of its own. */
+/** Z3 as an incremental solver. */
+export async function z3Solver(table: TermTable, options: Z3Options = {}): Promise<Solver> {
+  return new ThreadSolver("z3-wasm", table, await z3Thread(options));
+}
+
+/** Our own SAT solver, in a thread of its own. */
 export function satThread(table: TermTable, { lemmas, isProving = false }: SatOptions = {}): Solver {
   const start: SatStart = { isProving };
   return new ThreadSolver(

@@ -1,21 +1,32 @@
 import { checkpoint, spend, ticks, ticksPerSecond, tuning } from "../runtime/index.ts";
 import { InternalError } from "../base/invariant.ts";
-import { startWorker } from "../runtime/start-worker.node.ts";
-import { isOutOfMemory } from "../runtime/is-out-of-memory.ts";
-import { defaultMegabytes } from "./node-threads.ts";
+import { type Z3Options, z3Thread } from "./node-threads.ts";
 import type { QuantifiedSolver } from "./quantified.ts";
 import { Slices } from "./slices.ts";
-import type { Z3Start } from "./thread-protocol.ts";
-import { z3Module } from "./z3-module.ts";
+import { SolverThread } from "./solver-thread.ts";
 
 const secondsPerStep = ticks.z3QuantifiedStep / ticksPerSecond;
 
 /** Z3 for formulas with quantifiers, in a thread of its own until `signal` is aborted or it is disposed of. A query throws
  *  if the thread has crashed. */
-export async function quantifiedSolver(signal: AbortSignal): Promise<QuantifiedSolver> {
+export async function quantifiedSolver(signal: AbortSignal, options: Z3Options = {}): Promise<QuantifiedSolver> {
   spend(ticks.z3Start);
   await checkpoint(signal);
-  const { run, dispose } = startThread({ module: await z3Module(), megabytes: defaultMegabytes }, signal);
+  const start = await z3Thread(options);
+  let thread = new SolverThread("Z3", start());
+  const dispose = (): void => {
+    signal.removeEventListener("abort", dispose);
+    thread.stop();
+  };
+  signal.addEventListener("abort", dispose);
+  /** Returns Z3's output for a script; empty once the thread is stopped, or if the script exceeds its memory. */
+  const run = async (lines: readonly string[]): Promise<string> => {
+    const reply = await thread.send({ kind: "script", text: lines.join("\n") }, signal);
+    if (reply.kind !== "died") return reply.kind === "output" ? reply.text : "";
+    if (!isMemoryLimit(reply.detail)) throw new InternalError(`Z3 runs a script without a crash (${reply.detail})`);
+    thread = new SolverThread("Z3", start());
+    return "";
+  };
   /** Returns Z3's answer and what it prints with it. Each slice starts from scratch. */
   const solve = async (lines: readonly string[], slices: Slices, maxSeconds: number): Promise<string> => {
     for (let index = 0; !signal.aborted; index++) {
@@ -41,32 +52,6 @@ export async function quantifiedSolver(signal: AbortSignal): Promise<QuantifiedS
   };
 }
 
-interface Thread {
-  /** Returns Z3's output for a script; empty once the thread is stopped or out of memory. */
-  readonly run: (lines: readonly string[]) => Promise<string>;
-  readonly dispose: () => void;
-}
-
-function startThread(start: Z3Start, signal: AbortSignal): Thread {
-  const worker = startWorker("quantified-worker", start, { isMuted: true });
-  let isStopped = false;
-  const ended = new Promise<string>((resolve, reject) => {
-    worker.on("error", (error) => (isStopped || isOutOfMemory(error) ? resolve("") : reject(error)));
-    worker.on("exit", (code) =>
-      isStopped ? resolve("") : reject(new InternalError(`Z3's thread lives until it is stopped (exit code ${code})`)),
-    );
-  });
-  ended.catch(() => undefined); // the next query throws it
-  const dispose = (): void => {
-    isStopped = true;
-    signal.removeEventListener("abort", dispose);
-    void worker.terminate();
-  };
-  signal.addEventListener("abort", dispose);
-  const run = (lines: readonly string[]): Promise<string> => {
-    if (signal.aborted) return Promise.resolve("");
-    worker.postMessage(lines.join("\n"));
-    return Promise.race([ended, new Promise<string>((resolve) => worker.once("message", resolve))]);
-  };
-  return { run, dispose };
-}
+/** 101 is the exit code with which Z3's script interpreter reports a full memory. */
+const isMemoryLimit = (detail: string): boolean =>
+  /memory|memout|\bOOM\b|call stack|status: 101\b/i.test(detail) && !/out of bounds/.test(detail);

@@ -5,9 +5,9 @@ import { flatLemmas, type Lemma, LemmaLog, lemmasIn } from "./lemma-log.ts";
 import { PacketReader } from "./packet-reader.ts";
 import { satSolver } from "./sat-solver.ts";
 import type { Answer, Solver } from "./solver.ts";
-import type { SatStart, SolverCounts, ThreadReply, ThreadRequest, ThreadResult } from "./thread-protocol.ts";
+import type { CheckReply, CheckRequest, CheckResult, SatStart } from "./thread-protocol.ts";
 
-/** The propositional core with a table of its own, which is built from packets. */
+/** The SAT solver with a table of its own, which is built from packets. */
 export class SatSession {
   readonly #terms = new PacketReader();
   readonly #log = new LemmaLog(); // between the solver and this
@@ -19,7 +19,7 @@ export class SatSession {
   }
 
   /** Takes in the new terms, then answers. */
-  async answer({ id, packet, assertions, assumptions, lemmas, limits }: ThreadRequest): Promise<ThreadReply> {
+  async answer({ packet, assertions, assumptions, lemmas, limits }: CheckRequest): Promise<CheckReply> {
     const worked = workwatch();
     const terms = this.#terms;
     terms.read(packet);
@@ -31,7 +31,8 @@ export class SatSession {
     const budget = timeoutSeconds === null ? undefined : new Budget({ timeoutSeconds });
     const answer = await this.#solver.check(assumed, { ...effort, budget });
     return {
-      ...this.#result(id, answer, assumed, this.#solver.statistics()),
+      ...this.#result(answer, assumed),
+      counts: this.#solver.statistics(),
       lemmas: this.#learned(),
       workSeconds: worked(),
     };
@@ -48,18 +49,18 @@ export class SatSession {
     return flatLemmas(told);
   }
 
-  #result(id: number, answer: Answer, assumed: readonly Term[], counts: SolverCounts): ThreadResult {
+  #result(answer: Answer, assumed: readonly Term[]): CheckResult {
     switch (answer.kind) {
       case "sat": {
         const booleans = Uint8Array.from(this.#terms.variables, (t) => (answer.model.truth(t) ? 1 : 0));
-        return { kind: "sat", id, booleans, integers: [], counts };
+        return { kind: "sat", booleans, integers: [] };
       }
       case "unsat": {
         const core = new Set(answer.core);
-        return { kind: "unsat", id, core: Int32Array.from(assumed.keys()).filter((i) => core.has(assumed[i])), counts };
+        return { kind: "unsat", core: Int32Array.from(assumed.keys()).filter((i) => core.has(assumed[i])) };
       }
       case "unknown":
-        return { kind: "unknown", id, detail: answer.detail ?? answer.reason, usable: true, counts };
+        return { kind: "unknown", detail: answer.detail ?? answer.reason, usable: true };
       default:
         return absurd(answer);
     }

@@ -1,10 +1,10 @@
-// The thread of one propositional core: it answers requests one after the other.
+// The thread of one SAT solver: it answers requests one after the other.
 import { parentPort, workerData } from "node:worker_threads";
 import { invariant } from "../base/invariant.ts";
 import { SatSession } from "./sat-session.ts";
-import type { SatStart, ThreadRequest } from "./thread-protocol.ts";
+import type { CheckRequest, SatStart } from "./thread-protocol.ts";
 
 const port = parentPort;
 invariant(port !== null, "this file is run as a worker thread");
 const session = new SatSession(workerData as SatStart);
-port.on("message", (request: ThreadRequest) => void session.answer(request).then((reply) => port.postMessage(reply)));
+port.on("message", (request: CheckRequest) => void session.answer(request).then((reply) => port.postMessage(reply)));

@@ -20,10 +20,17 @@ export const op = {
   integerIte: 12,
 } as const;
 
-/** From the main thread: what is new since the last request, and a question. `constants` are decimal integers that
+/** From the main thread. A script is SMT-LIB text, which only Z3 runs, each time in a new context. */
+export type ThreadRequest = CheckRequest | { readonly kind: "script"; readonly text: string };
+
+/** To the main thread. After "died", the thread cannot answer further requests. */
+export type ThreadReply =
+  CheckReply | { readonly kind: "output"; readonly text: string } | { readonly kind: "died"; readonly detail: string };
+
+/** The terms and assertions that are new since the last request, and a query. `constants` are decimal integers that
  *  `integerConstant` refers to by index. */
-export interface ThreadRequest {
-  readonly id: number;
+export interface CheckRequest {
+  readonly kind: "check";
   readonly packet: Int32Array;
   readonly constants: readonly string[];
   readonly assertions: Int32Array;
@@ -33,38 +40,26 @@ export interface ThreadRequest {
   readonly limits: Pick<CheckLimits, "workSeconds" | "conflicts"> & { readonly timeoutSeconds: number | null };
 }
 
-/** To the main thread. */
-export type ThreadReply = ThreadResult & {
+export type CheckReply = CheckResult & {
+  readonly counts: SolverCounts;
   /** What the solver has learned, where others want to know it. */
   readonly lemmas?: Int32Array;
-  /** The counted work of this request; absent if the solver failed. */
-  readonly workSeconds?: number;
+  /** The counted work of this request. */
+  readonly workSeconds: number;
 };
 
 /** Model values are listed in the order in which the variables were defined. */
-export type ThreadResult =
-  | {
-      readonly kind: "sat";
-      readonly id: number;
-      readonly booleans: Uint8Array;
-      readonly integers: readonly string[];
-      readonly counts: SolverCounts;
-    }
+export type CheckResult =
+  | { readonly kind: "sat"; readonly booleans: Uint8Array; readonly integers: readonly string[] }
   /** `core`: indices into `assumptions`. */
-  | { readonly kind: "unsat"; readonly id: number; readonly core: Int32Array; readonly counts: SolverCounts }
+  | { readonly kind: "unsat"; readonly core: Int32Array }
   /** `usable`: whether this instance can still answer other requests. */
-  | {
-      readonly kind: "unknown";
-      readonly id: number;
-      readonly detail: string;
-      readonly usable: boolean;
-      readonly counts: SolverCounts;
-    };
+  | { readonly kind: "unknown"; readonly detail: string; readonly usable: boolean };
 
 /** What a solver counts, by its own names. */
 export type SolverCounts = Readonly<Record<string, number>>;
 
-/** How the thread of a propositional core starts. */
+/** How the thread of a SAT solver starts. */
 export interface SatStart {
   readonly isProving: boolean;
 }

@@ -1,4 +1,4 @@
-import { deadlineIn, spend, stopwatch, ticks } from "../runtime/index.ts";
+import { spend, stopwatch, ticks } from "../runtime/index.ts";
 import { invariant } from "../base/invariant.ts";
 import { Evaluator } from "./term/evaluate.ts";
 import { FALSE, TRUE, type Term, type TermTable } from "./term/term-table.ts";
@@ -6,30 +6,8 @@ import { flatLemmas, type LemmaLog, lemmasIn } from "./lemma-log.ts";
 import { Slices } from "./slices.ts";
 import { type Answer, budgetSpent, type CheckLimits, type Solver } from "./solver.ts";
 import { PacketWriter } from "./packet-writer.ts";
-import type { SolverCounts, ThreadReply, ThreadRequest } from "./thread-protocol.ts";
-
-/** A solver gets this long to notice its own time limit before its thread is ended. */
-const graceMilliseconds = 500;
-
-type Ending =
-  | { readonly kind: "reply"; readonly reply: ThreadReply }
-  | { readonly kind: "died"; readonly detail: string }
-  | { readonly kind: "timeout" | "interrupted" };
-
-/** A method of an object may take fewer kinds of values than it is given; that is what this type allows. */
-export type Listener = { bivarianceHack(value: unknown): void }["bivarianceHack"];
-
-/** The part of a worker thread that a solver needs. */
-export interface SolverThread {
-  postMessage(request: ThreadRequest, transfer: readonly ArrayBuffer[]): void;
-  /** "message" comes with a `ThreadReply`, "error" with what was thrown, "exit" with a code. */
-  on(event: string, listener: Listener): unknown;
-  off(event: string, listener: Listener): unknown;
-  /** A running check holds the process; nothing else does. */
-  ref(): void;
-  unref(): void;
-  terminate(): unknown;
-}
+import { type NoReply, SolverThread, type ThreadPort } from "./solver-thread.ts";
+import type { CheckRequest, SolverCounts, ThreadReply } from "./thread-protocol.ts";
 
 /** A solver in a worker thread. The thread is started by the first check, ended by an abort or a crash, and started again
  *  (with all assertions) by the check after that. */
@@ -37,13 +15,12 @@ export class ThreadSolver implements Solver {
   readonly name: string;
   readonly isApart = true;
   readonly #table: TermTable;
-  readonly #start: () => SolverThread;
+  readonly #start: () => ThreadPort;
   readonly #asserted: Term[] = [];
   readonly #slices = new Slices();
   #sent = 0; // how many of them the worker has
   #encoder: PacketWriter;
   #worker: SolverThread | undefined;
-  #requests = 0;
   #checking = false;
   #seconds = 0;
   #checks = 0;
@@ -53,7 +30,7 @@ export class ThreadSolver implements Solver {
   #place = 0; // in the log
 
   /** `log`: what others over the table learn, and where they read what this solver learns. */
-  constructor(name: string, table: TermTable, start: () => SolverThread, log?: LemmaLog) {
+  constructor(name: string, table: TermTable, start: () => ThreadPort, log?: LemmaLog) {
     this.#log = log;
     this.name = name;
     this.#table = table;
@@ -88,12 +65,10 @@ export class ThreadSolver implements Solver {
       if (limits.budget?.signal.aborted === true) return { kind: "unknown", reason: "interrupted" };
       const worker = (this.#worker ??= this.#startWorker());
       const conflicts = lastConflict - (this.#counts.conflicts ?? 0);
-      const slice = { ...limits, conflicts, workSeconds };
-      const asked = this.#ask(worker, this.#request(literals, slice), slice);
-      const [ending] = await Promise.all([asked, limits.passTurn?.()]);
+      const sent = worker.send(this.#request(literals, { ...limits, conflicts, workSeconds }), limits.budget?.signal);
+      const [reply] = await Promise.all([sent, limits.passTurn?.()]);
       spend(ticks.request);
-      if (ending.kind === "reply") this.#slices.end(ending.reply.workSeconds ?? 0);
-      const answer = this.#answer(ending, literals);
+      const answer = this.#answer(reply, literals);
       if (answer.kind !== "unknown" || answer.detail !== budgetSpent.detail) return answer;
       if (limits.budget?.deadline.expired() === true) return { kind: "unknown", reason: "timeout" };
       left -= workSeconds;
@@ -114,26 +89,22 @@ export class ThreadSolver implements Solver {
     this.#encoder = new PacketWriter(this.#table);
     this.#sent = 0;
     this.#place = 0;
-    const worker = this.#start();
-    worker.unref(); // only a running check holds the process
-    worker.on("error", () => undefined); // `#ask` reports it where it matters
-    return worker;
+    return new SolverThread(this.name, this.#start());
   }
 
   #endWorker(): void {
-    const worker = this.#worker;
+    this.#worker?.stop();
     this.#worker = undefined;
-    void worker?.terminate();
   }
 
-  #request(assumptions: readonly Term[], { budget, workSeconds, conflicts }: CheckLimits): ThreadRequest {
+  #request(assumptions: readonly Term[], { budget, workSeconds, conflicts }: CheckLimits): CheckRequest {
     const assertions = this.#asserted.slice(this.#sent);
     this.#sent = this.#asserted.length;
     const definitions = this.#encoder.packet([...assertions, ...assumptions]);
     const references = (terms: readonly Term[]): Int32Array =>
       Int32Array.from(terms, (t) => this.#encoder.reference(t));
     return {
-      id: ++this.#requests,
+      kind: "check",
       ...definitions,
       assertions: references(assertions),
       lemmas: this.#news(),
@@ -154,50 +125,14 @@ export class ThreadSolver implements Solver {
     );
   }
 
-  /** Sends a request and waits for the first of: the reply, the end of the worker, the time limit, the abort. */
-  async #ask(worker: SolverThread, request: ThreadRequest, limits: CheckLimits): Promise<Ending> {
-    const signal = limits.budget?.signal;
-    const { timeoutSeconds } = request.limits;
-    const cleanups: (() => void)[] = [];
-    worker.ref();
-    try {
-      return await new Promise<Ending>((resolve) => {
-        const on = <E>(event: string, listener: (value: E) => void): void => {
-          worker.on(event, listener);
-          cleanups.push(() => worker.off(event, listener));
-        };
-        on("message", (reply: ThreadReply) => {
-          if (reply.id === request.id) resolve({ kind: "reply", reply });
-        });
-        on("error", (error: unknown) =>
-          resolve({ kind: "died", detail: error instanceof Error ? error.message : String(error) }),
-        );
-        on("exit", (code: number) =>
-          resolve({ kind: "died", detail: `the thread of ${this.name} ended with code ${code}` }),
-        );
-        const abort = (): void => resolve({ kind: "interrupted" });
-        if (signal?.aborted === true) abort();
-        signal?.addEventListener("abort", abort);
-        cleanups.push(() => signal?.removeEventListener("abort", abort));
-        if (timeoutSeconds !== null) {
-          const deadline = deadlineIn(timeoutSeconds + graceMilliseconds / 1000);
-          cleanups.push(deadline.onExpiry(() => resolve({ kind: "timeout" })));
-        }
-        worker.postMessage(request, [request.packet.buffer as ArrayBuffer]); // not shared memory
-      });
-    } finally {
-      for (const cleanup of cleanups) cleanup();
-      worker.unref();
-    }
-  }
-
-  #answer(ending: Ending, assumptions: readonly Term[]): Answer {
-    if (ending.kind !== "reply") {
+  #answer(reply: ThreadReply | NoReply, assumptions: readonly Term[]): Answer {
+    invariant(reply.kind !== "output", "only a script has an output");
+    if (!("counts" in reply)) {
       this.#endWorker();
-      if (ending.kind === "died") return { kind: "unknown", reason: reasonOf(ending.detail), detail: ending.detail };
-      return { kind: "unknown", reason: ending.kind };
+      if (reply.kind === "died") return { kind: "unknown", reason: reasonOf(reply.detail), detail: reply.detail };
+      return { kind: "unknown", reason: reply.kind };
     }
-    const { reply } = ending;
+    this.#slices.end(reply.workSeconds);
     this.#counts = reply.counts;
     for (const { glue, literals } of lemmasIn(reply.lemmas ?? []))
       this.#log?.add({ glue, literals: literals.map((reference) => this.#encoder.term(reference)) }, this, this.#sent);

@@ -25,6 +25,7 @@ export interface Z3Module {
   _Z3_del_config(config: number): void;
   _Z3_mk_context_rc(config: number): number;
   _Z3_del_context(c: number): void;
+  _Z3_eval_smtlib2_string(c: number, script: number): number;
   _Z3_get_error_code(c: number): number;
   _Z3_get_error_msg(c: number, code: number): number;
   _Z3_inc_ref(c: number, ast: number): void;
@@ -77,9 +78,17 @@ export interface Z3Module {
   _Z3_get_numeral_string(c: number, ast: number): number;
 }
 
+/** Beyond this size a WebAssembly memory of 2 GiB is about to end. */
+export const defaultMegabytes = 1800;
+
 /** Runs one more instance of the compiled module in this thread. `start`: what z3-built.js exports. What Z3 prints to its
  *  error output goes to `onPrint`. */
-export async function startZ3(start: unknown, module: WasmModule, onPrint: (text: string) => void): Promise<Z3Module> {
+export async function startZ3(
+  start: unknown,
+  module: WasmModule,
+  megabytes: number,
+  onPrint: (text: string) => void,
+): Promise<Z3Module> {
   invariant(typeof start === "function", "z3-solver exports the start of its module");
   const started: unknown = await start({
     print: onPrint,
@@ -90,7 +99,22 @@ export async function startZ3(start: unknown, module: WasmModule, onPrint: (text
       return {};
     },
   });
-  return started as Z3Module; // the package types its module as `any`
+  const z3 = started as Z3Module; // the package types its module as `any`
+  z3.ccall("Z3_global_param_set", null, ["string", "string"], ["memory_max_size", String(megabytes)]);
+  return z3;
+}
+
+/** Returns the output of an SMT-LIB script. It goes on the heap: `ccall` would copy it to a stack of 20 MB. */
+export function runScript(z3: Z3Module, script: string): string {
+  const bytes = new TextEncoder().encode(`${script}\0`);
+  const context = createContext(z3);
+  const pointer = z3._malloc(bytes.length) >>> 0;
+  if (pointer === 0) throw new Error("out of memory");
+  new Uint8Array(z3.HEAPU32.buffer).set(bytes, pointer);
+  const output = z3.UTF8ToString(z3._Z3_eval_smtlib2_string(context, pointer));
+  z3._free(pointer);
+  z3._Z3_del_context(context);
+  return output;
 }
 
 /** Returns a reference-counted context. It reports errors only by `Z3_get_error_code`, and only until the next call. */

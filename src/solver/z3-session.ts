@@ -1,7 +1,7 @@
 import { ticks, ticksPerSecond } from "../runtime/index.ts";
 import { budgetSpent } from "./solver.ts";
 import { createContext, symbol, type Z3Module } from "./z3-api.ts";
-import { op, type SolverCounts, type ThreadReply, type ThreadRequest } from "./thread-protocol.ts";
+import { type CheckReply, type CheckRequest, op, type SolverCounts } from "./thread-protocol.ts";
 import { absurd, invariant } from "../base/invariant.ts";
 
 const outOfMemory = 7; // Z3_MEMOUT_FAIL
@@ -36,9 +36,8 @@ export class Z3Session {
   #buffer = 0;
   #capacity = 0;
 
-  constructor(z3: Z3Module, megabytes: number) {
+  constructor(z3: Z3Module) {
     this.#z3 = z3;
-    z3.ccall("Z3_global_param_set", null, ["string", "string"], ["memory_max_size", String(megabytes)]);
     this.#context = createContext(z3);
     const c = this.#context;
     this.#booleanSort = this.#kept(z3._Z3_mk_bool_sort(c));
@@ -53,7 +52,7 @@ export class Z3Session {
   }
 
   /** Takes in the new terms, then answers. */
-  answer(request: ThreadRequest): ThreadReply {
+  answer(request: CheckRequest): CheckReply {
     const z3 = this.#z3;
     this.#define(request.packet, request.constants);
     for (const literal of request.assertions) this.#assert(this.#literal(literal));
@@ -71,7 +70,7 @@ export class Z3Session {
     const steps = (total - (this.#steps ?? 0)) >>> 0; // the count may wrap around
     const workSeconds = (steps * this.#ticksPerStep + (this.#steps === null ? ticks.z3Start : 0)) / ticksPerSecond;
     this.#steps = total;
-    const reply = { id: request.id, counts, workSeconds };
+    const reply = { counts, workSeconds };
     if (result === 1) return { kind: "sat", ...this.#model(), ...reply };
     if (result === -1) return { kind: "unsat", core: this.#core(assumptions), ...reply };
     const reason = z3.UTF8ToString(z3._Z3_solver_get_reason_unknown(this.#context, this.#solver));
@@ -186,7 +185,7 @@ export class Z3Session {
   }
 
   /** Sets the limits of the next check, and returns its `rlimit`. */
-  #limit({ timeoutSeconds, workSeconds = Infinity }: ThreadRequest["limits"]): number {
+  #limit({ timeoutSeconds, workSeconds = Infinity }: CheckRequest["limits"]): number {
     const steps = Math.min(Math.ceil((workSeconds * ticksPerSecond) / this.#ticksPerStep), 2 ** 31 - 1);
     const limits = `${timeoutSeconds} ${steps}`;
     if (limits === this.#limits) return steps;

@@ -38,6 +38,23 @@ test("a quantified query is refuted only by a plain unsat", async () => {
   solver.dispose();
 });
 
+test("a script may be larger than Z3's stack of 20 MB", async () => {
+  const solver = await quantifiedSolver(new AbortController().signal);
+  expect(await solver.refutes([`; ${"x".repeat(24 * 2 ** 20)}`, "(assert false)"])).toBe(true);
+  solver.dispose();
+});
+
+test("a script beyond Z3's memory is undecided, and a crash is an error", async () => {
+  const { signal } = new AbortController();
+  const small = await quantifiedSolver(signal, { megabytes: 30 });
+  const constants = Array.from({ length: 300_000 }, (_, i) => `(declare-const x${i} Int)`);
+  expect(await small.refutes([...constants, "(assert false)"])).toBe(false);
+  small.dispose();
+  const dying = await quantifiedSolver(signal, { worker: new URL("../solver/dying-worker.mjs", import.meta.url) });
+  await expect(dying.refutes(["(assert false)"])).rejects.toThrow("code 7");
+  dying.dispose();
+});
+
 test("a solver pool assigns and charges the same, however slow one of its queries is", async () => {
   const run = async (slow: number) => {
     const table = new TermTable();
