@@ -4,6 +4,8 @@ import type { Trace } from "../core/trace/index.ts";
 import { afterSearch } from "../engines/bfs/after-search.ts";
 import { minimizeVerdict } from "../engines/simulation/minimize-verdict.ts";
 import { RandomWalker } from "../engines/simulation/random-walk.ts";
+import { toolsFor } from "../engines/simulation/simulate.ts";
+import { takeWalks } from "../engines/simulation/take-walks.ts";
 import { lassoTest } from "../engines/simulation/walk-lassos.ts";
 import { EvaluationError } from "../eval/explicit/index.ts";
 import { randomFrom } from "../eval/explicit/runtime/random.ts";
@@ -16,8 +18,7 @@ import { type Model, pose } from "../frontend/model/index.ts";
 import type { ActionCount } from "../search/counters.ts";
 import { isExitRequested } from "../search/exit-request.ts";
 import { labelPath } from "../search/rebuild-trace.ts";
-import { type SearchTools, searchTools } from "../search/search-tools.ts";
-import { SharedSearch } from "../search/shared-search.ts";
+import type { SearchTools } from "../search/search-tools.ts";
 import { checked } from "../portfolio/run/checked.ts";
 import { refusalsOf } from "../portfolio/run/judge.ts";
 import { begin } from "../portfolio/run/options.ts";
@@ -58,15 +59,7 @@ export async function sampleWalks(model: Model, options: SampleOptions): Promise
   const spans = new Map(skipped.map(({ name, span }) => [name, span]));
   const warnings: Diagnostic[] = [...spans].map(([name, span]) => runDiagnostic("W762", { name }, span));
   const counts: WalkCounts = { walks: 0, longest: 0, violations: [] };
-  const tools = searchTools(problem, {
-    mode: "generate",
-    shared: new SharedSearch(1),
-    seed,
-    now: run.now,
-    salt: () => counts.walks,
-    print: run.reporter.note,
-    warn: (warning) => warnings.push(warning),
-  });
+  const tools = toolsFor(problem, { seed, now: run.now }, run.reporter, warnings, counts);
   const [depth, traces] = [options.length, options.walks].map((n) => (Number.isSafeInteger(n) ? n : -1));
   tools.facts.simulation = { mode, depth, traces, taken: () => counts.walks };
   const budget = run.budget.child();
@@ -74,7 +67,7 @@ export async function sampleWalks(model: Model, options: SampleOptions): Promise
   const { names } = refusalsOf({ ...problem, liveness: [], postcondition: null });
   const found =
     checkAssumptions(problem, tools.evaluator) ??
-    (await takeWalks(walker, tools, budget, counts, options)) ??
+    (await firstError(walker, tools, budget, counts, options)) ??
     (names.length > 0 ? unknown(`random walks do not check ${names.join(", ")}`) : postcondition(tools));
   const { generated, actions } = walker.expander.counts;
   const { violations, ...totals } = counts;
@@ -114,7 +107,7 @@ const unknown = (detail: string): Extract<Verdict, { kind: "unknown" }> => ({
 /** A walk says nothing about other behaviours of its length. */
 const withoutDepth = (verdict: Verdict): Verdict => (verdict.kind === "unknown" ? { ...verdict, depth: -1 } : verdict);
 
-async function takeWalks(
+async function firstError(
   walker: RandomWalker,
   tools: SearchTools,
   budget: Budget,
@@ -125,22 +118,27 @@ async function takeWalks(
   if (problem.init === null) return null;
   const testLassos = lassoTest(problem, options.seed ?? 1);
   const labelled = (): Trace => ({ variables: facts.variables, states: labelPath(walker.way(), tools) });
-  try {
-    while (counts.walks < options.walks && !isExitRequested(evaluator)) {
+  const errors = takeWalks<Verdict>(counts, {
+    budget,
+    goesOn: () => counts.walks < options.walks && !isExitRequested(evaluator),
+    walk: () => {
       const found = walker.walk(options.length);
       if (walker.starts === 0) return unknown("no initial state satisfies the constraints");
       const verdict = found ?? testLassos(walker.way(), labelled);
       if (verdict === null) options.onWalk?.(labelled(), counts.walks);
       else if (options.continue === true && verdict.kind === "violated" && walker.starts !== null)
         counts.violations.push(verdict);
-      else return withoutDepth(await minimizeVerdict(problem, verdict, budget, facts, "quick"));
-      counts.walks++;
+      else return minimizeVerdict(problem, verdict, budget, facts, "quick");
       counts.longest = Math.max(counts.longest, walker.steps);
-      if (!budget.due) continue;
-      await budget.pause(0);
+      return null;
+    },
+    onProgress: () => {
       const states = { generated: walker.expander.generated, distinct: 0, queue: 0 };
       options.onProgress?.({ depth: counts.longest, seconds: facts.duration(), terms: 0, states });
-    }
+    },
+  });
+  try {
+    for await (const verdict of errors) return withoutDepth(verdict);
     return null;
   } catch (error) {
     if (!(error instanceof LimitReached)) throw error;

@@ -8,13 +8,14 @@ import { noStates } from "../../eval/verdict/no-states.ts";
 import type { Reporter, StepProgress } from "../../eval/verdict/report.ts";
 import { constraintsOf, restricted } from "../../eval/verdict/restriction.ts";
 import { isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
-import { type Budget, every, type Limit, LimitReached, tuning, workwatch } from "../../runtime/index.ts";
+import { type Budget, type Limit, LimitReached, tuning, workwatch } from "../../runtime/index.ts";
 import { type SearchTools, searchTools } from "../../search/search-tools.ts";
 import { SharedSearch } from "../../search/shared-search.ts";
 import { type Cause, causeOf } from "./cause-of.ts";
 import { isResumable } from "./is-resumable.ts";
 import { errorsReport, missReport, reportOf, type SimulateResult } from "./report.ts";
 import { guidedSimulation, type Minimization, type Simulation, uniformSimulation } from "./simulations.ts";
+import { takeWalks } from "./take-walks.ts";
 
 export interface SimulateOptions {
   /** Walks to take; absent: see `tuning.simulate`. */
@@ -49,15 +50,15 @@ export async function simulate(
 ): Promise<SimulateResult> {
   const warnings: Diagnostic[] = [];
   const { minimize = "full", maxErrors = 1 } = options;
-  let walks = 0;
-  const tools = toolsFor(problem, options, reporter, warnings, () => walks);
+  const count = { walks: 0 };
+  const tools = toolsFor(problem, options, reporter, warnings, count);
   const budget = options.budget.child();
   const wrong = checkAssumptions(problem, tools.evaluator);
   if (wrong !== null || problem.init === null || problem.next === null)
     return reportOf(wrong ?? { kind: "holds", depth: 0, complete: true }, noCoverage, warnings);
-  const coverage = (): Coverage => ({ ...simulation.coverage(), walks });
+  const coverage = (): Coverage => ({ ...simulation.coverage(), ...count });
   const [errors, known]: [Verdict[], Set<Cause>] = [[], new Set()];
-  const report = (last: readonly Verdict[], taken = walks + 1): SimulateResult =>
+  const report = (last: readonly Verdict[], taken = count.walks + 1): SimulateResult =>
     errorsReport(
       [...errors, ...last],
       { ...coverage(), walks: taken },
@@ -67,43 +68,43 @@ export async function simulate(
   const settings = { tools, budget, minimize, known, onFound: (found: Verdict) => options.onFound?.(report([found])) };
   const guided = options.uniform !== true && isResumable(problem) ? guidedSimulation(settings) : null;
   const simulation: Simulation = guided ?? uniformSimulation(settings);
-  const [goesOn, isProgressDue] = [budgetFor(options, guided), every(tuning.progress)];
+  const goesOn = budgetFor(options, guided);
+  const endings = takeWalks<Verdict | "no initial state">(count, {
+    budget,
+    goesOn: () => goesOn(count.walks),
+    walk: () => simulation.walk(options.length),
+    onProgress: () => reporter.step(walksProgress(coverage(), tools.facts.duration())),
+  });
   let limit: Limit | null = null;
   try {
-    while (goesOn(walks)) {
-      const ended = simulation.walk(options.length);
-      if (ended === "no initial state") {
+    for await (const verdict of endings) {
+      if (verdict === "no initial state") {
         if (errors.length > 0) break;
         const isEmpty = coverage().generated === 0;
         warnings.push(noStates(problem, isEmpty ? "initial" : "expanded"));
         return report([restricted({ kind: "holds", depth: isEmpty ? -1 : 0, complete: true }, constraintsOf(problem))]);
       }
-      if (ended !== null) {
-        const verdict = await ended;
-        if (!isCounterexample(verdict)) return report([verdict]);
-        known.add(causeOf(verdict));
-        if (errors.push(verdict) >= maxErrors) return report([]);
-        options.onFound?.(report([]));
-      }
-      walks++;
-      if (isProgressDue()) reporter.step(walksProgress(coverage(), tools.facts.duration()));
-      if (budget.due) await budget.pause(0);
+      if (!isCounterexample(verdict)) return report([verdict]);
+      known.add(causeOf(verdict));
+      if (errors.push(verdict) >= maxErrors) return report([]);
+      options.onFound?.(report([]));
     }
   } catch (error) {
     if (!(error instanceof LimitReached)) throw error;
     limit = error.limit;
   }
   if (errors.length === 0) return missReport(problem, limit, coverage(), warnings);
-  const found = report([], walks);
+  const found = report([], count.walks);
   return { ...found, details: { ...found.details, isMiss: true } };
 }
 
-function toolsFor(
+/** The random operators draw new values in each walk. */
+export function toolsFor(
   problem: Problem,
-  { seed, now, profiler, mode = "generate" }: SimulateOptions,
+  { seed, now, profiler, mode = "generate" }: Pick<SimulateOptions, "seed" | "now" | "profiler" | "mode">,
   reporter: Reporter,
   warnings: Diagnostic[],
-  salt: () => number,
+  count: { readonly walks: number },
 ): SearchTools {
   return searchTools(problem, {
     mode,
@@ -111,7 +112,7 @@ function toolsFor(
     seed,
     now,
     profiler,
-    salt,
+    salt: () => count.walks,
     print: mode === "bfs" ? undefined : (text) => reporter.note(text), // beside a search, that search prints
     warn: (warning) => {
       if (!warnings.some(({ code, span }) => code === warning.code && span === warning.span)) warnings.push(warning);
