@@ -1,18 +1,41 @@
 import type { Checked } from "../answer/index.ts";
+import { EvaluationError } from "../eval/explicit/index.ts";
+import { spend, ticks } from "../runtime/index.ts";
+import { searchTools } from "../search/search-tools.ts";
+import { SharedSearch } from "../search/shared-search.ts";
 import { type Arrival, traverseGraph } from "../search/traverse-graph.ts";
+import { symmetryGroup } from "../transforms/symmetry/symmetry.ts";
 
-export type { Arrival };
+/** `from`: the fingerprint of the source, or null for an initial state. */
+export type Edge = Arrival & { readonly from: bigint | null; readonly depth: number };
 
-/** Yields the states and steps that `explore` has found, by a second traversal.
+/** Yields the states and steps that `explore` has found under VIEW and SYMMETRY, by a second traversal.
  *  Precondition: it finds the same states. Throws if their number differs after a complete search. */
-export function* searchedGraph({ problem, warnings, details: { search } }: Checked, seed: number): Generator<Arrival> {
-  if (problem === null || search === undefined) return;
-  const symmetry = warnings.some(({ code }) => code === "W607") ? null : problem.symmetry;
+export function* searchedGraph({ problem, warnings, details: { search } }: Checked, seed: number): Generator<Edge> {
+  if (problem === null || search === undefined || (search.distinct === 0 && !search.whole)) return;
+  const symmetry = warnings.some(({ code }) => code === "W607") ? [] : symmetryGroup(problem).elements;
+  const { evaluator, identity, facts } = searchTools(problem, {
+    mode: "bfs",
+    shared: new SharedSearch(1),
+    symmetry,
+    seed,
+  });
+  const atLevel = (level: number): void => void (facts.level = level);
   let count = 0;
-  for (const arrival of traverseGraph({ ...problem, symmetry }, seed, search.distinct + (search.whole ? 1 : 0))) {
-    if (arrival.status === "new") count++;
-    yield arrival;
+  try {
+    evaluator.assumption(); // sets the registers
+    for (const { source, depth, arrivals } of traverseGraph(problem, undefined, { evaluator, atLevel }, identity))
+      for (const arrival of arrivals) {
+        spend(ticks.state);
+        if (arrival.status === "new" && ++count > search.distinct) return search.whole ? mismatch() : undefined;
+        yield { ...arrival, from: source?.fingerprint ?? null, depth };
+      }
+  } catch (error) {
+    if (!(error instanceof EvaluationError)) throw error;
   }
-  if (search.whole && count !== search.distinct)
-    throw new Error("the states depend on the search itself, so a second pass cannot enumerate them");
+  if (search.whole && count !== search.distinct) mismatch();
+}
+
+function mismatch(): never {
+  throw new Error("the states depend on the search itself, so a second pass cannot enumerate them");
 }

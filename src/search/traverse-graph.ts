@@ -1,63 +1,61 @@
 import type { Problem } from "../core/ir/ir.ts";
 import type { TraceState } from "../core/trace/trace.ts";
-import { EvaluationError, Judge, type Tell } from "../eval/explicit/index.ts";
-import { spend, ticks } from "../runtime/index.ts";
-import { symmetryGroup } from "../transforms/symmetry/symmetry.ts";
-import { searchTools } from "./search-tools.ts";
-import { SharedSearch } from "./shared-search.ts";
+import { createLevelled, Judge, type Levelled, type Tell } from "../eval/explicit/index.ts";
+import { StateIdentity } from "./state-identity.ts";
 
-/** An initial state, or a step with the state that it reaches. States are named by their signed 64-bit fingerprints. */
+/** An initial state, or a step with the state that it reaches. */
 export interface Arrival extends TraceState {
-  readonly from: bigint | null;
-  readonly to: bigint;
-  readonly depth: number;
-  /** "excluded": the state or the step is outside the constraints. */
+  /** The signed 64-bit fingerprint of the state. */
+  readonly fingerprint: bigint;
+  /** States are numbered from 0 in the order of discovery. */
+  readonly index: number;
+  /** "excluded": the state or the step is outside the constraints, and `index` is -1. */
   readonly status: "new" | "known" | "excluded";
 }
 
-/** Yields the state graph under VIEW and SYMMETRY in the order of a breadth-first search by one thread, with the action
- *  arguments that the search itself does not compute. Checks nothing. Ends before state `maxStates` + 1, or at an
- *  evaluation error. Holds all fingerprints and two levels of states in memory. */
-export function* traverseGraph(problem: Problem, seed: number, maxStates: number): Generator<Arrival> {
-  const { init, next } = problem;
-  if (init === null || next === null || maxStates === 0) return;
-  const symmetry = symmetryGroup(problem).elements;
-  const settings = { mode: "bfs", shared: new SharedSearch(1), symmetry, seed } as const;
-  const { evaluator, identity, facts } = searchTools(problem, settings);
-  const judge = new Judge(problem, evaluator);
-  const known = new Set<bigint>();
-  const arrive = (source: Arrival | null, state: TraceState, depth: number): Arrival => {
-    spend(ticks.state);
-    facts.level = depth + 1;
-    identity.of(state.values);
-    const to = (BigInt(identity.words[0]) << 32n) | BigInt(identity.words[1] >>> 0);
-    const isStateKept = judge.allowsState(state.values, ignore);
-    facts.level = depth;
-    const isKept = isStateKept && (source === null || judge.allowsStep(source.values, state.values, ignore));
-    const status = !isKept ? "excluded" : known.has(to) ? "known" : "new";
-    return { ...state, from: source?.to ?? null, to, depth, status };
-  };
-  try {
-    evaluator.assumption(); // sets the registers
-    const frontier: (Arrival | null)[] = [null];
-    for (let depth = 0; frontier.length > 0; depth++)
-      for (const source of frontier.splice(0)) {
-        facts.level = depth;
-        for (const state of source === null
-          ? evaluator.initialStates(init)
-          : evaluator.successors(next, source.values)) {
-          const arrival = arrive(source, state, depth);
-          if (arrival.status === "new") {
-            if (known.size === maxStates) return;
-            known.add(arrival.to);
-            frontier.push(arrival);
-          }
-          yield arrival;
-        }
-      }
-  } catch (error) {
-    if (!(error instanceof EvaluationError)) throw error;
-  }
+/** The expansion of one state, or of Init if `source` is null. */
+export interface Expansion {
+  readonly source: Arrival | null;
+  /** Steps from an initial state to the successors. */
+  readonly depth: number;
+  /** Evaluates the successors, and may throw `EvaluationError`. The traversal enqueues only those that are read. */
+  readonly arrivals: Iterable<Arrival>;
 }
 
-const ignore: Tell = () => {};
+/** Traverses the state graph in the order of a breadth-first search by one thread, with the action arguments that the
+ *  search itself does not compute. Checks only the constraints, and passes their errors to `onError`. The default
+ *  identity ignores VIEW and SYMMETRY. Holds all fingerprints and two levels of states in memory. */
+export function* traverseGraph(
+  problem: Problem,
+  onError: Tell = () => {},
+  { evaluator, atLevel }: Levelled = createLevelled(problem.program),
+  identity: StateIdentity = new StateIdentity(evaluator, null, []),
+): Generator<Expansion> {
+  const { init, next } = problem;
+  const judge = new Judge(problem, evaluator);
+  const indices = new Map<bigint, number>();
+  const frontier: (Arrival | null)[] = [null];
+  function* expand(source: Arrival | null, depth: number): Generator<Arrival> {
+    if (init === null || next === null) return;
+    atLevel(depth);
+    const states = source === null ? evaluator.initialStates(init) : evaluator.successors(next, source.values);
+    for (const { values, action } of states) {
+      atLevel(depth + 1);
+      identity.of(values);
+      const fingerprint = (BigInt(identity.words[0]) << 32n) | BigInt(identity.words[1] >>> 0);
+      const isStateAllowed = judge.allowsState(values, onError);
+      atLevel(depth);
+      const isAllowed = isStateAllowed && (source === null || judge.allowsStep(source.values, values, onError));
+      const known = isAllowed ? indices.get(fingerprint) : -1;
+      const status = !isAllowed ? "excluded" : known === undefined ? "new" : "known";
+      const arrival: Arrival = { values, action, fingerprint, index: known ?? indices.size, status };
+      if (status === "new") {
+        indices.set(fingerprint, arrival.index);
+        frontier.push(arrival);
+      }
+      yield arrival;
+    }
+  }
+  for (let depth = 0; frontier.length > 0; depth++)
+    for (const source of frontier.splice(0)) yield { source, depth, arrivals: expand(source, depth) };
+}

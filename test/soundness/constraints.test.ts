@@ -1,7 +1,6 @@
 import { expect, test } from "vitest";
 import { type Checked, dfs, exitCodeOf, explore } from "../../src/index.ts";
-import { traverseGraph } from "../../src/search/traverse-graph.ts";
-import { pose } from "../../src/frontend/model/index.ts";
+import { searchedGraph } from "../../src/api/searched-graph.ts";
 import { modelOfLines } from "./model-of-lines.ts";
 
 const r = String.raw;
@@ -25,9 +24,9 @@ test.each([explore, dfs])("a state outside the CONSTRAINT is checked although it
   expect(actionsOf(await run(model))).toEqual(["Start", "Finish"]);
 });
 
-test("the state graph has no edge to such a state", () => {
-  const { problem } = pose(modelOfLines(rounds, "INIT Init NEXT Next VIEW View CONSTRAINT Small"));
-  expect(problem && [...traverseGraph(problem, 1, 9)].map(({ status }) => status)).toEqual(["new", "new", "excluded"]);
+test("the state graph has no edge to such a state", async () => {
+  const answer = await explore(modelOfLines(rounds, "INIT Init NEXT Next VIEW View CONSTRAINT Small"));
+  expect([...searchedGraph(answer, 1)].map(({ status }) => status)).toEqual(["new", "new", "excluded"]);
 });
 
 test("a CONSTRAINT is evaluated for every generated state, as in TLC", async () => {

@@ -1,12 +1,9 @@
 import { type Budget, type Limit, LimitReached, stopwatch } from "../../runtime/index.ts";
 import type { Sources } from "../../core/diagnostic/index.ts";
-import { createLevelled } from "../../eval/explicit/index.ts";
-import { checksOf } from "../../core/ir/checks-of.ts";
+import type { Tell } from "../../eval/explicit/index.ts";
 import type { Expr, Problem } from "../../core/ir/ir.ts";
-import type { ActionLabel } from "../../core/trace/index.ts";
-import type { Value } from "../../core/value/index.ts";
 import type { Reporter } from "../../eval/verdict/report.ts";
-import { StateMap } from "../../core/value/state-map.ts";
+import { traverseGraph } from "../../search/traverse-graph.ts";
 import { chooseFew } from "./choose-few.ts";
 import type { CoverGoal, Missing, TestBehaviour } from "./goal.ts";
 import { Judge } from "./judge.ts";
@@ -45,8 +42,7 @@ type WithNext = Problem & { readonly init: Expr; readonly next: Expr };
 export async function cover(problem: WithNext, options: CoverOptions, reporter: Reporter): Promise<CoverReport> {
   const { program, next } = problem;
   const judge = new Judge(problem, next, options.goal);
-  const search = new Search(problem, judge, options);
-  const cut = await search.run(reporter);
+  const { cut, states, depth } = await search(problem, judge, options, reporter);
   const variables = program.variables.map(({ name }) => name);
   const missing = judge.goals.filter((goal) => !judge.found.has(goal));
   // reasons take time, and none is left then
@@ -58,92 +54,58 @@ export async function cover(problem: WithNext, options: CoverOptions, reporter: 
     })),
     missing: missing.map((goal) => ({
       ...goal,
-      why: isExplained ? whyMissing(program, next, options.sources, goal, search.states) : null,
+      why: isExplained ? whyMissing(program, next, options.sources, goal, states) : null,
     })),
     cut: missing.length === 0 ? null : cut,
     isUndecided: missing.some((goal) => judge.undecided.has(goal)),
-    states: search.states.length,
-    depth: search.depth,
+    states: states.length,
+    depth,
   };
 }
 
-/** A search from the initial states on, which keeps the steps around each state. */
-class Search {
-  readonly states: Found[] = [];
-  depth = 0;
-  #generated = 0;
-  readonly #problem: WithNext;
-  readonly #judge: Judge;
-  readonly #options: CoverOptions;
-  readonly #known = new StateMap<Found>();
-  readonly #levelled: ReturnType<typeof createLevelled>;
-  readonly #ofStates: readonly Expr[];
-  readonly #ofSteps: readonly Expr[];
+const throwError: Tell = (_, error) => {
+  throw error;
+};
 
-  constructor(problem: WithNext, judge: Judge, options: CoverOptions) {
-    this.#problem = problem;
-    this.#judge = judge;
-    this.#options = options;
-    this.#levelled = createLevelled(problem.program);
-    this.#ofStates = checksOf(problem, "restriction", "state").map(({ expr }) => expr);
-    this.#ofSteps = checksOf(problem, "restriction", "step").map(({ expr }) => expr);
-  }
-
-  /** What ended the search; null where no state is left, or nothing to cover. */
-  async run({ step }: Reporter): Promise<CoverReport["cut"]> {
-    const { length, most } = this.#options;
-    const elapsed = stopwatch();
-    const budget = this.#options.budget.child();
-    const { evaluator, atLevel } = this.#levelled;
-    for (const { values } of evaluator.initialStates(this.#problem.init)) this.#add(values, null);
-    for (let i = 0; i < this.states.length && !this.#judge.isDone; i++) {
-      const from = this.states[i];
-      if (from.depth > this.depth) {
-        const states = { generated: this.#generated, distinct: this.states.length, queue: this.states.length - i };
-        step({ depth: this.depth, done: true, seconds: elapsed(), terms: 0, states });
-      }
-      this.depth = from.depth;
-      if (from.depth === length) return "length";
-      if (this.states.length > most) return "states";
-      atLevel(from.depth + 1);
-      for (const { values, action } of evaluator.successors(this.#problem.next, from.values))
-        if (this.#ofSteps.every((e) => evaluator.step(e, from.values, values) === true))
-          this.#take(from, action, values);
-      if (!budget.due) continue;
-      try {
-        await budget.pause(0);
-      } catch (error) {
-        if (error instanceof LimitReached) return error.limit;
-        throw error;
-      }
+/** Searches breadth-first, and keeps the steps around each state. `cut` is null if no state or no goal is left. */
+async function search(
+  problem: WithNext,
+  judge: Judge,
+  options: CoverOptions,
+  { step }: Reporter,
+): Promise<Pick<CoverReport, "cut" | "depth"> & { readonly states: readonly Found[] }> {
+  const [elapsed, budget] = [stopwatch(), options.budget.child()];
+  const states: Found[] = [];
+  let [depth, generated] = [0, 0];
+  for (const { source, arrivals } of traverseGraph(problem, throwError)) {
+    const from = source === null ? null : states[source.index];
+    if (source !== null && from !== null) {
+      if (judge.isDone) break;
+      const counts = { generated, distinct: states.length, queue: states.length - source.index };
+      if (from.depth > depth) step({ depth, done: true, seconds: elapsed(), terms: 0, states: counts });
+      depth = from.depth;
+      if (depth === options.length) return { cut: "length", states, depth };
+      if (states.length > options.most) return { cut: "states", states, depth };
     }
-    return null;
+    for (const { values, action, index, status } of arrivals) {
+      generated++;
+      if (status === "excluded") continue;
+      if (status === "new")
+        states.push({ values, depth: from === null ? 0 : depth + 1, way: null, before: new Map(), after: new Map() });
+      if (from === null || action === null) continue;
+      const to = states[index];
+      const edge: Way = { from, action, to };
+      if (status === "new") to.way = edge;
+      if (!from.after.has(action.name)) from.after.set(action.name, edge);
+      if (!to.before.has(action.name)) to.before.set(action.name, edge);
+      judge.look(edge);
+    }
+    try {
+      if (budget.due) await budget.pause(0);
+    } catch (error) {
+      if (error instanceof LimitReached) return { cut: error.limit, states, depth };
+      throw error;
+    }
   }
-
-  #take(from: Found, action: ActionLabel, values: readonly Value[]): void {
-    this.#generated++;
-    const to = this.#known.get(values) ?? this.#add(values, { from, action });
-    if (to === null) return;
-    const way: Way = { from, action, to };
-    if (!from.after.has(action.name)) from.after.set(action.name, way);
-    if (!to.before.has(action.name)) to.before.set(action.name, way);
-    this.#judge.look(way);
-  }
-
-  /** The new state; null where a CONSTRAINT excludes it. */
-  #add(values: readonly Value[], step: Pick<Way, "from" | "action"> | null): Found | null {
-    if (this.#known.get(values) !== undefined) return null;
-    if (this.#levelled.evaluator.firstFalse(this.#ofStates, values) >= 0) return null;
-    const found: { -readonly [K in keyof Found]: Found[K] } = {
-      values,
-      depth: step === null ? 0 : step.from.depth + 1,
-      way: null,
-      before: new Map(),
-      after: new Map(),
-    };
-    if (step !== null) found.way = { ...step, to: found };
-    this.#known.set(values, found);
-    this.states.push(found);
-    return found;
-  }
+  return { cut: null, states, depth };
 }

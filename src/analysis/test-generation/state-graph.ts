@@ -7,7 +7,7 @@ export interface Found {
   /** Steps from an initial state, the fewest. */
   readonly depth: number;
   /** The step by which it was found; null for an initial state. */
-  readonly way: Way | null;
+  way: Way | null;
   /** One step of each action that leads here, and from here; by the action's name. */
   readonly before: Map<string, Way>;
   readonly after: Map<string, Way>;

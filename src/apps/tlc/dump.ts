@@ -1,7 +1,7 @@
 import { actionText } from "../../core/trace/index.ts";
 import { tlcState } from "../../core/trace/to-tlc.ts";
 import type { Checked } from "../../answer/index.ts";
-import { type Arrival, searchedGraph } from "../../api/searched-graph.ts";
+import { type Edge, searchedGraph } from "../../api/searched-graph.ts";
 
 /** Returns a string literal of the DOT language. */
 export const dotString = (text: string): string => `"${text.trim().replace(/[\\"]/g, "\\$&").replaceAll("\n", "\\n")}"`;
@@ -14,18 +14,14 @@ export function dumpText(answer: Checked, dot: readonly string[] | null, seed: n
 }
 
 /** Yields the text of `-dump FILE`. */
-function* stateDump(variables: readonly string[], graph: Iterable<Arrival>): Generator<string> {
+function* stateDump(variables: readonly string[], graph: Iterable<Edge>): Generator<string> {
   let count = 0;
   for (const { status, values } of graph)
     if (status === "new") yield `State ${++count}:\n${tlcState(variables, values)}\n`;
 }
 
 /** Yields the text of `-dump dot FILE`, with TLC's line structure, on which its readers rely. */
-function* dotDump(
-  variables: readonly string[],
-  graph: Iterable<Arrival>,
-  options: readonly string[],
-): Generator<string> {
+function* dotDump(variables: readonly string[], graph: Iterable<Edge>, options: readonly string[]): Generator<string> {
   const has = (option: string): boolean => options.includes(option);
   const colors = new Map<string, number>();
   const ranks: bigint[][] = [];
@@ -33,7 +29,7 @@ function* dotDump(
   yield "strict digraph DiskGraph {\nnode [shape=box,style=rounded]\n";
   if (has("colorize")) yield 'edge [colorscheme="paired12"]\n';
   yield 'nodesep=0.35;\nsubgraph cluster_graph {\ncolor="white";\n';
-  for (const { from, to, status, values, action, depth } of graph) {
+  for (const { from, fingerprint: to, status, values, action, depth } of graph) {
     if (status === "excluded" && (from === null || !has("constrained"))) continue;
     if (from !== null && action !== null && !pairs.has(`${from} ${to}`)) {
       if (has("strict")) pairs.add(`${from} ${to}`);
