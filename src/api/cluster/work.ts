@@ -22,7 +22,7 @@ import {
   replyTo,
   serverTime,
 } from "./connect.ts";
-import { repeatEvery } from "../../runtime/timers.node.ts";
+import { repeatEvery } from "../../runtime/clock.ts";
 import { buildId } from "../../base/build-id.ts";
 import { tuning } from "../../runtime/tuning.ts";
 import { Availability } from "./availability.ts";
@@ -77,7 +77,7 @@ export async function work(url: string, options: WorkOptions): Promise<void> {
   };
   replyTo(start()).catch((error: unknown) => denied.abort(error));
   const availability = new Availability((text) => options.onNote?.(text));
-  const stopHeartbeat = repeatEvery((lifetime * 1000) / 4, () => {
+  const stopHeartbeat = repeatEvery(lifetime / 4, () => {
     replyTo(heartbeat(connection, self, active))
       .then(() => availability.succeed())
       .catch((error: unknown) => (isDenial(error) ? denied.abort(error) : availability.fail(reasonOf(error))));

@@ -1,6 +1,5 @@
 import { paintFor } from "../../core/diagnostic/index.ts";
-import { epochMilliseconds } from "../../runtime/clock.ts";
-import { repeatEvery } from "../../runtime/timers.node.ts";
+import { epochMilliseconds, repeatEvery } from "../../runtime/clock.ts";
 import { forecastText } from "./forecast-text.ts";
 import { formatCount } from "../../base/format-count.ts";
 import type { Reporter, StateProgress, StepProgress } from "../../api/options.ts";
@@ -37,7 +36,7 @@ export function liveProgress(options: ProgressOptions): Progress {
     const line = statusLine([...running.values()], options);
     options.overwrite(paint.note(line.slice(0, options.width() - 1)));
   };
-  const stopTimer = repeatEvery(500, show);
+  const stopTimer = repeatEvery(0.5, show);
   let ended = false;
   return {
     step(progress) {
@@ -60,7 +59,7 @@ const linesOfSteps = 30;
 /** A line for each finished step, and one every half minute inside a long step, for pipes and logs. */
 export function lineProgress(options: ProgressOptions): Progress {
   const running: Running = new Map();
-  const stopTimer = repeatEvery(30_000, () => {
+  const stopTimer = repeatEvery(30, () => {
     const all = [...running.values()];
     if (all.length === 0) return;
     const line = statusLine(

@@ -10,10 +10,10 @@ import type { Terminal } from "../terminal.ts";
 import { sentenceOf } from "../../../api/jobs/sentence-of.ts";
 import { writeInto } from "../write-files.ts";
 import { folderReader } from "./folder-reader.ts";
-import { repeatEvery } from "../../../runtime/timers.node.ts";
+import { repeatEvery } from "../../../runtime/clock.ts";
 
 /** How often a job looks whether another one has found an error. */
-const lookMilliseconds = 500;
+const lookSeconds = 0.5;
 
 /** `talus run-job`: answers a job, writes the answer beside it, and comes back with the exit code. */
 export async function runJobFile({ paths, json }: Settings, terminal: Terminal, signals: Signals): Promise<number> {
@@ -35,7 +35,7 @@ export async function runJobFile({ paths, json }: Settings, terminal: Terminal, 
   };
   look();
   signals.soon.addEventListener("abort", look, { once: true });
-  const stopLooking = repeatEvery(lookMilliseconds, look);
+  const stopLooking = repeatEvery(lookSeconds, look);
   const answer = await runJob(job, bundle, ended.signal);
   stopLooking();
   const tell = (text: string): void =>
