@@ -10,8 +10,8 @@ import { joinOrReason } from "./join-queue.ts";
 import { deadlineIn } from "../../runtime/clock.ts";
 import { leaveQueue } from "./leave-queue.ts";
 
-/** Checks a model here and on the workers of a queue; the strongest answer counts. Without the queue, the check is the same
- *  as without `url`, with a warning (W751). */
+/** Checks a model both locally and on the workers of a queue, and returns the strongest answer. If the queue is
+ *  unavailable, the check runs locally, with a warning (W751). */
 export async function checkOnCluster(model: Model, options: CheckOptions, url: string): Promise<Checked> {
   if (model.lowered === null) return check(model, options);
   if (needsThisMachine(options)) return alone(await check(model, options), url, forThisMachine);

@@ -4,28 +4,28 @@ import { buildId } from "../../base/build-id.ts";
 import { tuning } from "../../runtime/tuning.ts";
 import { parseAddress } from "./address.ts";
 
-/** Jobs of one build of Talus: workers of another one leave them alone. */
+/** Each build of Talus has its own queue, so workers never take the jobs of another build. */
 export const queueName = `jobs-${buildId}`;
 
-/** Where things are on the server, which others may use too. */
+/** The prefix of all our keys, since the server may be shared. */
 export const prefix = "talus";
 export const keys = {
   texts: (hash: string) => `${prefix}:texts:${hash}`,
-  /** There as long as somebody waits for the jobs of a run. */
+  /** A heartbeat: the key exists while a client waits for the run's jobs. */
   run: (run: string) => `${prefix}:run:${run}`,
-  /** Workers, each with the time at which it was last seen. */
+  /** A sorted set of the workers, scored by the time of their last heartbeat. */
   workers: `${prefix}:workers`,
-  /** Where runs and jobs are named that nobody waits for any more. */
+  /** The channel that announces cancelled runs and jobs. */
   ended: `${prefix}:ended`,
 } as const;
 
-/** Seconds after which a run or a worker that says nothing counts as gone. */
+/** Seconds without a heartbeat after which a run or a worker counts as dead. */
 export const lifetime = 15;
 
-/** There is no queue to use; the message says why, in words that follow a colon. */
+/** The queue cannot be used. The message gives the reason, as a phrase that follows a colon. */
 export class NoQueue extends Error {}
 
-/** The packages that only a queue needs. */
+/** Loads the optional dependencies. Throws `NoQueue` if they are not installed. */
 async function packages() {
   try {
     const [bullmq, { Redis }] = await Promise.all([import("bullmq"), import("ioredis")]);
@@ -40,8 +40,8 @@ async function packages() {
 
 export type Connection = Awaited<ReturnType<typeof packages>> & { readonly redis: Redis };
 
-/** Connects to a Redis or Valkey server, `redis://user:password@host:port`, or `rediss:` for TLS. Afterwards a lost
- *  connection comes back by itself. Throws `NoQueue` where the server does not answer or refuses. */
+/** Connects to a Redis or Valkey server at `redis://user:password@host:port`, or `rediss:` for TLS. An established
+ *  connection reconnects automatically. Throws `NoQueue` if the server does not answer or denies access. */
 export async function connect(url: string): Promise<Connection> {
   if (!/^rediss?:\/\/./.test(url)) throw new NoQueue("the address must start with redis:// or rediss://");
   const address = parseAddress(url, process.env.TALUS_REDIS_PASSWORD);
@@ -105,7 +105,7 @@ export function reasonOf(error: unknown): string {
   return message;
 }
 
-/** Leaves the server in order, or after some seconds without: one that is gone answers nothing. */
+/** Runs a graceful shutdown, but waits only three seconds for it, since a dead server never replies. */
 export function leave(inOrder: () => Promise<unknown>): Promise<void> {
   const left = inOrder().then(
     () => {},

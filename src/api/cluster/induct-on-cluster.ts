@@ -7,15 +7,15 @@ import { bundleOf } from "../jobs/bundle.ts";
 import { concludeInduction } from "../jobs/conclude-induction.ts";
 import { inductionOf, type Job, newJob } from "../jobs/job.ts";
 import { splitterOf, spread } from "../jobs/split-job.ts";
-import { patience, settle, type TimeLeft, together } from "../jobs/start-jobs.ts";
+import { firstAttemptSeconds, settle, type TimeLeft, together } from "../jobs/start-jobs.ts";
 import { alone, forThisMachine } from "./alone.ts";
 import { NoQueue } from "./connect.ts";
 import { joinOrReason, type Queued } from "./join-queue.ts";
 import { deadlineIn } from "../../runtime/clock.ts";
 import { leaveQueue } from "./leave-queue.ts";
 
-/** Checks an induction here and, obligation by obligation, on the workers of a queue; who is done first answers. Without the
- *  queue, the answer is the same as without `url`, with a warning (W751). */
+/** Checks an induction both locally and, split by obligation, on the workers of a queue. The first to finish gives the
+ *  answer. If the queue is unavailable, the check runs locally, with a warning (W751). */
 export async function inductOnCluster(model: Model, options: InductOptions, url: string): Promise<Checked> {
   if (needsThisMachine(options)) return alone(await induct(model, options), url, forThisMachine);
   const deadline = deadlineIn(options.timeoutSeconds ?? null);
@@ -23,18 +23,18 @@ export async function inductOnCluster(model: Model, options: InductOptions, url:
   const joining = joinOrReason(url, bundle, (text) => options.onNote?.(text));
   const ended = new AbortController();
   const signal = AbortSignal.any([ended.signal, ...(options.signal === undefined ? [] : [options.signal])]);
-  const here = induct(model, { ...options, signal });
-  const there = joining.then((queue) =>
+  const local = induct(model, { ...options, signal });
+  const remote = joining.then((queue) =>
     queue instanceof NoQueue || signal.aborted
       ? null
-      : byJobs(model, options, bundle.hash, queue, signal, deadline.left),
+      : inductByJobs(model, options, bundle.hash, queue, signal, deadline.left),
   );
-  const first = Promise.race([here, there.then((answer) => answer ?? here)]).finally(() => ended.abort());
+  const first = Promise.race([local, remote.then((answer) => answer ?? local)]).finally(() => ended.abort());
   return leaveQueue(first, joining, url, deadline);
 }
 
-/** What follows from the obligations as the workers decide them; null where that is not known. */
-async function byJobs(
+/** Has the workers decide the obligations, and returns the resulting verdict; null if it is `unknown`. */
+async function inductByJobs(
   model: Model,
   options: InductOptions,
   bundle: string,
@@ -43,8 +43,12 @@ async function byJobs(
   left: TimeLeft,
 ): Promise<Checked | null> {
   const { encoding } = options;
-  const told = { ...inductionOf(options), timeoutSeconds: patience, ...(encoding === undefined ? {} : { encoding }) };
-  const job = newJob({ bundle, request: model.request, engine: "induction", options: told });
+  const jobOptions = {
+    ...inductionOf(options),
+    timeoutSeconds: firstAttemptSeconds,
+    ...(encoding === undefined ? {} : { encoding }),
+  };
+  const job = newJob({ bundle, request: model.request, engine: "induction", options: jobOptions });
   const split = splitterOf(model);
   const ask = (part: Job): Promise<PlainAnswer> => queued.run(part, signal);
   const answer = await together(spread(job, split, queued.places), (part) => settle(part, ask, split, signal, left));

@@ -26,45 +26,45 @@ import { tuning } from "../../runtime/tuning.ts";
 import { Availability } from "./availability.ts";
 import { renewExpiry } from "./renew-expiry.ts";
 
-/** A job that somebody waits for. */
+/** A job whose answer has not arrived yet. */
 interface Pending {
   readonly text: string;
   readonly answer: Promise<PlainAnswer>;
   readonly settle: (answer: PlainAnswer) => void;
-  /** How often a worker has failed to answer it. */
+  /** The number of failed attempts. */
   failures: number;
 }
 
-/** How often jobs are looked for that the server has lost, or whose answer has not arrived. */
-const lookMilliseconds = 3_000;
+/** The interval of polling for lost jobs and missed answers. */
+const defaultPollMilliseconds = 3_000;
 
-/** Failures after which a job has no answer. */
-const mostFailures = 3;
+/** A job is given up as `unknown` after this many failed attempts. */
+const maxFailures = 3;
 
 const { keptSeconds } = tuning.queue;
 
-/** A runner on all workers of a queue. */
+/** A runner that distributes jobs over the workers of a queue. */
 export interface Queued extends Runner {
   /** Returns why the queue cannot answer jobs at present; null if it can. */
   readonly outage: () => string | null;
-  /** Says that nobody waits any more, which ends all jobs of this run, and leaves the server. */
+  /** Cancels all jobs of this run, and disconnects. */
   readonly end: () => Promise<void>;
 }
 
-/** Joins the queue on a server. `tell` takes what is worth knowing later. Throws `NoQueue` where there is no server, or no
- *  worker of this version. */
+/** Connects to the queue and registers a run. `tell` receives later status notes, such as an outage. Throws `NoQueue`
+ *  if the server is unreachable or has no worker of this build. */
 export async function joinQueue(
   url: string,
   bundle: Bundle,
   tell: (text: string) => void,
-  pollMilliseconds: number = lookMilliseconds,
+  pollMilliseconds: number = defaultPollMilliseconds,
 ): Promise<Queued> {
   const connection = await connect(url);
   const { redis } = connection;
   try {
-    const places = await replyTo(placesOf(connection));
+    const places = await replyTo(countSlots(connection));
     const run = randomUUID().slice(0, 8);
-    const queued = new Waiting(connection, bundle, run, tell);
+    const queued = new PendingJobs(connection, bundle, run, tell);
     await replyTo(queued.begin());
     queued.poll(pollMilliseconds);
     return {
@@ -81,7 +81,7 @@ export async function joinQueue(
   }
 }
 
-/** The queue, or why there is none, which is also told. */
+/** Like `joinQueue`, but returns `NoQueue` instead of throwing it, and reports its reason through `tell`. */
 export async function joinOrReason(
   url: string,
   bundle: Bundle,
@@ -96,8 +96,8 @@ export async function joinOrReason(
   }
 }
 
-/** Jobs that the workers of this version can answer at a time. Throws `NoQueue` for none. */
-async function placesOf({ redis }: Connection): Promise<number> {
+/** Returns the total number of slots of the live workers of this build. Throws `NoQueue` if no such worker exists. */
+async function countSlots({ redis }: Connection): Promise<number> {
   const seen = await redis.zrangebyscore(keys.workers, (await serverTime(redis)) - lifetime, "+inf");
   const workers = seen.map((text) => text.split(" "));
   const own = workers.filter(([, talus]) => talus === buildId);
@@ -110,8 +110,8 @@ async function placesOf({ redis }: Connection): Promise<number> {
   );
 }
 
-/** The jobs of one run. Each has one answer, whatever workers and the server lose or do twice. */
-class Waiting {
+/** The pending jobs of one run. Each is settled exactly once, even if a worker or the server loses or repeats it. */
+class PendingJobs {
   readonly availability: Availability;
   readonly #connection: Connection;
   readonly #bundle: Bundle;
@@ -120,7 +120,7 @@ class Waiting {
   readonly #pending = new Map<string, Pending>();
   readonly #queue: InstanceType<Connection["Queue"]>;
   readonly #events: InstanceType<Connection["QueueEvents"]>;
-  #cancelLook: () => void = () => {};
+  #cancelPoll: () => void = () => {};
   #isOver = false;
 
   constructor(connection: Connection, bundle: Bundle, run: string, tell: (text: string) => void) {
@@ -132,7 +132,7 @@ class Waiting {
     const options = { connection: connection.redis, prefix };
     this.#queue = new connection.Queue(queueName, options);
     this.#events = new connection.QueueEvents(queueName, options);
-    this.#queue.on("error", () => {}); // the connection comes back by itself
+    this.#queue.on("error", () => {}); // ioredis reconnects automatically
     this.#events.on("error", () => {});
     this.#events.on("completed", ({ jobId, returnvalue }) => this.#receive(jobId, returnvalue));
     this.#events.on("failed", ({ jobId, failedReason }) => void this.#retry(jobId, failedReason).catch(() => {}));
@@ -140,7 +140,7 @@ class Waiting {
 
   async begin(): Promise<void> {
     await this.#events.waitUntilReady();
-    await this.#keep();
+    await this.#heartbeat();
   }
 
   run(job: Job, signal: AbortSignal): Promise<PlainAnswer> {
@@ -161,7 +161,7 @@ class Waiting {
 
   async end(): Promise<void> {
     this.#isOver = true;
-    this.#cancelLook();
+    this.#cancelPoll();
     const { redis } = this.#connection;
     const open = [...this.#pending.keys()];
     for (const id of open) this.#settle(id, unanswered("interrupted", ""));
@@ -182,7 +182,7 @@ class Waiting {
     pending?.settle(answer);
   }
 
-  /** Adds a job, or does nothing where the server has it. */
+  /** Adds a job to the queue. This is idempotent, since BullMQ ignores a known job id. */
   async #post(id: string): Promise<void> {
     const pending = this.#pending.get(id);
     if (pending === undefined) return;
@@ -191,7 +191,7 @@ class Waiting {
       await this.#queue.add("job", pending.text, { jobId: id, removeOnComplete, removeOnFail: true });
       await renewExpiry(this.#connection, [id]);
     } catch (error) {
-      if (this.#connection.redis.status !== "ready") return; // it is looked for later
+      if (this.#connection.redis.status !== "ready") return; // `poll` posts it again after a reconnect
       const reason = reasonOf(error);
       this.#tell(`The queue is not accepting jobs: ${reason}. Continuing locally.`);
       this.#settle(id, unanswered("incomplete", `the queue is not accepting jobs: ${reason}`));
@@ -199,7 +199,7 @@ class Waiting {
   }
 
   #receive(id: string, value: unknown): void {
-    if (!this.#pending.has(id)) return; // of another run, or answered before
+    if (!this.#pending.has(id)) return; // another run's job, or a duplicate answer
     const answer = typeof value === "string" ? answerIn(value) : null;
     this.#settle(id, answer ?? unanswered("incomplete", "a worker returned no result"));
   }
@@ -207,8 +207,8 @@ class Waiting {
   async #retry(id: string, reason: string): Promise<void> {
     const pending = this.#pending.get(id);
     if (pending === undefined) return;
-    if (++pending.failures >= mostFailures) return this.#settle(id, unanswered("incomplete", reason));
-    await this.#keep();
+    if (++pending.failures >= maxFailures) return this.#settle(id, unanswered("incomplete", reason));
+    await this.#heartbeat();
     await this.#post(id);
   }
 
@@ -216,11 +216,11 @@ class Waiting {
     this.#settle(id, unanswered("interrupted", ""));
     if (this.#isOver) return;
     await this.#connection.redis.publish(keys.ended, id).catch(() => {});
-    await this.#queue.remove(id).catch(() => {}); // a worker has it
+    await this.#queue.remove(id).catch(() => {}); // fails if a worker is running the job
   }
 
-  /** Says that the run goes on, and gives the server the texts where it has lost them. */
-  async #keep(): Promise<void> {
+  /** Renews the run's heartbeat, and uploads the bundle if the server does not have it. */
+  async #heartbeat(): Promise<void> {
     const { redis } = this.#connection;
     await redis.set(keys.run(this.#run), "", "EX", lifetime);
     const texts = keys.texts(this.#bundle.hash);
@@ -228,12 +228,12 @@ class Waiting {
     await renewExpiry(this.#connection);
   }
 
-  /** Now and then: asks for the jobs that wait, since a server that was started again may have forgotten them, and events
-   *  may have been lost. Also notices a silent server, or that the last worker is gone. */
+  /** Periodically checks the pending jobs, since a restarted server may have lost them and events may be missed. Also
+   *  detects a silent server, and the loss of the last worker. */
   poll(milliseconds: number): void {
-    const look = async (): Promise<void> => {
+    const checkPending = async (): Promise<void> => {
       if (this.#connection.redis.status !== "ready") throw new NoQueue(noReply);
-      await this.#keep();
+      await this.#heartbeat();
       await Promise.all(
         [...this.#pending.keys()].map(async (id) => {
           const job = await this.#queue.getJob(id);
@@ -241,10 +241,10 @@ class Waiting {
           else if (job.finishedOn !== undefined && job.returnvalue !== null) this.#receive(id, job.returnvalue);
         }),
       );
-      await placesOf(this.#connection);
+      await countSlots(this.#connection);
     };
-    this.#cancelLook = callAfter(milliseconds, () => {
-      void replyTo(look())
+    this.#cancelPoll = callAfter(milliseconds, () => {
+      void replyTo(checkPending())
         .then(() => this.availability.succeed())
         .catch((error: unknown) => this.availability.fail(reasonOf(error)))
         .finally(() => {

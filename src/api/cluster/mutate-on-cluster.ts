@@ -7,7 +7,8 @@ import { NoQueue } from "./connect.ts";
 import { joinOrReason } from "./join-queue.ts";
 import { mutantCheckers } from "../jobs/mutant-checkers.ts";
 
-/** Shares the mutants between this machine and the workers of a queue. Without the queue, it warns (W751) and goes on. */
+/** Divides the mutants between this machine and the workers of a queue. If the queue is unavailable, all run locally,
+ *  with a warning (W751). */
 export async function mutateOnCluster(model: Model, options: MutateOptions, url: string): Promise<Checked> {
   if (options.mutant !== undefined) return alone(await mutate(model, options), url, forThisMachine);
   const queue = await joinOrReason(url, bundleOf(model), (text) => options.onNote?.(text));

@@ -1,8 +1,8 @@
 import { tuning } from "../../runtime/tuning.ts";
 import { type Connection, prefix, queueName } from "./connect.ts";
 
-/** Sets or renews the expiry of the queue's keys, which BullMQ would keep forever, and of these jobs; by default, of
- *  all that wait or run. */
+/** Sets or renews the expiry of the queue's keys, which BullMQ would keep forever, and of the jobs `ids`. These default
+ *  to all waiting and active jobs. */
 export async function renewExpiry({ redis, QueueKeys }: Connection, ids?: readonly string[]): Promise<void> {
   const names = new QueueKeys(prefix);
   const listed = (list: string): Promise<string[]> => redis.lrange(names.toKey(queueName, list), 0, -1);

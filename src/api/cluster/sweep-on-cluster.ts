@@ -12,11 +12,12 @@ import { joinOrReason } from "./join-queue.ts";
 import { deadlineIn } from "../../runtime/clock.ts";
 import { leaveQueue } from "./leave-queue.ts";
 
-/** Places that the engines of one check can use well. */
-const leastPlaces = 4;
+/** The worker slots that one check can keep busy. This determines how many combinations run at a time. */
+const minSlotsPerCheck = 4;
 
-/** Checks a model with each combination of constants. The workers of a queue share them; this machine works on one after the
- *  other. They share the time limit. Without the queue, the sweep is the same as without `url`, with a warning (W751). */
+/** Checks a model with each combination of constants, under one time limit. The queue's workers check several
+ *  combinations in parallel, while this machine checks one at a time. If the queue is unavailable, the sweep runs
+ *  locally, with a warning (W751). */
 export async function sweepOnCluster(
   model: Model,
   combinations: readonly Combination[],
@@ -29,7 +30,7 @@ export async function sweepOnCluster(
   const joined = await joinOrReason(url, bundle, (text) => options.onNote?.(text));
   const rest = { ...options, timeoutSeconds: run.budget.deadline.left() ?? undefined };
   if (joined instanceof NoQueue) return alone(await sweep(model, combinations, rest, check), url, joined.message);
-  const atOnce = Math.min(combinations.length, Math.max(1, Math.floor(joined.places / leastPlaces)));
+  const atOnce = Math.min(combinations.length, Math.max(1, Math.floor(joined.places / minSlotsPerCheck)));
   const runner: Runner = { ...joined, places: Math.ceil(joined.places / atOnce) };
   const here = new Slots(1);
   const ask = async (one: Model, own: CheckOptions): Promise<Checked> => {

@@ -1,6 +1,7 @@
 import type { StartEngine } from "../../portfolio/remote-executor.ts";
 
-/** Starts engines as soon as there is a place for them; null: there never is one. */
+/** Returns a starter that defers each engine until `starting` resolves. If that gives null, the engine reports a
+ *  failure. */
 export function whenReady(starting: Promise<StartEngine | null>): StartEngine {
   return (engine, options, tell, awaited) => {
     let isOver = false;

@@ -10,15 +10,15 @@ import type { StoredAnswer } from "./job-files.ts";
 import { replayAnswer } from "./replay-answer.ts";
 import { unanswered } from "./run-job.ts";
 
-/** The part of a stored answer that counts, and the reason where that needs one. */
+/** The trusted part of a stored answer, with a warning if anything was dropped or is doubtful. */
 export interface Admitted {
   readonly answer: PlainAnswer;
   readonly warning?: Diagnostic;
 }
 
-/** Decides how far `merge` believes the answer to the job in the file `name`. An error counts if it replays (W754).
- *  Anything else counts only if it comes from this build (W753), or `acceptOtherBuilds`. Format 1 has no identities to
- *  compare, so its answers count for its own jobs, with W755. */
+/** Decides how far `merge` trusts the answer to the job in the file `name`. An error counts if it replays (W754).
+ *  Anything else counts only if it comes from this build (W753), or with `acceptOtherBuilds`. Format 1 records no
+ *  build, so its answers to format 1 jobs are trusted with a warning (W755). */
 export function admitAnswer(
   model: Model,
   { name, job }: { readonly name: string; readonly job: Job },

@@ -6,8 +6,8 @@ import { type Bundle, bundleHost } from "./bundle.ts";
 import { inductionOf, type Job } from "./job.ts";
 import type { Options } from "../options.ts";
 
-/** Reads the model of a job from its texts, and asks the engine. `unknown` where the spec reads more than these: without it,
- *  any answer may be wrong. */
+/** Reads a job's model from its bundle, and runs the job's engine. Returns `unknown` if the spec reads anything outside
+ *  the bundle, since the result may depend on it. */
 export async function answerJob(
   job: Job,
   bundle: Bundle,
@@ -27,9 +27,9 @@ export async function answerJob(
   };
 }
 
-/** Asks about a model what the job does. */
+/** Runs the job's engine, with the job's options, on a model that is already read. */
 export async function askEngine({ engine, options }: Job, model: Model, listeners: Options = {}): Promise<Checked> {
-  const common = { ...options, ...listeners, workers: 1, diskMegabytes: 0 }; // other jobs have the other processors
+  const common = { ...options, ...listeners, workers: 1, diskMegabytes: 0 }; // one thread for each job
   const { workSeconds } = options;
   if (engine !== "induction" && workSeconds !== undefined) {
     const { checkMutant } = await import("../../portfolio/mutant-portfolio.ts");

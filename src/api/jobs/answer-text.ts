@@ -3,7 +3,7 @@ import { isObject } from "../suite/read-expectations.ts";
 import { plainJson } from "./plain-json.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 
-/** An answer as JSON, with large integers and maps in objects of one field. */
+/** Serializes an answer as JSON. A bigint becomes `{$integer}`, and a map `{$map}`. */
 export function answerToText(answer: PlainAnswer): string {
   return plainJson(answer, (_, value) => {
     if (typeof value === "bigint") return { $integer: String(value) };
@@ -38,7 +38,7 @@ function isAnswer({ verdict, others, warnings, stats }: Readonly<Record<string, 
   return Array.isArray(others) && [verdict, ...others].every(isVerdict) && Array.isArray(warnings) && isObject(stats);
 }
 
-/** The answer that `answerToText` has written; null for any other text. */
+/** Parses the output of `answerToText`; null for any other text. */
 export function answerIn(text: string): PlainAnswer | null {
   try {
     const read: unknown = JSON.parse(text, (_, value: unknown) => {

@@ -12,15 +12,15 @@ import { checkAbilities } from "../../portfolio/conclude.ts";
 import type { Induction } from "./job.ts";
 import { readDataFiles } from "./read-data-files.ts";
 
-/** All texts that a model is read from, so that it can be read where its files are not. */
+/** The source files of a model, packed so that a machine without them can read it. */
 export interface Bundle {
   readonly hash: string;
-  /** The texts by path, as one JSON object; null for files that were looked for and are not there. */
+  /** A JSON object from path to content. Null marks a file that was looked up and does not exist. */
   readonly text: string;
 }
 
-/** The texts that a model was read from, with the data files that the check reads for any of the combinations, or for
- *  the induction. Variables of the environment are not among them: they hold secrets. */
+/** Packs the files that a model was read from, and the data files that the check reads under any of the combinations or
+ *  in the induction. Environment variables are not packed, since they may hold secrets. */
 export function bundleOf(model: Model, combinations: readonly Combination[] = [], induction?: Induction): Bundle {
   const requests = combinations.map((constants) => withConstants(model.request, constants));
   const invariants = induction && [...induction.candidate, ...(induction.safety ?? [])];
@@ -43,13 +43,13 @@ export function packedFiles({ texts }: Model): readonly string[] {
   return [...texts].flatMap(([path, text]) => (text === null ? [] : [path])).sort();
 }
 
-/** The bundle with this text; null where it is not the one that `hash` names. */
+/** Returns the bundle with this text; null if the text is malformed or does not match `hash`. */
 export function bundleWith(text: string, hash: string): Bundle | null {
   return hashOf(text) === hash && isObject(jsonIn(text)) ? { hash, text } : null;
 }
 
-/** A host of the texts of a bundle, and of nothing else: no disk, no environment. `missing`: a spec that asked for more,
- *  in words; null as long as none has. */
+/** Returns a file host that serves only the bundle, without a disk or an environment. `missing` describes a read that
+ *  the bundle could not serve, or is null if all reads were served. */
 export function bundleHost({ text }: Bundle): { readonly host: FileHost; readonly missing: () => string | null } {
   const read = jsonIn(text);
   const texts = new Map(isObject(read) ? Object.entries(read) : []);

@@ -4,7 +4,7 @@ import { inductionOf } from "./job.ts";
 import { type Answered, joinAnswers } from "./join-answers.ts";
 import type { Options } from "../options.ts";
 
-/** What follows from the obligations that these jobs have decided, as `induct` says it; null where none has an answer. */
+/** Returns the verdict of `induct` for the obligations that these jobs have decided; null if no job has an answer. */
 export async function concludeInduction(
   model: Model,
   jobs: readonly Answered[],

@@ -17,8 +17,8 @@ import {
 import { hasReachedItsLimit } from "./join-answers.ts";
 import { smallerJobs, splitterOf, withTwiceTheTime } from "./split-job.ts";
 
-/** Smaller jobs for those of a folder that have reached their limit, as files beside them, with the new list; one that cannot
- *  be split gets more time. No file where none has. */
+/** Subdivides the folder's timed-out jobs, and returns the new job files and the updated `run.json`. A job that cannot
+ *  be split is repeated with twice the time. Returns no files if no job timed out. */
 export function continueRun(read: ReadFile): readonly OutFile[] | Diagnostic {
   const run = readRun(read);
   if ("code" in run) return run;

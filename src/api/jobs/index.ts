@@ -1,6 +1,6 @@
-// cluster: a run as independent questions that any machine can answer. Input: a model and what an engine is told.
-// Output: jobs, which are plain data with a hash as their name, and the strongest answer that theirs give together. A
-// job does not know where it runs. Start reading at `job.ts`, then `start-jobs.ts`.
+// Splits a run into independent jobs that any machine can run, and merges their answers. Input: a model and the
+// engines' options. Output: jobs, which are plain data named by their hash, and the strongest answer that their results
+// support. A job does not depend on where it runs. Start reading at `job.ts`, then `start-jobs.ts`.
 export { answerIn, answerToText } from "./answer-text.ts";
 export { type Bundle, bundleOf, bundleWith } from "./bundle.ts";
 export { idOf, type Job, jobOf, newJob, optionsFor } from "./job.ts";

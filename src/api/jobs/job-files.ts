@@ -16,32 +16,32 @@ import { formatVersions, unsupportedFormat } from "../../base/stored-formats.ts"
 import { strengthOf } from "../../portfolio/rank.ts";
 import { unanswered } from "./run-job.ts";
 
-/** Gives the text of a file in the folder of the jobs; null where there is none. */
+/** Returns the content of a file in the job folder; null if it does not exist. */
 export type ReadFile = (name: string) => string | null;
 
 const numbered = (content: object): string => plainJson({ formatVersion: formatVersions.jobs, ...content });
 
-/** The list of a folder with jobs. */
+/** The manifest of a job folder. */
 export const runFile = "run.json";
 export const jobFile = (number: number): string => `job-${number}.json`;
 export const fileOfJob = (number: number, job: Job): OutFile => ({ name: jobFile(number), text: numbered(job) });
 const answerFile = (job: string): string => `answer-of-${job}`;
 
-/** There when a job has found an error: then no other one about the same constants has to be answered. */
+/** The marker file that a job writes when it finds an error. Other jobs with the same constants can then stop. */
 export const stopFileOf = ({ request }: Job): string => `error-found-${hashOf(plainJson(request.constants ?? []))}`;
 
 const textsFile = (bundle: string): string => `texts-${bundle}.json`;
 
-/** The texts that jobs are about, as a file named by its content. */
+/** Returns the file that stores a bundle, named by its hash. */
 export function fileOfBundle({ hash, text }: Bundle): OutFile {
   return { name: textsFile(hash), text };
 }
 
-/** What `runFile` says: the whole question, and the jobs that answer it together, in the order of their files. */
+/** The content of `runFile`: the original request, and its jobs in the order of their file numbers. */
 export interface SplitRun {
   readonly request: ModelRequest;
   readonly bundle: string;
-  /** Constants that the question is asked for one after the other; without a sweep one, which is empty. */
+  /** The combinations of a sweep. A run without a sweep has one empty combination. */
   readonly combinations: readonly Combination[];
   readonly jobs: readonly ListedJob[];
 }
@@ -50,11 +50,11 @@ export interface ListedJob {
   readonly job: Job;
   /** Index in `combinations`. */
   readonly combination: number;
-  /** The job that this one is a part of, by its index; null: of the whole question. */
+  /** The index of the parent job that was subdivided into this one; null for a top-level job. */
   readonly of: number | null;
 }
 
-/** The list of the jobs in a folder, or E750. */
+/** Reads the folder's manifest, or returns E750. */
 export function readRun(read: ReadFile): SplitRun | Diagnostic {
   const text = read(runFile);
   if (text === null) return wrong(runFile, "cannot be read");
@@ -77,7 +77,7 @@ function combinationsIn(value: unknown): readonly Combination[] | null {
   return Array.isArray(value) && value.length > 0 && value.every(isCombination) ? value : null;
 }
 
-/** A part comes after the job that it is a part of. */
+/** Parses an entry of the manifest; null if it is invalid. A parent must precede its parts, which excludes cycles. */
 function listedJob(value: unknown, index: number, combinations: number): ListedJob | null {
   if (!isObject(value)) return null;
   const { combination, of = null } = value;
@@ -87,12 +87,12 @@ function listedJob(value: unknown, index: number, combinations: number): ListedJ
   return { job, combination, of };
 }
 
-/** The list as a file. */
+/** Serializes the manifest. */
 export function fileOfRun(run: SplitRun): OutFile {
   return { name: runFile, text: numbered(run) };
 }
 
-/** A job with its texts, or a finding that says what is wrong with the files (E750). */
+/** Reads a job and its bundle, or returns E750. */
 export function readJob(name: string, read: ReadFile): { readonly job: Job; readonly bundle: Bundle } | Diagnostic {
   const text = read(name);
   if (text === null) return wrong(name, "cannot be read");
@@ -104,7 +104,7 @@ export function readJob(name: string, read: ReadFile): { readonly job: Job; read
   return "code" in bundle ? bundle : { job, bundle };
 }
 
-/** The texts with this hash, or E750. */
+/** Reads the bundle with this hash, or returns E750. */
 export function readBundle(hash: string, read: ReadFile): Bundle | Diagnostic {
   const texts = read(textsFile(hash));
   if (texts === null) return wrong(textsFile(hash), "cannot be read: it must be in the same folder as the jobs");
@@ -115,19 +115,19 @@ function wrong(path: string, reason: string): Diagnostic {
   return jobDiagnostic("E750", { path, reason }, noSpan);
 }
 
-/** The answer to a job as a file beside it. */
+/** Serializes the answer to the job in the file `name`. */
 export function fileOfAnswer(name: string, job: Job, answer: PlainAnswer): OutFile {
   const text = numbered({ job: idOf(job), build: buildId, answer: jsonIn(answerToText(answer)) });
   return { name: answerFile(name), text };
 }
 
-/** An answer with the build that gave it; null in format 1. */
+/** An answer and the build that produced it. Format 1 records no build. */
 export interface StoredAnswer {
   readonly answer: PlainAnswer;
   readonly build: string | null;
 }
 
-/** The answer to the job in this file; null where there is none, or one to another job. */
+/** Reads the answer to the job in the file `name`; null if it is missing, malformed or belongs to another job. */
 export function readAnswer(name: string, job: Job, read: ReadFile): StoredAnswer | null {
   const stored = jsonIn(read(answerFile(name)) ?? "");
   if (!isObject(stored) || stored["job"] !== idOf(job)) return null;
@@ -139,7 +139,8 @@ export function readAnswer(name: string, job: Job, read: ReadFile): StoredAnswer
   return answer && { answer, build: typeof stored["build"] === "string" ? stored["build"] : null };
 }
 
-/** Whether this build has found an error in another job of the folder. The stop file alone may be of an earlier run. */
+/** Whether this build has found an error in another job of the folder. The stop file alone is not enough, since an
+ *  earlier run may have left it. */
 export function isStopped(name: string, job: Job, read: ReadFile): boolean {
   const finder = read(stopFileOf(job))?.trim();
   if (finder === undefined || finder === name) return false;
@@ -161,7 +162,7 @@ export function obsoleteFiles(read: ReadFile, files: readonly OutFile[]): readon
   return [...ofJobs, ...(isHash ? [textsFile(run.bundle)] : [])].filter((name) => !texts.has(name));
 }
 
-/** Whether the answer of a job makes the other jobs needless. An induction reports all obligations that fail. */
+/** Whether this answer makes the other jobs unnecessary. An induction continues, to report every failed obligation. */
 export function stopsOthers(job: Job, answer: PlainAnswer): boolean {
   return strengthOf(answer.verdict) === "violated" && job.engine !== "induction";
 }

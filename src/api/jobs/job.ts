@@ -8,15 +8,15 @@ import { isObject } from "../suite/read-expectations.ts";
 import { buildId } from "../../base/build-id.ts";
 import type { PlainOptions } from "../../portfolio/options.ts";
 
-/** A question that can be answered anywhere: one engine of `check` or obligations of `induct`, a part of the model, and a
- *  limit. Plain data that JSON can hold. */
+/** A self-contained unit of work, as plain JSON data: one engine of `check` or some obligations of `induct`, a part of
+ *  the model, and a time limit. */
 export interface Job {
   /** The version of Talus that made the job, and its build; format 1 has no build. */
   readonly talus: string;
   readonly build?: string;
-  /** Hash of the texts that the model is read from, see `Bundle`. */
+  /** The hash of the model's `Bundle`. */
   readonly bundle: string;
-  /** The part: its invariants, constants and first actions. */
+  /** Selects the job's part of the model, by invariants, constants and first actions. */
   readonly request: ModelRequest;
   readonly engine: EngineName | "induction";
   readonly options: JobOptions;
@@ -39,27 +39,27 @@ export type JobOptions = Pick<
 > &
   Partial<Induction & Share> & {
     readonly timeoutSeconds: number;
-    /** The budget of a mutant. All engines share it, led by that of the job. */
+    /** The budget of a mutant. All engines share it, and the job's `engine` leads. */
     readonly workSeconds?: number;
   };
 
-/** What `induct` is asked. */
+/** The options that define the obligations of `induct`. */
 export type Induction = Pick<InductOptions, "candidate" | "safety" | "length">;
 
-/** The name of a job: a hash of all that its answer depends on. */
+/** Returns a job's id: a hash of everything that its answer depends on. */
 export function idOf(job: Job): string {
   return hashOf(JSON.stringify(job));
 }
 
-/** A job of this version of Talus with this text. */
+/** Stamps a job with the version and build of this Talus. */
 export function newJob(job: Omit<Job, "talus">): Job {
   return { talus: version, build: buildId, ...job };
 }
 
-/** What an engine is told, as far as a job can have it; walks without an end are many. */
+/** Selects the options that a job may carry. An infinite number of walks becomes a finite one, which JSON can hold. */
 export function optionsFor(options: PlainOptions, timeoutSeconds: number): JobOptions {
   const { walks } = options;
-  // the memory is that of the machine which answers
+  // the machine that runs the job sets the memory limit
   const isOfJob = (name: string): boolean => Object.hasOwn(optionFields, name) && name !== "memoryMegabytes";
   return {
     ...Object.fromEntries(Object.entries(options).filter(([name, value]) => isOfJob(name) && value !== undefined)),
@@ -69,7 +69,7 @@ export function optionsFor(options: PlainOptions, timeoutSeconds: number): JobOp
   };
 }
 
-/** The induction that a job has a part of. */
+/** Selects the options that define the job's induction. */
 export function inductionOf({ candidate = [], safety, length }: Partial<Induction>): Induction {
   return { candidate, ...(safety === undefined ? {} : { safety }), ...(length === undefined ? {} : { length }) };
 }
@@ -115,7 +115,7 @@ const optionFields: Readonly<Record<keyof JobOptions, Kind>> = {
   workSeconds: "number",
 };
 
-/** A value as a job; null where it is not one. It may come from anywhere, so only what a job can have is taken. */
+/** Validates parsed JSON as a job; null if it is not one. The input is untrusted, so unknown options are rejected. */
 export function jobOf(value: unknown): Job | null {
   if (!isObject(value)) return null;
   const { talus, build, bundle, options } = value;
@@ -127,12 +127,12 @@ export function jobOf(value: unknown): Job | null {
   return { ...maker, bundle, request, engine, options: { ...options, timeoutSeconds: options.timeoutSeconds } };
 }
 
-/** A value as a request for a model; null where it is not one. */
+/** Validates parsed JSON as a model request; null if it is not one. */
 export function requestOf(value: unknown): ModelRequest | null {
   return hasOnly(value, requestFields) && value.spec !== undefined ? { ...value, spec: value.spec } : null;
 }
 
-/** Whether a value is an object with no other fields than these, each of its kind. */
+/** Whether a value is an object whose fields are all listed in `fields`, and have the listed types. */
 function hasOnly(value: unknown, fields: Readonly<Record<string, Kind>>): value is Partial<ModelRequest & JobOptions> {
   return (
     isObject(value) &&

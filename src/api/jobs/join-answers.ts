@@ -16,9 +16,9 @@ export interface Answered {
   readonly answer: PlainAnswer;
 }
 
-/** The answer of jobs that are a whole together: the shortest of their violations; else there is no error where none of
- *  them has left out anything, or none up to the bound that all have reached. Precondition: the parts are all that
- *  `splitterOf` made of one job, each with an answer, if only `unknown`. */
+/** Merges the answers of a job's parts. The result is the shortest violation, if any part has one. Otherwise it is
+ *  complete if every part is, or reaches the least depth of any part. Precondition: `parts` are all the parts that
+ *  `splitterOf` made of one job, each with an answer, which may be `unknown`. */
 export function joinAnswers(parts: readonly Answered[]): PlainAnswer {
   const [{ job, answer: only }, ...others] = parts;
   if (job.engine === "induction") return joinObligations(parts.map(({ answer }) => answer));
@@ -31,7 +31,7 @@ export function joinAnswers(parts: readonly Answered[]): PlainAnswer {
   const lists = answers.flatMap((answer) => (answer.obligations === undefined ? [] : [answer.obligations]));
   const obligations = lists.length === answers.length ? mergeObligations(lists, "weakest") : undefined;
   if (violated !== undefined) return { ...violated, obligations };
-  const verdict = common(answers.map((answer) => answer.verdict));
+  const verdict = joinVerdicts(answers.map((answer) => answer.verdict));
   const depth = "depth" in verdict ? Math.max(0, verdict.depth) : 0;
   const warnings = answers.flatMap((answer) => answer.warnings.filter(({ code }) => ofModel.has(code)));
   const beyond = answers.flatMap(({ details }) => details.beyond ?? []).at(0);
@@ -42,22 +42,22 @@ export function joinAnswers(parts: readonly Answered[]): PlainAnswer {
     others: [],
     obligations,
     warnings,
-    details: { ...walksIn(answers), ...(beyond === undefined ? {} : { beyond }) },
+    details: { ...sumWalks(answers), ...(beyond === undefined ? {} : { beyond }) },
   };
 }
 
-/** Whether more time would help. */
+/** Whether the job timed out, so that more time could help. */
 export const hasReachedItsLimit = ({ verdict }: PlainAnswer): boolean =>
   verdict.kind === "unknown" && verdict.reason === "timeout";
 
-/** What a job that was cut short and its parts know together. */
+/** Combines the partial answer of a timed-out job with the merged answer of its parts. */
 export function strongerOf(whole: PlainAnswer, parts: PlainAnswer): PlainAnswer {
   if (whole.details.induction !== undefined) return joinObligations([parts], whole);
   return compareResults(whole, parts) < 0 ? whole : parts;
 }
 
-/** All walks together. */
-function walksIn(answers: readonly PlainAnswer[]): Details {
+/** Sums the walk statistics and merges the coverage of several answers. */
+function sumWalks(answers: readonly PlainAnswer[]): Details {
   const all = answers.flatMap(({ details: { walks } }) => (walks === undefined ? [] : [walks]));
   if (all.length === 0) return {};
   const sum = (count: (one: (typeof all)[number]) => number): number => all.reduce((n, one) => n + count(one), 0);
@@ -73,9 +73,10 @@ function walksIn(answers: readonly PlainAnswer[]): Details {
   };
 }
 
-/** The answer to a part, as far as it is one about the whole: another part may have a shorter counterexample. An action may
- *  have no value on a step of another one ("none" = 3), which the spec does not forbid. The trace of such an error ends with
- *  one of the steps that the part is restricted to, and then it is not known where it comes from. */
+/** Weakens a part's answer to one that is valid for the whole model. A counterexample may not be the shortest, since
+ *  another part can have a shorter one. An evaluation error within the restricted first steps becomes `unknown`: the
+ *  restriction evaluates one action on the steps of another, which can fail (`"none" = 3`) although the spec does
+ *  not. */
 export function ofPart({ request }: Job, answer: PlainAnswer): PlainAnswer {
   const { verdict, details } = answer;
   if (strengthOf(verdict) !== "violated") return answer;
@@ -88,8 +89,8 @@ export function ofPart({ request }: Job, answer: PlainAnswer): PlainAnswer {
   return { ...answer, obligations, verdict: { kind: "unknown", depth: -1, reason: "incomplete", detail } };
 }
 
-/** What all verdicts say; none is a violation. */
-function common(verdicts: readonly Verdict[]): Verdict {
+/** Returns the strongest verdict that all parts support. Precondition: no verdict is a violation. */
+function joinVerdicts(verdicts: readonly Verdict[]): Verdict {
   const within = restrictionsIn(verdicts);
   const restriction = within.length === 0 ? {} : { within };
   const depth = Math.min(...verdicts.map(reach));
@@ -104,7 +105,7 @@ function common(verdicts: readonly Verdict[]): Verdict {
   const proofs = verdicts.flatMap((verdict) => (verdict.kind === "proved" ? [verdict] : []));
   const byStateGraph = [...new Set(proofs.flatMap((proof) => proof.byStateGraph ?? []))];
   const restsOn = proofs.find((proof) => proof.restsOn !== undefined)?.restsOn;
-  // only "proved" can say what it rests on
+  // only a "proved" verdict has the field `restsOn`
   if (proofs.length === verdicts.length || (restsOn !== undefined && depth === Infinity))
     return {
       kind: "proved",
@@ -135,7 +136,8 @@ function refusalIn(verdict: Verdict): string {
   return first?.message ?? "the engine does not support this model";
 }
 
-/** What the parts did not look beyond, but for the first steps that make them parts. */
+/** Returns the constraints and views that restrict the verdicts, except the first-step restrictions added by
+ *  splitting. */
 function restrictionsIn(verdicts: readonly Verdict[]): readonly Restriction[] {
   const all = verdicts.flatMap((verdict) => ("within" in verdict ? (verdict.within ?? []) : []));
   const own = all.filter((restriction) => !isOfFirstSteps(restriction));

@@ -2,9 +2,9 @@ import type { Induction } from "../../answer/index.ts";
 import { leftToOthers, type Obligation } from "../../certificate/induction/obligation.ts";
 import type { PlainAnswer } from "../../portfolio/result.ts";
 
-/** What jobs know together that have decided obligations of one induction. Each names all of them, so one that no job has
- *  decided stays `unknown`. The rest is from the first job: `induct` says what follows. `cut`: a job that had no time for all
- *  of its own, which these were asked instead. */
+/** Merges the results of jobs that each decided some obligations of one induction. Every job lists all obligations, so
+ *  one that no job decided stays `unknown`. The other fields come from the first job; `induct` derives the verdict
+ *  later. `cut` is the answer of a timed-out job that these jobs replace; its decided obligations are kept. */
 export function joinObligations(answers: readonly PlainAnswer[], cut?: PlainAnswer): PlainAnswer {
   const known = answers.filter(({ details }) => details.induction !== undefined);
   if (known.length === 0) return cut ?? answers[0];
@@ -25,12 +25,12 @@ export function joinObligations(answers: readonly PlainAnswer[], cut?: PlainAnsw
   };
 }
 
-/** How much an answer to an obligation says. */
+/** Orders the results of one obligation: not attempted, unknown, holds, fails. */
 function rank({ answer, reason }: Obligation): number {
   return answer === "unknown" ? (reason === leftToOthers ? 0 : 1) : answer === "holds" ? 2 : 3;
 }
 
-/** Obligations by names that differ: those with the same words are counted. */
+/** Gives each obligation a unique key. Obligations with the same description are numbered. */
 function named(induction: Induction | undefined): readonly (readonly [string, Obligation])[] {
   const counts = new Map<string, number>();
   return (induction?.obligations ?? []).map((o) => {

@@ -28,7 +28,7 @@ import { listObligations } from "../../portfolio/obligations/list-obligations.ts
 import { admitAnswer } from "./admit-answer.ts";
 import type { Options } from "../options.ts";
 
-/** The model that the jobs of a folder are about, read from their texts; with E750 where there are none. */
+/** Reads the model of a job folder from its bundle. The model has the diagnostic E750 if that fails. */
 export function modelOfRun(read: ReadFile): Model {
   const run = readRun(read);
   if ("code" in run) return unreadModel({ spec: runFile }, [run]);
@@ -36,8 +36,9 @@ export function modelOfRun(read: ReadFile): Model {
   return "code" in bundle ? unreadModel(run.request, [bundle]) : readModel(run.request, bundleHost(bundle).host);
 }
 
-/** The strongest answer that the jobs of a folder give together, for each combination of constants. A job without an answer
- *  counts as `unknown` (W750). Throws `InternalError` if the cross-check refuted a job and no job has a counterexample. */
+/** Returns the strongest answer that a folder's jobs support, for each combination of constants. A job without an
+ *  answer counts as `unknown` (W750). Throws `InternalError` if the cross-check refuted a job and no job has a
+ *  counterexample. */
 export async function mergeRun(model: Model, read: ReadFile, options: Options = {}): Promise<Checked> {
   const run = begin(options);
   const listed = readRun(read);
@@ -71,13 +72,15 @@ export async function mergeRun(model: Model, read: ReadFile, options: Options = 
   const refuted = answers.flatMap((one) => disagreementIn(one ?? none) ?? []).at(0);
   if (refuted !== undefined && !isCounterexample(answer.verdict)) throw new InternalError(refuted);
   const isOpen = merged.some(({ answer: { verdict } }) => ["bounded", "unknown"].includes(strengthOf(verdict)));
-  const doubts = new Map(admitted.flatMap((one) => one?.warning ?? []).map((warning) => [warning.message, warning]));
+  const trustWarnings = new Map(
+    admitted.flatMap((one) => one?.warning ?? []).map((warning) => [warning.message, warning]),
+  );
   const open = isOpen ? openJobs(listed.jobs, answers) : [];
-  return { ...answer, warnings: [...answer.warnings, ...doubts.values(), ...open] };
+  return { ...answer, warnings: [...answer.warnings, ...trustWarnings.values(), ...open] };
 }
 
-/** The answer with the obligations of its job. They are derived here and not read from the file, so a missing answer and
- *  one from an earlier release have them, too. */
+/** Adds the job's obligations to its answer. They are derived here and not read from the file, so that a missing answer
+ *  and one from an earlier release have them too. */
 function withObligations(answer: PlainAnswer, { engine, request }: Job, model: Model): PlainAnswer {
   const part = { ...model, request };
   const problem = engine === "induction" ? null : pose(part, { traceInvariants: true }).problem;
@@ -86,7 +89,7 @@ function withObligations(answer: PlainAnswer, { engine, request }: Job, model: M
   return { ...marked, obligations: decideObligations(listObligations("check", part, problem), marked) };
 }
 
-/** One answer of the jobs about one model. */
+/** Merges the top-level jobs of one combination into its answer. */
 async function mergeJobs(model: Model, jobs: readonly Answered[], run: Run): Promise<Checked> {
   const induction = jobs.filter(({ job }) => job.engine === "induction");
   const decided = induction.length === 0 ? null : await concludeInduction(model, induction);
@@ -101,7 +104,7 @@ async function mergeJobs(model: Model, jobs: readonly Answered[], run: Run): Pro
   return reportBound(conclude(model, posed, states, run), jobs.at(0)?.job.options.bound);
 }
 
-/** Jobs that more can be known of: without an answer, or at their limit. */
+/** Warns of the jobs that have no answer (W750) or timed out (W752), unless they have been subdivided. */
 function openJobs(jobs: readonly ListedJob[], answers: readonly (PlainAnswer | null)[]): readonly Diagnostic[] {
   const split = new Set(jobs.map(({ of }) => of));
   const find = (code: "W750" | "W752", isOpen: (answer: PlainAnswer | null) => boolean): readonly Diagnostic[] => {

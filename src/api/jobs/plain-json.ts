@@ -1,4 +1,4 @@
-/** A value as JSON in ASCII: the same bytes, and so the same hash, wherever it is written and read. */
+/** Serializes a value as ASCII-only JSON, so that its bytes and its hash do not depend on a file's encoding. */
 export function plainJson(value: unknown, replace?: (key: string, value: unknown) => unknown): string {
   return JSON.stringify(value, replace).replace(
     /[^ -~]/g,

@@ -16,7 +16,8 @@ import type { PlainAnswer } from "../../portfolio/result.ts";
 import { hiddenInput } from "../../search/hidden-input.ts";
 import { inductionOf, type Job } from "./job.ts";
 
-/** Why a stored error was not confirmed. `undecided`: it was not refuted, as only its search could confirm it. */
+/** The reason why a stored error was not confirmed. `undecided` means that it was not refuted either, for example
+ *  because only the original search could reproduce it. */
 export interface ReplayFailure {
   readonly reason: string;
   readonly undecided: boolean;
@@ -56,7 +57,7 @@ function replayInduction(model: Model, job: Job, isInitial: boolean, verdict: Ve
   const checks = [...checksOf(problem, "restriction"), ...required];
   const claims = required.map((check): Wrong => ({ kind: "violated", check }));
   const failure = replayClaims({ ...problem, init, checks }, verdict, [...claims, ...evaluationErrors(checks)]);
-  // the candidate itself may be the expression without a value
+  // the evaluation error may be in the candidate itself, which the replay cannot confirm
   return failure !== null && verdict.kind !== "violated" ? { ...failure, undecided: true } : failure;
 }
 

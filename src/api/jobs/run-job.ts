@@ -6,7 +6,7 @@ import type { Job } from "./job.ts";
 import { supervise } from "../../runtime/supervise.node.ts";
 import type { CutReason } from "../../runtime/supervised-messages.ts";
 
-/** Seconds that an engine may take to notice its limit, and a model to be read. */
+/** Extra seconds before the process is killed, for reading the model and for the engine to notice its limit. */
 const graceSeconds = 10;
 
 const details: Readonly<Record<CutReason, string>> = {
@@ -16,7 +16,7 @@ const details: Readonly<Record<CutReason, string>> = {
   incomplete: "an expression or value is nested too deeply",
 };
 
-/** Answers a job in a supervised process. A spent limit, memory included, is an `unknown`, and so is a bug of Talus. */
+/** Runs a job in a supervised process. A time or memory limit gives `unknown`, as does a bug in Talus. */
 export async function runJob(job: Job, bundle: Bundle, signal: AbortSignal): Promise<PlainAnswer> {
   const { timeoutSeconds, memoryMegabytes: megabytes = null } = job.options;
   const limits = { megabytes, timeoutSeconds: timeoutSeconds + graceSeconds, soon: signal, now: signal };
@@ -28,7 +28,7 @@ export async function runJob(job: Job, bundle: Bundle, signal: AbortSignal): Pro
   }
 }
 
-/** The answer where there is none. */
+/** Builds an `unknown` answer. */
 export function unanswered(reason: Extract<Verdict, { kind: "unknown" }>["reason"], detail: string): PlainAnswer {
   return { kind: "checked", command: "check", ...bareResult({ kind: "unknown", depth: -1, reason, detail }) };
 }

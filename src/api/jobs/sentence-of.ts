@@ -2,7 +2,7 @@ import { headline } from "../../answer/headline.ts";
 import { leftToOthers, type Obligation } from "../../certificate/induction/obligation.ts";
 import type { PlainAnswer } from "../../portfolio/result.ts";
 
-/** What a job has found out, in one sentence. */
+/** Summarizes a job's answer in one sentence. */
 export function sentenceOf({ verdict, details: { induction } }: PlainAnswer): string {
   if (induction === undefined) return headline(verdict);
   const own = induction.obligations.filter(({ reason }) => reason !== leftToOthers);

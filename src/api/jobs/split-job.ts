@@ -7,11 +7,12 @@ import { type Model, pose } from "../../frontend/model/index.ts";
 import { checkAbilities } from "../../portfolio/conclude.ts";
 import type { Job } from "./job.ts";
 
-/** First actions that jobs are split by, one after the other. */
-const mostSteps = 3;
+/** Jobs are split by the actions of at most this many first steps. */
+const maxFirstSteps = 3;
 
-/** Splits jobs of a model: first by invariant, where the engine does more work for more of them, then by the next of the
- *  first actions. The jobs that come back answer the job together; none where it cannot be split. */
+/** Returns a function that splits a job of this model: by invariant if the engine is symbolic, since its work grows
+ *  with their number, and then by the action of the next unrestricted step. The parts together cover the job. The
+ *  function returns no parts if the job cannot be split. */
 export function splitterOf(model: Model): (job: Job) => readonly Job[] {
   const { problem, diagnostics } = pose(model, checkAbilities);
   return (job) => {
@@ -25,8 +26,8 @@ export function splitterOf(model: Model): (job: Job) => readonly Job[] {
   };
 }
 
-/** Splits a job until there are so many, or none of them can be split. The explicit search stays whole: its parts have most
- *  states in common. */
+/** Splits a job breadth-first until there are `count` parts, or none can be split. An explicit search is not split,
+ *  since its parts would visit mostly the same states. */
 export function spread(job: Job, split: (job: Job) => readonly Job[], count: number): readonly Job[] {
   const jobs: Job[] = [];
   const open = [job];
@@ -38,7 +39,7 @@ export function spread(job: Job, split: (job: Job) => readonly Job[], count: num
   return [...jobs, ...open];
 }
 
-/** Parts of a job that has reached its limit, with twice the time; none where it cannot be split. */
+/** Splits a timed-out job, and gives each part twice the time. Returns no parts if the job cannot be split. */
 export function smallerJobs(job: Job, split: (job: Job) => readonly Job[]): readonly Job[] {
   return split(job).map((part) => withTwiceTheTime(part));
 }
@@ -47,14 +48,15 @@ export function withTwiceTheTime(job: Job): Job {
   return { ...job, options: { ...job.options, timeoutSeconds: 2 * job.options.timeoutSeconds } };
 }
 
-/** Precondition of `byInvariant`: dropping the properties and the deadlock check leaves the same spec. It does not where a
- *  temporal property made Spec the default in place of Init and Next (N303), or where a formula can read the options. */
+/** Precondition of `byInvariant`: dropping the properties and the deadlock check leaves the behaviours unchanged. This
+ *  fails if a temporal property made Spec the default instead of Init and Next (N303), or if a formula can read the
+ *  options. */
 function keepsBehaviours(problem: Problem, diagnostics: readonly Diagnostic[]): boolean {
   if (problem.liveness.length > 0 && diagnostics.some(({ code }) => code === "N303")) return false;
   return !hasEffects(problem);
 }
 
-/** A job for each invariant, and one for all that is checked besides. */
+/** Returns a job for each invariant, and one for the properties and the deadlock check. */
 function byInvariant(job: Job, invariants: readonly string[]): readonly Job[] {
   const { request } = job;
   return [
@@ -66,7 +68,7 @@ function byInvariant(job: Job, invariants: readonly string[]): readonly Job[] {
   ];
 }
 
-/** Every other one of the obligations, and the rest of them. */
+/** Splits an induction job in two, which take alternate obligations. */
 function halvesOf(job: Job): readonly Job[] {
   const { rest = 0, of = 1 } = job.options;
   return [rest, rest + of].map((half) => ({ ...job, options: { ...job.options, rest: half, of: 2 * of } }));
@@ -75,14 +77,15 @@ function halvesOf(job: Job): readonly Job[] {
 function byAction(job: Job, problem: Problem): readonly Job[] {
   const { first = [] } = job.request;
   const { program, next } = problem;
-  if (next === null || first.length === mostSteps || job.engine === "proof" || !isSumOfParts(job, problem)) return [];
+  if (next === null || first.length === maxFirstSteps || job.engine === "proof" || !canSplitByAction(job, problem))
+    return [];
   const actions = splitNext(program, next);
   if (actions.length < 2) return [];
   return actions.map(({ name }) => ({ ...job, request: { ...job.request, first: [...first, name] } }));
 }
 
-/** Whether an expression depends on the course of a search, or on chance. */
-const asksForSearch = reaches(
+/** Whether an expression depends on the order of the search, or on random values. */
+const dependsOnSearch = reaches(
   (e) => e.kind === "builtin" && builtin(e.operator).effect !== undefined && !harmless.includes(e.operator),
 );
 
@@ -95,13 +98,13 @@ function hasEffects({ program, init, next, checks }: Problem): boolean {
     next,
     ...[...checks, ...program.assumptions].map(({ expr }) => expr),
   ];
-  return formulas.some((e) => e !== null && asksForSearch(program, e));
+  return formulas.some((e) => e !== null && dependsOnSearch(program, e));
 }
 
-/** Precondition of `byAction`: every check is about single states and steps, and a search keeps the very states that it
- *  finds. Then the whole has no error if no part has one. */
-function isSumOfParts({ engine, request }: Job, problem: Problem): boolean {
-  // a new field of `Problem` does not compile until it is judged here
+/** Precondition of `byAction`: every check concerns a single state or step, and the search does not replace states by
+ *  representatives. The model then has no error if no part has one. */
+function canSplitByAction({ engine, request }: Job, problem: Problem): boolean {
+  // a new field of `Problem` is a type error until it is classified here
   const blocks: Readonly<Record<keyof Problem, boolean>> = {
     program: false,
     init: false,

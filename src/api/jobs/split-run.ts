@@ -13,12 +13,12 @@ import { diagnose } from "../diagnose.ts";
 import { findingsOfInduction } from "../induct.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 
-/** Guided walks that one job takes: about a million steps. */
+/** The number of guided walks in one job: about a million steps. */
 const walks = 100_000;
 
-/** A check of a model without errors, as files: the jobs, counted from 1, the texts that they are about, and a list of them.
- *  `mergeRun` makes one answer of theirs. With a `candidate`, the jobs are those of `induct`. `timeoutSeconds` (default 600) and
- *  `memoryMegabytes` are the limits of each job. */
+/** Splits a check into files: the jobs, numbered from 1, the bundle and the manifest. `mergeRun` combines their
+ *  answers. With a `candidate`, the jobs are those of `induct`. `timeoutSeconds` (default 600) and `memoryMegabytes`
+ *  apply to each job. Precondition: the model has no errors. */
 export function splitRun(
   model: Model,
   options: Options = {},
@@ -48,7 +48,7 @@ function inductionIn(options: Options): Induction | undefined {
   return options.candidate && inductionOf({ ...options, length: Math.max(1, options.length ?? 1) });
 }
 
-/** The jobs of one model. */
+/** Returns the jobs for one combination of constants. */
 function jobsOf(model: Model, bundle: Bundle, options: Options): readonly Job[] {
   const { engines = engineNames, parts = 8, timeoutSeconds = 600, seed = 1, encoding } = options;
   const induction = inductionIn(options);
@@ -56,14 +56,14 @@ function jobsOf(model: Model, bundle: Bundle, options: Options): readonly Job[] 
   const memory = options.memoryMegabytes === undefined ? {} : { memoryMegabytes: options.memoryMegabytes };
   const split = splitterOf(model);
   if (induction !== undefined) {
-    const told = { ...induction, ...(encoding === undefined ? {} : { encoding }), timeoutSeconds, ...memory };
-    return spread(newJob({ bundle: bundle.hash, request, engine: "induction", options: told }), split, parts);
+    const jobOptions = { ...induction, ...(encoding === undefined ? {} : { encoding }), timeoutSeconds, ...memory };
+    return spread(newJob({ bundle: bundle.hash, request, engine: "induction", options: jobOptions }), split, parts);
   }
   return engines.flatMap((engine): readonly Job[] => {
-    const told = { ...optionsFor(optionsOf(engine, { ...options, seed }, 1), timeoutSeconds), ...memory };
-    const job = newJob({ bundle: bundle.hash, request, engine, options: told });
+    const jobOptions = { ...optionsFor(optionsOf(engine, { ...options, seed }, 1), timeoutSeconds), ...memory };
+    const job = newJob({ bundle: bundle.hash, request, engine, options: jobOptions });
     return engine === "walks"
-      ? Array.from({ length: parts }, (_, i) => ({ ...job, options: { ...told, walks, seed: seed + i } }))
+      ? Array.from({ length: parts }, (_, i) => ({ ...job, options: { ...jobOptions, walks, seed: seed + i } }))
       : spread(job, split, parts);
   });
 }

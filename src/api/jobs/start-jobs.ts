@@ -12,9 +12,9 @@ import { tuning } from "../../runtime/tuning.ts";
 import { unanswered } from "./run-job.ts";
 import { leftToOthers } from "../../certificate/induction/obligation.ts";
 
-/** Where jobs are answered. */
+/** Runs jobs, locally or on a queue. */
 export interface Runner {
-  /** Jobs that it answers at a time. */
+  /** The number of jobs that it can run in parallel. */
   readonly places: number;
   /** Never rejects: without an answer, the verdict is `unknown`. */
   readonly run: (job: Job, signal: AbortSignal) => Promise<PlainAnswer>;
@@ -25,12 +25,12 @@ export interface Runner {
 /** Returns the seconds that remain of the run; null without a limit. */
 export type TimeLeft = () => number | null;
 
-/** Seconds that a job has before it is split; its parts have twice as long. */
-export const patience = 20;
+/** The time limit of a job's first attempt. If it times out, it is split, and its parts get twice as long. */
+export const firstAttemptSeconds = 20;
 
-/** Starts engines as jobs. One that takes too long is split, until its parts have answers or cannot be split. Walks go on
- *  with other seeds for as long as the run. The first error that a job finds ends all others, of every engine. `bundle`: the
- *  hash of the texts of the model. */
+/** Returns a starter that runs each engine as jobs. A job that times out is split, until its parts have answers or
+ *  cannot be split. Walks are repeated with new seeds until the run ends. The first error cancels all other jobs, of
+ *  every engine. `bundle` is the hash of the model's bundle. */
 export function jobStarter(model: Model, bundle: string, runner: Runner, left: TimeLeft = () => null): StartEngine {
   const split = splitterOf(model);
   const found = new AbortController();
@@ -38,10 +38,10 @@ export function jobStarter(model: Model, bundle: string, runner: Runner, left: T
     const ended = new AbortController();
     const signal = AbortSignal.any([found.signal, ended.signal]);
     setMaxListeners(0, signal); // every job listens
-    let isTold = false;
+    let isReported = false;
     const end = (event: LastEvent): void => {
-      if (isTold || ended.signal.aborted) return;
-      isTold = true;
+      if (isReported || ended.signal.aborted) return;
+      isReported = true;
       tell(event);
     };
     const finish = (answer: PlainAnswer): void => end({ kind: "answer", answer });
@@ -56,13 +56,13 @@ export function jobStarter(model: Model, bundle: string, runner: Runner, left: T
       }
       return answer;
     };
-    const job = newJob({ bundle, request: model.request, engine, options: optionsFor(options, patience) });
+    const job = newJob({ bundle, request: model.request, engine, options: optionsFor(options, firstAttemptSeconds) });
     const whole =
       engine === "walks"
         ? walk(job, runner.places, ask, signal)
         : together(spread(job, split, runner.places), (part) => settle(part, ask, split, signal, left));
     void whole.then(finish);
-    // while this machine is still at work, an outage costs nothing and the queue may recover
+    // an outage matters only once the local engines have finished; until then the queue may recover
     void awaited?.then(() => runner.whenUnavailable?.().then((reason) => finish(unanswered("incomplete", reason))));
     return async () => ended.abort();
   };
@@ -70,8 +70,8 @@ export function jobStarter(model: Model, bundle: string, runner: Runner, left: T
 
 type Ask = (job: Job) => Promise<PlainAnswer>;
 
-/** The answer to a job, or what its parts know together where it was cut short. A job that cannot be split runs
- *  again with the time that is left; its short first attempt lets the other jobs have their turn. */
+/** Runs a job, and splits it recursively if it times out. A job that cannot be split runs again with the remaining
+ *  time; its first attempt is short so that other jobs get their turn. */
 export async function settle(
   job: Job,
   ask: Ask,
@@ -90,12 +90,12 @@ export async function settle(
   return strongerOf(answer, await ask({ ...job, options: { ...job.options, timeoutSeconds } }));
 }
 
-/** What jobs say together that are a whole. */
+/** Runs the parts of a job in parallel, and merges their answers. */
 export async function together(parts: readonly Job[], ask: Ask): Promise<PlainAnswer> {
   return joinAnswers(await Promise.all(parts.map(async (job) => ({ job, answer: await ask(job) }))));
 }
 
-/** Takes walks in so many places, each time from another seed. Comes back when the run is over. */
+/** Runs walk jobs in `places` worker slots, each job with a new seed. Returns when the run ends. */
 async function walk(job: Job, places: number, ask: Ask, signal: AbortSignal): Promise<PlainAnswer> {
   let seed = job.options.seed ?? 1;
   const go = async (): Promise<PlainAnswer> => {

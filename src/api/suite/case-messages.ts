@@ -2,19 +2,19 @@ import type { EngineName } from "../../answer/index.ts";
 import type { ModelRequest } from "../../frontend/model/index.ts";
 import type { CaseRun } from "./run-case.ts";
 
-/** Data that the thread of one model starts with. */
+/** The request that the worker of one model receives. */
 export interface CaseOrder {
   readonly request: ModelRequest;
-  /** Null: `explore`, and if that does not finish, `bounded`. */
+  /** Null means `explore`, followed by `bounded` if that does not finish. */
   readonly engine: EngineName | null;
   readonly length: number | null;
   readonly walks: number | null;
-  /** For each engine. */
+  /** The limit applies to each engine separately. */
   readonly timeoutSeconds: number;
   readonly memoryMegabytes: number;
-  /** An earlier proof of the same texts: where its certificate still holds, nothing else is asked. */
+  /** A cached proof for the same sources. If its certificate is still valid, no engine runs. */
   readonly earlier: CaseRun | null;
 }
 
-/** Its result; "confirmed": the earlier proof stands. */
+/** The worker's result; "confirmed" means that the cached proof is still valid. */
 export type CaseResult = CaseRun | "confirmed";

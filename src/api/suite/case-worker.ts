@@ -28,9 +28,9 @@ serveSupervisor<CaseOrder, CaseRun, CaseResult>(async (order, { emit }) => {
       onDraft: (draft) => {
         if (isCounterexample(draft.verdict)) emit({ found: foundOf(draft), engine, inputs: null, certificate: null });
       },
-      uniform: true, // recorded expectations are about these walks and their traces
+      uniform: true, // recorded expectations assume uniform walks and unminimized traces
       minimize: "none",
-      workers: 1, // other models have the other processors
+      workers: 1, // one thread for each model
       ...(order.length === null
         ? {}
         : { length: order.length, walkLength: order.length, bound: order.length, looksBeyond: true }),
@@ -45,7 +45,7 @@ serveSupervisor<CaseOrder, CaseRun, CaseResult>(async (order, { emit }) => {
   const run = {
     found: foundOf(answer),
     engine,
-    // it says nothing about temporal properties
+    // the certificate does not cover temporal properties
     certificate: answer.problem?.liveness.length === 0 ? (answer.details.certificate ?? null) : null,
   };
   emit({ ...run, inputs: null });

@@ -8,18 +8,18 @@ import { printValue, type Value } from "../../core/value/index.ts";
 import { legacyHash } from "../../core/value/legacy-hash.ts";
 import { constantTruth } from "./constant-truth.ts";
 
-/** A part of what a model is checked for, as a configuration would say it, with its place. */
+/** One entry of a model's `checked` list, in configuration syntax, with its location. */
 export interface CheckedLine {
   readonly text: string;
   readonly span: Span | null;
 }
 
 /** Longest value that is written in full, in characters. */
-const longest = 200;
+const maxValueLength = 200;
 
-/** What a model is checked for, section by section, each in the order of its names: behaviour, values of constants, what
- *  narrows the search, and what has to hold. A constant that is replaced by a definition is shown with the value of that,
- *  and an invariant or property that nothing could violate as "(always TRUE)". */
+/** Lists a model's configuration in a canonical order: behaviour, constants, restrictions of the search, then checks,
+ *  each sorted by name. A constant that a definition replaces is shown with that definition's value. An invariant or
+ *  property that cannot be violated is marked "(always TRUE)". */
 export function checkedLines({ config, lowered, request }: Model): readonly CheckedLine[] {
   if (lowered === null) return [];
   const valueOf = valuesIn(lowered);
@@ -52,7 +52,7 @@ export function checkedLines({ config, lowered, request }: Model): readonly Chec
   ];
 }
 
-/** The value that a definition without parameters has in every state; null where it has none. */
+/** Returns a function that evaluates a constant definition by name; null if it has parameters or is not constant. */
 function valuesIn({ program, find }: Lowered): (name: string) => Value | null {
   const valueOf = constantValues(program);
   return (name) => {
@@ -81,8 +81,10 @@ function constantLines(
 
 const byText = (a: CheckedLine, b: CheckedLine): number => (a.text < b.text ? -1 : a.text > b.text ? 1 : 0);
 
-/** A long value by its beginning, and a number that another one hardly has. */
+/** Prints a value. A long one is truncated, and followed by its hash so that a change still shows. */
 export function shortText(value: Value): string {
   const text = printValue(value);
-  return text.length <= longest ? text : `${text.slice(0, longest)}... (${(legacyHash(value) >>> 0).toString(16)})`;
+  return text.length <= maxValueLength
+    ? text
+    : `${text.slice(0, maxValueLength)}... (${(legacyHash(value) >>> 0).toString(16)})`;
 }

@@ -4,7 +4,7 @@ import { freeLocals } from "../../core/ir/free-locals.ts";
 import type { Argument, Expr, LocalId, Program } from "../../core/ir/ir.ts";
 import { sameExpression } from "../../core/ir/same-expression.ts";
 
-/** Null: it may depend on the behaviour. */
+/** Null means that the value may depend on the behaviour. */
 type Truth = boolean | null;
 
 const not = (truth: Truth): Truth => (truth === null ? null : !truth);

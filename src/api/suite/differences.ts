@@ -3,15 +3,15 @@ import { plural } from "../../base/format-count.ts";
 import type { Expectation } from "./expectation.ts";
 import { type Found, type Place, vacuities } from "./found.ts";
 
-/** A way in which a run does not meet what is expected. */
+/** A mismatch between a run and its expectation. */
 export interface Difference {
   readonly message: string;
-  /** Where to look; null for the configuration as a whole. */
+  /** The source location; null for the configuration as a whole. */
   readonly place: Place | null;
 }
 
-/** What is red where a line of `checked` is missing, or is new. A constant or a behaviour must stay the same; whatever has
- *  to hold must not go, and what narrows the search must not come. */
+/** For each section, whether losing or gaining a line of `checked` fails the model. Constants and the behaviour must
+ *  not change, checks must not be removed, and restrictions of the search must not be added. */
 const sections: Readonly<Record<string, { readonly lost: boolean; readonly gained: boolean }>> = {
   SPECIFICATION: { lost: true, gained: true },
   INIT: { lost: true, gained: true },
@@ -28,12 +28,12 @@ const sections: Readonly<Record<string, { readonly lost: boolean; readonly gaine
   CHECK_DEADLOCK: { lost: true, gained: false },
 };
 
-/** Whether the run has no answer, and is not good enough without one. */
+/** Whether the run ended as `unknown`, and the expectation does not accept that as a partial result. */
 export function isUndecided({ verdict = "holds", partial = false }: Expectation, found: Found): boolean {
   return found.verdict === "unknown" && !(partial && verdict === "holds" && found.isCut);
 }
 
-/** All that differs from the expectation; empty where the run meets it. */
+/** Returns every mismatch with the expectation; none if the run meets it. */
 export function differences(expected: Expectation, found: Found): readonly Difference[] {
   const { verdict = "holds", property } = expected;
   const place = found.places[""] ?? null;
@@ -45,7 +45,7 @@ export function differences(expected: Expectation, found: Found): readonly Diffe
   if (found.verdict !== verdict)
     return [
       { message: `${found.headline.replace(/\.?$/, ".")} ${verdictWords(verdict, property)}`, place },
-      ...(found.verdict === "error" ? [] : checkedDifferences(expected, found)), // a wrong model is not checked at all
+      ...(found.verdict === "error" ? [] : checkedDifferences(expected, found)), // an invalid model checks nothing
     ];
   return [
     ...(property !== undefined && found.property !== property
@@ -58,7 +58,7 @@ export function differences(expected: Expectation, found: Found): readonly Diffe
   ];
 }
 
-/** Distinct states within so many steps; null where the run has not counted them. */
+/** Returns the number of distinct states within `steps` steps; null if the run has not counted them. */
 export function statesWithin({ states, reachable }: Found, steps: number | "all"): number | null {
   if (reachable === undefined) return steps === "all" ? states : null;
   const total = reachable.complete ? (reachable.within.at(-1) ?? 0) : null;
@@ -138,7 +138,7 @@ function checkedDifferences({ checked }: Expectation, found: Found): readonly Di
 
 const sectionOf = (line: string): string => line.split(" ", 1)[0];
 
-/** The subject of a line: the section, and of constants and what has to hold the name. */
+/** Returns the key that pairs an old line with its replacement: the section, plus the name for constants and checks. */
 function subjectOf(line: string): string {
   const section = sectionOf(line);
   return sections[section]?.lost === true && !["SPECIFICATION", "INIT", "NEXT"].includes(section)

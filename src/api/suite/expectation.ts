@@ -1,36 +1,36 @@
 import { type EngineName, engineNames } from "../../answer/index.ts";
 import { type FoundVerdict, foundVerdicts } from "./found.ts";
 
-/** What `talus.json` says about one model: how to run it, then what is expected. What is left out is not compared, but for
- *  the verdict, which is then "holds". */
+/** A model's entry in `talus.json`: how to run it, and the expected result. An omitted field is not compared, except
+ *  `verdict`, which defaults to "holds". */
 export interface Expectation {
-  /** The root module, from the folder of `talus.json`; absent: the one that the configuration is named after. */
+  /** The root module, relative to `talus.json`. Default: the module that the configuration is named after. */
   readonly spec?: string;
   /** Default "explore". */
   readonly engine?: EngineName;
-  /** Of "bounded": steps; of "walks": those of a walk. */
+  /** The bound of the engine "bounded", or the length of a walk for "walks". */
   readonly length?: number;
-  /** Of "walks". */
+  /** The number of walks, for the engine "walks". */
   readonly walks?: number;
   /** Seconds. */
   readonly timeout?: number;
-  /** A run that reaches its limit without an error is good enough. */
+  /** Accepts a run that reaches its limit without finding an error. */
   readonly partial?: boolean;
   /** Why the model is not run. */
   readonly skip?: string;
-  /** For people. */
+  /** A comment, which Talus ignores. */
   readonly note?: string;
   readonly verdict?: Exclude<FoundVerdict, "unknown">;
   readonly property?: string;
-  /** Steps to the error; without one, the least number to be searched completely, or "all". */
+  /** The length of the counterexample. For "holds", the minimum depth that must be checked, or "all". */
   readonly steps?: number | "all";
-  /** Least number of distinct states. */
+  /** The minimum number of distinct states. */
   readonly states?: number;
   /** Actions that have to be taken. */
   readonly actions?: readonly string[];
   /** The checks of the model, line by line, see `checkedLines`. */
   readonly checked?: readonly string[];
-  /** Least number of states within so many steps, where the engine does not count `states`. */
+  /** The minimum number of states within a depth, for runs that do not count all `states`. */
   readonly reachable?: { readonly steps: number | "all"; readonly states: number };
   /** Definitions that must not change, where not all states are counted; see `boundLines`. */
   readonly bounds?: readonly string[];
@@ -38,7 +38,7 @@ export interface Expectation {
   readonly vacuous?: readonly string[];
 }
 
-/** The values that a field can hold, in words, and a test of them. */
+/** The type of a field: its description for error messages, and a validator. */
 export interface FieldKind {
   readonly words: string;
   readonly accepts: (value: unknown) => boolean;
@@ -78,7 +78,7 @@ export const fields: Readonly<Record<keyof Expectation, FieldKind>> = {
   vacuous: texts,
 };
 
-/** Why no run could meet the expectation; null where one can. */
+/** Returns the reason why no run could meet the expectation; null if it is consistent. */
 export function contradictionIn({ verdict = "holds", property, steps, states, actions }: Expectation): string | null {
   const holds = verdict === "holds";
   if (holds && property !== undefined)

@@ -15,18 +15,18 @@ export interface Case {
   readonly config: string;
   /** Path of its root module; null where no module fits the name of the configuration. */
   readonly spec: string | null;
-  /** Null where nobody has said what to expect. */
+  /** Null if neither `talus.json` nor a manifest has an entry for it. */
   readonly expected: Expectation | null;
-  /** Where the expectation is; null where it is not in a `talus.json`. */
+  /** The location of its entry in a `talus.json`; null if it has no such entry. */
   readonly span: Span | null;
-  /** Seconds that a run took elsewhere, if known. */
+  /** The run time that a manifest states, if any. */
   readonly seconds: number | null;
 }
 
 export interface FoundCases {
   /** Sorted by configuration. */
   readonly cases: readonly Case[];
-  /** All that is in the files for expectations, also about other models. */
+  /** Every `talus.json` that was read, including its entries for models that were not selected. */
   readonly expectations: readonly Expectations[];
   readonly sources: Sources;
   readonly diagnostics: readonly Diagnostic[];
@@ -34,8 +34,8 @@ export interface FoundCases {
   readonly warnings: readonly Diagnostic[];
 }
 
-/** Finds the models in folders, or those of single modules and configurations. Where a folder has a manifest, that says
- *  which configurations are models; elsewhere all are. Raises E740 to E746. */
+/** Finds the models in the given folders, modules and configurations. In a folder with a manifest, only the listed
+ *  configurations are models; elsewhere, all are. Raises E740 to E746. */
 export function findCases(paths: readonly string[], host: FileHost): FoundCases {
   const given = paths.map((path) => canonical(path.replaceAll("\\", "/"), !paths.every(isAbsolute)));
   const missing = given.filter((path) => kindOf(path) === null);
@@ -63,7 +63,7 @@ export function findCases(paths: readonly string[], host: FileHost): FoundCases 
   };
   const readings = named(expectationFile).map((path) => readExpectations(path, read(path)));
   const expectations = readings.map((reading) => reading.expectations);
-  const { cases, diagnostics } = joined(expectations, files, named("manifest.json"), read);
+  const { cases, diagnostics } = mergeCases(expectations, files, named("manifest.json"), read);
   const isAsked = ({ config, spec }: Pick<Case, "config" | "spec">): boolean =>
     given.some((path) => path === spec || contains(path, config));
   const asked = cases.filter(isAsked).sort((a, b) => (a.config < b.config ? -1 : 1));
@@ -93,8 +93,8 @@ export function findCases(paths: readonly string[], host: FileHost): FoundCases 
   };
 }
 
-/** Each model once, with what is expected of it. */
-function joined(
+/** Merges the models of `talus.json`, of manifests and of plain files, in that order of precedence. */
+function mergeCases(
   expectations: readonly Expectations[],
   files: ReadonlySet<string>,
   manifests: readonly string[],
@@ -143,13 +143,13 @@ function joined(
   return { cases: [...cases.values()], diagnostics };
 }
 
-/** Whether a configuration lies beside a module: other tools have files of that name, too. */
+/** Whether a `.cfg` file has a module in its folder. Other tools use that extension too. */
 function hasModules(config: string, files: ReadonlySet<string>): boolean {
   return [...files].some((file) => file.endsWith(".tla") && folderOf(file) === folderOf(config));
 }
 
-/** The module that a configuration is named after: `Lock.tla` for `Lock.cfg`, `Lock_Small.cfg` and `Lock-2.cfg`. Of
- *  several the longest. */
+/** Returns the module that a configuration is named after: `Lock.tla` for `Lock.cfg`, `Lock_Small.cfg` and
+ *  `Lock-2.cfg`. The longest match wins. */
 export function moduleOf(config: string, files: ReadonlySet<string>): string | null {
   const name = config.replace(/\.cfg$/, "");
   const fits = [...files].filter((file) => {

@@ -1,7 +1,7 @@
 import { type Dirent, readdirSync, statSync } from "node:fs";
 import { isAbsolute, posix, relative, resolve } from "node:path";
 
-/** Whether models are looked for below this entry: any folder but hidden ones and installed packages. */
+/** Whether to search this entry for models: any folder except hidden ones and `node_modules`. */
 export const isSearched = (entry: Dirent): boolean => entry.isDirectory() && !/^(?:\.|node_modules$)/.test(entry.name);
 
 /** Names of folders that tools usually write. */
@@ -19,7 +19,7 @@ export function filesBelow(folder: string, { deep }: { readonly deep: boolean })
     .sort();
 }
 
-/** What is in a folder; nothing where it cannot be read. */
+/** Lists a folder. An unreadable folder counts as empty. */
 export function entriesOf(folder: string): readonly Dirent[] {
   try {
     return readdirSync(folder === "" ? "." : folder, { withFileTypes: true });
@@ -28,13 +28,13 @@ export function entriesOf(folder: string): readonly Dirent[] {
   }
 }
 
-/** The file or folder at a path; null if there is none. */
+/** Returns whether a path is a file or a folder; null if it does not exist. */
 export function kindOf(path: string): "file" | "folder" | null {
   const found = statSync(path === "" ? "." : path, { throwIfNoEntry: false });
   return found === undefined ? null : found.isDirectory() ? "folder" : "file";
 }
 
-/** The folders around a path up to the root of the file system, the nearest first, as `canonical` paths. */
+/** Returns the ancestors of a path as `canonical` paths, from its parent up to the root. */
 export function foldersAround(path: string): readonly string[] {
   const folder = canonical(posix.join(path, ".."));
   return resolve(path, "..") === resolve(path) ? [] : [folder, ...foldersAround(folder)];
@@ -52,7 +52,7 @@ export function contains(folder: string, path: string): boolean {
   return route.split(/[/\\]/)[0] !== ".." && !isAbsolute(route);
 }
 
-/** The folder that a path is in; "" is the present one. */
+/** Returns a path's parent folder; "" is the working directory. */
 export function folderOf(path: string): string {
   const folder = posix.dirname(path);
   return folder === "." ? "" : folder;

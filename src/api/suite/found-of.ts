@@ -48,7 +48,7 @@ export function foundOf(answer: Checked): Found {
   };
 }
 
-/** Adds the size of the model to `foundOf(answer)` where the engine found no error and did not count the states. */
+/** Adds the model's size to `foundOf(answer)`, if the engine found no error and did not count the states. */
 export async function withSize(found: Found, { model, problem, warnings }: Checked): Promise<Found> {
   if (problem === null || found.states !== null || !(found.verdict === "holds" || found.isCut)) return found;
   const { warnings: more, ...reachable } = await countReachable(problem);
@@ -62,8 +62,8 @@ function vacuitiesIn(warnings: readonly Diagnostic[]): readonly string[] {
     .slice(0, 1);
 }
 
-/** The actions of Next, and which of them were taken; null where that is not known. The explicit search has counted all
- *  of them, also those that `namedActions` cannot name before they are taken. */
+/** Returns the actions of Next, and whether each was taken; null if that is not known. The explicit search counts all
+ *  actions, including those that `namedActions` cannot name before they are taken. */
 function actionsOf({
   problem,
   warnings,
@@ -79,12 +79,12 @@ function actionsOf({
   const initial = new Set(["Init", ...(init === null ? [] : namedActions(program, init)).map(({ name }) => name)]);
   const counted = search.actions.filter(({ name }) => !initial.has(name));
   return [
-    ...named.map((action) => ({ ...action, isTaken: false })), // for their places
+    ...named.map((action) => ({ ...action, isTaken: false })), // these supply the source locations
     ...counted.map(({ name, span, taken }) => ({ name, span, isTaken: taken > 0 })),
   ];
 }
 
-/** Where the error is. */
+/** Returns the source location to report for the verdict. */
 function placeOf({ verdict, problem, model }: Checked): Span | null {
   const named = (name: string | null): Span | null =>
     (name === null ? null : model.lowered?.find(name)?.span) ?? problem?.next?.span ?? null;
@@ -106,7 +106,7 @@ function placeOf({ verdict, problem, model }: Checked): Span | null {
 
 const plain = { color: false, width: 100 };
 
-/** The counterexample, or the errors of the model. */
+/** Renders the counterexample, or the errors of an invalid model. */
 function textOf(answer: Checked): string {
   const { verdict, model } = answer;
   switch (verdict.kind) {
@@ -123,7 +123,7 @@ function textOf(answer: Checked): string {
       );
     default: {
       const text = toText({ ...answer, details: {} }, { ...plain, brief: true });
-      const first = headline(verdict, { brief: true }); // is said already
+      const first = headline(verdict, { brief: true }); // already shown as the headline
       return (text.startsWith(first) ? text.slice(first.length) : text).trim();
     }
   }

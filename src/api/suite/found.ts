@@ -1,11 +1,11 @@
-/** The result of a run of a model, as plain data: it crosses threads, and is remembered between runs. */
+/** The result of running one model. It is plain data, since it is sent between processes and cached. */
 export interface Found {
   readonly verdict: FoundVerdict;
   /** The invariant or property that is violated, or the assumption that is false. */
   readonly property: string | null;
-  /** Steps to the error; without one, those that were searched completely, or "all". */
+  /** The length of the counterexample. Without an error, the depth that was checked completely, or "all". */
   readonly steps: number | "all" | null;
-  /** Distinct states; null where they were not counted to the end. */
+  /** The number of distinct states; null if the search did not finish. */
   readonly states: number | null;
   /** Actions that were taken, by name; null where that is not known. */
   readonly actions: readonly string[] | null;
@@ -17,13 +17,13 @@ export interface Found {
   readonly reachable?: Reachable;
   /** The definitions that bound such a model, as lines of `boundLines`. */
   readonly bounds?: readonly string[];
-  /** A sentence for people. */
+  /** The verdict as a sentence. */
   readonly headline: string;
   /** The counterexample, or the errors of the model; empty where there are none. */
   readonly text: string;
-  /** Whether a limit is the reason of an "unknown", or nothing else than walks was asked for. */
+  /** Whether an "unknown" is due to a limit, or to a run that only took walks. */
   readonly isCut: boolean;
-  /** Where an action, a line of `checked`, or the error (under "") stands. */
+  /** The locations of actions and of lines of `checked`, by name, and of the error, under the key "". */
   readonly places: Readonly<Record<string, Place>>;
 }
 
@@ -60,7 +60,7 @@ export interface Place {
   readonly line: number;
 }
 
-/** A run that ended without an answer of its own. */
+/** Builds the `unknown` result of a run that gave no answer. */
 export function nothingFound(headline: string, isCut: boolean): Found {
   const nothing = { property: null, steps: null, states: null, actions: null, checked: [], text: "", places: {} };
   return { verdict: "unknown", ...nothing, headline, isCut };

@@ -2,7 +2,7 @@ import type { Suite } from "./suite.ts";
 import { countsText, isRed, resultWords } from "./suite-text.ts";
 import { escapeGithubCommand, escapeMarkdown } from "../../base/escape.ts";
 
-/** Commands by which GitHub shows each difference at its line. */
+/** Returns GitHub workflow commands that annotate each difference at its source line. */
 export function githubAnnotations({ models }: Suite): string {
   const property = (text: string): string => escapeGithubCommand(text, "property");
   return models
@@ -16,7 +16,7 @@ export function githubAnnotations({ models }: Suite): string {
     .join("");
 }
 
-/** A summary of a job in Markdown: the numbers, and a table of the models that are not as expected. */
+/** Returns the job summary in Markdown: the counts, and a table of the failed and undecided models. */
 export function markdownSummary({ models }: Suite): string {
   const red = models.filter(isRed);
   const rows = red.map(({ config, status, found, differences }) => {

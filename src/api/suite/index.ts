@@ -1,6 +1,6 @@
-// suite: all models of a repository, checked against what is expected of them. Input: folders with configurations and
-// `talus.json`. Output: a `Suite`, and its forms for people, programs and CI. A model that passes and checks less than it
-// did is a failure. Start reading at `test-models.ts`, then `differences.ts`.
+// `talus test`: checks every model of a repository against its recorded expectation. Input: folders with configurations
+// and `talus.json`. Output: a `Suite`, rendered as text, JSON, JUnit XML or GitHub annotations. A model without an
+// error still fails if it checks less than before. Start reading at `test-models.ts`, then `differences.ts`.
 export { filesBelow, kindOf } from "./find-files.ts";
 export { githubAnnotations, markdownSummary } from "./github.ts";
 export { junitXml } from "./junit-xml.ts";

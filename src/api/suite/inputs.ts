@@ -1,16 +1,16 @@
 import { createHash } from "node:crypto";
 import type { FileHost } from "../../frontend/module/loaded.ts";
 
-/** The files that a run has asked for, by path: a hash of the text, null for one that was not there. */
+/** The content hash of each file that a run looked up, by path; null for a file that did not exist. */
 export type Inputs = Readonly<Record<string, string | null>>;
 
-/** The files that a run has read. Null if it looked at variables of the environment, since any of them may matter. */
+/** Returns the inputs of a run. Null if it read the environment, since any variable may then matter. */
 export function inputsOf(texts: ReadonlyMap<string, string | null>, environment: WatchedEnvironment): Inputs | null {
   if (environment.wasRead) return null;
   return Object.fromEntries([...texts].sort().map(([path, text]) => [path, text === null ? null : hashOf(text)]));
 }
 
-/** Whether the files are the same as they were then. */
+/** Whether every input file still has its recorded hash. */
 export function areSame(inputs: Inputs, host: FileHost): boolean {
   return Object.entries(inputs).every(([path, hash]) => {
     const text = host.read(path);
@@ -22,7 +22,7 @@ export function hashOf(text: string): string {
   return createHash("sha256").update(text).digest("hex").slice(0, 32);
 }
 
-/** Variables of the environment that know whether a spec has read them; it always reads all. */
+/** An environment that records whether a spec has read it. A spec always reads it whole, by iteration. */
 export class WatchedEnvironment extends Map<string, string> {
   wasRead = false;
 

@@ -10,17 +10,18 @@ import { formatVersions, unsupportedFormat } from "../../base/stored-formats.ts"
 /** The last run of a model. */
 interface Known {
   readonly seconds: number;
-  /** The question, its limit in seconds, and the answer; null where the same question may have another one. */
+  /** The cache key, the time limit in seconds and the result; null if the result cannot be reused. */
   readonly answered: { readonly question: string; readonly limit: number; readonly run: CaseRun } | null;
 }
 
-/** Results of earlier runs, by the path of the configuration. */
+/** The cache of `talus test`: earlier results, by the path of the configuration. */
 export class KnownResults {
   readonly #known: Map<string, Known>;
   readonly #talus: string;
 
-  /** `text`: what `toText` gave, null for none. Of what another Talus or a person has written, only the times are of use;
-   *  what is not such a text counts as none. `code`: of the thread that checks a model, which tells one Talus from another. */
+  /** `text` is the output of `toText`, or null for an empty cache; a malformed text counts as empty. If another build
+   *  wrote it or someone edited it, only the times are used. `code` is the source of the worker, and identifies the
+   *  build. */
   constructor(text: string | null, code: string) {
     this.#talus = `${version} ${hashOf(code)}`;
     const stored = text === null ? null : jsonIn(text);
@@ -32,7 +33,7 @@ export class KnownResults {
       results.flatMap(([config, known]) => {
         if (!isObject(known) || typeof known["seconds"] !== "number") return [];
         const { seconds } = known;
-        const answered = isOwn ? (known["answered"] as Known["answered"]) : null; // this class has written it
+        const answered = isOwn ? (known["answered"] as Known["answered"]) : null; // its hash matched
         return [[config, { seconds, answered }] as const];
       }),
     );
@@ -43,20 +44,20 @@ export class KnownResults {
     return this.#known.get(config)?.seconds ?? null;
   }
 
-  /** The answer to the same question about the same files; that of a proof has a certificate to check again. One that was
-   *  found within some limits is found within others, but for an "unknown". */
+  /** Returns the cached result of the same request on unchanged files, or null. The caller must validate a proof's
+   *  certificate again. A result is reused under any time limit, except that an "unknown" is not reused under a longer
+   *  one. */
   find(config: string, order: CaseOrder, host: FileHost): CaseRun | null {
     const answered = this.#known.get(config)?.answered ?? null;
     if (answered === null) return null;
     const { run, question, limit } = answered;
     if (run.found.verdict === "unknown" && order.timeoutSeconds > limit) return null;
-    const chosen = run.engine === "bounded" ? "bounded" : "explore"; // where the order leaves it open
+    const chosen = run.engine === "bounded" ? "bounded" : "explore"; // used if the request names no engine
     if (question !== questionOf(order, order.engine ?? chosen)) return null;
     return run.inputs !== null && areSame(run.inputs, host) ? run : null;
   }
 
-  /** Takes a new result. Only the time is kept where `isEnough` is false: the answer does not meet the
-   *  expectation, and another run may find a better one. */
+  /** Records a run. If `isEnough` is false, only its time is kept: the run was undecided, and another may do better. */
   add(config: string, order: CaseOrder, run: CaseRun, seconds: number, isEnough: boolean): void {
     const isFinal = isEnough && run.inputs !== null;
     this.#known.set(config, {

@@ -6,7 +6,7 @@ import type { FileHost } from "../../frontend/module/loaded.ts";
 import { suiteDiagnostic } from "./catalogue.ts";
 import { canonical, entriesOf, filesBelow, folderOf, isSearched, isToolFolder } from "./find-files.ts";
 
-/** Folders to look through below one that is left out: a link may lead to a whole disk. */
+/** Limits the search for models below a skipped folder, since a link may lead to a whole disk. */
 const maxFolders = 1_000;
 
 /** W740: a file or folder is not checked. */
@@ -44,8 +44,8 @@ function hasOtherModels(root: string, checked: ReadonlySet<string>): boolean {
   return false;
 }
 
-/** The configuration that a build has copied to `config`, unchanged and with the modules beside it; null if there is
- *  none. Such a copy lacks the expectations of its original. */
+/** Returns the configuration of which `config` is an unchanged copy in a build folder, with its modules; null if it is
+ *  not a copy. A copy is skipped because it lacks its original's expectations. */
 export function originalOf(config: string, configs: readonly string[], host: FileHost): string | null {
   const own = filesBelow(folderOf(config), { deep: false }).filter((file) => file === config || file.endsWith(".tla"));
   const toolFolders = (path: string): number =>

@@ -10,14 +10,14 @@ import { unsupportedFormat } from "../../base/stored-formats.ts";
 /** Name of the files that hold expectations. */
 export const expectationFile = "talus.json";
 
-/** The text of a `talus.json`, and what it says of each model, by the path of its configuration. */
+/** A parsed `talus.json`: its text, and each model's entry by the path of its configuration. */
 export interface Expectations {
   readonly path: string;
   readonly text: string;
   readonly models: ReadonlyMap<string, { readonly expected: Expectation; readonly span: Span }>;
 }
 
-/** Reads a `talus.json`. Raises E741 to E745 and E749, each at its place. */
+/** Parses a `talus.json`. Raises E741 to E745 and E749, with locations. */
 export function readExpectations(
   path: string,
   text: string,
@@ -43,7 +43,7 @@ export function readExpectations(
     if (again !== undefined) diagnostics.push(suiteDiagnostic("E745", { model }, again, [{ message: "here", span }]));
     const wrong = findingsOf(name, entry, span);
     diagnostics.push(...wrong);
-    if (wrong.length === 0) models.set(model, { expected: entry as Expectation, span }); // its fields were looked at
+    if (wrong.length === 0) models.set(model, { expected: entry as Expectation, span }); // validated by `findingsOf`
   }
   return answer(...diagnostics);
 }
@@ -72,11 +72,11 @@ function findingsOf(name: string, entry: unknown, span: Span): readonly Diagnost
     if (kind === undefined) return [suiteDiagnostic("E743", { field, known: [...kinds.keys()] }, span)];
     return kind.accepts(value) ? [] : [suiteDiagnostic("E742", { field, words: kind.words }, span)];
   });
-  const reason = wrong.length === 0 ? contradictionIn(entry as Expectation) : null; // its fields are right
+  const reason = wrong.length === 0 ? contradictionIn(entry as Expectation) : null; // validated above
   return reason === null ? wrong : [suiteDiagnostic("E744", { reason }, span)];
 }
 
-/** Where a name stands as the key of an object. */
+/** Returns the locations at which `name` occurs as an object key. */
 function keysIn(text: string, file: string, name: string): readonly Span[] {
   const key = JSON.stringify(name);
   const found: Span[] = [];
@@ -89,7 +89,7 @@ export function isObject(value: unknown): value is Readonly<Record<string, unkno
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
-/** The value of a JSON text; null for any other text. */
+/** Parses JSON; null if the text is malformed. */
 export function jsonIn(text: string): unknown {
   try {
     return JSON.parse(text);

@@ -4,7 +4,7 @@ import type { Expectation } from "./expectation.ts";
 import { canonical, folderOf } from "./find-files.ts";
 import { isObject, jsonIn } from "./read-expectations.ts";
 
-/** A model of a manifest, with the seconds that it took elsewhere. */
+/** A model listed in a manifest, with the run time that the manifest states. */
 export interface ManifestModel {
   readonly config: string;
   readonly spec: string;
@@ -20,14 +20,15 @@ const verdicts: Readonly<Record<string, Expectation["verdict"]>> = {
   "assumption failure": "assumption",
 };
 
-/** Models that take longer than this are only begun, as the CI of the TLA+ Examples does. */
-const longestSeconds = 30;
+/** Slower models get only a smoke test of `smokeSeconds`, as in the CI of the TLA+ Examples. */
+const maxSeconds = 30;
 const smokeSeconds = 5;
-/** Steps that are unrolled where a manifest asks for a symbolic checker. */
+/** The bound for models that a manifest marks as symbolic. */
 const symbolicLength = 5;
 
-/** The models of a `manifest.json` in the form of the TLA+ Examples; null for any other file of that name. `files`: paths
- *  of all files that are there. A manifest names its files from the root of its repository. */
+/** Returns the models of a `manifest.json` in the format of the TLA+ Examples; null for any other format. A manifest's
+ *  paths are relative to its repository's root, so they are matched against `files`, the paths of all existing
+ *  files. */
 export function readManifest(path: string, text: string, files: ReadonlySet<string>): readonly ManifestModel[] | null {
   const manifest = jsonIn(text);
   if (!isObject(manifest) || !Array.isArray(manifest["modules"])) return null;
@@ -53,7 +54,7 @@ function expectedOf(model: Readonly<Record<string, unknown>>, seconds: number | 
   const { mode, result, distinctStates } = model;
   if (result === "unknown") return { skip: "its manifest has no expected result" };
   const verdict = ownValue(verdicts, String(result)) ?? "holds";
-  const isLong = seconds === null || seconds > longestSeconds;
+  const isLong = seconds === null || seconds > maxSeconds;
   const limited: Expectation = isLong ? { timeout: smokeSeconds, partial: true } : {};
   if (mode === "symbolic") return { engine: "bounded", length: symbolicLength, ...limited, verdict };
   if (mode !== "exhaustive search") {
@@ -65,7 +66,7 @@ function expectedOf(model: Readonly<Record<string, unknown>>, seconds: number | 
   return { ...limited, verdict, ...states };
 }
 
-/** Of "00:01:30"; null for "unknown". */
+/** Converts a time such as "00:01:30" to seconds; null for "unknown". */
 function secondsOf(runtime: unknown): number | null {
   const parts = /^(\d+):(\d+):(\d+)$/.exec(String(runtime))?.slice(1).map(Number);
   return parts === undefined ? null : parts.reduce((sum, part) => sum * 60 + part, 0);

@@ -6,23 +6,23 @@ import { expectationFile, isObject } from "./read-expectations.ts";
 import type { Suite, Tested } from "./suite.ts";
 import { formatVersions } from "../../base/stored-formats.ts";
 
-/** A `talus.json` with what a run has found. */
+/** A `talus.json`, updated with the results of a run. */
 export interface RecordedFile {
   readonly path: string;
   readonly text: string;
-  /** Models with another expectation than before, and those that are new. */
+  /** The models whose entries were added or changed. */
   readonly changed: readonly string[];
 }
 
-/** Whether a run says what to expect from now on: not where it has no verdict, or the model is wrong. */
+/** Whether `--update` may record this run. Undecided runs and invalid models are not recorded. */
 export function isRecordable({ status, found: { verdict, checked } }: Tested): boolean {
   const isRun = status === "passed" || status === "failed";
   return isRun && verdict !== "error" && (verdict !== "unknown" || checked.length > 0);
 }
 
-/** The expectations that each model of the run meets, as the files that change. A model belongs to the file that has it, or
- *  else to the nearest one above it; where there is none, to one in the present folder. Left as they are: how to run a
- *  model, notes, and models that are not `isRecordable`. */
+/** Returns the `talus.json` files that change when the run's results are recorded. A model goes into the file that
+ *  already lists it, else the nearest one above it, else one in the working directory. Run settings, notes, and models
+ *  that are not `isRecordable` stay unchanged. */
 export function recordedFiles({ models, expectations }: Suite): readonly RecordedFile[] {
   const known = new Map(expectations.map(({ path, text }) => [path, text]));
   const homeOf = (model: Tested): string => {
@@ -57,9 +57,9 @@ function recordedFile(path: string, before: string | null, found: readonly Teste
   };
 }
 
-/** The expectation that a run meets exactly, with its fields in their order. */
+/** Returns the entry that records this run, with its fields in their canonical order. */
 function recordOf({ spec, span, expected, engine, found }: Tested, path: string): Expectation {
-  const isNamed = spec !== null && span === null && expected !== null; // by a manifest
+  const isNamed = spec !== null && span === null && expected !== null; // listed in a manifest
   const { partial, timeout, skip, note, length, walks } = expected ?? {};
   const entry: Expectation = {
     spec: isNamed ? posix.relative(folderOf(path), spec) : expected?.spec,
@@ -75,13 +75,13 @@ function recordOf({ spec, span, expected, engine, found }: Tested, path: string)
   );
 }
 
-/** The expectation that this meets exactly. */
+/** Returns the expectation that this result meets exactly. */
 export function expectationOf(found: Found): Expectation {
   const { verdict, property, steps, states, actions, checked, bounds = [], vacuous = [] } = found;
   const { within = [], complete = false } = found.reachable ?? {};
   const last = within.length - 1;
   return {
-    verdict: verdict === "unknown" ? undefined : verdict, // a limit was reached, which is good enough
+    verdict: verdict === "unknown" ? undefined : verdict, // an accepted partial run
     property: property ?? undefined,
     steps: steps ?? undefined,
     states: states ?? undefined,

@@ -7,17 +7,17 @@ import type { CaseOrder, CaseResult } from "./case-messages.ts";
 import { type Found, nothingFound } from "./found.ts";
 import type { Inputs } from "./inputs.ts";
 
-/** The answer to a model, and the files that it depends on. */
+/** The result of one model, and the files that it depends on. */
 export interface CaseRun {
   readonly found: Found;
   readonly engine: EngineName;
-  /** Null where another run may find something else although all files are the same. */
+  /** Null if the result cannot be cached, since another run on the same files may differ. */
   readonly inputs: Inputs | null;
-  /** Of a proof. */
+  /** The certificate, if the result is a proof. */
   readonly certificate: Certificate | null;
 }
 
-/** Seconds that an engine may take to notice its limit, and a model to be read. */
+/** Extra seconds before the process is killed, for reading the model and for the engine to notice its limit. */
 const graceSeconds = 20;
 
 const causes: Readonly<Record<CutReason, string>> = {
@@ -27,8 +27,8 @@ const causes: Readonly<Record<CutReason, string>> = {
   incomplete: "An expression or value is nested too deeply.",
 };
 
-/** Checks one model in a supervised process. A spent limit, memory included, is an `unknown`, and so is a bug of Talus: the
- *  other models have answers all the same. Returns `order.earlier` where that stands. */
+/** Checks one model in a supervised process. A time or memory limit gives `unknown`, as does a bug in Talus, so that
+ *  the other models still run. Returns `order.earlier` if its certificate is still valid. */
 export async function runCase(order: CaseOrder, signal: AbortSignal): Promise<CaseRun> {
   const unanswered = (why: string, isCut: boolean): CaseRun => ({
     found: nothingFound(why, isCut),

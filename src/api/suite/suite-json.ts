@@ -6,7 +6,8 @@ import { diagnosticToJson } from "../../core/diagnostic/index.ts";
 import { allWarnings, type Suite } from "./suite.ts";
 import { countsText, isRed } from "./suite-text.ts";
 
-/** 0 where every model is as expected, else that of the first of: wrong expectations, a failed model, an unknown. */
+/** Returns 0 if every model is as expected. Otherwise, invalid expectations take precedence over a failed model, and
+ *  that over an undecided one. */
 export function exitCodeOfSuite({ models, diagnostics }: Suite): number {
   if (diagnostics.length > 0) return exitCodeOfErrors(diagnostics);
   if (models.some(({ status }) => status === "failed")) return exitCodes.disagree.code;

@@ -4,13 +4,13 @@ import { type Paint, paintFor } from "../../core/diagnostic/index.ts";
 import type { Found } from "./found.ts";
 import type { Suite, Tested } from "./suite.ts";
 
-/** How results are shown; `brief`: only what is not as expected. */
+/** Rendering options. `brief` omits the models that passed or were skipped. */
 export interface SuiteTextOptions {
   readonly color: boolean;
   readonly brief: boolean;
 }
 
-/** A table of all models, then what is not as expected, and a last line with the numbers; ends with a line break. */
+/** Renders a table of the models, the details of each failure, and the counts. The text ends with a line break. */
 export function suiteText({ models }: Suite, { color, brief }: SuiteTextOptions): string {
   const paint = paintFor(color);
   const shown = brief ? models.filter(isRed) : models;
@@ -27,7 +27,7 @@ export function suiteText({ models }: Suite, { color, brief }: SuiteTextOptions)
   return `${parts.join("\n\n")}\n`;
 }
 
-/** Whether a model makes the run red. */
+/** Whether a model failed or is undecided, either of which fails the run. */
 export const isRed = ({ status }: Tested): boolean => status === "failed" || status === "unknown";
 
 const marks = (paint: Paint): Readonly<Record<Tested["status"], (text: string) => string>> => ({
@@ -72,7 +72,7 @@ function detailsOf(model: Tested, paint: Paint): string {
   return [`${marks(paint)[status](status)} ${paint.strong(config)}`, ...lines, ...text, ...hintsFor(model)].join("\n");
 }
 
-/** The commands that go on from here. */
+/** Suggests commands to reproduce a failure, and to accept the new result. */
 function hintsFor({ config, spec, engine, expected, found, status }: Tested): readonly string[] {
   if (spec === null) return [];
   const length: readonly GivenOption[] =
@@ -92,7 +92,7 @@ function hintsFor({ config, spec, engine, expected, found, status }: Tested): re
   ];
 }
 
-/** `12 models: 10 passed, 1 failed, 1 unknown; 8 known from earlier runs` */
+/** Returns a line such as `12 models: 10 passed, 1 failed, 1 unknown; 8 cached`. */
 export function countsText(models: readonly Tested[]): string {
   const count = (status: Tested["status"]): number => models.filter((model) => model.status === status).length;
   const parts = (["passed", "failed", "unknown", "skipped"] as const).flatMap((status) =>

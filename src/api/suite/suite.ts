@@ -5,16 +5,16 @@ import type { Difference } from "./differences.ts";
 import type { Found } from "./found.ts";
 import type { Expectations } from "./read-expectations.ts";
 
-/** A model with what became of it. */
+/** A model with the outcome of its test. */
 export interface Tested extends Case {
-  /** "passed": as expected. "failed": not. "unknown": no verdict within the limits. "skipped": as asked. */
+  /** "passed" and "failed" compare with the expectation; "unknown" is undecided; "skipped" has `skip` in its entry. */
   readonly status: "passed" | "failed" | "unknown" | "skipped";
   readonly found: Found;
   readonly engine: EngineName;
   readonly differences: readonly Difference[];
-  /** Reservations about a model that has passed. */
+  /** Warnings about a model that has passed. */
   readonly warnings?: readonly Diagnostic[];
-  /** Of the run; of an earlier one where its result was known. */
+  /** The duration of the run, or of the original run if the result is cached (`isKnown`). */
   readonly seconds: number;
   readonly isKnown: boolean;
 }

@@ -16,22 +16,23 @@ import { stopwatch } from "../../runtime/clock.ts";
 import { megabytesOfProcess, processesWithin } from "../../runtime/memory.node.ts";
 import type { Options } from "../options.ts";
 
-/** `workers` models are checked at a time. `timeoutSeconds` is for each model whose expectation has no limit; default 60. */
+/** `workers` models are checked in parallel. `timeoutSeconds` (default 60) applies to each model whose entry has no
+ *  limit. */
 export interface TestOptions extends Pick<Options, "workers" | "timeoutSeconds" | "memoryMegabytes" | "signal"> {
-  /** Folders, configurations and modules whose models are checked. Default: the present folder. */
+  /** Folders, configurations and modules whose models are checked. Default: the working directory. */
   readonly paths?: readonly string[];
-  /** Directories with more modules. */
+  /** Additional directories to search for modules. */
   readonly libraries?: readonly string[];
-  /** Results of earlier runs: the last text that `onResults` was given. */
+  /** The cache of an earlier run: the last text that `onResults` received. */
   readonly results?: string;
-  /** Takes the results so far as a text, after each model that was checked. */
+  /** Receives the updated cache after each model that was checked. */
   readonly onResults?: (text: string) => void;
-  /** Told of each model when its result is known, and how many there are. */
+  /** Called with each model's result, and the total number of models. */
   readonly onTested?: (model: Tested, count: number) => void;
 }
 
-/** Checks all models of a repository, and compares what is found with what `talus.json` expects. The models that take
- *  longest come first; a result is reused where nothing that it depends on has changed. */
+/** Checks all models of a repository, and compares the results with `talus.json`. The slowest models start first. A
+ *  cached result is reused if none of its inputs has changed. */
 export async function testModels(options: TestOptions = {}): Promise<Suite> {
   const { paths = ["."], signal = new AbortController().signal } = options;
   const workers = options.workers ?? Math.min(availableParallelism(), processesWithin(options.memoryMegabytes));
@@ -50,10 +51,10 @@ export async function testModels(options: TestOptions = {}): Promise<Suite> {
     if (order === null) finish(unrun(one));
     else {
       const run = known.find(one.config, order, host);
-      const judged = run === null ? null : judge(one, run);
-      if (judged === null || judged.status === "unknown") toRun.push({ ...one, order });
+      const compared = run === null ? null : compareWithExpectation(one, run);
+      if (compared === null || compared.status === "unknown") toRun.push({ ...one, order });
       else if (run?.certificate != null) toRun.push({ ...one, order: { ...order, earlier: run } });
-      else finish({ ...judged, seconds: known.secondsOf(one.config) ?? 0, isKnown: true });
+      else finish({ ...compared, seconds: known.secondsOf(one.config) ?? 0, isKnown: true });
     }
   }
   const expectedSeconds = ({ config, seconds }: Case): number => known.secondsOf(config) ?? seconds ?? Infinity;
@@ -63,19 +64,19 @@ export async function testModels(options: TestOptions = {}): Promise<Suite> {
       const elapsed = stopwatch();
       const run = await runCase(order, signal);
       const seconds = elapsed();
-      const judged = judge(one, run);
+      const compared = compareWithExpectation(one, run);
       if (!signal.aborted) {
-        known.add(one.config, order, run, seconds, judged.status !== "unknown");
+        known.add(one.config, order, run, seconds, compared.status !== "unknown");
         options.onResults?.(known.toText());
       }
-      finish({ ...judged, seconds, isKnown: run === order.earlier });
+      finish({ ...compared, seconds, isKnown: run === order.earlier });
     }
   };
   await Promise.all(Array.from({ length: workers }, work));
   return { ...files, models: tested.sort((a, b) => (a.config < b.config ? -1 : 1)) };
 }
 
-/** What to ask about a model; null where there is nothing to run. */
+/** Builds the worker's request; null if the model is skipped, or its module or configuration is missing. */
 function orderFor({ config, spec, expected }: Case, options: TestOptions, workers: number): CaseOrder | null {
   if (spec === null || expected?.skip !== undefined || kindOf(config) === null) return null;
   const { libraries = [], timeoutSeconds = 60, memoryMegabytes } = options;
@@ -104,7 +105,7 @@ function unrun(one: Case): Tested {
     : { ...common, status: "skipped", differences: [] };
 }
 
-function judge(one: Case, { found, engine }: CaseRun): Omit<Tested, "seconds" | "isKnown"> {
+function compareWithExpectation(one: Case, { found, engine }: CaseRun): Omit<Tested, "seconds" | "isKnown"> {
   const list: readonly Difference[] = differences(one.expected ?? {}, found);
   const status = list.length === 0 ? "passed" : isUndecided(one.expected ?? {}, found) ? "unknown" : "failed";
   return {

@@ -8,7 +8,7 @@ const prefix = "first steps: ";
 /** The problem for those behaviours alone whose first steps are of these actions, as `splitNext` names them. All of them
  *  together, one for each action, are the whole problem: a state within the restriction has all its steps, and a shortest way
  *  to a state never comes back to where it has been, so a search by breadth finds it in the part of its first steps.
- *  Precondition: `isSumOfParts` in api/jobs/split-job.ts. An action that does not exist restricts nothing, so that a wrong
+ *  Precondition: `canSplitByAction` in api/jobs/split-job.ts. An action that does not exist restricts nothing, so that a wrong
  *  name cannot hide behaviours. */
 export function startingWith(problem: Problem, actions: readonly string[]): Problem {
   const { program, next, checkDeadlock } = problem;
