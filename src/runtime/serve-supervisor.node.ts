@@ -42,11 +42,12 @@ export function serveSupervisor<Request, Event, Result>(
     .catch((error: unknown) => send(endingOf(error instanceof Error ? error : new Error(String(error)))));
 }
 
-/** Most runs last a second or two, and V8 spent a third of that optimizing code that was hardly used. A changed flag
- *  invalidates Node's built-in code cache, so it is set after the worker has booted. Later versions than Node 20 count
- *  calls in place of this budget. */
+/** Most runs last a second or two, and V8 spent a third of that optimizing code that was hardly used, Z3's too. A
+ *  changed flag invalidates Node's built-in code cache, so it is set after the worker has booted. Later versions than
+ *  Node 20 have other budgets. */
 function delayOptimization(): void {
-  if (process.versions.node.startsWith("20.")) setFlagsFromString("--interrupt-budget=500000");
+  if (process.versions.node.startsWith("20."))
+    setFlagsFromString("--interrupt-budget=500000 --wasm-tiering-budget=50000000");
 }
 
 function endingOf(error: Error): Ending<never> | Crash {
