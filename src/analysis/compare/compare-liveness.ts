@@ -11,46 +11,46 @@ import type { Engines } from "./engines.ts";
 import { type Opinion, type Opinions, opinionIn, opinionsOf } from "./opinion.ts";
 import type { PartyName, Point } from "./point.ts";
 
-/** What the checkers say of properties about whole behaviours. */
+/** The checkers' results on the temporal properties. */
 export interface LivenessComparison {
   readonly opinions: readonly Opinions[];
-  /** What the others say of each counterexample. */
+  /** For each counterexample, whether the other checkers accept it. */
   readonly points: readonly Point[];
-  /** The same for the counterexamples of one more checker. */
+  /** Computes such points for the counterexamples of another checker. */
   readonly judge: (opinions: Opinions) => Promise<readonly Point[]>;
-  /** Whether there are few enough states for a search without a bound. */
+  /** Whether the state space is small enough for an unbounded search. */
   readonly finite: boolean;
 }
 
 /** The engines and their limits. */
 export interface LivenessSettings {
   readonly options: CheckOptions;
-  /** Seconds for the next part of the work; null without a time limit. */
+  /** Returns a budget with this fraction of the time for the next part of the work. */
   readonly share: (fraction: number) => Budget;
   readonly acceptance: () => AcceptanceOptions;
   readonly engines: Engines;
 }
 
-/** What is said where there is no property about whole behaviours. */
+/** The comparison of a model without temporal properties. */
 export const noLiveness: LivenessComparison = { opinions: [], points: [], judge: async () => [], finite: false };
 
-/** States of a search without a bound, at most. */
-const mostStates = 50_000;
+/** The largest state space that is searched without a bound. */
+const maxStates = 50_000;
 
-/** Asks `check` for behaviours that repeat themselves within the bound, and the explicit search for all, where the
- *  states have an end, else for those within the bound. */
+/** Checks the temporal properties with both engines. The bounded search looks for lassos within the bound. The explicit
+ *  search covers the whole state graph if it is small, and otherwise stops at the bound. */
 export async function compareLiveness(problem: Problem, settings: LivenessSettings): Promise<LivenessComparison> {
   const names = livenessNames(problem);
   if (names.length === 0) return noLiveness;
   const { options, share, engines } = settings;
   const budget = share(0.2);
   const expired = (): boolean => budget.spent() !== null;
-  const finite = engines.enumerate(about(problem, []), { depth: Infinity, states: mostStates, expired }).complete;
+  const finite = engines.enumerate(restrictTo(problem, []), { depth: Infinity, states: maxStates, expired }).complete;
   const opinions = [
     await opinionsOf("check", names, async (some) => {
       const limited = { ...options, maxErrors: 1, budget: share(0.4) };
       return opinionOr(
-        async () => allVerdicts(await engines.check(about(problem, some), limited, silentReporter)),
+        async () => allVerdicts(await engines.check(restrictTo(problem, some), limited, silentReporter)),
         some,
       );
     }),
@@ -58,7 +58,7 @@ export async function compareLiveness(problem: Problem, settings: LivenessSettin
       const { seed, length } = options;
       const depth = finite ? null : length;
       const asked = { budget: share(0.4), depth, workers: 1, seed, now: () => 0 };
-      return opinionOr(() => engines.liveness(about(problem, some), asked, () => {}), some);
+      return opinionOr(() => engines.liveness(restrictTo(problem, some), asked, () => {}), some);
     }),
   ];
   const judge = (of: Opinions): Promise<readonly Point[]> => counterexamplePoints(problem, of, settings);
@@ -70,8 +70,8 @@ function livenessNames(problem: Problem): readonly string[] {
   return [...new Set(problem.liveness.map((property) => property.name))];
 }
 
-/** The problem that is only about the properties of these names. */
-function about(problem: Problem, names: readonly string[]): Problem {
+/** Restricts a problem to the temporal properties with these names. */
+function restrictTo(problem: Problem, names: readonly string[]): Problem {
   return {
     ...withoutChecks(withoutChecks(problem, "required"), "possible"),
     liveness: problem.liveness.filter(({ name }) => names.includes(name)),
@@ -82,7 +82,8 @@ function about(problem: Problem, names: readonly string[]): Problem {
   };
 }
 
-/** A counterexample that the engine itself has refused is one, too: it is judged once more below. */
+/** Runs an engine. A counterexample that fails the engine's own replay still counts, so that the comparison reports
+ *  it. */
 async function opinionOr(
   ask: () => Promise<Parameters<typeof opinionIn>[0]>,
   names: readonly string[],
@@ -95,7 +96,8 @@ async function opinionOr(
   }
 }
 
-/** A point for each counterexample: whether it is one by definition, and whether `check` accepts that of another. */
+/** Returns a point for each counterexample: whether it satisfies the definitions of the temporal operators, and, if
+ *  another checker found it, whether the bounded search admits it. */
 async function counterexamplePoints(
   problem: Problem,
   { party, on }: Opinions,
@@ -140,7 +142,7 @@ async function counterexamplePoint(
 
 type Judged = { readonly kind: "accepted" } | { readonly kind: "refused" | "unknown"; readonly reason: string };
 
-/** Whether the spec allows the behaviour, and it violates the property, by the definition of its formulas. */
+/** Evaluates the spec and the property on a lasso, to confirm that it is a behaviour and violates the property. */
 function byDefinition(problem: Problem, name: string, trace: Trace, seed: number): Judged {
   const parts = problem.liveness
     .filter((property) => property.name === name)

@@ -4,11 +4,11 @@ import { acceptsTrace } from "./accepts.ts";
 import { enumerate } from "./enumerate.ts";
 import { symbolicLayers } from "../../eval/unrolling/symbolic-states.ts";
 
-/** The engines that are compared; tests put others in their place. */
+/** The engines that are compared. Tests substitute faulty ones. */
 export interface Engines {
   readonly check: typeof checkBounded;
   readonly explore: typeof explore;
-  /** The part of `explore` that judges whole behaviours. */
+  /** The liveness checker of `explore`. */
   readonly liveness: typeof checkLiveness;
   readonly enumerate: typeof enumerate;
   readonly accepts: typeof acceptsTrace;

@@ -6,15 +6,16 @@ import { nearest, type Party } from "./party.ts";
 import { faultPoint, partyPoints } from "./party-points.ts";
 import { type Point, refusedPoint } from "./point.ts";
 
-/** What the checkers say of a problem. */
+/** The checkers' results on one problem. */
 export interface Answers {
   readonly parties: readonly Party[];
-  /** Everything that is wrong at the least depth. */
+  /** All errors at the least depth that has one. */
   readonly findings: readonly Finding[];
 }
 
-/** What else is wrong: every search ends with the first error, so the checkers are asked again and again without what
- *  is known, until they find nothing more. A point for each time, `apart from Small, Odd`. */
+/** Compares the errors behind the first one. Every search stops at its first error, so the checkers run again without
+ *  the checks that have failed, until they find nothing. Returns a point for each round, named like `apart from Small,
+ *  Odd`. */
 export async function furtherPoints(
   problem: Problem,
   findings: readonly Finding[],
@@ -30,7 +31,7 @@ export async function furtherPoints(
     const what = `apart from ${known.join(", ")}`;
     try {
       const answers = await ask(rest);
-      points.push({ what, ...together(partyPoints(answers.parties)) });
+      points.push({ what, ...mergePoints(partyPoints(answers.parties)) });
       found = nearest(answers.findings);
     } catch (error) {
       if (!(error instanceof ReplayRefused)) throw error;
@@ -40,8 +41,8 @@ export async function furtherPoints(
   return points;
 }
 
-/** The problem without what was found; null where nothing was, where it cannot be left out, or where nothing else is
- *  asked for. */
+/** Removes the failed checks from a problem. Null if none failed, if a failure is not a removable check (such as an
+ *  assertion), or if no check would remain. */
 function without(problem: Problem, found: readonly Finding[]): Problem | null {
   const names = new Set<string>();
   let { checkDeadlock } = problem;
@@ -56,8 +57,8 @@ function without(problem: Problem, found: readonly Finding[]): Problem | null {
   return isLess && asksMore ? { ...problem, checks, checkDeadlock } : null;
 }
 
-/** One point for several: what is said to be wrong, and the first thing that differs or is open. */
-function together(points: readonly Point[]): Omit<Point, "what"> {
+/** Merges the points of one round: the reported errors, and the first disagreement or open result. */
+function mergePoints(points: readonly Point[]): Omit<Point, "what"> {
   const differing = points.filter((p) => p.agree === false);
   const open = points.filter((p) => p.agree === null);
   const [first] = [...differing.filter((p) => p.note !== null), ...differing, ...open];

@@ -11,7 +11,7 @@ export interface LostState {
   readonly missedBy: PartyName;
   readonly variables: readonly string[];
   readonly values: readonly Value[];
-  /** Steps to it, null where they are not known. */
+  /** The number of steps to the state; null if it is not known. */
   readonly depth: number | null;
 }
 
@@ -23,13 +23,13 @@ export function lostStateText({ foundBy, missedBy, variables, values, depth }: L
   return `${name(foundBy)} has the state ${state}${where}, and ${name(missedBy)} does not`;
 }
 
-/** A state as a search lists it. */
+/** A state that a search has visited, with its depth. */
 export interface Listed {
   readonly values: readonly Value[];
   readonly depth: number;
 }
 
-/** Of the states that are not among `others`, one with the fewest steps; null where there are none. */
+/** Returns a shallowest state that is not among `others`; null if all are. */
 export function firstOnlyIn(states: readonly Listed[], others: readonly Listed[]): Listed | null {
   const known = new StateMap<true>();
   for (const { values } of others) known.set(values, true);
@@ -38,7 +38,7 @@ export function firstOnlyIn(states: readonly Listed[], others: readonly Listed[]
     .reduce<Listed | null>((first, state) => (first === null || state.depth < first.depth ? state : first), null);
 }
 
-/** The problem that asks for a way to a state: its only requirement is that the state is not reached. */
+/** Returns a problem whose only invariant excludes this state, so that a counterexample is a path to it. */
 export function avoiding(problem: Problem, values: readonly Value[]): Problem {
   const check: Check = {
     name: "not this state",

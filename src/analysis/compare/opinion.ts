@@ -4,22 +4,22 @@ import type { Verdict } from "../../eval/verdict/verdict.ts";
 import { faultOf, faultText } from "./fault.ts";
 import type { PartyName, Point } from "./point.ts";
 
-/** What a checker says of a property about whole behaviours. */
+/** One checker's result on a temporal property. */
 export type Opinion =
-  /** `trace`: the behaviour, where it is known. */
+  /** `trace` is the lasso, if it is known. */
   | { readonly kind: "violated"; readonly trace: Trace | null }
-  /** Of all behaviours (`steps` is null), or of those that repeat themselves within so many steps. */
+  /** It holds for all behaviours if `steps` is null, and otherwise for lassos of up to that many steps. */
   | { readonly kind: "holds"; readonly steps: number | null }
-  /** `spent`: a limit has ended the search, as it would that for less. */
+  /** `spent`: a limit ended the search, so checking the properties one by one would not help. */
   | { readonly kind: "open"; readonly reason: string; readonly spent?: boolean };
 
-/** What one checker says of each property, by name. */
+/** One checker's result on each property, by name. */
 export interface Opinions {
   readonly party: PartyName;
   readonly on: ReadonlyMap<string, Opinion>;
 }
 
-/** Asks a checker about properties: about all at once, and about each alone where not all of them hold. */
+/** Runs a checker on all properties at once, and then on each one alone, unless all hold or a limit was reached. */
 export async function opinionsOf(
   party: PartyName,
   names: readonly string[],
@@ -32,7 +32,7 @@ export async function opinionsOf(
   return { party, on };
 }
 
-/** The opinion on the properties that verdicts are about. */
+/** Converts an engine's verdicts to its result on the properties `names`. */
 export function opinionIn(verdicts: readonly Verdict[], names: readonly string[]): Opinion {
   const [verdict] = verdicts;
   if (verdict.kind === "violated" && verdict.of === "liveness") return { kind: "violated", trace: verdict.trace };
@@ -47,7 +47,7 @@ export function opinionIn(verdicts: readonly Verdict[], names: readonly string[]
   return { kind: "open", reason: wrong === null ? "it has no result" : faultText(wrong) };
 }
 
-/** The behaviours that violate properties, as files name them: `check_Liveness1` for the first property. */
+/** Returns the counterexamples with names for their files, such as `check_Liveness1` for the first property. */
 export function behavioursIn(
   all: readonly Opinions[],
 ): readonly { readonly name: string; readonly finding: string; readonly trace: Trace }[] {
@@ -60,7 +60,7 @@ export function behavioursIn(
   );
 }
 
-/** A point for each property: whether the checkers contradict each other, and whether two say the same. */
+/** Returns a point for each property. The checkers agree if none contradicts another, and two have the same result. */
 export function opinionPoints(all: readonly Opinions[]): readonly Point[] {
   const names = [...new Set(all.flatMap(({ on }) => [...on.keys()]))];
   return names.map((name) => {
@@ -97,13 +97,13 @@ function judged(name: string, said: readonly Said[]): Pick<Point, "agree" | "not
   return { agree: null, note: `only ${party} has a counterexample${long}` };
 }
 
-/** Whether one has found a violation where the other says that there is none. */
+/** Whether `a` has a counterexample within the range in which `b` claims that the property holds. */
 function contradict(a: Opinion, b: Opinion): boolean {
   if (a.kind !== "violated" || b.kind !== "holds") return false;
   return b.steps === null || (a.trace !== null && stepsOf(a) <= b.steps);
 }
 
-/** Steps until the behaviour of a violation repeats itself; 0 where there is none. */
+/** Returns the length of a counterexample, including the step that closes its loop; 0 without one. */
 function stepsOf(opinion: Opinion): number {
   return opinion.kind === "violated" && opinion.trace !== null ? walkOf(opinion.trace).walk.states.length - 1 : 0;
 }

@@ -9,7 +9,7 @@ import { avoiding, firstOnlyIn, type Listed, type LostState } from "./lost-state
 import type { Party } from "./party.ts";
 import { sameState } from "../../core/value/state-map.ts";
 
-/** The checkers with everything but the question fixed. */
+/** The checkers, with all their options fixed except the problem. */
 export interface Asked {
   readonly check: (problem: Problem, length: number) => Promise<Result>;
   readonly explore: (
@@ -19,8 +19,8 @@ export interface Asked {
   readonly enumeration: Enumeration;
 }
 
-/** The first state that only one of `explore` and the enumeration has, where they count differently. Cost: that of the
- *  search once more. */
+/** Returns a shallowest state that only one of `explore` and the reference enumeration has, if their counts differ.
+ *  This repeats the search. */
 export async function lostByExplore(problem: Problem, party: Party, asked: Asked): Promise<LostState | null> {
   const { distinct, open } = party;
   if (distinct === null || open !== null || distinct.found === distinct.expected) return null;
@@ -35,13 +35,13 @@ export async function lostByExplore(problem: Problem, party: Party, asked: Asked
   return missing === null ? null : { foundBy: "enumeration", missedBy: "explore", variables, ...missing };
 }
 
-/** The state as a trace, where there is no way to show. */
+/** Returns a trace of the state alone, for when no path to it is known. */
 export const stateAlone = async ({ variables, values }: LostState): Promise<Trace> => ({
   variables,
   states: [{ values, action: null }],
 });
 
-/** A way to the state by the checker that has found it; the state alone where that shows none. */
+/** Returns a path to the state, from the checker that found it; the state alone if that checker gives none. */
 export async function wayTo(problem: Problem, lost: LostState, asked: Asked): Promise<Trace> {
   const { foundBy, values, depth } = lost;
   const { enumeration } = asked;

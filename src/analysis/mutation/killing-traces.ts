@@ -5,8 +5,8 @@ import { judgeLasso } from "../../eval/lasso/index.ts";
 import { replayTrace } from "../../eval/replay/index.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 
-/** Returns a test of whether a trace is a behaviour of the mutant. All mutants have the same properties, so such a trace
- *  kills this one if it has killed another. */
+/** Returns a test of whether a trace is a behaviour of the mutant. All mutants have the same properties, so a trace
+ *  that killed another mutant and passes this test kills this one too. */
 export function behaviourTest(mutant: Problem): (trace: Trace) => boolean {
   const { evaluator, atLevel } = createLevelled(mutant.program);
   return (trace) =>

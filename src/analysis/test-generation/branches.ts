@@ -4,28 +4,29 @@ import { keyOf, namedActions } from "../../eval/problem/named-actions.ts";
 import type { Goal } from "./goal.ts";
 import { valueBranches } from "./value-branches.ts";
 
-/** A branch of an action, with the program that forbids it: a step that is missing there needs the branch.
+/** A branch of an action, with a program in which it is disabled. A step covers the branch if that program lacks it.
  *  Branches share a goal if an action uses one value in several conjuncts. */
 export interface Branch {
   readonly goal: Goal;
   readonly without: Program;
 }
 
-/** The program with another expression in one place; `more`: definitions that this expression needs. */
+/** Returns the program with `part` in place of the current subexpression. `more` are the definitions that `part`
+ *  needs. */
 type Put = (part: Expr, more?: readonly Definition[]) => Program;
 
-/** Where a part of Next stands. */
+/** The context of a subexpression of Next. */
 interface Position {
   readonly action: string | null;
-  /** The operators below the action that lead here. */
+  /** The operators between the action and this subexpression. */
   readonly around: readonly DefId[];
   /** Inside a conjunction, where a definition no longer names the step. */
   readonly isConjunct: boolean;
   readonly put: Put;
 }
 
-/** Each action, its disjuncts and those of the operators that enable it, and the arms of IF and CASE in it and in its
- *  values, in the order of the text. Disjuncts that are actions themselves do not count. */
+/** Returns the branches in source order: each action, its disjuncts and those of the operators in its guards, and the
+ *  arms of IF and CASE in it and in its values. A disjunct that is itself an action is not counted twice. */
 export function branchesOf(program: Program, next: Expr): readonly Branch[] {
   const finder = new BranchFinder(program, next);
   finder.walk(next, { action: null, around: [], isConjunct: false, put: () => program });
@@ -159,7 +160,7 @@ class BranchFinder {
 
 const truth = (value: boolean, { span }: Expr): Expr => ({ kind: "literal", value, span });
 
-/** Whether the part is a definition of action level, for some or for no choice of arguments. */
+/** Whether an expression is an application of an action, possibly under `\E`. */
 function isAction(program: Program, e: Expr): boolean {
   if (e.kind === "exists") return isAction(program, e.body);
   if (e.kind === "and" || e.kind === "or") return e.items.length === 1 && isAction(program, e.items[0]);

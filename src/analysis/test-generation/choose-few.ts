@@ -6,8 +6,9 @@ interface Choice {
   readonly covers: readonly Goal[];
 }
 
-/** Behaviours out of `found`, which has a shortest one for each goal, that cover all of them together; shortest first. The
- *  longest are looked at first, because they cover others on their way; then those go that the others make needless. */
+/** Selects a few behaviours that together cover all goals, shortest first. `found` has a shortest behaviour for each
+ *  goal. This is a greedy set cover: it takes the longest behaviours first, since they cover other goals on their way,
+ *  and then drops the redundant ones. */
 export function chooseFew(
   found: ReadonlyMap<Goal, readonly Way[]>,
   coveredBy: (steps: readonly Way[]) => readonly Goal[],

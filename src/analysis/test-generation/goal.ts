@@ -2,16 +2,16 @@ import type { Span } from "../../base/span.ts";
 import type { Trace } from "../../core/trace/index.ts";
 import type { DisabledAction } from "../explain/index.ts";
 
-/** What behaviours are to cover: each action, each action right after each other one, or each branch of an action. */
+/** The coverage criterion: every action, every pair of consecutive actions, or every branch of an action. */
 export type CoverGoal = "actions" | "pairs" | "branches";
 
-/** One thing to cover. */
+/** A coverage goal. */
 export interface Goal {
-  /** Of the action, of the second one of a pair, or of the action that the branch is part of. */
+  /** The name of the action, of the second action of a pair, or of the action that contains the branch. */
   readonly name: string;
   /** The first action of a pair. */
   readonly after: string | null;
-  /** Of the action, or of the branch. */
+  /** The location of the action or branch. */
   readonly span: Span;
 }
 
@@ -21,8 +21,8 @@ export interface TestBehaviour {
   readonly covers: readonly Goal[];
 }
 
-/** A goal that no behaviour covers, as far as was searched. */
+/** A goal that the search did not cover. */
 export interface Missing extends Goal {
-  /** What keeps the action from being taken, in the state where it comes nearest; null where that is not known. */
+  /** Why the action is disabled, in the state that satisfies most of its guard; null if that is not known. */
   readonly why: DisabledAction | null;
 }

@@ -6,7 +6,7 @@ import { type Branch, branchesOf } from "./branches.ts";
 import type { CoverGoal, Goal } from "./goal.ts";
 import { type Found, stepsTo, type Way } from "./state-graph.ts";
 
-/** Knows what there is to cover, and a shortest way to all that was covered so far. */
+/** Tracks the coverage goals, and a shortest behaviour for each goal that is covered so far. */
 export class Judge {
   readonly goals: Goal[];
   readonly found = new Map<Goal, readonly Way[]>();
@@ -16,9 +16,9 @@ export class Judge {
   readonly #byKey = new Map<string, Goal>();
   readonly #branches: readonly (Branch & { readonly levelled: Levelled })[];
   readonly #next: Expr;
-  /** Names that steps can have. */
+  /** The names of the actions that can label a step. */
   readonly #names: ReadonlySet<string>;
-  /** Of each branch, the steps that are left without it, from the state that was looked at last. */
+  /** For each branch, caches the successors of the last state in the program without that branch. */
   readonly #left = new Map<Levelled, { readonly from: Found; readonly steps: readonly Successor[] }>();
 
   constructor({ program }: Problem, next: Expr, kind: CoverGoal) {
@@ -37,14 +37,14 @@ export class Judge {
     return this.found.size === this.goals.length;
   }
 
-  /** Looks at a step that the search has found, with the steps around it. */
+  /** Records the goals that a new step covers, alone or paired with an adjacent step. */
   look(way: Way): void {
     if (this.#kind !== "pairs") return this.#note([way]);
     for (const before of way.from.before.values()) this.#note([before, way]);
     for (const after of way.to.after.values()) this.#note([way, after]);
   }
 
-  /** All goals that steps in a row cover. */
+  /** Returns all goals that a sequence of steps covers. */
   coveredBy(steps: readonly Way[]): readonly Goal[] {
     return [...new Set(steps.flatMap((way, i) => this.#goalsAt(way, steps[i - 1] ?? null, () => true)))];
   }
@@ -56,7 +56,7 @@ export class Judge {
     for (const goal of this.#goalsAt(last, before, isBetter)) this.found.set(goal, stepsTo(steps));
   }
 
-  /** The goals that a step covers after the one before it, of those that are wanted. */
+  /** Returns the wanted goals that a step covers when it follows `before`. */
   #goalsAt(way: Way, before: Way | null, isWanted: (goal: Goal) => boolean): readonly Goal[] {
     if (this.#kind === "branches")
       return this.#branches.flatMap(({ goal, levelled }) =>
@@ -67,12 +67,12 @@ export class Judge {
     return isWanted(goal) ? [goal] : [];
   }
 
-  /** A branch of an action belongs to its steps alone; one of an operator inside may belong to any. */
+  /** Only an action's own steps can take its branches. Any step may take a branch of an auxiliary operator. */
   #mayTake({ action }: Way, { name }: Goal): boolean {
     return action.name === name || !this.#names.has(name);
   }
 
-  /** Whether there is no such step without the branch. */
+  /** Whether the step disappears when the branch is disabled. */
   #needs({ from, to, action }: Way, goal: Goal, levelled: Levelled): boolean {
     let left = this.#left.get(levelled);
     if (left?.from !== from) {
@@ -89,7 +89,7 @@ export class Judge {
     return !left.steps.some((one) => one.action.name === action.name && sameState(one.values, to.values));
   }
 
-  /** The goal for an action, or for a pair. An action whose name only a step tells is a new one. */
+  /** Returns the goal for an action or a pair. It adds one for an action whose name is known only from a step. */
   #goalOf(first: Way["action"] | null | Named, second: Named): Goal {
     const key = `${first === null ? "" : keyOf(first)} ${keyOf(second)}`;
     const known = this.#byKey.get(key);

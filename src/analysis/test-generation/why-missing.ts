@@ -4,11 +4,11 @@ import { type DisabledAction, disabledActions, makeScene } from "../explain/inde
 import type { Goal } from "./goal.ts";
 import type { Found } from "./state-graph.ts";
 
-/** States in which an action is looked at, at most. */
-const looked = 50;
+/** The maximum number of states in which an action is examined. */
+const maxStates = 50;
 
-/** What keeps the action of a goal from being taken, in the state where it comes nearest; of a pair, after its first action.
- *  Null where there is no such state, and for a branch. */
+/** Explains why a goal's action is disabled, in the sampled state that satisfies most of its guard. For a pair, only
+ *  states after the first action count. Null if no such state exists, or for a branch. */
 export function whyMissing(
   program: Program,
   next: Expr,
@@ -17,7 +17,7 @@ export function whyMissing(
   states: readonly Found[],
 ): DisabledAction | null {
   const those = after === null ? states : states.filter(({ before }) => before.has(after));
-  const some = those.filter((_, i) => i % Math.ceil(those.length / looked) === 0);
+  const some = those.filter((_, i) => i % Math.ceil(those.length / maxStates) === 0);
   const found = some.flatMap(({ values, depth }) =>
     disabledActions(makeScene(program, sources, values, null, depth + 1), { expr: next, frames: [] }, (label) => {
       return label.name === name;

@@ -10,8 +10,8 @@ import {
   type Value,
 } from "../../core/value/index.ts";
 
-/** The values of `variables` in a state as TLC prints it, a conjunct `x = 1` for each; null where one is missing, or
- *  written in a form that no state of a finite model has. */
+/** Parses a state as TLC prints it, with a conjunct `x = 1` for each variable, and returns the values of `variables`.
+ *  Null if one is missing or is not a finite literal. */
 export function readState(text: string, variables: readonly string[]): readonly Value[] | null {
   const { expression } = parseExpression(text, "<TLC>");
   const conjuncts = expression?.kind === "junction" ? expression.items : expression === null ? [] : [expression];
@@ -26,7 +26,7 @@ export function readState(text: string, variables: readonly string[]): readonly 
   return all(variables.map((name) => values.get(name) ?? null));
 }
 
-/** The states in a file that `-dump` writes; null where one cannot be read. */
+/** Parses the states in a file of TLC's `-dump`; null if one cannot be read. */
 export function readDump(text: string, variables: readonly string[]): readonly (readonly Value[])[] | null {
   const states = text.split(/^State \d+:\n/m).slice(1);
   return all(states.map((state) => readState(state, variables)));
@@ -41,7 +41,7 @@ function all<T>(items: readonly (T | null)[]): readonly T[] | null {
   return present.length === items.length ? present : null;
 }
 
-/** The value that a text says without any definition: a name is a model value. */
+/** Converts a literal expression to its value. A name is a model value. */
 function valueOf(e: ExprNode): Value | null {
   switch (e.kind) {
     case "number":

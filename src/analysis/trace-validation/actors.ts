@@ -5,7 +5,8 @@ import { domainList, isFunction, type Value, valueAt } from "../../core/value/in
 import { isNamed, isProcess } from "./fits.ts";
 import { type ProcessSets, processSets } from "./process-sets.ts";
 
-/** For each action, the parameters that have been the `process` on all its lines so far. `key` identifies the map. */
+/** For each action, the parameters that matched `process` on all its lines so far. `key` is a canonical form of the
+ *  map. */
 export interface ActorChoice {
   readonly parameters: ReadonlyMap<string, readonly string[]>;
   readonly key: string;
@@ -13,7 +14,8 @@ export interface ActorChoice {
 
 export const noChoice: ActorChoice = { parameters: new Map(), key: "" };
 
-/** By action, the parameters (`n`) or their fields (`m.dest`) of which one is the process; none: any process may log it. */
+/** For each action, the parameters (`n`) or fields (`m.dest`) that may be the process. With none, any process
+ *  matches. */
 export type StatedActors = Readonly<Record<string, readonly string[]>>;
 
 /** Ties the `process` of a line to an argument of its step, the actor. Unless the user states it, the actor of an action
@@ -30,7 +32,8 @@ export class Actors {
     this.#stated = Object.entries(stated);
   }
 
-  /** Returns the choice after `process` takes the step to `state`; null if the step is another process's. */
+  /** Returns the updated choice after `process` takes the step to `state`; null if the step belongs to another
+   *  process. */
   choose(choice: ActorChoice, process: Json, action: ActionLabel, state: readonly Value[]): ActorChoice | null {
     if (process === null) return choice;
     const acts = (path: string): boolean => isProcess(argumentAt(action, path), process);

@@ -9,9 +9,9 @@ import type { ActorChoice } from "./actors.ts";
 export interface Candidate {
   readonly values: readonly Value[];
   readonly action: ActionLabel | null;
-  /** The line that its step fits; null for a step that is not logged. */
+  /** The log line that its step matches; null for an unlogged step. */
   readonly line: LogLine | null;
-  /** Null for an initial state, and where it is too long ago. */
+  /** The predecessor; null for an initial state, or once it has been released to save memory. */
   before: Candidate | null;
   readonly actors: ActorChoice;
   /** The first invariant on the path that is false, or fails to evaluate with `error`. */

@@ -5,14 +5,15 @@ import type { ActionLabel } from "../../core/trace/index.ts";
 import { domainList, isFunction, rangeList, type Value } from "../../core/value/index.ts";
 import { sequenceVariables } from "./sequence-variables.ts";
 
-/** A place of a state that is not as a line says. */
+/** A part of a state that contradicts a log line. */
 export interface StateMisfit extends Misfit {
   readonly variable: number;
   readonly name: string; // of the variable
 }
 
-/** Where a state is not as a line says. With a process, a variable that is a function of processes is looked at for this
- *  one; a sequence is not, even if the process is one of its indices. */
+/** Returns the parts of a state that contradict a log line. If the line names a process, a variable that is a function
+ *  of processes is compared at that process only. A sequence is compared whole, even if the process is one of its
+ *  indices. */
 export function misfitsOfState(problem: Problem, values: readonly Value[], line: LogLine): readonly StateMisfit[] {
   return problem.program.variables.flatMap(({ id: variable, name }) => {
     const said = ownValue(line.values, name);
@@ -53,7 +54,7 @@ export function isProcess(value: Value | undefined, process: Json): boolean {
   return typeof value === "object" ? misfitsOf(value, process).length === 0 : String(value) === textOf(process);
 }
 
-/** The value that a function has for the process; null for anything that is not a function of processes. */
+/** Returns a function's entry for the process; null if the value is not a function with that process in its domain. */
 function placeOf(value: Value, process: Json): { readonly key: Value; readonly value: Value } | null {
   if (process === null || typeof value !== "object" || !isFunction(value)) return null;
   const i = domainList(value).findIndex((key) => isProcess(key, process));

@@ -5,10 +5,11 @@ import { addNew } from "./candidate.ts";
 import type { Follower, LineAnswer, Place } from "./follower.ts";
 import { type LineStream, LogBuffer } from "./log-buffer.ts";
 
-/** How far the logs were validated. */
+/** The result of validating several logs. */
 export interface Together {
   readonly lines: number;
-  /** For the line after those; "accepted" at the end, null if the search was stopped. */
+  /** The result for the line after the first `lines`: "accepted" at the end of the logs, null if the search was
+   *  stopped. */
   readonly answer: LineAnswer | null;
   /** Interleavings outside the window were dropped, so only "accepted" is conclusive. */
   readonly isPartial: boolean;
@@ -21,9 +22,9 @@ export interface SearchOrder {
   readonly window?: number;
 }
 
-/** The line of `log` to try after `lines` others. */
+/** A node of the search: try the next line of `log`, after `lines` lines of all logs. */
 interface Attempt {
-  /** The lines taken from each log. */
+  /** The number of lines taken from each log. */
   readonly taken: readonly number[];
   readonly lines: number;
   readonly place: Place;
@@ -31,15 +32,15 @@ interface Attempt {
   readonly line: LogLine;
 }
 
-/** Where most lines fit, and the lines that do not fit there. */
+/** The longest matching prefix, and the lines that were rejected after it. */
 interface Furthest {
   readonly lines: number;
   readonly place: Place;
   readonly refused: readonly LogLine[];
 }
 
-/** Searches for an interleaving of the logs that their clocks and the spec allow. The follower ends where most lines fit.
- *  `pause` is called with their number before each line, and says whether to stop. */
+/** Searches for an interleaving of the logs that their clocks and the spec allow. It leaves the follower at the longest
+ *  matching prefix. `pause` receives that prefix's length before each line, and returns whether to stop. */
 export async function followTogether(
   follower: Follower,
   logs: readonly LineStream[],
@@ -77,7 +78,7 @@ export async function followTogether(
   return { lines: furthest.lines, answer: unsure ?? reasonOf(follower, furthest.refused), isPartial };
 }
 
-/** The attempts that are left, in ascending order of their `lines`, and the states that they may still meet again. */
+/** The open attempts, in ascending order of `lines`, and the visited states that they could still reach again. */
 class Frontier {
   readonly #follower: Follower;
   readonly #logs: readonly LogBuffer[];
@@ -114,7 +115,7 @@ class Frontier {
     return hasEnded;
   }
 
-  /** Drops the attempts after fewer lines; true if there were any. */
+  /** Drops the attempts whose prefix is shorter than `lines`, and returns whether there were any. */
   dropBefore(lines: number): boolean {
     const { length } = this.#open;
     while (this.#open.length > 0 && this.#open[0].lines < lines) this.#open.shift();
@@ -148,7 +149,8 @@ class Frontier {
   }
 }
 
-/** Why none of the lines can be next. A line whose step is possible says more than one that waits for the others. */
+/** Explains why none of the lines can come next. It prefers a line whose action is enabled, since a disabled one may
+ *  only be waiting for another log. */
 function reasonOf(follower: Follower, lines: readonly LogLine[]): LineAnswer {
   const answers = lines.map((line) => follower.accepts(line));
   const withReason = (kind: string): LineAnswer | undefined =>

@@ -13,28 +13,28 @@ import { onlyActions } from "./only-actions.ts";
 import { type Refusal, refusalOf } from "./refusal.ts";
 
 export interface FollowOptions {
-  /** Steps that the log may leave out before each line. Default 0. */
+  /** The maximum number of unlogged steps before each line. Default 0. */
   readonly unlogged?: number;
-  /** States that fit the log so far, at most; with more of them the answer is "too many". Default 50,000. */
+  /** The maximum number of states that match the log so far; beyond it, the answer is "too many". Default 50,000. */
   readonly most?: number;
-  /** States that are kept after each line, and after each step that is not logged: those with the fewest and nearest such
-   *  steps. What fits then does fit; for a line that does not, the answer is "too many". Default: all. */
+  /** Turns on beam search, which keeps this many of the `nearestStates` after each line and each unlogged step. An
+   *  accepted line is then still conclusive, but a rejected one gives "too many". Default: keep all states. */
   readonly width?: number;
-  /** Texts of the spec, for reasons. */
+  /** The spec's sources, for explanations. */
   readonly sources?: Sources;
-  /** Lines whose states are kept for `behaviour` and for reasons. Default 1000. */
+  /** The number of recent lines whose states are kept for `behaviour` and for explanations. Default 1000. */
   readonly kept?: number;
   readonly actors?: StatedActors;
 }
 
-/** Where a run may be after some lines. */
+/** A snapshot of the follower: the possible states after `level` lines. */
 export interface Place {
   /** Null before the first line. */
   readonly candidates: readonly Candidate[] | null;
   readonly level: number;
 }
 
-/** What a line says about the spec. "too many": more states fit than can be looked at. */
+/** The result of validating one line. "too many": more states match than the limit allows. */
 export type LineAnswer =
   | { readonly kind: "accepted" }
   /** `violating`: the end of a behaviour that fits the line but violates an invariant. */
@@ -45,24 +45,25 @@ export type LineAnswer =
   /** A step or an invariant, the `subject`, cannot be evaluated. */
   | { readonly kind: "error"; readonly subject: string; readonly diagnostic: Diagnostic };
 
-/** The same before anybody asks why a line is refused. `states`: those in which it was tried, or for "violated" those after it. */
+/** A `LineAnswer` without the costly explanation. `states` are those in which the line was tried or, for "violated",
+ *  those after it. */
 export type Tried =
   | Exclude<LineAnswer, { kind: "refused" }>
   | { readonly kind: "refused"; readonly states: readonly Candidate[] }
   | { readonly kind: "violated"; readonly states: readonly Candidate[] };
 
-/** A next-state relation, with the evaluator that lists its steps. */
+/** A next-state relation, with the evaluator that enumerates its steps. */
 interface Listing {
   readonly next: Expr;
   readonly levelled: Levelled;
 }
 
-/** Follows a log with the spec. CONSTRAINTs are not asked: a real run is not bound by them. Cost of a line: the successors
- *  of every state that fits the lines before it. */
+/** Validates a log line by line, keeping every state that matches so far. Constraints are ignored, since they do not
+ *  bind a real run. Each line costs the successors of all current states. */
 export class Follower {
   readonly #problem: Problem;
   readonly #whole: Listing;
-  /** By the names of actions: how their steps alone are listed. */
+  /** Caches Next restricted to the actions that a line names, by those names. */
   readonly #narrowed = new Map<string, Listing>();
   readonly #options: Required<Omit<FollowOptions, "actors">>;
   readonly #actors: Actors;
@@ -74,7 +75,7 @@ export class Follower {
   #level = 0;
   #error: Diagnostic | null = null;
 
-  /** `problem` has Init and Next. */
+  /** Precondition: `problem` has Init and Next. */
   constructor(problem: Problem, options: FollowOptions = {}) {
     const { unlogged = 0, most = 50_000, kept = 1000, sources = new Map(), width = Infinity } = options;
     this.#problem = problem;
@@ -89,7 +90,7 @@ export class Follower {
     return this.#actors.unclear;
   }
 
-  /** Takes the next line. Where it does not fit, the follower stays where it was, and says why. */
+  /** Like `takes`, but explains a rejection. */
   accepts(line: LogLine): LineAnswer {
     const tried = this.takes(line);
     if (tried.kind === "violated") {
@@ -108,14 +109,14 @@ export class Follower {
     return { kind: "refused", refusal: refusalOf(context, line, tried.states, successors) };
   }
 
-  /** Takes the next line. Where it does not fit, the follower stays where it was. */
+  /** Consumes the next line. If it does not match, the follower's state is unchanged. */
   takes(line: LogLine): Tried {
     this.#error = null;
     const begin = this.#candidates ?? this.#initial();
     const isFirst = this.#candidates === null;
     const isInitial = isFirst && line.action === "Init";
     const matched = new StateMap<true>();
-    // a line without an action may say again what is so already, or what the initial state is
+    // a line without an action may describe the current state, or the initial one
     const found = (line.action === null || isInitial ? begin : [])
       .filter((c) => misfitsOfState(this.#problem, c.values, line).length === 0 && addNew(matched, c))
       .map((c) => (isFirst ? { ...c, line } : c));
@@ -124,7 +125,7 @@ export class Follower {
     const seen = new StateMap<true>();
     for (let left = this.#options.unlogged; !isInitial; left--) {
       const later: Candidate[] = [];
-      // steps that the log leaves out may be any
+      // an unlogged step may be of any action
       const listing = left === 0 ? this.#listingFor(line) : this.#whole;
       for (const before of layers[layers.length - 1]) {
         for (const step of this.#successors(before, listing)) {
@@ -138,7 +139,7 @@ export class Follower {
       if (later.length === 0) break;
       layers.push(later);
     }
-    return found.some(isSafe) ? this.#goOn(found) : this.#failure(line, layers.flat(), found);
+    return found.some(isSafe) ? this.#advance(found) : this.#failure(line, layers.flat(), found);
   }
 
   /** Returns to the start, for a new run. */
@@ -151,19 +152,19 @@ export class Follower {
     return { candidates: this.#candidates, level: this.#level };
   }
 
-  /** Goes on from a place where this run was before. */
+  /** Restores an earlier snapshot. */
   returnTo({ candidates, level }: Place): void {
     this.#candidates = candidates;
     this.#level = level;
   }
 
-  /** Goes on with some of the states that fit the lines so far; false if there are none. */
+  /** Drops the unwanted candidates; false if none remains. */
   keep(isWanted: (candidate: Candidate) => boolean): boolean {
     this.#candidates = (this.#candidates ?? []).filter(isWanted);
     return this.#candidates.length > 0;
   }
 
-  /** A behaviour that fits the lines so far or ends in `last`, from at most `kept` lines before on. */
+  /** Returns a behaviour that matches the lines so far, or that ends in `last`. It goes back at most `kept` lines. */
   behaviour(last = this.#candidates?.find(isSafe) ?? this.#candidates?.at(0)): Trace {
     const states: Candidate[] = [];
     for (let at = last ?? null; at !== null; at = at.before) states.push(at);
@@ -174,7 +175,8 @@ export class Follower {
     };
   }
 
-  /** Looks at the nearest states alone, and no further than where some fit; `still`: those that fit without a step. */
+  /** Beam search: expands only the nearest states, and stops at the first layer with a match. `still` are the states
+   *  that match without a step. */
   #acceptsNearest(line: LogLine, begin: readonly Candidate[], still: readonly Candidate[]): Tried {
     const { unlogged, width } = this.#options;
     const listing = this.#listingFor(line);
@@ -186,7 +188,7 @@ export class Follower {
     for (let left = unlogged; ; left--) {
       const steps = layer.flatMap((c) => this.#successors(c, listing).flatMap((step) => this.#match(step, line) ?? []));
       const found = nearest([...still, ...steps], unlogged === 0 ? width : Math.ceil(width / 50));
-      if (found.length > 0) return this.#goOn(found);
+      if (found.length > 0) return this.#advance(found);
       if (left === 0) return { kind: "too many", states: layer.length };
       layer = nearest(
         layer.flatMap((c) => this.#successors(c)),
@@ -195,7 +197,7 @@ export class Follower {
     }
   }
 
-  /** The step as that of the line; null if it does not fit. */
+  /** Returns the step, attributed to the line; null if it does not match. */
   #match(step: Candidate, line: LogLine): Candidate | null {
     const { action, values } = step;
     if (action === null || !fitsLabel(line, action)) return null;
@@ -218,7 +220,7 @@ export class Follower {
     return candidate;
   }
 
-  /** Why the line leads from `states` to no safe candidate, but only to the `violating` ones. */
+  /** Classifies a line that leads from `states` to no candidate, or only to the `violating` ones. */
   #failure(line: LogLine, states: readonly Candidate[], violating: readonly Candidate[]): Tried {
     if (this.#error !== null) return { kind: "error", subject: "a step", diagnostic: this.#error };
     for (const { violation } of violating)
@@ -235,7 +237,7 @@ export class Follower {
     return { kind: "refused", states };
   }
 
-  #goOn(candidates: readonly Candidate[]): Tried {
+  #advance(candidates: readonly Candidate[]): Tried {
     this.#candidates = candidates;
     const kept = this.#kept.get(++this.#level) ?? [];
     kept.push(candidates);
@@ -261,7 +263,7 @@ export class Follower {
     return steps.map(({ values, action }) => ({ values, action, line: null, before, actors, violation }));
   }
 
-  /** How the steps that a line may mean are listed. */
+  /** Returns Next restricted to the actions that the line allows. */
   #listingFor(line: LogLine): Listing {
     if (line.action === null) return this.#whole;
     const key = actionsOf(line).join();
@@ -273,7 +275,8 @@ export class Follower {
     return listing;
   }
 
-  /** What the evaluator finds; nothing where it fails, which is told only if no state fits the line. */
+  /** Runs `find`, and returns nothing after an evaluation error. The error is reported only if no state matches the
+   *  line. */
   #evaluated<T>(levelled: Levelled, level: number, find: () => readonly T[]): readonly T[] {
     levelled.atLevel(level);
     try {

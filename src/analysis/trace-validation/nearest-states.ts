@@ -6,10 +6,10 @@ import { hashOf, StateMap } from "../../core/value/state-map.ts";
 import { isNamed } from "./fits.ts";
 import { addNew, type Candidate } from "./candidate.ts";
 
-/** Of the states that a behaviour may be in before a line, or after it, the nearest to what the line speaks of, each once.
- *  A step that a log leaves out matters for the next line mostly because it is about the same process, round or key: so
- *  the distance is the number of arguments, of all such steps since the line before, that are not those of the line: by
- *  name, or where its action has no such parameter, by what the line mentions. */
+/** Returns up to `width` distinct states, ranked by their relevance to a line. An unlogged step usually matters for the
+ *  next line because it concerns the same process, round or key. So a state's distance is the number of arguments of
+ *  its unlogged steps that differ from the line's: compared by parameter name if the line's action has that parameter,
+ *  and otherwise with every value that the line mentions. */
 export function nearestStates(
   program: Program,
   line: LogLine,
@@ -50,7 +50,7 @@ export function argumentsOf({ definitions }: Program, line: LogLine): ReadonlyMa
   );
 }
 
-/** Everything that a part of a line mentions, as text. */
+/** Returns every key and scalar in these JSON values, as text. */
 function wordsOf(said: readonly Json[]): ReadonlySet<string> {
   const words = new Set<string>();
   const add = (json: Json): void => {

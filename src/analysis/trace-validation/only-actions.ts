@@ -1,16 +1,16 @@
 import { noSpan } from "../../base/span.ts";
 import type { DefId, Definition, Expr, Program } from "../../core/ir/ir.ts";
 
-/** A program and a next-state relation without the disjuncts that do not lead to a wanted action, so that its steps are
- *  those of this action, and cheaper to list. Steps keep their labels. */
+/** Prunes the disjuncts of Next that cannot lead to a wanted action, so that its steps are cheaper to enumerate. Steps
+ *  keep their labels. */
 export function onlyActions(
   program: Program,
   next: Expr,
   isWanted: (definition: Definition) => boolean,
 ): { readonly program: Program; readonly next: Expr } {
   const definitions: Definition[] = [...program.definitions];
-  const copies = new Map<DefId, DefId | null>(); // null: leads to none
-  /** The part with the wanted disjuncts alone; null where it has none. */
+  const copies = new Map<DefId, DefId | null>(); // null: it has no wanted action
+  /** Keeps only the wanted disjuncts; null if there are none. */
   const prune = (e: Expr): Expr | null => {
     switch (e.kind) {
       case "or": {

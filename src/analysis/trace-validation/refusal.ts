@@ -10,12 +10,12 @@ import type { Actors } from "./actors.ts";
 import type { Candidate } from "./candidate.ts";
 import { argumentsOf } from "./nearest-states.ts";
 
-/** Why no behaviour that fits the lines before a line fits this one, too. Of several ways to fail, the nearest. */
+/** Explains why no behaviour that matches the earlier lines matches this one, by the closest miss. */
 export interface Refusal {
   readonly line: LogLine;
   readonly reason: /** The spec has no such action; `near`: names that may be meant. */
     | { readonly kind: "unknown action"; readonly name: string; readonly near: readonly string[] }
-    /** The step is possible and leads to other values. `action` null: it is about the initial state. */
+    /** The step is enabled, but leads to other values. `action` is null for an initial state. */
     | { readonly kind: "values"; readonly action: ActionLabel | null; readonly misfits: readonly StateMisfit[] }
     /** The action is possible with other arguments only: `Send(n1, n2)`. */
     | { readonly kind: "arguments"; readonly possible: readonly string[] }
@@ -24,22 +24,22 @@ export interface Refusal {
     | { readonly kind: "invariant"; readonly names: readonly string[] }
     /** There is no step at all. */
     | { readonly kind: "no step" };
-  /** Steps that would lead to the values of the line, up to three. */
+  /** Up to three other steps that would lead to the line's values. */
   readonly instead: readonly string[];
-  /** When the places that the reason looks at became what they are. */
+  /** The steps that last changed the values which the reason mentions. */
   readonly since: readonly Since[];
 }
 
-/** `text`: `term[s2] = 2`; `candidate`: the step that made it so. */
+/** A value, such as `term[s2] = 2`, and the step that set it. */
 export interface Since {
   readonly text: string;
   readonly candidate: Candidate;
 }
 
-/** States from which the step is looked for, at most. */
-const looked = 200;
+/** The maximum number of states whose successors are examined. */
+const maxStates = 200;
 
-/** Where a line was tried. `level`: lines before it. */
+/** The context in which a line was tried. `level` is the number of lines before it. */
 export interface FollowContext {
   readonly problem: Problem;
   readonly sources: Sources;
@@ -47,7 +47,7 @@ export interface FollowContext {
   readonly actors: Actors;
 }
 
-/** `states`: those in which the line was tried, the ones right after the line before first. */
+/** Explains a rejected line. `states` are those in which it was tried, ordered by their number of unlogged steps. */
 export function refusalOf(
   context: FollowContext,
   line: LogLine,
@@ -58,7 +58,7 @@ export function refusalOf(
   const unknown = unknownAction(problem, line);
   if (unknown !== null) return { line, reason: unknown, instead: [], since: [] };
   if (level === 0 && line.action === "Init") return ofInitialState(problem, line, states);
-  const steps = states.slice(0, looked).flatMap(successors);
+  const steps = states.slice(0, maxStates).flatMap(successors);
   const instead = insteadOf(problem, line, steps);
   const named = steps.filter((c) => c.action !== null && isNamed(line, c.action));
   const exact = named.filter(
@@ -101,7 +101,7 @@ function ofInitialState(problem: Problem, line: LogLine, states: readonly Candid
   return { line, reason: { kind: "values", action: null, misfits: nearestOnes }, instead: [], since: [] };
 }
 
-/** Steps of other actions, or with other arguments, that lead to the values of the line, where it has some. */
+/** Returns other steps that lead to the line's values, if it has any values. */
 function insteadOf(problem: Problem, line: LogLine, steps: readonly Candidate[]): readonly string[] {
   if (line.action === null || Object.keys(line.values).length === 0) return [];
   const fitting = steps.filter((c) => misfitsOfState(problem, c.values, line).length === 0);
@@ -113,8 +113,8 @@ interface NearestDisabled {
   readonly from: Candidate;
 }
 
-/** What keeps the action of the line from having a step, in the state where it comes nearest to one: with the arguments and the
- *  process of the line, if there is such a choice. */
+/** Explains why the line's action is disabled, in the state that satisfies most of its guard. It prefers a choice of
+ *  arguments that matches the line's arguments and process. */
 function nearestDisabled(
   { problem: { program, next }, sources, level }: FollowContext,
   line: LogLine,
@@ -141,8 +141,8 @@ function nearestDisabled(
   return null;
 }
 
-/** The step that gave a place the value that it has in the state `to`; nothing where it always had it, or where that is
- *  too long ago. */
+/** Finds the step that set a part of a variable to its value in the state `to`. Returns nothing if the value is
+ *  initial, or if that step is no longer kept. */
 function sinceWhen({ program }: Problem, to: Candidate, variable: number, path: readonly Value[]): readonly Since[] {
   const value = valueAt(to.values[variable], path);
   if (value === undefined) return [];

@@ -6,8 +6,9 @@ const sequenceOperators: readonly BuiltinName[] = ["Append", "Head", "Len", "Sel
 
 const known = new WeakMap<Problem, ReadonlySet<VariableId>>();
 
-/** The variables that the spec uses as sequences or tuples: those that reach an operator of Sequences, or that a step sets
- *  to `<<...>>`. Their values cannot tell, since a function of the processes 1..n is a tuple too. */
+/** Returns the variables that the spec uses as sequences or tuples: those passed to an operator of Sequences, or
+ *  assigned `<<...>>` in a step. Values alone cannot show this, since a function of the processes 1..n is a tuple
+ *  too. */
 export function sequenceVariables(problem: Problem): ReadonlySet<VariableId> {
   const found = known.get(problem) ?? findSequences(problem);
   known.set(problem, found);

@@ -5,8 +5,8 @@ import { invariant } from "../../base/invariant.ts";
 import type { Certificate } from "./certificate-module.ts";
 import { moduleEnd } from "./module-text.ts";
 
-/** Returns the certificate with these conjuncts alone, and with the definitions and constants that they need. `program` is
- *  that of the certificate's own text, so they may use its definitions. */
+/** Returns the certificate with only these conjuncts, and the definitions and constants that they need. `program` is
+ *  the parsed certificate, so the conjuncts may use its definitions. */
 export function withOnly(certificate: Certificate, program: Program, conjuncts: readonly Expr[]): Certificate {
   const { print, modules } = certificatePrinter(program);
   const body = [...conjuncts.map((conjunct) => print(conjunct)), moduleEnd, ""].join("\n");

@@ -1,17 +1,17 @@
 import { type Restriction, restrictionText } from "../../eval/verdict/restriction.ts";
 
-/** What the comment at the head of a certificate says. */
+/** The claim that a certificate's header comment states. */
 export interface CertificateClaim {
   readonly spec: string;
-  /** How many states in a row have to satisfy the invariant for the next one to. */
+  /** The k of k-induction: the invariant in this many consecutive states implies it in the next. */
   readonly length: number;
   /** The constraints without which the invariant need not hold. */
   readonly within: readonly Restriction[];
-  /** What the invariant implies. */
+  /** The names of the properties that the invariant implies. */
   readonly properties: readonly string[];
 }
 
-/** The comment at the head of a certificate, as lines. */
+/** Returns the lines of a certificate's header comment. */
 export function certificateHead({ spec, length, within, properties }: CertificateClaim): readonly string[] {
   return [
     ...(length === 1
@@ -33,7 +33,7 @@ export function certificateHead({ spec, length, within, properties }: Certificat
   ];
 }
 
-/** The steps that a search goes on from: CONSTRAINT speaks of the state that a step begins in. */
+/** Describes the steps that the constraints allow. A CONSTRAINT applies to a step's source state. */
 function restrictedSteps(within: readonly Restriction[]): string {
   const of = (kind: Restriction["kind"]): string => restrictionText(within.filter((r) => r.kind === kind));
   return [of("CONSTRAINT"), of("ACTION_CONSTRAINT")]

@@ -3,9 +3,9 @@ import type { Expr, Program } from "../../core/ir/ir.ts";
 import { printExpression, type PrintOptions } from "../../frontend/print/index.ts";
 
 export interface CertificatePrinter {
-  /** Returns a printable expression after `prefix`; by default as a conjunct of the invariant. */
+  /** Prints an expression after `prefix`, by default as a conjunct of the invariant. Precondition: it is printable. */
   readonly print: (e: Expr, prefix?: string) => string;
-  /** The standard modules that the texts so far need. */
+  /** The standard modules that the expressions printed so far need. */
   readonly modules: ReadonlySet<string>;
 }
 

@@ -1,7 +1,7 @@
 /** The last line of a module. */
 export const moduleEnd = "=".repeat(77);
 
-/** A module with its first and last line. */
+/** Wraps lines in a module's header and footer. */
 export function moduleText(name: string, lines: readonly string[]): string {
   const title = ` MODULE ${name} `;
   const [left, right] = [Math.ceil, Math.floor].map((round) => "-".repeat(Math.max(4, 38 - round(title.length / 2))));

@@ -9,8 +9,8 @@ interface Rows {
   readonly rows: readonly (readonly Value[])[];
 }
 
-/** A set of tuples and records by products, `[rm : RM, type : {"Prepared"}] \union (Node \X Node)`; null where it is
- *  not a union of few products, or is shorter as a list. */
+/** Prints a set of tuples and records as a union of products, as in `[rm : RM, type : {"Prepared"}] \union (Node \X
+ *  Node)`. Null if it is not a union of a few products, or if enumerating it is shorter. */
 export function productsText(values: readonly Value[], names: Names): string | null {
   const groups = new Map<string, Rows & { readonly rows: (readonly Value[])[] }>();
   const others: Value[] = [];
@@ -41,7 +41,7 @@ function rowOf(value: Value): { readonly fields: readonly string[] | null; reado
   return null;
 }
 
-/** The rows as one product, or as one for each value of some column. */
+/** Returns the rows as one product, or as one product for each string in some column; null if neither works. */
 function productsOf(group: Rows): readonly Rows[] | null {
   if (isProduct(group.rows)) return [group];
   for (let column = 0; column < group.rows[0].length; column++) {
@@ -57,7 +57,7 @@ function productsOf(group: Rows): readonly Rows[] | null {
 const isProduct = (rows: readonly (readonly Value[])[]): boolean =>
   rows.length === columnsOf(rows).reduce((n, column) => n * column.size, 1);
 
-/** The different values of each column, by their text. */
+/** Returns the distinct values of each column, keyed by their text. */
 const columnsOf = (rows: readonly (readonly Value[])[]): readonly ReadonlyMap<string, Value>[] =>
   rows[0].map((_, i) => new Map(rows.map((row) => [printValue(row[i]), row[i]])));
 

@@ -7,11 +7,12 @@ import { namedValues } from "./named-values.ts";
 import { hasLengths } from "./needed-modules.ts";
 import { shapeConjuncts } from "./shape-text.ts";
 
-/** Enough for specs of a few hundred lines; more takes longer than it helps. */
+/** These limits suffice for specs of a few hundred lines. Higher ones cost more time than a suggestion is worth. */
 const limits = { rounds: 20, bits: 4000, terms: 500_000 };
 
-/** What the variables may be, as TLA+ text: `x \in 0..3`. All of them together are inductive. Empty where the values grow
- *  without bound or cannot be written down. `names`: those of the root module; `isOver`: asked now and then. */
+/** Infers type conjuncts such as `x \in 0..3`, whose conjunction is inductive. Returns none if a variable is unbounded,
+ *  or if its values cannot be written in TLA+. `names` are those of the root module; `isOver` is polled for
+ *  cancellation. */
 export async function typeConjuncts(
   problem: Problem,
   variables: readonly VariableId[],

@@ -6,19 +6,20 @@ import { areSubsets, type FreeSet, haveCommonMembers, mentions } from "../../eva
 
 /** The assumptions of a proof about the constants. */
 export interface ConstantFacts {
-  /** Elements that these facts speak of, and that have to be declared. */
+  /** The model values that the facts mention, and that the proof must declare. */
   readonly declared: readonly string[];
-  /** Conjuncts. */
+  /** The facts, as conjuncts. */
   readonly facts: readonly string[];
-  /** Are some of them about sets of subsets? */
+  /** Whether some facts are about quorums. */
   readonly hasQuorums: boolean;
-  /** Definitions of which nothing else is needed. */
+  /** Definitions that the proof must not expand, since the facts replace them. */
   readonly opaque: ReadonlySet<DefId>;
 }
 
-/** The facts about constants for a proof with sets `free` of any size: quorums are subsets that have members in common
- *  where those of the configuration do, and any other constant has its value. `used`: definitions that the proof needs;
- *  `given`: the names of constants; the last argument: three names for bound variables. */
+/** Returns the assumptions for a proof in which the sets `free` have any size. Quorums are subsets that intersect
+ *  wherever the configured ones do, and every other constant keeps its value. `used` are the definitions that the proof
+ *  needs, and `given` the names of the configured constants. The last argument has three fresh names for bound
+ *  variables. */
 export function constantFacts(
   { modelValues }: Program,
   used: readonly Definition[],

@@ -1,24 +1,24 @@
 import { filled } from "../invariant/clause-layout.ts";
 import type { ActionCase } from "./action-cases.ts";
 
-/** The parts of the text of a proof. */
+/** The names and formulas from which a TLAPS proof is printed. */
 export interface Proof {
   readonly init: string;
   readonly next: string;
   /** The subscript of `[][Next]_vars`, and definitions that it needs. */
   readonly vars: string;
   readonly parts: readonly string[];
-  /** The name of the formula for all behaviours, if it has one. */
+  /** The name of the behaviour spec, if it has one. */
   readonly spec: string | null;
   readonly invariant: string;
-  /** Its conjuncts, to be shown one by one; fewer than two: all at once. */
+  /** The invariant's conjuncts, each proved in its own step. With fewer than two, it is proved whole. */
   readonly conjuncts: readonly string[];
-  /** Names of the invariants that hold in all reachable states: this one, or those that it implies. */
+  /** The invariants that the theorem claims: the inductive one, or those that it implies. */
   readonly goals: readonly string[];
   /** Names of theorems and assumptions that every step may use. */
   readonly facts: readonly string[];
   readonly cases: readonly ActionCase[];
-  /** Names for two lemmas. */
+  /** The names of the initiation and consecution lemmas. */
   readonly initial: string;
   readonly step: string;
   /** Definitions to expand: of the invariant, of Init, of Next down to its cases, and of the implied invariants. */
@@ -55,7 +55,7 @@ export function proofLines(proof: Proof): readonly string[] {
   ];
 }
 
-/** That a step of one action keeps the invariant. */
+/** Returns the proof step showing that one action preserves the invariant. */
 function caseLines(
   label: string,
   action: ActionCase,

@@ -27,8 +27,9 @@ export interface Claim {
   readonly sets: readonly string[];
 }
 
-/** Writes down why an invariant is inductive, action by action, and implies others, as a module that extends the spec. Null
- *  where such a module cannot say it. TLAPS has not checked it: some steps may have to be split for its provers. */
+/** Returns a module that extends the spec, with a TLAPS proof that the invariant is inductive, action by action, and
+ *  implies the others. Null if the proof would need a definition that such a module cannot name. Talus does not run
+ *  TLAPS, and some steps may have to be split for its provers. */
 export function theoremModule(model: Model, claim: Claim, evaluator: Evaluator): TheoremModule | null {
   const { lowered, config } = model;
   if (lowered === null) return null;
@@ -84,7 +85,7 @@ export function theoremModule(model: Model, claim: Claim, evaluator: Evaluator):
       goals,
       vars: own ?? behaviour.subscript,
       parts: own === null ? behaviour.parts : [own, ...behaviour.parts],
-      // without quorums the provers find everything at once
+      // without quorums, the backend provers need no split
       conjuncts: constants.hasQuorums ? conjunctsOf(program, inductive) : [],
       facts: [...facts, ...atMostOne],
       cases: actions.cases,
@@ -102,7 +103,8 @@ export function theoremModule(model: Model, claim: Claim, evaluator: Evaluator):
   return { module, text: moduleText(module, lines) };
 }
 
-/** Model values differ from strings such as `"nobody"`. Sets that the spec lists consist of strings themselves. */
+/** States that model values differ from strings such as `"nobody"`. This is omitted for sets that consist of
+ *  strings. */
 const apartFromStrings = (free: readonly FreeSet[], x: string): readonly string[] =>
   free
     .filter(({ elements }) => elements.every((v) => typeof v !== "string"))
@@ -127,7 +129,7 @@ const countingLemma = (name: string, [set, other, x]: readonly string[]): readon
   "",
 ];
 
-/** The conjuncts of an invariant by their places, `Inv!2`; those that only say which values variables have, together. */
+/** Returns the conjuncts of an invariant as subexpression names such as `Inv!2`. A type invariant is not split. */
 function conjunctsOf(program: Program, { name, body }: Definition): readonly string[] {
   const items = body.kind === "and" ? body.items : [];
   if (items.every((item) => item.kind === "builtin" && item.operator === "\\in")) return [name];

@@ -10,7 +10,7 @@ import type { CertificateText } from "./certificate-text.ts";
 export interface ReadCertificate {
   readonly kind: "read";
   readonly candidate: NamedExpr;
-  /** Its conjuncts as the text lists them. The first says which values each variable may have. */
+  /** The invariant's conjuncts, in source order. The first is the type invariant. */
   readonly claims: readonly NamedExpr[];
   /** Equal to the posed problem, with the certificate's invariant or property as a further check. */
   readonly again: Problem;

@@ -7,7 +7,8 @@ import type { Problem } from "../../core/ir/ir.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import { certificateText } from "./certificate-text.ts";
 
-/** Checks a certificate from its text, as a spec beside that of the model; see `recheckCertificate`. */
+/** Validates a certificate of a model by parsing its text as a spec in the model's directory; see
+ *  `recheckCertificate`. */
 export async function recheckInModel(
   certificate: Certificate,
   problem: Problem,
@@ -15,7 +16,7 @@ export async function recheckInModel(
   options: RecheckOptions & { readonly workers?: number },
   reporter: Reporter,
 ): Promise<InductReport> {
-  const { recheckCertificate } = await import("./recheck-certificate.ts"); // with the parser
+  const { recheckCertificate } = await import("./recheck-certificate.ts"); // loads the parser
   const text = certificateText(certificate, problem, model);
   const sample = options.crossCheck === false ? undefined : sampleOf(problem);
   return recheckCertificate(text, model.host, { ...options, sample }, reporter);

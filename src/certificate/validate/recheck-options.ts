@@ -3,7 +3,7 @@ import type { CheckOptions } from "../../eval/verdict/report.ts";
 
 /** The options of validating a certificate. */
 export interface RecheckOptions extends Pick<CheckOptions, "crossCheck"> {
-  /** How integers become formulas; absent: "auto". */
+  /** The integer encoding; default "auto". */
   readonly encoding?: string;
   /** The invariant only has to be inductive, and need not imply the properties. */
   readonly isLemma?: boolean;
