@@ -1,18 +1,11 @@
+import { expressionKey } from "../../core/ir/expression-key.ts";
 import type { Expr } from "../../core/ir/ir.ts";
 import type { Value } from "../../core/value/index.ts";
-import { decodeState } from "../../eval/symbolic/index.ts";
+import { decodeState, isUnsupported } from "../../eval/symbolic/index.ts";
 import { type Budget, tuning } from "../../runtime/index.ts";
 import type { Answer, Solver } from "../../solver/solver.ts";
 import { FALSE, not, type Term } from "../../solver/term/term-table.ts";
-import type { IntegerSystem } from "../../transforms/integers/integer-system.ts";
-
-/** A state predicate, with the conditions that it holds in each of the three states of a system. */
-export interface Candidate {
-  readonly expr: Expr;
-  readonly initial: Term;
-  readonly current: Term;
-  readonly next: Term;
-}
+import { type Candidate, candidateOf, type TypedSystem } from "./typed-system.ts";
 
 export interface Refutation {
   /** The candidates that are refuted, or that the solver cannot decide. */
@@ -21,29 +14,52 @@ export interface Refutation {
   readonly states: readonly (readonly Value[])[];
 }
 
-/** The queries of Houdini on one incremental solver. `type` is the type invariant of the system. */
+/** The queries of Houdini on one system and one incremental solver. */
 export class CandidateQueries {
-  readonly system: IntegerSystem;
-  readonly type: Candidate;
+  readonly typed: TypedSystem;
   readonly #solver: Solver;
   readonly #budget: Budget;
+  readonly #querySeconds: number | undefined;
+  readonly #known = new Map<string, readonly Candidate[]>();
 
-  constructor(system: IntegerSystem, type: Candidate, solver: Solver, budget: Budget) {
-    this.system = system;
-    this.type = type;
+  constructor(typed: TypedSystem, solver: Solver, budget: Budget, querySeconds?: number) {
+    this.typed = typed;
     this.#solver = solver;
     this.#budget = budget;
+    this.#querySeconds = querySeconds;
   }
 
-  /** One round of Houdini: finds the candidates that fail initially, or else after a step from all of them. */
+  /** Returns the candidates for those of the expressions that the symbolic evaluator supports. */
+  candidates(exprs: readonly Expr[]): readonly Candidate[] {
+    return exprs.flatMap((expr) => {
+      const key = expressionKey(expr);
+      try {
+        if (!this.#known.has(key)) this.#known.set(key, [candidateOf(this.typed.system, expr)]);
+      } catch (error) {
+        if (!isUnsupported(error)) throw error;
+        this.#known.set(key, []);
+      }
+      return this.#known.get(key) ?? [];
+    });
+  }
+
+  /** One round of Houdini: finds the candidates that fail initially, or else after a step from all of them. The type
+   *  invariant is a candidate too, unless all its conjuncts are. */
   async refute(candidates: readonly Candidate[]): Promise<Refutation> {
-    const initially = await this.#refuteIn("initial", [], [this.type, ...candidates]);
+    const { system, type, types } = this.typed;
+    const keys = new Set(candidates.map(({ expr }) => expressionKey(expr)));
+    const all = types.every((conjunct) => keys.has(expressionKey(conjunct))) ? candidates : [type, ...candidates];
+    const initially = await this.#refuteIn("initial", [], all);
     if (initially.broken.size > 0) return initially;
-    return this.#refuteIn(
-      "next",
-      [this.system.machine.m.terms.all(candidates.map((c) => c.current))],
-      [this.type, ...candidates],
-    );
+    return this.#refuteIn("next", [system.machine.m.terms.all(candidates.map((c) => c.current))], all);
+  }
+
+  /** Whether no error occurs initially, in a state of the candidates, or in a step from one. */
+  async isSafe(candidates: readonly Candidate[], workSeconds: number): Promise<boolean> {
+    const { bad, badInitially } = this.typed.system;
+    for (const query of [[badInitially], [bad, ...candidates.map((c) => c.current)]])
+      if ((await this.#check(query, workSeconds)).kind !== "unsat") return false;
+    return true;
   }
 
   async #refuteIn(
@@ -51,20 +67,21 @@ export class CandidateQueries {
     assumed: readonly Term[],
     candidates: readonly Candidate[],
   ): Promise<Refutation> {
-    const { m } = this.system.machine;
-    const { state, when } = this.system[at];
+    const { m } = this.typed.system.machine;
+    const { state, when } = this.typed.system[at];
     const broken = new Set<Candidate>();
     const states: (readonly Value[])[] = [];
     const groups = [candidates];
     for (let group = groups.pop(); group !== undefined; group = groups.pop()) {
       const open = group.filter((c) => !broken.has(c));
-      const answer = await this.#check([when, ...assumed, not(m.terms.all(open.map((c) => c[at])))], open.length > 1);
+      const query = [when, ...assumed, not(m.terms.all(open.map((c) => c[at])))];
+      const answer = await this.#check(query, open.length > 1 ? tuning.integerProofs.groupQuery : undefined);
       if (answer.kind === "sat") {
         for (const c of candidates) if (!answer.model.truth(c[at])) broken.add(c);
         states.push(decodeState(m, state, null, answer.model).values);
         groups.push(open);
       } else if (answer.kind === "unknown") {
-        if (open.length === 1 || this.#budget.signal.aborted) for (const c of open) broken.add(c);
+        if (open.length === 1 || this.#budget.spent() !== null) for (const c of open) broken.add(c);
         else groups.push(...open.map((c) => [c]));
       }
     }
@@ -82,9 +99,9 @@ export class CandidateQueries {
 
   /** Follows unsat cores from the errors to the candidates that a proof needs. */
   async #support(candidates: readonly Candidate[]): Promise<readonly Candidate[] | null> {
-    const { next, bad } = this.system;
+    const { next, bad } = this.typed.system;
     const needed = new Set<Candidate>();
-    const goals = [[bad], [next.when, not(this.type.next)]];
+    const goals = [[bad], [next.when, not(this.typed.type.next)]];
     for (const goal of goals) {
       // cores are not minimal, so simple candidates get the first chance
       for (let count = 0; ; count = 4 * count + 8) {
@@ -106,14 +123,13 @@ export class CandidateQueries {
   async irredundant(candidates: readonly Candidate[]): Promise<readonly Candidate[]> {
     const kept: Candidate[] = [];
     for (const candidate of candidates) {
-      const query = [this.system.current.when, ...kept.map((c) => c.current), not(candidate.current)];
+      const query = [this.typed.system.current.when, ...kept.map((c) => c.current), not(candidate.current)];
       if ((await this.#check(query)).kind !== "unsat") kept.push(candidate);
     }
     return kept;
   }
 
-  async #check(assumptions: readonly Term[], isGroup = false): Promise<Answer> {
-    const workSeconds = tuning.integerProofs[isGroup ? "groupQuery" : "query"];
+  async #check(assumptions: readonly Term[], workSeconds = this.#querySeconds): Promise<Answer> {
     if (assumptions.includes(FALSE)) return { kind: "unsat", core: [FALSE] };
     if (this.#budget.signal.aborted) return { kind: "unknown", reason: "interrupted" };
     return this.#solver.check(assumptions, { budget: this.#budget, workSeconds });

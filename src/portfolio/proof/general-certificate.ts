@@ -38,7 +38,7 @@ export async function generalCertificate(
   ];
   const budget = shareOfRun(run.budget, patience);
   const isOver = (): boolean => budget.spent() !== null;
-  const inductive = await inductivePart(again, claims, { safety: [], budget, workers: 1 });
+  const inductive = await inductivePart(again, claims, budget);
   if (inductive === null) return null;
   const holds = new Set(inductive.conjuncts.map(({ expr }) => expr));
   const known = claims.filter((claim) => splitConjuncts(again.program, claim).every(({ expr }) => holds.has(expr)));

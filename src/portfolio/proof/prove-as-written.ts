@@ -5,6 +5,7 @@ import { statesWithin } from "../../certificate/cross-check/sample.ts";
 import { untypedVariables } from "../../certificate/induction/candidate-states.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Expr, NamedExpr, Problem } from "../../core/ir/ir.ts";
+import { typedSystem } from "../../engines/houdini/typed-system.ts";
 import type { ProveOptions, ProofResult } from "../../engines/prover/prove-options.ts";
 import { settledAtFirst } from "../../engines/prover/settled-at-first.ts";
 import { isUnsupported } from "../../eval/symbolic/index.ts";
@@ -19,7 +20,6 @@ import { typeInvariant } from "../../transforms/integers/type-invariant.ts";
 import { statedPredicates } from "../../transforms/predicates/stated-predicates.ts";
 import { hasWideIntegers } from "./integers/has-wide-integers.ts";
 import { type ProofModule, proofModule } from "./integers/proof-module.ts";
-import { systemWithin } from "./integers/typed-system.ts";
 import { reportOf } from "./prove-stated.ts";
 
 /** Proves the problem if its invariants are inductive as written, given types for the variables that they leave open.
@@ -87,7 +87,9 @@ async function mayBeInductive(
   try {
     conjuncts.forEach(module.textOf); // a standard operator in a type may be overridden
     // no signal interrupts the encoding, and a type may have millions of cells
-    const { result } = metered(tuning.asWritten.encodingTicks, () => systemWithin(module, conjuncts, machine));
+    const { result } = metered(tuning.asWritten.encodingTicks, () =>
+      typedSystem(module, conjuncts, machine, tuning.integerProofs.searchSize),
+    );
     // the validation of a truncated set or sequence needs Z3
     if (result === undefined || (!isWide && result.isTruncated)) return false;
     const { system, type } = result;

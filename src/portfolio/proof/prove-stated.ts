@@ -1,7 +1,6 @@
 import { isPrintable } from "../../frontend/print/index.ts";
-import { stopwatch } from "../../runtime/index.ts";
+import { stopwatch, tuning } from "../../runtime/index.ts";
 import type { NamedExpr, Problem, Program } from "../../core/ir/ir.ts";
-import { checksOf } from "../../core/ir/checks-of.ts";
 import type { InductReport } from "../../certificate/induction/check-inductive.ts";
 import { inductivePart } from "../../engines/houdini/inductive-part.ts";
 import { keyOf, namedActions } from "../../eval/problem/named-actions.ts";
@@ -30,15 +29,14 @@ export async function proveStated(
   options: ProveOptions,
   reporter: Reporter,
 ): Promise<StatedResult> {
-  const { budget, workers } = options;
+  const { budget } = options;
   const seconds = stopwatch();
   const nothing = { report: null, lemmas: [] };
   if ((await settledAtFirst(problem, options, reporter)) !== null) return nothing;
-  const safety = checksOf(problem, "required", "state");
-  const part = await inductivePart(problem, stated, { safety, budget, workers });
+  const part = await inductivePart(problem, stated, budget, tuning.budgets.houdiniSafety);
   if (part === null) return nothing;
   const lemmas = regrouped(problem.program, stated, part.conjuncts);
-  if (!part.isProof) return { report: null, lemmas };
+  if (!part.isSafe) return { report: null, lemmas };
   const certificate = certificateOf(problem, lemmas, options);
   // Z3 compares sums at once, and bits one by one
   const checked = await options.recheck(certificate, { budget, encoding: "integers" });

@@ -16,11 +16,11 @@ export async function exportIntegers(
   const module = proofModule(model, problem);
   const search = new InvariantSearch(module, budget);
   try {
-    const typed = (await search.houdini("types"))?.typed;
-    if (typed === undefined) return "no inductive type invariant was found";
-    if (typed.queries.system.omitsDeadlock)
+    const found = await search.houdini("types");
+    if (found === null) return "no inductive type invariant was found";
+    if (found.queries.typed.system.omitsDeadlock)
       return "deadlock depends on a choice from an infinite or very large set; export with --no-deadlock";
-    const { cells, omitted, clauses } = typed.hornClauses([]);
+    const { cells, omitted, clauses } = search.hornClauses(found);
     if (omitted.length > 0)
       return `${module.textOf(omitted[0])} may have too many elements for a fixed number of cells`;
     const legend = cells.map(({ expr }, i) => `; argument ${i}: ${module.textOf(expr)}`);

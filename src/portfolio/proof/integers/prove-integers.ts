@@ -1,7 +1,7 @@
 import { Disagreement, sampleOf, testClaim } from "../../../certificate/cross-check/index.ts";
 import type { Problem } from "../../../core/ir/ir.ts";
 import { checkBounded } from "../../../engines/bmc/check-bounded.ts";
-import type { Candidate } from "../../../engines/houdini/candidate-queries.ts";
+import type { Candidate } from "../../../engines/houdini/typed-system.ts";
 import { isUnsupported } from "../../../eval/symbolic/index.ts";
 import { silentReporter } from "../../../eval/verdict/report.ts";
 import type { Model } from "../../../frontend/model/index.ts";
@@ -10,7 +10,7 @@ import { SolverUnavailable } from "../../../solver/index.ts";
 import type { ProveOptions, ProofResult } from "../../../engines/prover/prove-options.ts";
 import { reportOf } from "../prove-stated.ts";
 import { settledAtFirst } from "../../../engines/prover/settled-at-first.ts";
-import { type Inductive, InvariantSearch, type Templates } from "./invariant-search.ts";
+import { InvariantSearch, type Mined, type Templates } from "./invariant-search.ts";
 import { type ProofModule, proofModule } from "./proof-module.ts";
 
 /** Proves a problem over unbounded integers, or finds a counterexample: Houdini with each of the `stages` in turn, then
@@ -77,7 +77,7 @@ class IntegerProof {
 
   async #prove(search: InvariantSearch, stages: readonly Templates[]): Promise<ProofResult | null> {
     const budget = this.#options.budget.child({ workSeconds: tuning.integerProofs.houdini });
-    let found: Inductive | null = null;
+    let found: Mined | null = null;
     for (const templates of stages) {
       const stronger = await search.houdini(
         templates,
@@ -97,10 +97,10 @@ class IntegerProof {
   }
 
   /** Validates the fewest lemmas that suffice in the system; then all, which deadlock freedom or larger sets may need. */
-  async #certify({ typed, lemmas }: Inductive, engine: string): Promise<ProofResult | null> {
+  async #certify({ queries, lemmas }: Mined, engine: string): Promise<ProofResult | null> {
     const { budget, recheck } = this.#options;
     const validate = async (some: readonly Candidate[]): Promise<ProofResult | null> => {
-      const certificate = this.#module.certificate([...typed.conjuncts, ...some.map(({ expr }) => expr)]);
+      const certificate = this.#module.certificate([...queries.typed.types, ...some.map(({ expr }) => expr)]);
       const limits = {
         budget: budget.child({ workSeconds: tuning.integerProofs.validation, timeoutSeconds: null }),
         encoding: "integers",
@@ -112,12 +112,10 @@ class IntegerProof {
         this.#reason = `a candidate invariant was found, but not validated: ${open.reason}`;
       return null;
     };
-    const minimal = await typed.queries.minimalProof(lemmas);
+    const minimal = await queries.minimalProof(lemmas);
     if (minimal === null) return null;
     const report = await validate(minimal);
-    return report !== null || minimal.length === lemmas.length
-      ? report
-      : validate(await typed.queries.irredundant(lemmas));
+    return report !== null || minimal.length === lemmas.length ? report : validate(await queries.irredundant(lemmas));
   }
 
   async #search({ length, seconds }: { readonly length: number; readonly seconds: number }): Promise<ProofResult> {

@@ -11,7 +11,7 @@ import type { Model } from "../../../frontend/model/index.ts";
 import { tuning } from "../../../runtime/index.ts";
 import type { Run } from "../../run/options.ts";
 import { hasWideIntegers } from "./has-wide-integers.ts";
-import { type Inductive, InvariantSearch } from "./invariant-search.ts";
+import { InvariantSearch, type Mined } from "./invariant-search.ts";
 import { proofModule } from "./proof-module.ts";
 import { isRefutedBySample } from "./prove-integers.ts";
 
@@ -27,16 +27,16 @@ export async function searchLemmas(model: Model, problem: Problem, run: Run): Pr
   let lemmas = new Set<string>();
   let certificate: Certificate | null = null;
   try {
-    let found: Inductive | null = null;
+    let found: Mined | null = null;
     for (const stage of [0, 1, "spacer"] as const) {
       if (stage !== "spacer") found = await search.houdini(stage);
       else if (found !== null) found = await search.spacer(found);
       if (found === null) break;
-      const { queries, conjuncts } = found.typed;
+      const { queries } = found;
       const proof = await queries.minimalProof(found.lemmas);
       const own = (proof ?? (await queries.irredundant(found.lemmas))).map(({ expr }) => expr);
       const implied = proof === null ? [] : module.invariants.map(({ expr }) => expr);
-      const all = new Map([...conjuncts, ...own, ...implied].map((expr) => [expressionKey(expr), expr]));
+      const all = new Map([...queries.typed.types, ...own, ...implied].map((expr) => [expressionKey(expr), expr]));
       certificate = module.certificate([...all.values()]);
       lemmas = new Set(all.keys());
       if (proof !== null) break;

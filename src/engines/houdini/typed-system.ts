@@ -1,0 +1,55 @@
+import { noSpan as span } from "../../base/span.ts";
+import { assumedBy, candidateStates } from "../../certificate/induction/candidate-states.ts";
+import type { Expr, NamedExpr, Problem } from "../../core/ir/ir.ts";
+import type { Machine } from "../../eval/symbolic/index.ts";
+import { holdsIn } from "../../eval/unrolling/holds-in.ts";
+import { FALSE, TRUE, type Term } from "../../solver/term/term-table.ts";
+import { type IntegerSystem, integerSystem } from "../../transforms/integers/integer-system.ts";
+
+/** A state predicate, with the conditions that it holds in each of the three states of a system. */
+export interface Candidate {
+  readonly expr: Expr;
+  readonly initial: Term;
+  readonly current: Term;
+  readonly next: Term;
+}
+
+/** A problem, with the predicate that chooses its constants. */
+export interface Subject {
+  readonly problem: Problem;
+  readonly constantInit: NamedExpr | null;
+}
+
+/** The transition system whose current states are those of a type invariant. */
+export interface TypedSystem {
+  readonly system: IntegerSystem;
+  /** The conjuncts of the type invariant, and their conjunction. */
+  readonly types: readonly Expr[];
+  readonly type: Candidate;
+  /** The types leave a set or sequence unbounded, so answers only guide a search. */
+  readonly isTruncated: boolean;
+}
+
+export const conjunction = (items: readonly Expr[]): NamedExpr => ({
+  name: "the type invariant",
+  expr: { kind: "and", items, span },
+  span,
+});
+
+/** Unbounded sets and sequences get up to `size` elements; with 0 they are unsupported. Throws `Unsupported`. */
+export function typedSystem(subject: Subject, types: readonly Expr[], machine: Machine, size: number): TypedSystem {
+  const candidate = conjunction(types);
+  const assumed = assumedBy({ candidate, constantInit: subject.constantInit ?? undefined });
+  const { step, holds } = candidateStates(machine, assumed, size);
+  const isTruncated = machine.cuts.length > 0;
+  const system = integerSystem(machine, subject.problem, step, holds);
+  return { system, types, type: candidateOf(system, candidate.expr), isTruncated };
+}
+
+/** Throws `Unsupported`. */
+export function candidateOf(system: IntegerSystem, expr: Expr): Candidate {
+  const [initial, current, next] = [system.initial, system.current, system.next].map(({ state, when }) =>
+    when === FALSE ? TRUE : holdsIn(system.machine, expr, state),
+  );
+  return { expr, initial, current, next };
+}
