@@ -22,3 +22,23 @@ test.each([
   const [candidate] = checksOf(problem, "required", "state");
   expect((await provedSizes(problem, candidate, run, { named })).anySize.sets).toEqual(sets);
 });
+
+test.each([
+  ["in = {}", "in' = in \\union {n}", "in \\subseteq Node", ["Node", "Value"]],
+  ["in \\subseteq Node", "in' \\subseteq in \\union {n}", "in \\subseteq Node", ["Node", "Value"]],
+  // true of two nodes only
+  [
+    "in = {}",
+    "in' \\subseteq Node",
+    "in \\subseteq Node /\\ \\A a, b, c \\in in : a = b \\/ b = c \\/ a = c",
+    ["Value"],
+  ],
+])("\\subseteq assigns a variable in %s, %s and %s", async (init, step, inv, sets) => {
+  const spec = text.replace(
+    /Init ==.*====/s,
+    `Init == ${init}\nNext == \\E n \\in Node : ${step}\nInv == ${inv}\n====`,
+  );
+  const problem = problemOf(spec, `${config}\nCHECK_DEADLOCK FALSE`);
+  const [candidate] = checksOf(problem, "required", "state");
+  expect((await provedSizes(problem, candidate, { budget: new Budget() })).anySize.sets).toEqual(sets);
+});

@@ -1,3 +1,4 @@
+import { call } from "../../core/ir/build.ts";
 import type { Expr, VariableId } from "../../core/ir/ir.ts";
 import { throughNames } from "../../core/ir/through-names.ts";
 import { all, any, type Formula, not } from "./formula.ts";
@@ -69,11 +70,12 @@ export function take(lifter: Lifter, e: Expr, scope: Scope, taking: Taking, then
       return unchanged(lifter, e, scope, taking, then);
     case "builtin": {
       const [a, b] = e.arguments;
-      const variable =
-        e.operator === "=" || e.operator === "\\in" ? assigned(throughNames(program, operand(a)), taking) : null;
+      const variable = ["=", "\\in", "\\subseteq"].includes(e.operator)
+        ? assigned(throughNames(program, operand(a)), taking)
+        : null;
       if (variable === null || scope[taking.assigns][variable] !== undefined) break;
       const put = (value: Lifted): Formula => then(withValue(states, taking, variable, value));
-      const right = operand(b);
+      const right = e.operator === "\\subseteq" ? { ...call("SUBSET", operand(b)), span: e.span } : operand(b);
       if (e.operator === "=") return any([failing(right), put(lifter.value(right, scope))]);
       return any([failing(right), lifter.set(right, scope)[taking.isAsked ? "pick" : "sample"](put)]);
     }
