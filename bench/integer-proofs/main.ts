@@ -2,22 +2,31 @@
 // of each. Output: Markdown. Finished cells are kept in bench/results/integer-proofs, so a run can be resumed.
 import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { dirname, join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { processUsage } from "../process-usage.js";
+import { wrapperOf } from "../protocols/wrapper.ts";
 import { type IntegerModel, models } from "./models.ts";
 
 /** The verdict that is right in each column. */
 const columns = { induct: "proved", prove: "proved", broken: "violated", bounded: "holds" } as const;
 
-/** The command line. `--only` matches cells such as "Lease prove". Returns 1 if a verdict is neither right nor unknown. */
+/** The command line. `--only` matches cells such as "Lease prove". `--instance named|renaming` puts each spec behind an
+ *  INSTANCE. Returns 1 if a verdict is neither right nor unknown, and 64 for wrong usage. */
 export function main(args: readonly string[], root: string): number {
   const text = { type: "string" } as const;
-  const options = { only: text, talus: text, timeout: text, fresh: { type: "boolean" } } as const;
+  const options = { only: text, talus: text, timeout: text, instance: text, fresh: { type: "boolean" } } as const;
   const { values } = parseArgs({ args: [...args], options });
-  const { only = "", talus = join(root, "bin/talus.js"), timeout = "60", fresh = false } = values;
-  const [specs, out] = [join(root, "bench/integer-proofs/specs"), join(root, "bench/results/integer-proofs")];
-  mkdirSync(out, { recursive: true });
+  const { only = "", talus = join(root, "bin/talus.js"), timeout = "60", fresh = false, instance } = values;
+  if (instance !== undefined && instance !== "named" && instance !== "renaming") {
+    console.log("--instance takes named or renaming");
+    return 64;
+  }
+  const [specs, out] = [
+    join(root, "bench/integer-proofs/specs"),
+    join(root, "bench/results/integer-proofs", instance ?? ""),
+  ];
+  mkdirSync(join(out, "wrapper"), { recursive: true });
   let isRight = true;
   console.log(
     "| spec | `induct` | `prove` | `prove`, broken variant | bounded search, 10 steps |\n|---|---|---|---|---|",
@@ -26,8 +35,14 @@ export function main(args: readonly string[], root: string): number {
     const cells = Object.entries(columns).map(([column, right]) => {
       if (!new RegExp(only).test(`${model.name} ${column}`)) return "";
       const file = join(out, `${model.name}-${column}.txt`);
-      if (fresh || !existsSync(file))
-        writeFileSync(file, measure([resolve(talus), ...commandOf(model, column, specs, out), "--timeout", timeout]));
+      if (fresh || !existsSync(file)) {
+        const [command, spec, ...rest] = commandOf(model, column, specs, out);
+        const wrapper = join(out, "wrapper/Wrapper.tla");
+        const names = `Init Next Safe Ind ${model.constantInit ?? ""}`;
+        if (instance !== undefined) writeFileSync(wrapper, wrapperOf(spec, names, instance));
+        const input = instance === undefined ? [spec] : [wrapper, "--library", dirname(spec)];
+        writeFileSync(file, measure([resolve(talus), command, ...input, ...rest, "--timeout", timeout]));
+      }
       const cell = readFileSync(file, "utf8");
       isRight &&= cell.startsWith(right) || cell.startsWith("unknown");
       return cell;
