@@ -1,12 +1,12 @@
 import type { Moment } from "../../eval/explicit/index.ts";
 import type { StateGraph } from "./state-graph.ts";
 
-/** What a search by one thread knew about itself when it was done with a state. Read from the graph that it has left:
- *  nodes are in the order in which they were found and expanded. TLC judges the states of a behaviour at that moment, so
- *  `TLCGet("queue") = 0` means that the search ends there. */
+/** Reconstructs the level and the queue length that a single-threaded search had just after it expanded a state. This
+ *  relies on the graph's nodes being numbered in the order of discovery and expansion. TLC evaluates temporal
+ *  properties at that moment, so `TLCGet("queue") = 0` means that the search ends there. */
 export class Moments {
   readonly #graph: StateGraph;
-  /** For each node how many were known when it had been expanded. */
+  /** For each node, the number of states that had been found once it was expanded. */
   #known = new Int32Array(0);
 
   constructor(graph: StateGraph) {

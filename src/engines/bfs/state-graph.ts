@@ -5,16 +5,15 @@ import { BytePages } from "./byte-pages.ts";
 import { type Batch, BatchReader } from "./state-batches.ts";
 import type { StateCodec } from "./state-codec.ts";
 
-/** What the states of a batch lead to, within the constraints: for each how many numbers of states follow, then these. */
+/** The successors of a batch within the constraints: for each state, their count and then their state numbers. */
 export type Edges = Int32Array;
 
 /** The numbers of states and edges are 32-bit integers. */
 export const maxGraphIndex = 2 ** 31 - 1;
 
-/** The graph of the states that a breadth-first search has found, growing level by level. Nodes are in the order in which
- *  they were found, the edges of a node next to each other. Every node that was expanded has an edge to itself, the
- *  stuttering step, as its last one; the others have none. Cost: 16 bytes a state (20 with several threads) besides its
- *  packed values, and 4 bytes an edge. */
+/** The state graph of a breadth-first search, built level by level. Nodes are numbered in the order of discovery, and a
+ *  node's edges are contiguous. The last edge of every expanded node is its stuttering step; other nodes have no edges.
+ *  Cost: 16 bytes a state (20 with several threads) besides its packed values, and 4 bytes an edge. */
 export class StateGraph {
   readonly #codec: StateCodec;
   readonly #variables: number;
@@ -27,7 +26,7 @@ export class StateGraph {
   readonly #first = new IntList();
   readonly #target = new IntList();
   readonly #seenFrom = new IntList(); // the node whose edge to this node was added last
-  /** The nodes of each thread's states; none where there is one thread, whose numbers of states are the nodes. */
+  /** Maps each thread's state numbers to nodes. Empty with one thread, where the two are equal. */
   readonly #nodes: readonly IntList[];
   #initial = 0;
   #packed = 0;
@@ -59,7 +58,7 @@ export class StateGraph {
     return Math.min(this.#expanded, this.#first.length);
   }
 
-  /** The number of states on the way that the search has found to the node. */
+  /** Returns the node's breadth-first level; initial states have level 1. */
   levelOf(node: number): number {
     let [low, high] = [0, this.#levels.length];
     while (low < high) {
@@ -75,7 +74,7 @@ export class StateGraph {
     return lists.reduce((sum, list) => sum + list.bytes, this.#packed);
   }
 
-  /** Adds a level: what the states of the level before lead to, batch by batch, and the states that are new. */
+  /** Adds a level: the new states, and the edges from the previous level, batch by batch. */
   grow(edges: readonly Edges[], states: readonly Batch[]): void {
     if (edges.reduce((sum, words) => sum + words.length, this.edges) > maxGraphIndex) throw new LimitReached("memory");
     this.#levels.push(this.size);
@@ -84,7 +83,7 @@ export class StateGraph {
     for (const words of edges) this.#connect(words);
   }
 
-  /** Lets the states that were not expanded stay as they are, and do nothing else. */
+  /** Gives every unexpanded node its stuttering step, and no other edge. */
   close(): void {
     this.#expanded = this.expanded;
     while (this.#first.length < this.size) this.#connect(stays);
@@ -152,5 +151,5 @@ export class StateGraph {
   }
 }
 
-/** A state without steps. */
+/** The edge list of one state without successors. */
 const stays: Edges = new Int32Array(1);
