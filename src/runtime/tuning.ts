@@ -201,6 +201,8 @@ export const tuning = {
   },
 
   bounded: {
+    /** The limits of NOTE(unwinding), doubled from search to search. Nested quantifiers cost a power of the limit. */
+    unwinding: { first: 4, last: 64 },
     /** Alternatives of a choice that exclude each other pair by pair: the number of clauses is quadratic. */
     maxExclusive: 40,
     /** A query about the last steps alone; an inductive one rarely needs more. */

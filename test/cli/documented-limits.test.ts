@@ -88,6 +88,9 @@ const exceed: Readonly<Record<string, () => Promise<Outcome>>> = {
     symbolic({ init: "x \\in 0..1", inv: "\\E s \\in SUBSET (1..19) : Cardinality(s) = x + 19" }),
   "Cases of an operand": () => symbolic({ init: "x \\in Nat", inv: 'ToString(x) # ""' }),
   "Recursion, symbolic": () => symbolic({ more: deep, inv: "Deep(x + 401) > 0" }),
+  "Recursion over unbounded data": () => symbolic({ more: deep, init: "x \\in Nat", inv: "Deep(x) >= 0" }),
+  "Interval with symbolic bounds": () => symbolic({ init: "x \\in Nat", inv: "{2 * i : i \\in 1..x} # {1}" }),
+  "Symbolic exponent": () => symbolic({ init: "x \\in Nat", next: "x' = x", inv: "2^x > 0" }),
   "Recursion that may not end": () =>
     prove(spec({ more: deep, init: "x = 1", next: "x' = -x", inv: "Deep(x) > 0" }), {
       strategies: ["ic3"],

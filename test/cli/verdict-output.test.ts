@@ -98,9 +98,9 @@ test.each<Case>([
   },
   {
     name: "infinite-quantifier",
-    spec: spec("Inv == \\A n \\in Nat : n + x >= n"),
+    spec: spec("Inv == \\A n \\in Nat : n * n + x >= n"),
     config: model("INVARIANT Inv"),
-    code: 76,
+    code: 20,
   },
   {
     name: "liveness-bounded",

@@ -75,12 +75,13 @@ export async function disagreement(
 export async function disagreementIn(
   problem: Problem,
   limits: Partial<Limits> = {},
+  encoding: "bits" | "mixed" = "bits",
 ): Promise<Disagreement | null | "unsupported"> {
   const variables = problem.program.variables.map((v) => v.name);
   const out = problem.program.definitions.find((d) => d.name === "Out");
   if (out === undefined || problem.init === null) throw new Error("Out is defined");
   const evaluator = createEvaluator(problem.program);
-  const machine = createMachine(problem.program, "bits", limits);
+  const machine = createMachine(problem.program, encoding, limits);
   const init = initialStep(machine, problem.init);
   const cx = rootContext(machine, init.state, null);
   let value: Sym;
@@ -91,7 +92,7 @@ export async function disagreementIn(
     throw error;
   }
   const wrong = machine.m.terms.any([...cx.failures.map((f) => f.guard), unlistedIn(machine.m, value)]);
-  const solver = await createSolver("sat", machine.m.terms);
+  const solver = await createSolver(encoding === "bits" ? "sat" : "auto", machine.m.terms);
   for (const c of [...init.inputs, init.taken]) solver.assert(c);
   for (const { values } of evaluator.initialStates(problem.init)) {
     const here = machine.m.terms.all(

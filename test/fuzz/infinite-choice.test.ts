@@ -36,6 +36,8 @@ function spec(seed: number): string {
       `(${n}) \\notin s`,
       `<<${n}, ${m}>> \\in q`,
       `(${n} < ${m} => (${m}) \\in s)`,
+      `(\\E d \\in All : ${one("d", "2 * d", "-3 * d")} = ${n} /\\ d ${one("<", ">", "#")} x)`,
+      `(\\A d \\in All : d \\in s => d ${one("<", ">=")} ${n})`,
       `(IF ${n} > 0 THEN ${n} = ${m} ELSE ${m} > x)`,
     );
   };
@@ -60,7 +62,7 @@ function spec(seed: number): string {
     }
   };
   const actions = Array.from({ length: 1 + next(2) }, action).map((a) => `(x > -7 /\\ x < ${next(3)} /\\ ${a})`);
-  return `VARIABLES x, s, q\nInit == x = ${next(2)} /\\ s = {${next(2)}} /\\ q = {<<0, ${next(3)}>>}\nNext == ${actions.join("\n  \\/ ")}\nInv == ${one("x < 4", "x # -3", "TRUE", "TRUE", "TRUE", "3 \\notin s", "<<1, 2>> \\notin q")}`;
+  return `VARIABLES x, s, q\nInit == x = ${next(2)} /\\ s = {${next(2)}} /\\ q = {<<0, ${next(3)}>>}\nNext == ${actions.join("\n  \\/ ")}\nInv == ${one("x < 4", "x # -3", "TRUE", "TRUE", "TRUE", "3 \\notin s", "<<1, 2>> \\notin q", "\\A d \\in All : d \\in s => d < 3")}`;
 }
 
 async function verdict(body: string, all: string): Promise<string> {

@@ -81,6 +81,8 @@ const losesStates: Readonly<Record<FailureKind, boolean>> = {
   compare: false,
   divide: false,
   endless: false,
+  exponent: false,
+  interval: true,
   field: false,
   head: false,
   kind: false,

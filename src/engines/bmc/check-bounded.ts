@@ -8,6 +8,7 @@ import { constraintsOf, restricted } from "../../eval/verdict/restriction.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 import { bareResult, splitVerdicts, type Result } from "../../eval/verdict/result.ts";
 import { exchangesOf } from "../../transforms/symmetry/exchanges-of.ts";
+import { noUnwinding, raiseLimits, type UnwindingLimits } from "./raise-limits.ts";
 import { Search } from "./search.ts";
 import { invariant } from "../../base/invariant.ts";
 import { type EncodingName, chooseEncoding } from "../../../encodings/index.ts";
@@ -27,11 +28,13 @@ export async function checkBounded(problem: Problem, options: CheckOptions, repo
     return report({ kind: "holds", depth: 0, complete: true }, 0, options.solver);
   const encoding = chooseEncoding(options.encoding, options.solver);
   let exchanges = options.maxErrors > 1 ? [] : exchangesOf(problem); // each counterexample stands for its permutations
+  let limits = noUnwinding;
   for (let attempt = 0; ; ) {
     try {
-      const found = await searchWith(problem, { ...options, attempt }, reporter, encoding, exchanges);
-      if (found !== null) return found;
-      attempt++;
+      const found = await searchWith(problem, { ...options, attempt }, reporter, encoding, exchanges, limits);
+      if (found === null) attempt++;
+      else if ("unwinding" in found) limits = found;
+      else return found;
     } catch (error) {
       if (!(error instanceof OrderMatters)) throw error;
       exchanges = exchanges.filter((exchange) => !error.exchanges.includes(exchange));
@@ -43,25 +46,28 @@ export async function checkBounded(problem: Problem, options: CheckOptions, repo
  *  values, but each element multiplies the choices. */
 const mostElements = 4;
 
-/** Null: nothing was found, and some queries need a larger budget. */
+/** If nothing was found, returns the limits for another search, or null if some queries need a larger budget. */
 async function searchWith(
   problem: Problem,
   options: CheckOptions,
   reporter: Reporter,
   encoding: EncodingName,
   exchanges: readonly Exchange[],
-): Promise<Result | null> {
+  limits: UnwindingLimits,
+): Promise<Result | UnwindingLimits | null> {
   const machine = createMachine(
     problem.program,
     encoding,
-    { size: mostElements, composites: mostComposites },
+    { ...limits, size: mostElements, composites: mostComposites },
     options.profiler ?? null,
   );
   machine.exchanges = exchanges;
   invariant(isSolverName(options.solver), "the solver is one of the known ones");
   const sat = { stableFirst: true, lemmas: new LemmaLog(tuning.bounded.sharedClauses) };
   const solver = await createSolver(options.solver, machine.m.terms, sat);
-  const search = new Search(problem, machine, { solver, sat }, options, reporter);
+  // a lemma is asserted to be defined, which would hide the states that exceed a limit
+  const findLemmas = limits === noUnwinding ? options.findLemmas : undefined;
+  const search = new Search(problem, machine, { solver, sat }, { ...options, findLemmas }, reporter);
   try {
     await search.run();
   } catch (error) {
@@ -76,8 +82,10 @@ async function searchWith(
   } finally {
     solver.dispose();
   }
-  if (search.open.hasPostponed && search.verdicts.every((v) => v.kind === "unknown" && v.reason === "incomplete"))
-    return null;
+  if (search.verdicts.every((v) => v.kind === "unknown" && v.reason === "incomplete")) {
+    const raised = raiseLimits(machine);
+    if (raised !== null || search.open.hasPostponed) return raised;
+  }
   const { seconds = 0, ...counts } = solver.statistics();
   return {
     ...splitVerdicts(search.verdicts.map((verdict) => restricted(verdict, constraintsOf(problem)))),

@@ -19,6 +19,7 @@ export class OpenChecks {
   readonly #postponed = new Set<string>();
   readonly #attempt: number;
   #linearPostponed = 0;
+  #omitsBehaviours = false;
 
   /** `attempt`: the number of searches before this one that postponed a query. */
   constructor(problem: Problem, attempt: number) {
@@ -60,8 +61,15 @@ export class OpenChecks {
     this.#reasons.push({ detail: `the solver did not decide ${subjectOf(claim).about}` });
   }
 
-  wasPostponed(claim: Wrong): boolean {
-    return this.#postponed.has(subjectOf(claim).about);
+  /** Whether the claim was decided for all shorter behaviours. */
+  isShortest(claim: Wrong): boolean {
+    return !this.#omitsBehaviours && !this.#postponed.has(subjectOf(claim).about);
+  }
+
+  /** Records that the search goes on without the behaviours that exceed a limit. */
+  omit(reason: Reason): void {
+    this.#reasons.push(reason);
+    this.#omitsBehaviours = true;
   }
 
   /** Gives up a check at all further depths. */
@@ -92,7 +100,7 @@ export class OpenChecks {
   /** `depth`: the steps with all checks decided; `searched`: the steps for the remaining ones. */
   verdict(depth: number, searched: number): Unknown {
     const details = [...new Set(this.#reasons.map(({ detail }) => detail))];
-    if (!this.#areAll && searched > Math.max(1, depth))
+    if (!this.#areAll && !this.#omitsBehaviours && searched > Math.max(1, depth))
       details.push(`the other checks found no error in ${searched} steps`);
     return { ...this.#reasons[0], kind: "unknown", reason: "incomplete", depth, detail: details.join("; ") };
   }

@@ -1,7 +1,7 @@
 import { evaluationDiagnostic } from "../../eval/explicit/catalogue.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Check, Problem } from "../../core/ir/ir.ts";
-import { type Machine, type StateSym, type Target, predicate } from "../../eval/symbolic/index.ts";
+import { type Machine, type StateSym, type Target, failing, predicate } from "../../eval/symbolic/index.ts";
 import { FALSE, type Term, not } from "../../solver/term/term-table.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 
@@ -35,14 +35,14 @@ export class PossibleSearch {
     return this.#all.flatMap((property): Witness[] => {
       const isStep = property.about === "step";
       if (isStep && last === 0) return [];
-      const { holds, fails } = predicate(
+      const { holds, ...failure } = predicate(
         this.#machine,
         property.expr,
         states[isStep ? last - 1 : last],
         isStep ? states[last] : null,
       );
-      const wrong = terms.and(allowed, fails);
-      if (wrong !== FALSE) targets.push({ claim: { kind: "evaluation-error", check: property }, term: wrong });
+      const wrong = terms.and(allowed, failure.fails);
+      if (wrong !== FALSE) targets.push(failing(property, { ...failure, fails: wrong }));
       const negation: Check = {
         ...property,
         role: "required",

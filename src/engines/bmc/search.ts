@@ -35,6 +35,7 @@ import { PossibleSearch, type Witness } from "./possible.ts";
 import { emptyChecks, exchanges, possibility, repetition, type Subject } from "./subject.ts";
 import { Vacuity } from "./vacuity.ts";
 import { OpenChecks } from "./open-checks.ts";
+import { raiseLimits } from "./raise-limits.ts";
 import { replayModel, TargetSearch, type Unrolling, witnessedStates } from "./target-search.ts";
 
 /** A solver, and the options that it was created with. */
@@ -147,8 +148,8 @@ export class Search {
   #targetsOfExpansion(step: Step, allowed: Term): readonly Target[] {
     const { terms } = this.#machine.m;
     const targets = expansionTargets(this.#machine, this.open.rest, step, false);
-    return targets.map(({ claim, term, parts }) => ({
-      claim,
+    return targets.map(({ term, parts, ...target }) => ({
+      ...target,
       term: terms.and(allowed, term),
       ...(parts === undefined ? {} : { parts: parts.map((f) => ({ ...f, guard: terms.and(allowed, f.guard) })) }),
     }));
@@ -215,13 +216,19 @@ export class Search {
       const found = await search.next(blocked);
       if (found.kind === "unknown") return this.#stop(found);
       if (found.kind !== "counterexample")
-        return found.kind === "empty" || this.open.endsSearch ? this.#noBehaviour(k) : this.#settleDoubts();
+        return found.kind === "empty" || this.#ends ? this.#noBehaviour(k) : this.#settleDoubts();
       this.isShortest &&= found.isShortest;
       this.#add(k, found.verdict);
       if (this.#hasEnough()) return false;
       const states = this.#steps.map((s) => s.state);
       blocked.push(differs(this.#machine, this.#options.view, states, found.trace));
     }
+  }
+
+  /** Whether `OpenChecks` ends the search, or a search with higher limits may decide a check that is open. */
+  get #ends(): boolean {
+    const restarts = !this.open.isEmpty && this.verdicts.length === 0 && raiseLimits(this.#machine) !== null;
+    return restarts || this.open.endsSearch;
   }
 
   /** Makes sure that the values which were exchanged so far may be. Throws OrderMatters if not. False if that is not

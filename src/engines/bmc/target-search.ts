@@ -1,8 +1,16 @@
 import type { Assignment } from "../../../encodings/integer-encoding.ts";
 import { invariant } from "../../base/invariant.ts";
+import type { Span } from "../../base/span.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Trace, TraceState } from "../../core/trace/trace.ts";
-import { decodeChosen, decodeState, type Machine, type Step, type Target } from "../../eval/symbolic/index.ts";
+import {
+  decodeChosen,
+  decodeState,
+  exceededBy,
+  type Machine,
+  type Step,
+  type Target,
+} from "../../eval/symbolic/index.ts";
 import type { Assertions } from "../../eval/unrolling/assertions.ts";
 import { differs } from "../../eval/unrolling/differs.ts";
 import { confirm, undecidedDeadlock } from "../../eval/verdict/confirm.ts";
@@ -137,6 +145,12 @@ export class TargetSearch {
     const { machine, steps, open, onPhase } = this.#unrolling;
     const target = this.#targets.find((t) => model.truth(t.term));
     invariant(target !== undefined, "a model of 'something is bad' makes something bad");
+    const beyond = target.limits?.find((f) => model.truth(f.guard));
+    if (beyond !== undefined) {
+      const { limit, detail } = exceededBy(beyond, machine.limits);
+      machine.exceeded.add(limit);
+      return this.#omit(target, { detail, span: beyond.span });
+    }
     const trace = traceOf(this.#unrolling, model);
     if (target.claim.kind === "deadlock") {
       const here = not(
@@ -156,9 +170,21 @@ export class TargetSearch {
     }
     onPhase("replay");
     const verdict = replayModel(this.#unrolling, target, model, this.#following);
-    if (verdict.kind !== "unknown")
-      return { kind: "counterexample", verdict, trace, isShortest: !open.wasPostponed(target.claim) };
-    open.drop(target.claim, verdict);
+    if (verdict.kind === "unknown") {
+      open.drop(target.claim, verdict);
+      this.#remove(target);
+      return null;
+    }
+    // a search with unwinding may not have to enumerate an infinite set
+    if (verdict.kind !== "evaluation-error" || verdict.diagnostic.code !== "E514" || machine.limits.unwinding > 0)
+      return { kind: "counterexample", verdict, trace, isShortest: open.isShortest(target.claim) };
+    machine.exceeded.add("unwinding");
+    return this.#omit(target, { detail: verdict.diagnostic.message, span: verdict.diagnostic.span });
+  }
+
+  /** Goes on without the behaviours in which evaluation fails. */
+  #omit(target: Target, reason: { readonly detail: string; readonly span: Span }): null {
+    this.#unrolling.open.omit(reason);
     this.#remove(target);
     return null;
   }

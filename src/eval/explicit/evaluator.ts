@@ -157,9 +157,10 @@ class CompiledEvaluator implements Evaluator {
       this.#over(next === null ? "state" : "next", values, next, () => this.#value(expr, "value", "traced-value"));
     if (witnesses === undefined) return run();
     this.#machine.witnesses = witnesses;
+    this.#machine.positive = positiveBinders(this.program, expr);
     try {
       const pins = new Pins(
-        positiveBinders(this.program, expr),
+        this.#machine.positive,
         (id) => (typeof id === "string" ? undefined : witnesses),
         maxWithoutWitnesses,
       );

@@ -26,7 +26,7 @@ export type Choices = ReadonlyMap<Chooser, readonly Value[]>;
 /** Checks a trace state by state: the first state against Init, each step against Next, CONSTRAINTs in all states but
  *  the last and ACTION_CONSTRAINTs on all steps but the last, and then that its end is wrong as claimed (null: nothing is). Where a \E ranges over an infinite
  *  set in a step or a constraint, the values that occur in the two states and in the label are tried, and those
- *  `chosen` for it; a claim is judged without them. `atLevel` is told TLCGet("level") before each evaluation: 0 in
+ *  `chosen` for it; a violation is judged without them first. `atLevel` is told TLCGet("level") before each evaluation: 0 in
  *  Init, then the number of the state, from 1; of a step that of its first state. */
 export function replay(
   problem: Problem,
@@ -41,6 +41,8 @@ export function replay(
 
 /** Smaller sets are enumerated, so that the error reported is the one that TLC meets first. */
 const maxUnpinned = 64;
+
+const smallIntegers = Array.from({ length: 129 }, (_, i) => i - 64);
 
 type Truth = boolean | EvaluationError;
 
@@ -175,19 +177,29 @@ class Replay {
     if (claim.kind === "evaluation-error") return this.#failing(claim, last);
     if (last < 0) return refuse(0, "the trace has no states");
     if (claim.kind === "deadlock") return this.#deadlock(last);
-    const truth = this.#property(claim.check, last);
+    const truth = this.#violated(claim.check, last);
     if (typeof truth !== "boolean")
       return refuse(last, `${claim.check.name} cannot be evaluated at the end${because(truth)}`, truth);
     return truth ? refuse(last, `${claim.check.name} holds at the end of the trace`) : { ok: true, diagnostic: null };
   }
 
-  #property(check: Check, last: number): Truth {
+  /** The truth of a check that is claimed to be false. Witnesses may decide its quantifiers over infinite sets. */
+  #violated(check: Check, last: number): Truth {
+    const truth = this.#property(check, last);
+    if (typeof truth === "boolean" || truth.diagnostic.code !== "E514") return truth;
+    // under a negation no \E is positive, so the result is exact
+    const expr: Expr = { kind: "builtin", operator: "~", arguments: [check.expr], span: check.span };
+    const isFalse = this.#property({ ...check, expr }, last, [...this.#witnesses(last), ...smallIntegers]);
+    return typeof isFalse === "boolean" ? !isFalse : isFalse;
+  }
+
+  #property(check: Check, last: number, witnesses?: readonly Value[]): Truth {
     const isAction = check.about === "step";
     this.#atLevel(isAction ? Math.max(1, last) : last + 1);
     // A behaviour of one state is followed by steps that change nothing.
     return isAction
-      ? truthOf(this.#evaluator, check, this.#values(Math.max(0, last - 1)), this.#values(last))
-      : truthOf(this.#evaluator, check, this.#values(last), null);
+      ? truthOf(this.#evaluator, check, this.#values(Math.max(0, last - 1)), this.#values(last), witnesses)
+      : truthOf(this.#evaluator, check, this.#values(last), null, witnesses);
   }
 
   #deadlock(last: number): Replayed {

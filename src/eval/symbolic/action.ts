@@ -23,6 +23,7 @@ import { type Inputs, type LabelSym, type Outcome, joinOutcomes, turn } from "./
 import { assume } from "./path.ts";
 import { pick } from "./pick.ts";
 import { listedInside } from "./pointwise.ts";
+import { withinSizeGuard } from "./size-guard.ts";
 import { wantsPick } from "./wants-pick.ts";
 import { mentionsVariable, unknownPlace } from "./static.ts";
 import type { Guarded, Sym } from "./sym.ts";
@@ -263,7 +264,8 @@ function branch(
     if (known === null) return choose(picked, o);
     const isListed = inputs === null || !wantsPick(ax.cx, known, inputs);
     if (inputs !== null && (!isListed || (joins(inside) && isOnlyData(inside.cx, known, variable.id, body)))) {
-      const [element, after] = inputs.along(o, () => pick(at(ax, o), inputs, known, set.span));
+      const from = withinSizeGuard(inside.cx, known, variable.id, body);
+      const [element, after] = inputs.along(o, () => pick(at(ax, o), inputs, from, set.span));
       return choose(element, after);
     }
     return elementsIn(ax.order, at(inside, o), known, set.span).flatMap((cell, k) => {

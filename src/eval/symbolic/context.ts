@@ -34,7 +34,10 @@ export type FailureKind =
   | "unassigned"
   | "power"
   /** Not an error of the spec: `Limits.unfoldings` are not enough there. */
-  | "endless";
+  | "endless"
+  /** Nor are these: `Limits.unwinding` is not enough there. */
+  | "interval"
+  | "exponent";
 
 /** The guarded values of the variables by VariableId; null where not assigned yet. Never changed: an assignment makes a
  *  new one. */
@@ -95,6 +98,8 @@ export interface Machine {
   readonly doubts: Doubt[];
   /** Whether something was refused because of `Limits.recursion`. */
   isTooDeep: boolean;
+  /** The limits that were found too small; see NOTE(unwinding). */
+  readonly exceeded: Set<"unwinding" | "unfoldings">;
   /** Whether errors may be missing from the formulas, because an operand or the elements of a huge interval were skipped. */
   omitsErrors: boolean;
   /** Is told each predicate that is encoded. */
@@ -130,6 +135,9 @@ export interface Limits {
   /** Applications of recursive operators inside each other. Where there are more, it stays open whether they end, and the
    *  state fails. Infinity: only `recursion` ends them. */
   readonly unfoldings: number;
+  /** Elements of an interval whose length has no static bound; see NOTE(unwinding). 0: such an interval is unsupported,
+   *  and the other costly encodings of unbounded data are off too, such as quantifier elimination over Nat. */
+  readonly unwinding: number;
   /** Outcomes of an action's conjuncts that are kept apart before they are merged. */
   readonly outcomes: number;
   /** Elements of the largest value that is chosen from Seq(S), or from SUBSET S of an infinite S; 0: such a choice is
@@ -143,6 +151,7 @@ export const defaultLimits: Limits = {
   enumeration: 1 << 14,
   recursion: 400,
   unfoldings: Infinity,
+  unwinding: 0,
   outcomes: 32,
   size: 0,
 };

@@ -3,6 +3,7 @@ import { replace } from "../../solver/term/replace.ts";
 import { FALSE, TRUE, type Term, not } from "../../solver/term/term-table.ts";
 import { type Age, dependsOnYounger } from "../../solver/term/younger.ts";
 import type { Machine } from "./context.ts";
+import type { Inputs } from "./outcome.ts";
 
 /** Conditions on a state and on free inputs, all of which are younger than the state. */
 export interface Choice {
@@ -13,12 +14,18 @@ export interface Choice {
   readonly age: Age;
 }
 
+/** Whether the inputs cover all elements of their sets. Nat and Int count only under `Limits.unwinding`; without it, a
+ *  quantifier over them is an error, as in TLC. */
+export const canEliminate = ({ limits }: Machine, { cut, isInfinite }: Inputs): boolean =>
+  !cut && (!isInfinite || limits.unwinding > 0);
+
 /** When inputs can make one of the conditions true, as a condition on the state; null where that takes too long. */
 export function eliminate(machine: Machine, choice: Choice): Term | null {
   const { term, isComplete } = inExamples(machine, choice);
   if (isComplete) return term;
   const { terms } = machine.m;
-  return project(terms, terms.and(terms.any(choice.conditions), terms.all(choice.constraints)), choice.age);
+  const body = terms.and(terms.any(choice.conditions), terms.all(choice.constraints));
+  return project(terms, body, choice.age, machine.limits.unwinding > 0);
 }
 
 /** So many choices are looked for one by one. */

@@ -5,7 +5,7 @@ import { ageOf } from "../../solver/term/younger.ts";
 import { type ActionContext, type FailureScope, assigned, explore, guard } from "./action.ts";
 import { type Context, mayFail } from "./context.ts";
 import { bindArguments, lookup } from "./environment.ts";
-import { eliminate } from "./eliminate.ts";
+import { canEliminate, eliminate } from "./eliminate.ts";
 import { Inputs, type Outcome } from "./outcome.ts";
 import { doubt } from "./first-choice.ts";
 
@@ -20,13 +20,13 @@ interface Ways {
 export function enabled(cx: Context, e: Expr): Term {
   const { terms } = cx.m;
   const age = ageOf(terms);
-  const inputs = new Inputs(cx.m, "subsets");
+  const inputs = new Inputs(cx.m, cx.machine.limits.unwinding > 0 ? "subsets or infinite" : "subsets");
   const ways = waysThrough(cx, e, inputs);
   if (inputs.made.length + inputs.integers === 0) return enabledBy(cx, ways);
   const conditions = ways.outcomes.map((o) => o.path.term);
   const failures = ways.trail.flatMap((scope) => scope.failures);
   const chosen =
-    mayFail(cx, failures) || !inputs.areExact
+    mayFail(cx, failures) || !canEliminate(cx.machine, inputs)
       ? null
       : eliminate(cx.machine, { conditions, constraints: inputs.constraints, inputs: inputs.made, age });
   return chosen ?? enabledBy(cx, waysThrough(cx, e, null));

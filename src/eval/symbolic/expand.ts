@@ -5,17 +5,15 @@ import { alternativesOf } from "./alternatives.ts";
 import { cellsOfSet } from "./cells.ts";
 import { type Context, type Failure, Unsupported, fail, under } from "./context.ts";
 import type { LazySet } from "./lazy-set.ts";
+import { enumerateInterval } from "./enumerate-interval.ts";
 import { equal } from "./equal.ts";
 import { isInfinite, unlistedIn } from "./infinite.ts";
-import { lessOrEqual } from "./integers.ts";
-import { hullOf } from "./intervals.ts";
 import { member } from "./member.ts";
 import { scalarsOf } from "./merge.ts";
 import { mayBeMixed, requireAlike } from "./mixed.ts";
 import { type ValueSort, comparable, isScalar, isSet, partsOf, sortOf, sortOfPart } from "./parts.ts";
 import { emptyPath } from "./path.ts";
 import type { FunctionCell, Guarded, Lazy, PlainSym, Sym } from "./sym.ts";
-import { fromBigInt } from "./sym-table.ts";
 
 /** A set of the given cells. A value that is not ground is listed into ground cells where it may be few values only,
  *  so that sets over small universes are rows of bits with keys. Elements that occur twice share a cell. Elements of
@@ -183,7 +181,7 @@ function expandForm(cx: Context, set: LazySet, span: Span): PlainSym {
         ),
       );
     case "interval":
-      return asSet(interval(cx, set.low, set.high, span));
+      return asSet(enumerateInterval(cx, set, span));
     case "union":
       return asSet(setOfCells(cx, [...elementsOf(cx, set.left, span), ...elementsOf(cx, set.right, span)], span));
     case "difference": {
@@ -273,21 +271,4 @@ function products(cx: Context, columns: readonly Column[], span: Span): Sym {
     rows.map((r) => ({ guard: r.guard, value: cx.m.function(r.cells) })),
     span,
   );
-}
-
-function interval(cx: Context, low: Sym, high: Sym, span: Span): Sym {
-  const limit = cx.machine.limits.enumeration;
-  const range = hullOf(cx.m, { low, high });
-  if (range === null) return cx.m.set([]);
-  const { low: from, high: to } = range;
-  if (from === null || to === null)
-    throw new Unsupported("an interval without known bounds cannot be enumerated", span);
-  if (to - from > limit)
-    throw new Unsupported(`an interval of ${to - from + 1n} integers is too large to enumerate`, span);
-  const cells: Guarded<Sym>[] = [];
-  for (let n = from; n <= to; n++) {
-    const value = cx.m.ground(fromBigInt(n));
-    cells.push({ value, guard: cx.m.terms.and(lessOrEqual(cx, low, value, span), lessOrEqual(cx, value, high, span)) });
-  }
-  return cx.m.set(cells);
 }

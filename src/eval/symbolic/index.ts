@@ -25,12 +25,14 @@ export { type Incomplete, type Step, initialStep, nextStep, rootContext, withSta
 export {
   type Target,
   expansionTargets,
+  failing,
   predicate,
   restrictions,
   stateTargets,
   stepFails,
   stepTargets,
 } from "./targets.ts";
+export { exceededBy } from "./unwinding.ts";
 export { listSets } from "./list-sets.ts";
 export { pruneState } from "./prune.ts";
 export { decode, decodeChosen, decodeState } from "./decode.ts";

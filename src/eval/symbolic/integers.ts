@@ -7,6 +7,7 @@ import { mergeAll, scalarsOf, select } from "./merge.ts";
 import { isInteger, isScalar, partsOf } from "./parts.ts";
 import type { Ground, Guarded, IntegerTerm, PlainSym, Sym } from "./sym.ts";
 import { type SymTable, fromBigInt } from "./sym-table.ts";
+import { exponentsPerUnwinding, unwindingLimit } from "./unwinding.ts";
 
 export type Arithmetic = "+" | "-" | "*" | "\\div" | "%" | "^";
 
@@ -67,6 +68,8 @@ export function arithmetic(cx: Context, op: Arithmetic, a: Sym, b: Sym, span: Sp
 
 function arithmeticParts(cx: Context, op: Arithmetic, p: PlainSym, q: PlainSym, guard: Term, span: Span): Sym {
   const { m } = cx;
+  if (op === "^" && p.kind !== "integer" && q.kind === "integer" && unwindingLimit(cx) > 0)
+    return unwoundPower(cx, p, q, guard, span);
   const left = p.kind === "integer" ? [] : integerAlternatives(m, p);
   const right = q.kind === "integer" ? [] : integerAlternatives(m, q);
   if (left.length * right.length === 0 || left.length * right.length > pairLimit)
@@ -143,6 +146,25 @@ function divide(
   fail(cx, cx.m.terms.and(guard, bad), "divide", span);
   if (bad === TRUE) return cx.m.ground(0);
   return cx.m.integer(result(cx.m.integers.ite(bad, cx.m.integers.constant(1n), y)));
+}
+
+/** p ^ q by cases on a symbolic exponent; see NOTE(unwinding). */
+function unwoundPower(cx: Context, p: PlainSym, q: PlainSym, guard: Term, span: Span): Sym {
+  const { m } = cx;
+  const most = unwindingLimit(cx) * exponentsPerUnwinding;
+  const atMost = (n: number): Term => compareParts(m, q, m.ground(n), true);
+  fail(cx, m.terms.and(guard, atMost(-1)), "power", span);
+  fail(cx, m.terms.and(guard, not(atMost(most))), "exponent", span);
+  const results: Guarded<Sym>[] = [];
+  let below: Term = FALSE;
+  for (let n = 0; n <= most; n++) {
+    const upTo = n === most ? TRUE : atMost(n); // the first and the last case cover the failures
+    const here = m.terms.and(upTo, not(below));
+    if (here !== FALSE)
+      results.push({ guard: here, value: arithmeticParts(cx, "^", p, m.ground(n), m.terms.and(guard, here), span) });
+    below = m.terms.or(below, upTo);
+  }
+  return mergeAll(m, results);
 }
 
 /** x ^ q for exponents that are known apart. */

@@ -13,7 +13,8 @@ import type { SymTable } from "./sym-table.ts";
 import { cardinality } from "./cardinality.ts";
 import { intersection } from "./sets.ts";
 
-type Bounds = Pick<Extract<LazySet, { kind: "interval" }>, "low" | "high">;
+/** The ends of an interval. */
+export type Bounds = Pick<Extract<LazySet, { kind: "interval" }>, "low" | "high">;
 
 /** Returns the bounds of `s` if it is an interval that was not enumerated. */
 export const boundsOf = (s: Sym): Bounds | null => (s.kind === "lazy" && s.set.kind === "interval" ? s.set : null);
@@ -25,7 +26,8 @@ export function hullOf(m: SymTable, bounds: Bounds): Range | null {
   return low !== null && high !== null && low > high ? null : { low, high };
 }
 
-function rangeOf(m: SymTable, s: Sym): Range | undefined {
+/** Returns a range that includes the integers that `s` may be; undefined if it is never an integer. */
+export function rangeOf(m: SymTable, s: Sym): Range | undefined {
   const ranges = partsOf(s).flatMap(({ value }) =>
     value.kind === "integer" ? [m.integers.range(value.integer)] : sortedIntegers(scalarsOf(m, value)).map(point),
   );

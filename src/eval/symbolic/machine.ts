@@ -34,6 +34,7 @@ export function createMachine(
     cuts: [],
     exchanges: [],
     isTooDeep: false,
+    exceeded: new Set(),
     doubts: [],
     omitsErrors: false,
     onPredicate: () => {},

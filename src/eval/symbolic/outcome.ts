@@ -41,7 +41,7 @@ export function turn(o: Outcome, i: number): Outcome {
 
 /** From which sets inputs choose; the others are listed. `subsets`: all subsets of a set that depends on the state, where
  *  these may be many. Huge intervals are never listed. */
-export type InputSets = "any" | "infinite" | "subsets";
+export type InputSets = "any" | "infinite" | "subsets" | "subsets or infinite";
 
 type FreshInteger = ReturnType<SymTable["integers"]["fresh"]>;
 
@@ -84,7 +84,8 @@ export class Inputs {
   /** Where they are sparing: whether they choose from this set. */
   areFor(set: Sym): boolean {
     if (isHuge(this.#m, set) && !isInfinite(set)) return true;
-    if (this.#from === "infinite" || isInfinite(set)) return this.#from === "infinite" && isInfinite(set);
+    if (isInfinite(set)) return this.#from === "infinite" || this.#from === "subsets or infinite";
+    if (this.#from === "infinite") return false;
     const isChanging = set.kind === "lazy" && set.set.kind === "powerset" && set.set.base.kind !== "ground";
     return isChanging && mostElements(this.#m, set) > mostListed;
   }
@@ -102,11 +103,6 @@ export class Inputs {
     this.#next = o.inputs ?? 0;
     const chosen = choose();
     return [chosen, { ...o, inputs: this.#next }];
-  }
-
-  /** Did they choose from finite sets only, and from all of their elements? */
-  get areExact(): boolean {
-    return !this.cut && !this.isInfinite;
   }
 
   /** The next input of the way that is walked. */

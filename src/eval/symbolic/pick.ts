@@ -3,15 +3,18 @@ import type { Span } from "../../base/span.ts";
 import { FALSE, TRUE, type Term, type TermTable, not } from "../../solver/term/term-table.ts";
 import { type Context, Unsupported, fail, under } from "./context.ts";
 import { elementsOf, listed, setOfCells } from "./expand.ts";
+import { functionOf } from "./functions.ts";
 import { isInfinite } from "./infinite.ts";
 import type { LazySet } from "./lazy-set.ts";
 import { hullOf, hullSize } from "./intervals.ts";
 import { lessOrEqual } from "./integers.ts";
 import { member } from "./member.ts";
 import { merge, mergeAll } from "./merge.ts";
+import { mostElements } from "./most-elements.ts";
 import type { Inputs } from "./outcome.ts";
 import { isSet, partsOf } from "./parts.ts";
 import type { FunctionCell, Guarded, Sym } from "./sym.ts";
+import { unwindingLimit } from "./unwinding.ts";
 
 /** An element of `set` that free inputs select: `value`, where `guard` holds. Every element can be selected, and where
  *  the set is empty the guard is false. Lazy sets are not listed: a subset is a bit for each element, a function a
@@ -62,7 +65,7 @@ function pickLazy(cx: Context, inputs: Inputs, set: LazySet, span: Span): Guarde
   const { m, machine } = cx;
   switch (set.kind) {
     case "powerset": {
-      if (machine.limits.size > 0 && (isInfinite(set.base) || hasUnlistableInterval(cx, set.base)))
+      if (machine.limits.size > 0 && isCut(cx, set.base))
         return cut(cx, inputs, "set", (most) => pickFewElements(cx, inputs, set.base, most, span), span);
       const cells = elementsOf(cx, set.base, span);
       return {
@@ -72,8 +75,6 @@ function pickLazy(cx: Context, inputs: Inputs, set: LazySet, span: Span): Guarde
     }
     case "functions": {
       const domain = listed(cx, elementsOf(cx, set.domain, span), machine.limits.expansion, span);
-      if (domain.some((d) => d.value.kind !== "ground"))
-        throw new Unsupported("a nondeterministic choice of a function needs a fixed domain", span);
       return pickFields(
         cx,
         inputs,
@@ -130,6 +131,13 @@ function pickLazy(cx: Context, inputs: Inputs, set: LazySet, span: Span): Guarde
   }
 }
 
+/** Whether only small subsets of `base` are tried. With `Limits.unwinding`, a finite one gets a bit for each element. */
+function isCut(cx: Context, base: Sym): boolean {
+  if (isInfinite(base)) return true;
+  if (!hasUnlistableInterval(cx, base)) return false;
+  return mostElements(cx.m, base) > cx.machine.limits.enumeration || unwindingLimit(cx) === 0;
+}
+
 /** Whether a set of scalars, records or tuples is built from an interval that is too long to enumerate. */
 function hasUnlistableInterval(cx: Context, s: Sym): boolean {
   if (s.kind !== "lazy") return false;
@@ -151,16 +159,15 @@ function pickFields(
   const guards: Term[] = [];
   for (const f of fields) {
     const value = pick(cx, inputs, f.set, span);
-    if (f.key.kind !== "ground")
-      throw new Unsupported("a nondeterministic choice of a function needs a fixed domain", span);
     cells.push({ key: f.key, guard: f.present, value: value.value });
     guards.push(m.terms.implies(f.present, value.guard));
   }
-  return { guard: m.terms.all(guards), value: m.function(cells) };
+  const areDistinct = cells.every((c) => c.key.kind === "ground");
+  return { guard: m.terms.all(guards), value: areDistinct ? m.function(cells) : functionOf(cx, cells, span) };
 }
 
 /** Longer sequences, and larger subsets of an infinite set, are refused where they are asked for. */
-const mostElements = 64;
+const maxSize = 64;
 
 function pickBounded(
   cx: Context,
@@ -172,9 +179,9 @@ function pickBounded(
     set.kind === "lazy" && (set.set.kind === "powerset" || set.set.kind === "sequences"),
     "what is bounded is SUBSET S or Seq(S)",
   );
-  if (most > mostElements)
+  if (most > maxSize)
     throw new Unsupported(
-      `a nondeterministic choice of up to ${most} elements from an infinite set; the limit is ${mostElements}`,
+      `a nondeterministic choice of up to ${most} elements from an infinite set; the limit is ${maxSize}`,
       span,
     );
   return set.set.kind === "powerset"

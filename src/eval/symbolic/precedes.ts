@@ -2,27 +2,29 @@ import type { Span } from "../../base/span.ts";
 import { compareValues } from "../../core/value/compare.ts";
 import { emptySet, emptyTuple } from "../../core/value/construct.ts";
 import type { Value } from "../../core/value/value.ts";
-import { FALSE, TRUE, type Term } from "../../solver/term/term-table.ts";
-import { countTrue } from "./cardinality.ts";
+import { FALSE, TRUE, type Term, not } from "../../solver/term/term-table.ts";
+import { cardinality, countTrue } from "./cardinality.ts";
 import { cellsOfFunction, cellsOfSet } from "./cells.ts";
 import { type Context, Unsupported } from "./context.ts";
 import { equal } from "./equal.ts";
+import { domainOf } from "./functions.ts";
 import { less } from "./integers.ts";
 import { scalarsOf } from "./merge.ts";
 import { isFunction, isScalar, partsOf, sortOfPart } from "./parts.ts";
 import type { FunctionCell, Ground, Guarded, PlainSym, Sym } from "./sym.ts";
+import { isLimit } from "./unwinding.ts";
 
 /** Returns when `a` comes before `b` in the order of `compareValues`. Throws `Unsupported` if that takes a comparison of
- *  sets or domains with symbolic elements. Incomparable values are for the caller to report. */
+ *  lazy sets or functions. Incomparable values are for the caller to report. */
 export function precedes(cx: Context, a: Sym, b: Sym, span: Span): Term {
   if (a === b) return FALSE;
   const { terms } = cx.m;
   const quiet: Context = { ...cx, failures: [] };
-  return terms.any(
-    casesOf(cx, a).flatMap((p) =>
-      casesOf(cx, b).map((q) => terms.all([p.guard, q.guard, precedesCase(quiet, p.value, q.value, span)])),
-    ),
+  const cases = casesOf(cx, a).flatMap((p) =>
+    casesOf(cx, b).map((q) => terms.all([p.guard, q.guard, precedesCase(quiet, p.value, q.value, span)])),
   );
+  cx.failures.push(...quiet.failures.filter(isLimit));
+  return terms.any(cases);
 }
 
 function casesOf({ m }: Context, s: Sym): readonly Guarded<PlainSym>[] {
@@ -36,7 +38,9 @@ function precedesCase(cx: Context, a: PlainSym, b: PlainSym, span: Span): Term {
     return compareValues(sampleOf(a), sampleOf(b)) < 0 ? TRUE : FALSE;
   if (sortOfPart(a) === "integer") return less(cx, a, b, span);
   const { terms } = cx.m;
-  const [left, right] = [entriesOf(cx, a, span), entriesOf(cx, b, span)];
+  const entries = [entriesOf(cx, a, span), entriesOf(cx, b, span)];
+  const [left, right] = entries.map(byGroundKey);
+  if (left === null || right === null) return precedesByEntries(cx, a, b, entries, span);
   const descending = [...new Set([...left.keys(), ...right.keys()])].sort((x, y) => compareValues(y.value, x.value));
   // from the least significant criterion up: values, keys, size
   let result: Term = FALSE;
@@ -50,13 +54,43 @@ function precedesCase(cx: Context, a: PlainSym, b: PlainSym, span: Span): Term {
     const [x, y] = [left.get(key)?.guard ?? FALSE, right.get(key)?.guard ?? FALSE];
     result = terms.ite(terms.iff(x, y), result, x);
   }
-  const [m, n] = [left, right].map((entries) =>
+  const [m, n] = [left, right].map((cells) =>
     countTrue(
       cx,
-      [...entries.values()].map((c) => c.guard),
+      [...cells.values()].map((c) => c.guard),
     ),
   );
   return terms.ite(equal(cx, m, n, span), result, less(cx, m, n, span));
+}
+
+/** The same order for symbolic keys, which may be equal: the smaller size wins, then the least key that only one side
+ *  has, then the value at the least key where the sides differ. Size: quadratic in the cells. */
+function precedesByEntries(
+  cx: Context,
+  a: PlainSym,
+  b: PlainSym,
+  [left, right]: readonly (readonly FunctionCell[])[],
+  span: Span,
+): Term {
+  const { terms } = cx.m;
+  const matches = (x: FunctionCell, y: FunctionCell): Term =>
+    terms.all([x.guard, y.guard, equal(cx, x.key, y.key, span)]);
+  const where = (cells: readonly FunctionCell[], test: (x: FunctionCell) => Term): readonly FunctionCell[] =>
+    cells.map((x) => ({ ...x, guard: terms.and(x.guard, test(x)) }));
+  const missing = (cells: readonly FunctionCell[], others: readonly FunctionCell[]): readonly FunctionCell[] =>
+    where(cells, (x) => not(terms.any(others.map((y) => matches(x, y)))));
+  /** When some cell of `xs` has a key below those of all `ys`. */
+  const hasLeast = (xs: readonly FunctionCell[], ys: readonly FunctionCell[]): Term =>
+    terms.any(
+      xs.map((x) => terms.all([x.guard, ...ys.map((y) => terms.implies(y.guard, precedes(cx, x.key, y.key, span)))])),
+    );
+  const below = (cells: readonly FunctionCell[], others: readonly FunctionCell[]): readonly FunctionCell[] =>
+    where(cells, (x) => terms.any(others.map((y) => terms.and(matches(x, y), precedes(cx, x.value, y.value, span)))));
+  const onlyLeft = missing(left, right);
+  const byValues = isFunction(a) ? hasLeast(below(left, right), below(right, left)) : FALSE;
+  const byKeys = terms.ite(terms.any(onlyLeft.map((x) => x.guard)), hasLeast(onlyLeft, missing(right, left)), byValues);
+  const [m, n] = [a, b].map((p) => cardinality(cx, isFunction(p) ? domainOf(cx, p, span) : p, span));
+  return terms.ite(equal(cx, m, n, span), byKeys, less(cx, m, n, span));
 }
 
 /** A value of the same kind. */
@@ -66,11 +100,14 @@ function sampleOf(p: PlainSym): Value {
 }
 
 /** A set is ordered like the identity function on it. */
-function entriesOf({ m }: Context, p: PlainSym, span: Span): ReadonlyMap<Ground, FunctionCell> {
-  const unordered = (): never => {
+function entriesOf({ m }: Context, p: PlainSym, span: Span): readonly FunctionCell[] {
+  if (p.kind === "lazy" || p.kind === "pointwise")
     throw new Unsupported("the elements have too many possible values to be ordered", span);
-  };
-  if (p.kind === "lazy" || p.kind === "pointwise") return unordered();
-  const cells = isFunction(p) ? cellsOfFunction(m, p) : cellsOfSet(m, p).map((c) => ({ ...c, key: c.value }));
-  return new Map(cells.map((c) => [c.key.kind === "ground" ? c.key : unordered(), c]));
+  return isFunction(p) ? cellsOfFunction(m, p) : cellsOfSet(m, p).map((c) => ({ ...c, key: c.value }));
+}
+
+/** Null if some key is symbolic. */
+function byGroundKey(cells: readonly FunctionCell[]): ReadonlyMap<Ground, FunctionCell> | null {
+  const index = new Map(cells.flatMap((c) => (c.key.kind === "ground" ? [[c.key, c] as const] : [])));
+  return index.size === cells.length ? index : null;
 }

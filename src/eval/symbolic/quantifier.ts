@@ -11,6 +11,9 @@ import { someChoice } from "./some-choice.ts";
 import { subsetsInOrder } from "./subsets.ts";
 import type { Sym } from "./sym.ts";
 import { isHuge } from "./intervals.ts";
+import { isEnumerable } from "./enumerate-interval.ts";
+import { isInfinite } from "./infinite.ts";
+import { unwindingLimit } from "./unwinding.ts";
 
 type Quantifier = Extract<Expr, { kind: "forall" | "exists" }>;
 
@@ -30,16 +33,20 @@ export function evaluateQuantifier(cx: Context, e: Quantifier): Term {
   const decided = e.bindings.some(({ set }) => pickable(cx, set, inputs)) ? someChoice(cx, e) : null;
   if (decided !== null) return e.kind === "forall" ? not(decided) : decided;
   const sets = e.bindings.map((b) => evaluate(cx, b.set));
-  return sets.some((set) => isHuge(cx.m, set)) ? evaluateHuge(cx, e) : evaluateListed(cx, e, sets);
+  return eliminated(cx, e, sets) ?? evaluateListed(cx, e, sets);
 }
 
-/** Quantifier elimination. Throws `Unsupported` if the body may fail, or scales or divides the variable. */
-function evaluateHuge(cx: Context, e: Quantifier, test?: (inside: Context) => Term): Term {
+/** Quantifier elimination over huge or infinite sets. It fails if the body may fail, or is not linear in the variable.
+ *  Returns null if the sets are to be enumerated, and throws `Unsupported` if they cannot be. */
+function eliminated(cx: Context, e: Quantifier, sets: readonly Sym[], test?: (inside: Context) => Term): Term | null {
+  if (!sets.some((set) => isHuge(cx.m, set) || (cx.machine.limits.unwinding > 0 && isInfinite(set)))) return null;
   const reason = "a quantifier ranges over an interval that is too large to enumerate";
   if (e.kind === "exists" && cx.prefersWitness?.has(e.bindings[0].variable.id)) throw new NeedsWitness(reason, e.span);
   const decided = someChoice(cx, e, test);
-  if (decided === null) throw new Unsupported(reason, e.span);
-  return e.kind === "forall" ? not(decided) : decided;
+  if (decided !== null) return e.kind === "forall" ? not(decided) : decided;
+  if (sets.every((set) => isEnumerable(cx, set, e.span))) return null;
+  unwindingLimit(cx); // it also lets the body multiply the variable by a constant
+  throw new Unsupported(reason, e.span);
 }
 
 function evaluateListed(cx: Context, e: Quantifier, sets: readonly Sym[]): Term {
@@ -61,7 +68,8 @@ function evaluateListed(cx: Context, e: Quantifier, sets: readonly Sym[]): Term 
 export function testOfQuantifier(cx: Context, e: Quantifier, test: (inside: Context) => Term): Term {
   const { terms } = cx.m;
   const sets = e.bindings.map((b) => evaluate(cx, b.set));
-  if (sets.some((set) => isHuge(cx.m, set))) return evaluateHuge(cx, e, test);
+  const whole = eliminated(cx, e, sets, test);
+  if (whole !== null) return whole;
   if (e.kind === "exists") {
     const found: Term[] = [];
     forEachCombination(cx, e.bindings, domainsOf(cx, e.bindings, sets), (inside, guard) => {

@@ -4,7 +4,7 @@ import { ageOf } from "../../solver/term/younger.ts";
 import { pickElement } from "./action.ts";
 import { bindVariable } from "./bindings.ts";
 import { type Context, mayFail, under } from "./context.ts";
-import { eliminate } from "./eliminate.ts";
+import { canEliminate, eliminate } from "./eliminate.ts";
 import { evaluateBool } from "./evaluate.ts";
 import { Inputs } from "./outcome.ts";
 
@@ -30,7 +30,7 @@ export function someChoice(
   for (const [i, { variable, set }] of e.bindings.entries())
     inside = bindVariable(inside, variable, picked[i].value, set.span);
   const body = test(inside);
-  if (mayFail(cx, outside.failures) || !inputs.areExact) return null;
+  if (mayFail(cx, outside.failures) || !canEliminate(cx.machine, inputs)) return null;
   const decides = terms.all([chosen, e.kind === "exists" ? body : not(body)]);
   return eliminate(cx.machine, {
     conditions: [decides],

@@ -22,6 +22,7 @@ import { mergeAll } from "./merge.ts";
 import { Inputs, type LabelSym, type Outcome, selectors } from "./outcome.ts";
 import { emptyPath } from "./path.ts";
 import type { Guarded, Sym } from "./sym.ts";
+import { isLimit } from "./unwinding.ts";
 import { type Chooser, positiveBinders } from "../../core/ir/positive-binders.ts";
 
 /** All states that Init allows, or that one step of Next leads to, as one guarded state. */
@@ -225,7 +226,7 @@ function enabledAtAll(
   const inputs = new Inputs(machine.m, "infinite");
   try {
     const outcomes = explore({ cx, inputs, init: false }, e, { path: emptyPath, values: unassigned, labels: [] });
-    const isPart = cx.failures.some((f) => f.kind === "infinite" || f.kind === "endless");
+    const isPart = cx.failures.some((f) => f.kind === "infinite" || isLimit(f));
     const term = project(
       terms,
       terms.and(terms.any(outcomes.map((o) => o.path.term)), terms.all(inputs.constraints)),

@@ -2,7 +2,7 @@ import { TRUE } from "../../solver/term/term-table.ts";
 import { setOfSorted } from "../../core/value/construct.ts";
 import type { Value } from "../../core/value/value.ts";
 import { cellsOfSet } from "./cells.ts";
-import type { Context } from "./context.ts";
+import type { Context, Failure } from "./context.ts";
 import { elementsOf } from "./expand.ts";
 import { isInfinite } from "./infinite.ts";
 import { isSet } from "./parts.ts";
@@ -17,14 +17,15 @@ const mostSubsets = 1 << 18;
 export function subsetsInOrder(cx: Context, s: Sym, span: Span): Iterable<Ground> | null {
   if (s.kind !== "lazy" || s.set.kind !== "powerset" || isInfinite(s)) return null;
   const { base } = s.set;
+  const failures: Failure[] = [];
   const cells =
     base.kind === "ground" && isSet(base)
       ? cellsOfSet(cx.m, base)
       : base.kind === "lazy"
-        ? elementsOf({ ...cx, failures: [] }, base, span)
+        ? elementsOf({ ...cx, failures }, base, span)
         : [];
   const count = 2 ** cells.length;
-  if (count <= cx.machine.limits.enumeration || count > mostSubsets) return null;
+  if (failures.length > 0 || count <= cx.machine.limits.enumeration || count > mostSubsets) return null;
   const values: Value[] = [];
   for (const c of cells) {
     if (c.guard !== TRUE || c.value.kind !== "ground") return null;

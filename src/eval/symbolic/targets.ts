@@ -6,6 +6,7 @@ import { FALSE, type Term, not } from "../../solver/term/term-table.ts";
 import { type Failure, type Machine, type StateSym, joinFailures } from "./context.ts";
 import { evaluateBool } from "./evaluate.ts";
 import { type Step, rootContext } from "./step.ts";
+import { isLimit } from "./unwinding.ts";
 
 /** Something bad that a state, or a step, may be: what it would be called, and when it is so. */
 export interface Target {
@@ -19,6 +20,8 @@ export interface Target {
   readonly cases?: () => readonly Term[];
   /** The part of `term` where an evaluation may not end; absent: there is none. */
   readonly endless?: Term;
+  /** The failures behind `term` that are limits of Talus; absent: there are none. */
+  readonly limits?: readonly Failure[];
 }
 
 /** When a predicate holds of a state (or of a step, when `next` is given), and when it `fails`: it has no value, and
@@ -38,6 +41,7 @@ export function predicate(
 interface Fails {
   readonly fails: Term;
   readonly endless: Term;
+  readonly limits: readonly Failure[];
 }
 
 function failsBy({ m: { terms } }: Machine, failures: readonly Failure[]): Fails {
@@ -45,14 +49,16 @@ function failsBy({ m: { terms } }: Machine, failures: readonly Failure[]): Fails
   return {
     fails: terms.any(failures.map((f) => f.guard)),
     endless: endless.length === 0 ? FALSE : terms.any(endless.map((f) => f.guard)),
+    limits: failures.filter(isLimit),
   };
 }
 
 /** The target for states in which evaluation fails. */
-const failing = (check: Check | null, { fails, endless }: Fails): Target => ({
+export const failing = (check: Check | null, { fails, endless, limits }: Fails): Target => ({
   claim: { kind: "evaluation-error", check },
   term: fails,
   ...(endless === FALSE ? {} : { endless }),
+  ...(limits.length === 0 ? {} : { limits }),
 });
 
 function targetsOf(
@@ -105,8 +111,7 @@ export function expansionTargets(machine: Machine, problem: Problem, step: Step,
   const { terms } = machine.m;
   const wrong = stepFails(machine, step);
   const parts = step.failures.length < manyFailures ? [] : joinFailures(terms, step.failures);
-  const { endless } = failsBy(machine, step.failures);
-  const targets: Target[] = [{ ...failing(null, { fails: wrong, endless }), parts }];
+  const targets: Target[] = [{ ...failing(null, { ...failsBy(machine, step.failures), fails: wrong }), parts }];
   if (!initial && problem.checkDeadlock)
     targets.push({
       claim: { kind: "deadlock", doubtful: step.enabledIsDoubtful },

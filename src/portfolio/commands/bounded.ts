@@ -102,7 +102,7 @@ export async function search(
       return posed.generated ? withException(found, chosen.isAll) : found;
     });
     return judge(
-      withoutHistory(report),
+      withoutHistory(infinityAsLimit(report)),
       refusalsOf({
         ...withoutChecks(problem, "possible"),
         ...(remembers ? {} : { liveness: [] }),
@@ -133,6 +133,16 @@ function withException(report: Result, hasAllIntegers: boolean): Result {
     ? "values of Gen that are larger or have a different structure"
     : "values of Gen that are larger, have a different structure, or contain integers that the spec does not use there";
   return mapVerdicts(report, (v) => (v.kind === "holds" ? { ...v, except } : v));
+}
+
+/** Turns the error of enumerating an infinite set or function into `unknown`. TLC stops there, but the spec is not wrong. */
+function infinityAsLimit(report: Result): Result {
+  return mapVerdicts(report, (verdict) => {
+    if (verdict.kind !== "evaluation-error") return verdict;
+    const { code, message, span } = verdict.diagnostic;
+    if (code !== "E514" && code !== "E528") return verdict;
+    return { kind: "unknown", depth: report.depth, reason: "incomplete", detail: message, span };
+  });
 }
 
 /** The report without the variable that trace invariants add to the spec. */

@@ -22,8 +22,8 @@ const mostReadings = 32;
 
 /** The boundaries of an atom in the variable `x`. The branches of an if-then-else are read one by one; its condition
  *  counts as a comparison of its own. Null where x is multiplied by something, divided, or compared with a multiple of
- *  itself. */
-export function boundaries(table: TermTable, atomNode: number, x: IntegerTerm): Boundaries | null {
+ *  itself. `scaled` allows constant factors: the boundary of `c * x <= r` is `r \div c`. */
+export function boundaries(table: TermTable, atomNode: number, x: IntegerTerm, scaled = false): Boundaries | null {
   const { integers } = table;
   const { relation, a, b } = integers.comparison(table.first(atomNode));
   const reader = new Reader(table, x);
@@ -36,10 +36,11 @@ export function boundaries(table: TermTable, atomNode: number, x: IntegerTerm): 
     for (const r of right) {
       const factor = l.factor - r.factor;
       if (factor === 0n) everywhere = false;
-      else if (factor !== 1n && factor !== -1n) return null;
+      else if (factor !== 1n && factor !== -1n && !scaled) return null;
       else {
         const rest = integers.add(r.rest, integers.multiply(l.rest, integers.constant(-1n))); // factor * x
-        values.add(integers.multiply(rest, integers.constant(factor)));
+        const sign = factor < 0n ? -1n : 1n;
+        values.add(integers.div(integers.multiply(rest, integers.constant(sign)), integers.constant(sign * factor)));
       }
     }
   }

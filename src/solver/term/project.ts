@@ -16,11 +16,11 @@ class TooMuch extends Error {}
 
 /** The condition under which there are values of all variables younger than `age`, Boolean or integer, that make `root`
  *  true; exact. An integer is tried at each value at which a comparison with it may change, and beside those (the test
- *  points of Cooper and of Ferrante and Rackoff, where factors are one). Null where an integer is used in another way,
- *  or where this takes too many steps. */
-export function project(table: TermTable, root: Term, age: Age): Term | null {
+ *  points of Cooper and of Ferrante and Rackoff, where factors are one, or constant with `scaled`). Null where an
+ *  integer is used in another way, or where this takes too many steps. */
+export function project(table: TermTable, root: Term, age: Age, scaled = false): Term | null {
   try {
-    return new Projection(table, age).exists(root);
+    return new Projection(table, age, scaled).exists(root);
   } catch (error) {
     if (error instanceof TooMuch) return null;
     throw error;
@@ -39,9 +39,11 @@ class Projection {
    *  large formulas; integers have no such alternative. */
   readonly #since: Age;
   readonly #known = new Map<Term, Term>();
+  readonly #scaled: boolean;
   #work = 0;
 
-  constructor(table: TermTable, age: Age) {
+  constructor(table: TermTable, age: Age, scaled: boolean) {
+    this.#scaled = scaled;
     this.#table = table;
     this.#age = age;
     this.#since = table.integers.variables > 0 ? age : { nodes: 0, integers: 0 };
@@ -138,7 +140,7 @@ class Projection {
       )
         continue;
       for (const variable of variables) {
-        const found = boundaries(this.#table, c >> 1, variable);
+        const found = boundaries(this.#table, c >> 1, variable, this.#scaled);
         if (found?.decisive === true && found.values.length === 1) return { variable, value: found.values[0] };
       }
     }
@@ -150,7 +152,7 @@ class Projection {
     const found = new Set<IntegerTerm>();
     for (const node of this.#cone(t)) {
       if (this.#table.kind(node) !== nodeKind.atom) continue;
-      const here = boundaries(this.#table, node, x);
+      const here = boundaries(this.#table, node, x, this.#scaled);
       if (here === null) throw new TooMuch();
       for (const v of here.values) for (const d of [-1n, 0n, 1n]) found.add(integers.add(v, integers.constant(d)));
       if (found.size > mostPoints) throw new TooMuch();

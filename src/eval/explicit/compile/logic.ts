@@ -73,9 +73,14 @@ export function compileQuantifier(e: Extract<Expr, { kind: "forall" | "exists" }
   const outer = context.block.braced(`${label}:`);
   let inner: CompileContext = { ...context, block: outer };
   // TLC's order: the first variable changes fastest
-  for (const bound of bounds.toReversed()) inner = loopOver(bound, inner, e.kind === "exists");
+  for (const bound of bounds.toReversed()) inner = loopOver(bound, inner, isForall ? "infinite" : true);
   const test = condition(e.body, inner, operator);
   inner.block.line(`if (${isForall ? `!${test}` : test}) { ${result} = ${!isForall}; break ${label}; }`);
+  // witnesses can decide a quantifier over an infinite set, but cannot exhaust it
+  for (const { set, variable, span } of bounds.filter(({ listed }) => !listed))
+    outer.line(
+      `if (R.witnesses !== null && !R.positive.has(${variable.id})) requireFinite(${set}, ${context.unit.base.site(span)});`,
+    );
   return { code: result, type: "bool" };
 }
 

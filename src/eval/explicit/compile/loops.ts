@@ -56,16 +56,18 @@ function compileBound(
   return { variable, set: set.code, interval: null, listed: false, span: e.span };
 }
 
+type Searching = boolean | "infinite";
+
 /** Opens a loop over the elements of the bound, in ascending order, and returns the context of its body. `searching`:
  *  candidates may stand for an infinite set, and go before the elements of a long interval, since one element is
- *  enough. */
-export function loopOver(bound: Bound, context: CompileContext, searching: boolean): CompileContext {
+ *  enough; "infinite" asks only for the former. */
+export function loopOver(bound: Bound, context: CompileContext, searching: Searching): CompileContext {
   const { base } = context.unit;
   if (bound.interval !== null) {
     const name = base.fresh("x");
     const { low, high } = bound.interval;
     const [pinned, tried, i, n] = ["p", "w", "i", "n"].map((prefix) => base.fresh(prefix));
-    const [site, witnesses] = [base.site(bound.span), searching ? "R.witnesses" : "null"];
+    const [site, witnesses] = [base.site(bound.span), searching === true ? "R.witnesses" : "null"];
     context.block.line(`const ${pinned} = R.pins?.inInterval(${bound.variable.id}, ${low}, ${high}, ${site}) ?? null;`);
     call(context, "requireEnumerable", [`${pinned} ?? ${witnesses}`, low, high], bound.span, "value");
     context.block.line(`const ${tried} = ${pinned} ?? candidates(${witnesses}, ${low}, ${high});`);
@@ -85,7 +87,7 @@ export function openLoop(
   set: string,
   { span, listed, chooser }: Pick<Bound, "span" | "listed"> & { readonly chooser?: Chooser | undefined },
   context: CompileContext,
-  searching: boolean,
+  searching: Searching,
 ): { readonly block: Block; readonly name: string } {
   const { base } = context.unit;
   const [name, list, rest, i] = ["x", "a", "g", "i"].map((prefix) => base.fresh(prefix));
@@ -97,9 +99,11 @@ export function openLoop(
   }
   const site = base.site(span);
   const pinned = chooser === undefined ? "" : `R.pins?.inSet(${JSON.stringify(chooser)}, ${set}, ${site}) ?? `;
+  const witnesses =
+    searching === "infinite" ? `${set}.finite ? null : R.witnesses` : searching ? "R.witnesses" : "null";
   context.block.line(`let ${rest} = null;`);
   context.block.line(
-    `let ${list} = ${set}.kind === "set" ? ${set}.elements : (${rest} = ${pinned}cursor(${set}, ${searching ? "R.witnesses" : "null"}, ${site})).next();`,
+    `let ${list} = ${set}.kind === "set" ? ${set}.elements : (${rest} = ${pinned}cursor(${set}, ${witnesses}, ${site})).next();`,
   );
   const outer = context.block.braced(`while (${list} !== null)`);
   const block = outer.braced(`for (let ${i} = 0; ${i} < ${list}.length; ${i}++)`);

@@ -8,12 +8,12 @@ import {
 } from "../../../core/value/construct.ts";
 import { exactText } from "../../../core/value/print.ts";
 import { listed } from "../../../core/value/unlisted.ts";
-import type { Value } from "../../../core/value/value.ts";
+import type { SetValue, Value } from "../../../core/value/value.ts";
 import { evaluationDiagnostic } from "../catalogue.ts";
 import { Failure, show, type Site } from "./failure.ts";
 import { cursor, finiteSet, force, maxWithoutWitnesses, set, showOutcome } from "./force.ts";
 import * as functions from "./functions.ts";
-import type { Outcome } from "./lazy.ts";
+import type { LazySet, Outcome } from "./lazy.ts";
 import { InfiniteSet, Interval } from "./lazy-sets.ts";
 import { demand } from "./demand.ts";
 import { found } from "./machine.ts";
@@ -76,6 +76,11 @@ function requireEnumerableSet(choices: Outcome, site: Site): void {
   if (choices instanceof Interval) requireEnumerable(null, choices.low, choices.high, site);
 }
 
+/** Raises the error of enumerating an infinite set. */
+function requireFinite(elements: SetValue | LazySet, site: Site): void {
+  if (elements.kind === "lazy-set" && !elements.finite) elements.expand(site);
+}
+
 function memberOfInterval(value: Value, low: Outcome, high: Outcome, site: Site): boolean {
   if (typeof value === "number" && typeof low === "number" && typeof high === "number")
     return value >= low && value <= high;
@@ -136,5 +141,6 @@ export const helpers = {
   nextInteger,
   requireEnumerable,
   requireEnumerableSet,
+  requireFinite,
   memberOfInterval,
 };

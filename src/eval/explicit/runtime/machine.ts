@@ -2,7 +2,7 @@ import { invariant } from "../../../base/invariant.ts";
 import type { Span } from "../../../base/span.ts";
 import type { Diagnostic } from "../../../core/diagnostic/diagnostic.ts";
 import { behaviourName, compositionProperty } from "../../../core/ir/builtins.ts";
-import type { Expr, Program, VariableId } from "../../../core/ir/ir.ts";
+import type { LocalId, Expr, Program, VariableId } from "../../../core/ir/ir.ts";
 import { callOutside, fileWriteOf, Refusal } from "../../../core/outside/index.ts";
 import type { Profiler } from "../../../core/profile/index.ts";
 import { isFunction } from "../../../core/value/apply.ts";
@@ -63,6 +63,8 @@ export class Machine {
   /** Candidates that stand for the elements of an infinite set when a witness is searched; null: none, that is an
    *  error. */
   witnesses: readonly Value[] | null = null;
+  /** With `witnesses`: the variables of the \E that occur only positively, which may miss a witness. */
+  positive: ReadonlySet<LocalId> = new Set();
   pins: Pins | null = null;
   /** What measures, and the expressions that generated code names to it by their index. */
   profiler: Profiler | null = null;

@@ -1,0 +1,19 @@
+import type { Limits, Machine } from "../../eval/symbolic/index.ts";
+import { tuning } from "../../runtime/index.ts";
+
+/** The limits of NOTE(unwinding). */
+export type UnwindingLimits = Pick<Limits, "unwinding" | "unfoldings">;
+
+/** The first search unwinds nothing: most specs do not need it, and a static bound costs no query. */
+export const noUnwinding: UnwindingLimits = { unwinding: 0, unfoldings: Infinity };
+
+/** Returns the limits for another search, with those doubled that `machine` has exceeded; null if none can grow. */
+export function raiseLimits({ limits, exceeded, isTooDeep, m }: Machine): UnwindingLimits | null {
+  const { first, last } = tuning.bounded.unwinding;
+  const raised = (limit: number): number => (limit === 0 || limit === Infinity ? first : Math.min(last, 2 * limit));
+  // feasibility queries end every recursion that ends, unless it takes arithmetic to see that
+  const startsCounting = isTooDeep && limits.unfoldings === Infinity && m.terms.integers.variables > 0;
+  const unwinding = exceeded.has("unwinding") ? raised(limits.unwinding) : limits.unwinding;
+  const unfoldings = startsCounting || exceeded.has("unfoldings") ? raised(limits.unfoldings) : limits.unfoldings;
+  return unwinding === limits.unwinding && unfoldings === limits.unfoldings ? null : { unwinding, unfoldings };
+}

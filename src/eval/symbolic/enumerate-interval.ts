@@ -1,0 +1,72 @@
+import type { Span } from "../../base/span.ts";
+import { count } from "../../solver/term/interval.ts";
+import { type Context, Unsupported, fail } from "./context.ts";
+import { setOfCells } from "./expand.ts";
+import { arithmetic, lessOrEqual } from "./integers.ts";
+import { type Bounds, hullOf, isHuge, rangeOf } from "./intervals.ts";
+import { partsOf } from "./parts.ts";
+import type { Guarded, Sym } from "./sym.ts";
+import { fromBigInt } from "./sym-table.ts";
+import { unwindingLimit } from "./unwinding.ts";
+
+/** Returns `low..high` as cells: the integers that it may contain if they are few, else `low`, `low + 1`, and so on.
+ *  Throws `Unsupported` if there are too many of both. */
+export function enumerateInterval(cx: Context, bounds: Bounds, span: Span): Sym {
+  const { low, high } = bounds;
+  const range = hullOf(cx.m, bounds);
+  if (range === null) return cx.m.set([]);
+  const { low: from, high: to } = range;
+  if (from === null || to === null || to - from > cx.machine.limits.enumeration) {
+    const length = offsetCount(cx, bounds, span);
+    if (length !== null) return byOffsets(cx, bounds, length, span);
+    const size = count(range);
+    throw new Unsupported(
+      size === null
+        ? "an interval without known bounds cannot be enumerated"
+        : `an interval of ${size} integers is too large to enumerate`,
+      span,
+    );
+  }
+  const cells: Guarded<Sym>[] = [];
+  for (let n = from; n <= to; n++) {
+    const value = cx.m.ground(fromBigInt(n));
+    cells.push({ value, guard: cx.m.terms.and(lessOrEqual(cx, low, value, span), lessOrEqual(cx, value, high, span)) });
+  }
+  return cx.m.set(cells);
+}
+
+/** Whether every huge interval in `s` can be enumerated by offsets from its lower bound. */
+export function isEnumerable(cx: Context, s: Sym, span: Span): boolean {
+  return partsOf(s).every(({ value }) => {
+    if (value.kind !== "lazy" || !isHuge(cx.m, value)) return true;
+    const { set } = value;
+    if (set.kind === "interval") return offsetCount(cx, set, span) !== null;
+    if (set.kind === "union") return isEnumerable(cx, set.left, span) && isEnumerable(cx, set.right, span);
+    return set.kind === "difference" && isEnumerable(cx, set.left, span);
+  });
+}
+
+/** The number of offsets to encode: a small static bound of the length, else the unwinding limit. Null if neither serves. */
+function offsetCount(cx: Context, { low, high }: Bounds, span: Span): number | null {
+  const { expansion } = cx.machine.limits;
+  const width = rangeOf(cx.m, arithmetic({ ...cx, failures: [] }, "-", high, low, span)); // `..` has checked the bounds
+  if (width === undefined || (width.low !== null && width.low >= expansion)) return null;
+  if (width.high !== null && width.high < expansion) return Math.max(0, Number(width.high) + 1);
+  const limit = unwindingLimit(cx);
+  return limit === 0 ? null : limit;
+}
+
+/** The first `length` elements, with a failure where there are more; see NOTE(unwinding). */
+function byOffsets(cx: Context, { low, high }: Bounds, length: number, span: Span): Sym {
+  const element = (offset: number): Guarded<Sym> => {
+    const value = arithmetic(cx, "+", low, cx.m.ground(offset), span);
+    return { value, guard: lessOrEqual(cx, value, high, span) };
+  };
+  const width = rangeOf(cx.m, arithmetic(cx, "-", high, low, span))?.high ?? null;
+  if (width === null || width >= length) fail(cx, element(length).guard, "interval", span);
+  return setOfCells(
+    cx,
+    Array.from({ length }, (_, offset) => element(offset)),
+    span,
+  );
+}
