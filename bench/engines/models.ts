@@ -69,17 +69,18 @@ const heldOut: readonly Line[] = [
   ["MultiPaxos-SMR", `${examples}/MultiPaxos-SMR`, "MultiPaxos_MC.tla --config MultiPaxos_MC_small.cfg", "explore"],
   ["Barriers", `${examples}/barriers`, "Barriers.tla", "explore"],
   ["SingleLaneBridge", `${examples}/SingleLaneBridge`, "MC.tla", "explore"],
-  ["VoteProof", `${examples}/byzpaxos`, "VoteProof.tla", "explore"],
+  ["VoteProof", `${examples}/byzpaxos`, "VoteProof.tla", "proof"],
   ["braft-2", `${studies}/braft/spec`, "MC.tla --config MC-bug2.cfg", "walks"],
   ["besu-qbft", `${studies}/besu-qbft/spec`, "MC.tla --config MC_hunt_mc5.cfg", "walks"],
-  ["our Multi-Paxos", "./specs/multi-paxos", "MultiPaxos.tla --config MultiPaxos_1round.cfg", "proof"],
-  ["Offer", wide, "Offer.tla --inv Inv --no-deadlock", "bounded"],
+  ["our Multi-Paxos", "./specs/multi-paxos", "MultiPaxos.tla --config MultiPaxos_1round.cfg", "explore"],
+  ["Offer", wide, "Offer.tla --inv Inv --no-deadlock", "walks"],
   ["Stamps", unbounded, "Stamps.tla --config Safe.cfg", "proof"],
 ];
 
 const undecided: readonly Line[] = [
   ["Counters", own, "Counters.tla --inv Irrational", "bounded"],
   ["Backlog", own, "Backlog.tla --inv Balanced", "bounded"],
+  ["Paxos", unbounded, "Paxos.tla --config Safe.cfg", "bounded"],
   ["autobahn", `${studies}/autobahn/spec`, "MC.tla", "bounded"],
 ];
 
