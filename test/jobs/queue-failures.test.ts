@@ -1,5 +1,6 @@
 import { execFileSync } from "node:child_process";
 import { readFileSync, rmSync } from "node:fs";
+import { createServer } from "node:net";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { reportBug } from "../../src/apps/cli/bug-report.ts";
@@ -63,6 +64,21 @@ test.each([3600, 35 * 86_400, null])("a job that cannot be split gets the run's 
   expect(limits[1] / (left ?? 1e9)).toBeCloseTo(1, 1);
 });
 
+test("rediss:// sends the server name", async () => {
+  let hello = "";
+  const server = createServer((socket) =>
+    socket.once("data", (data) => {
+      hello = data.toString("latin1");
+      socket.destroy();
+    }),
+  );
+  onTestFinished(() => void server.close());
+  const port = await freePort();
+  await new Promise<void>((resolve) => server.listen(port, "127.0.0.1", resolve));
+  await expect(connect(`rediss://localhost:${port}`)).rejects.toThrow();
+  expect(hello).toContain("localhost");
+});
+
 describe.skipIf(!hasRedis)("a real server", () => {
   const rights = /^ACL SETUSER talus on >PASSWORD (.*)$/m.exec(readFileSync("docs/guide/queue.md", "utf8"))?.[1] ?? "";
   const password = "made/up#%@sesame";
@@ -73,6 +89,11 @@ describe.skipIf(!hasRedis)("a real server", () => {
     onTestFinished(() => server.stop());
     return { ...server, login: server.url.replace("//", `//talus:${password}@`) };
   }
+
+  test("a node of a Redis Cluster is rejected with the reason", async () => {
+    const { login } = await start(rights, ["--cluster-enabled", "yes", "--cluster-port", `${await freePort()}`]);
+    await expect(connect(login)).rejects.toThrow("cluster mode, but Talus needs a standalone server");
+  });
 
   /** Starts a worker, and returns the function that ends it. */
   function startWorker(url: string): Promise<() => Promise<void>> {

@@ -1,3 +1,4 @@
+import { isIP } from "node:net";
 import type { Redis } from "ioredis";
 import { within } from "../../runtime/within.ts";
 import { buildId } from "../../base/build-id.ts";
@@ -52,7 +53,10 @@ export async function connect(url: string): Promise<Connection> {
   const loaded = await packages();
   let wasReady = false;
   let reason = "";
+  // a server name must not be an IP address
+  const hasServerName = address.protocol === "rediss:" && isIP(address.hostname.replace(/^\[|\]$/g, "")) === 0;
   const redis = new loaded.Redis(address.href, {
+    ...(hasServerName ? { tls: { servername: address.hostname } } : {}),
     lazyConnect: true,
     connectTimeout: 5_000,
     maxRetriesPerRequest: null,
@@ -62,7 +66,9 @@ export async function connect(url: string): Promise<Connection> {
     reason = error.message;
   });
   try {
-    await replyTo(redis.connect().then(() => redis.info("server"))); // BullMQ needs INFO, and spins if it is refused
+    const info = await replyTo(redis.connect().then(() => redis.info("server"))); // BullMQ spins if INFO is refused
+    const mode = /^(?:redis|server)_mode:(cluster|sentinel)/m.exec(info)?.[1];
+    if (mode !== undefined) throw new NoQueue(`the server runs in ${mode} mode, but Talus needs a standalone server`);
   } catch (error) {
     redis.disconnect();
     throw new NoQueue(reasonOf(reason === "" ? error : reason));
