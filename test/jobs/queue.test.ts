@@ -121,7 +121,7 @@ describe.skipIf(!hasRedis)("a queue", () => {
     expect((await far).code).toBe(0);
   });
 
-  test("the first error ends all other jobs within 200 ms", async () => {
+  test("the first error cancels all other jobs while the run is still open", async () => {
     const request = { spec: "specs/small/Counter.tla", config: "specs/small/Counter_Short.cfg" };
     const model = readModel(request, diskHost());
     const bundle = bundleOf(model);
