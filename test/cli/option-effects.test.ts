@@ -113,7 +113,9 @@ const quietly = [{ step: () => {}, note: () => {} }, new AbortController().signa
 const directChecks: Readonly<Record<string, () => Promise<void>>> = {
   "mcp --library": async () => {
     const server = settingsOf("mcp", "--library @/lib");
-    expect((await callTool("parse", { spec: join(folder, "Uses.tla") }, server, ...quietly)).verdict).toBe("parsed");
+    expect((await callTool("parse", { spec: join(folder, "Uses.tla") }, server, [], ...quietly)).verdict).toBe(
+      "parsed",
+    );
   },
   "lsp --library": async () => {
     const claim = { path: join(folder, "Uses.tla"), isProperty: false };

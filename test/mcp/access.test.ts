@@ -1,5 +1,6 @@
-import { readdirSync, readFileSync, symlinkSync } from "node:fs";
-import { join } from "node:path";
+import { readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join, parse, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { Client } from "@modelcontextprotocol/client";
 import { StdioClientTransport } from "@modelcontextprotocol/client/stdio";
@@ -16,6 +17,9 @@ const files = {
   "spec/M.tla": module("M", "EXTENDS Json, IOUtils"),
   "cwd/Many.tla": module("Many", `CONSTANTS ${constants}`, "VARIABLE x", "Init == x = 0", "Next == x' = x"),
   "cwd/Spy.tla": module("Spy", "EXTENDS Json, Naturals", "VARIABLE x", "Init == x = 0", "Next == x' = (x + 1) % 5"),
+  "project/Climb.tla": module("Climb", "VARIABLE x", "Init == x = 0", "Next == x' = 1", "Low == x = 0"),
+  "project/Low.cfg": "INIT Init NEXT Next INVARIANT Low",
+  "project/Spy.tla": "the working directory has this module too",
   "cwd/answer.txt": "mine",
 };
 
@@ -25,7 +29,7 @@ interface Session {
   readonly evaluate: (expression: string) => Promise<string>;
 }
 
-async function start(options: readonly string[], mode: "legacy" | { pin: string }): Promise<Session> {
+async function start(options: readonly string[], mode: "legacy" | { pin: string }, cwd = "cwd"): Promise<Session> {
   const folder = temporaryFolder(files);
   const client = new Client(
     { name: "test", version: "1" },
@@ -34,7 +38,7 @@ async function start(options: readonly string[], mode: "legacy" | { pin: string 
   client.setRequestHandler("roots/list", () => ({ roots: [{ uri: pathToFileURL(join(folder, "project")).href }] }));
   const args = [join(inject("dist"), "start.mjs"), "mcp", ...options];
   const env = { MADE_UP: "visible", TALUS_REDIS_PASSWORD: "made-up" };
-  await client.connect(new StdioClientTransport({ command: process.execPath, args, env, cwd: join(folder, "cwd") }));
+  await client.connect(new StdioClientTransport({ command: process.execPath, args, env, cwd: resolve(folder, cwd) }));
   onTestFinished(() => client.close());
   const evaluate = async (expression: string): Promise<string> => {
     const { content } = await client.callTool({ name: "evaluate", arguments: { expression, spec: "../spec/M.tla" } });
@@ -75,4 +79,27 @@ test("options widen the access, and roots count in the newer protocol too", asyn
   const data = read("../project/c.json", "../cwd-private/d.json");
   const answer = await evaluate(`<<${data}, IOEnv.MADE_UP, "TALUS_REDIS_PASSWORD" \\in DOMAIN IOEnv>>`);
   expect(answer).toContain('<<3, "canary", "visible", FALSE>>');
+});
+
+test("files are found, and traces written, in the working directory or else below a root", async () => {
+  const { folder, client } = await start([], "legacy");
+  writeFileSync(join(folder, "cwd/.talus"), "not a folder");
+  const call = async (name: string, input: Record<string, unknown>): Promise<unknown> =>
+    (await client.callTool({ name, arguments: input })).structuredContent;
+  expect(await call("parse", { spec: "Spy.tla" })).toMatchObject({ verdict: "parsed" });
+  expect(await call("check", { spec: "Climb.tla", config: "Low.cfg", timeout: 600 })).toMatchObject({
+    verdict: "violated",
+  });
+  const written = readdirSync(join(folder, "project/.talus"), { recursive: true });
+  expect(written).toEqual(expect.arrayContaining([".gitignore", expect.stringContaining("itf.json")]));
+});
+
+test("a server that starts in the root of the disk reads only below the client's roots", async () => {
+  const { folder, client } = await start([], "legacy", parse(tmpdir()).root);
+  const evaluate = async (file: string): Promise<string> => {
+    const input = { expression: read(join(folder, file).replaceAll("\\", "/")), spec: join(folder, "spec/M.tla") };
+    return JSON.stringify((await client.callTool({ name: "evaluate", arguments: input })).structuredContent);
+  };
+  expect(await evaluate("project/c.json")).not.toContain("--allow-read");
+  expect(await evaluate("cwd-private/d.json")).toContain("--allow-read");
 });

@@ -10,12 +10,16 @@ import { editTextFile, writeAtomically, writeFailure } from "../../base/write-fi
 export const resultsFolder = ".talus";
 
 /** Writes files into a directory, which is made where it is missing, each whole or not at all. Git is told to ignore
- *  `resultsFolder`. Comes back with what went wrong (E704). */
-export function writeInto(directory: string, files: readonly OutFile[]): Diagnostic | null {
-  const isOwn = directory.split("/", 1)[0] === resultsFolder;
+ *  `results`. Comes back with what went wrong (E704). */
+export function writeInto(
+  directory: string,
+  files: readonly OutFile[],
+  results: string = resultsFolder,
+): Diagnostic | null {
+  const isOwn = `${directory}/`.startsWith(`${results}/`);
   return (
     prepareDirectory(directory) ??
-    (isOwn ? writeFiles(resultsFolder, [{ name: ".gitignore", text: "*\n" }]) : null) ??
+    (isOwn ? writeFiles(results, [{ name: ".gitignore", text: "*\n" }]) : null) ??
     writeFiles(directory, files)
   );
 }

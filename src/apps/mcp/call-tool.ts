@@ -6,7 +6,8 @@ import { readOptions } from "../cli/read-options.ts";
 import { type Settings, withChanges } from "../cli/settings.ts";
 import type { Outcome } from "../cli/outcome.ts";
 import { runSupervised } from "../cli/run-supervised.ts";
-import { resultsFolder, writeInto, wroteText } from "../cli/write-files.ts";
+import { writeInto, wroteText } from "../cli/write-files.ts";
+import { locate, resultsFolderIn, withoutDiskRoots } from "./project-paths.ts";
 import { type Operand, tools } from "./tools.ts";
 import { defaultMegabytes } from "../../runtime/memory.node.ts";
 import { epochMilliseconds } from "../../runtime/clock.ts";
@@ -28,19 +29,23 @@ const limits = { timeoutSeconds: 30, memoryMegabytes: 2048 };
 const longest = 4_000;
 
 /** Runs the command of a tool as the command line does: supervised, within limits, from the same settings. `server`: what
- *  `talus mcp` was given. Throws `UsageError` for a value that an option does not take. */
+ *  `talus mcp` was given. `roots`: the client's folders. Throws `UsageError` for a value that an option does not take. */
 export async function callTool(
   name: string,
-  input: ToolInput,
+  written: ToolInput,
   server: Settings,
+  roots: readonly string[],
   reporter: Reporter,
   signal: AbortSignal,
 ): Promise<ToolAnswer> {
   const { command, options } = tools[name];
+  const paths = ["spec", "trace", "config"].filter((key) => key in written);
+  const input = { ...written, ...Object.fromEntries(paths.map((key) => [key, locate(String(written[key]), roots)])) };
+  const results = resultsFolderIn(roots);
   const text = (operand: Operand): string | undefined => (operand in input ? String(input[operand]) : undefined);
   const spec = text("spec") ?? "";
   const question = hashOf(JSON.stringify([name, input])).slice(0, 6); // calls at the same time have files of their own
-  const folder = `${resultsFolder}/${spec === "" ? "" : `${basename(spec, ".tla")}-`}${name}-${question}`;
+  const folder = `${results}/${spec === "" ? "" : `${basename(spec, ".tla")}-`}${name}-${question}`;
   const given = options.flatMap((option) => {
     const value = input[option];
     return value === undefined || value === false ? [] : [[option, typeof value === "number" ? String(value) : value]];
@@ -61,12 +66,13 @@ export async function callTool(
     quiet: command !== "parse", // which lists definitions
   });
   const order = { command, settings, color: false, width: 100, startedAt: epochMilliseconds() };
-  const access = { folders: [".", dirname(spec), ...server.allowRead], environment: server.allowEnvironment };
-  return answerOf(await runSupervised({ ...order, access }, reporter, { soon: signal, now: signal }), folder);
+  const folders = [...withoutDiskRoots([".", dirname(spec)]), ...server.allowRead, ...roots];
+  const access = { folders, environment: server.allowEnvironment };
+  return answerOf(await runSupervised({ ...order, access }, reporter, { soon: signal, now: signal }), folder, results);
 }
 
 /** Writes the files of an outcome, and the whole text where it is too long for an answer; names them at the end. */
-function answerOf({ json, text, messages, files, directory }: Outcome, folder: string): ToolAnswer {
+function answerOf({ json, text, messages, files, directory }: Outcome, folder: string, results: string): ToolAnswer {
   const isWrong = json.verdict === "error" && messages !== ""; // the text only counts the errors
   const parts = (isWrong ? [messages] : [text, messages]).map((part) => terminalText(part, false).trim());
   const whole = parts.filter((part) => part !== "").join("\n\n");
@@ -76,7 +82,7 @@ function answerOf({ json, text, messages, files, directory }: Outcome, folder: s
   if (isLong) byFolder.set(folder, [...(byFolder.get(folder) ?? []), { name: "answer.txt", text: `${whole}\n` }]);
   const written = [...byFolder]
     .filter(([, own]) => own.length > 0)
-    .map(([to, own]) => writeInto(to, own)?.message ?? wroteText(to, own));
+    .map(([to, own]) => writeInto(to, own, results)?.message ?? wroteText(to, own));
   return { verdict: json.verdict, answer: [isLong ? withoutMiddle(whole) : whole, ...written].join("\n\n") };
 }
 

@@ -39,7 +39,7 @@ export async function serve(settings: Settings, terminal: Terminal, signals: Sig
         async (input, context) => {
           const roots = await clientRoots(library, server, context);
           if (!Array.isArray(roots)) return roots;
-          return answer(name, input, { ...settings, allowRead: [...settings.allowRead, ...roots] }, context);
+          return answer(name, input, settings, roots, context);
         },
       );
     return server;
@@ -64,12 +64,13 @@ async function answer(
   name: string,
   input: ToolInput,
   settings: Settings,
+  roots: readonly string[],
   context: ServerContext,
 ): Promise<CallToolResult> {
   const progress = progressFor(context, Number(input.length ?? options.length.default));
   let found: ToolAnswer;
   try {
-    found = await callTool(name, input, settings, progress, context.mcpReq.signal);
+    found = await callTool(name, input, settings, roots, progress, context.mcpReq.signal);
   } catch (error) {
     found = failed(error, name, input);
   } finally {
