@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, symlinkSync } from "node:fs";
 import { expect, test } from "vitest";
 import { readTlcArguments } from "../../src/apps/tlc/arguments.ts";
+import { replaceTool } from "../../src/apps/tlc/other-tools.ts";
 import { runTlc } from "../../src/apps/tlc/run-tlc.ts";
 import { module, talus } from "../cli/talus.ts";
 import { enterFolder, type Files, inSession, type Ran, read } from "./in-folder.ts";
@@ -83,7 +84,7 @@ test.each([
   ["-dfid 5 A", "-dfid is not supported"],
   ["-dump class,Mine A", "-dump class is not supported"],
   ["-dumpTrace tlcTESpec t A", "-dumpTrace tlcTESpec is not supported"],
-  ["-cp t.jar pcal.trans A", "pcal.trans is not supported"],
+  ["-cp t.jar tla2tex.TLA A", "tla2tex.TLA is not supported"],
   ["-checkAllInvariants A", "unrecognized option: -checkAllInvariants"],
   ["-workers many A", "-workers takes an integer of at least 1, not 'many'"],
   ["A -config", "-config needs a value"],
@@ -217,4 +218,31 @@ test.each([
   enterFolder(ring(""));
   const { code, output } = await tlc(`${java} Ring`);
   expect([code, /W215.* overrides that (\S+) may/.exec(output)?.[1] ?? null]).toEqual([0, source]);
+});
+
+test("JAVA_OPTS overrides Java's own variables, and the command line overrides it", () => {
+  const env = { JAVA_TOOL_OPTIONS: "-DTLA-Library=a", JAVA_OPTS: "-DTLA-Library=b -cp c -Dtlc2.TLC.stopAfter=5" };
+  expect(readTlcArguments(["A"], env)).toMatchObject({ libraries: ["b", "c"], timeoutSeconds: 5 });
+  expect(readTlcArguments(["-DTLA-Library=d", "-cp", "e", "A"], env)).toMatchObject({ libraries: ["d", "e"] });
+});
+
+test.each([
+  ["pcal.trans -wf A", "pcal.trans -wf is not supported"],
+  ["tla2sany.SANY -s A", "tla2sany.SANY -s is not supported"],
+  ["-cp t.jar tla2sany.SANY", "Missing input"],
+])("tlc %s is rejected", (line, message) => expect(() => replaceTool(line.split(" "), {})).toThrow(message));
+
+test("lines of SANY and of the PlusCal translator run parse and translate", async () => {
+  const files = {
+    "lib/Helper.tla": module("Helper", "One == 1"),
+    "A.tla": module("A", "EXTENDS Helper", "(* --algorithm A { variable x = One; { l: x := 2 } } *)"),
+    "Bad.tla": module("Bad", "B == Missing"),
+  };
+  const java = ["tlc", "-cp", "tla2tools.jar", "-DTLA-Library=lib"];
+  const parsed = await talus.run([...java, "tla2sany.SANY", "Bad.tla", "A"], files);
+  expect(parsed).toMatchObject({ code: 150, stderr: expect.stringContaining("Missing") });
+  expect(parsed.stdout).toContain("Next");
+  const translated = await talus.run([...java, "pcal.trans", "A"], files);
+  expect(translated).toMatchObject({ code: 0, stderr: expect.stringContaining("no configuration is written") });
+  expect(read(`${translated.directory}/A.tla`)).toContain("BEGIN TRANSLATION");
 });

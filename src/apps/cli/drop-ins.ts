@@ -2,8 +2,13 @@ import type { Supervisor } from "../../runtime/serve-supervisor.node.ts";
 import type { Signals } from "./signals.ts";
 import type { Terminal } from "./terminal.ts";
 
-/** Runs another tool's command line and returns that tool's exit code. */
-export type DropInMain = (args: readonly string[], terminal: Terminal, signals: Signals) => Promise<number>;
+/** Runs another tool's command line and returns that tool's exit code. `talus` runs one of our own command lines. */
+export type DropInMain = (
+  args: readonly string[],
+  terminal: Terminal,
+  signals: Signals,
+  talus: (args: readonly string[]) => Promise<number>,
+) => Promise<number>;
 
 /** The supervised half of such a run. Its events are the text of standard output. */
 export type Session = Supervisor<string>;

@@ -20,12 +20,6 @@ const withoutValue =
 const archive = /\.(jar|zip)$|\*$/i;
 const knownJar = /(^|[\\/])(tla2tools|CommunityModules(-deps)?)([-_.]v?\d[\w.-]*)?\.jar$/i;
 
-const otherTools: Readonly<Partial<Record<string, string>>> = {
-  "tla2sany.SANY": "talus parse SPEC.tla",
-  "pcal.trans": "talus translate SPEC.tla",
-  "tlc2.REPL": "talus eval EXPRESSION",
-};
-
 /** Takes the JVM's options and `mainClass` off the front, if they are there. Throws `UsageError` for another main class
  *  of the TLA+ tools. */
 export function javaArguments(
@@ -34,9 +28,11 @@ export function javaArguments(
   environment: NodeJS.ProcessEnv,
 ): JavaArguments {
   const rest = [...args];
-  const options = `${environment.JAVA_TOOL_OPTIONS ?? ""} ${environment.JDK_JAVA_OPTIONS ?? ""}`.split(/\s+/);
+  // launch scripts put JAVA_OPTS on the command line, so it overrides the variables that Java reads itself
+  const { JAVA_TOOL_OPTIONS = "", JDK_JAVA_OPTIONS = "", JAVA_OPTS = "", CLASSPATH = "" } = environment;
+  const options = `${JAVA_TOOL_OPTIONS} ${JDK_JAVA_OPTIONS} ${JAVA_OPTS}`.split(/\s+/);
   let jar = "";
-  let classPath = environment.CLASSPATH ?? "";
+  let classPath = options.findLast((_, i) => classPathOptions.includes(options[i - 1])) ?? CLASSPATH;
   while (withValue.includes(rest[0]) || withoutValue.test(rest[0] ?? "")) {
     const [option, value = ""] = rest.splice(0, withValue.includes(rest[0]) ? 2 : 1);
     if (classPathOptions.includes(option)) classPath = value;
@@ -45,7 +41,10 @@ export function javaArguments(
   }
   if (rest[0] === mainClass) rest.shift();
   else if (/^(tlc2|tla2sany|tla2tex|pcal)\.(?!tla$)[\w.]+$/.test(rest[0] ?? ""))
-    throw new UsageError(`the Java class ${rest[0]} is not supported`, otherTools[rest[0]] ?? null);
+    throw new UsageError(
+      `the Java class ${rest[0]} is not supported`,
+      rest[0] === "tlc2.REPL" ? "talus eval EXPRESSION" : null,
+    );
   const properties = new Map<string, string>();
   for (const option of options) {
     const [, name, value] = /^-D([^=]+)=(.*)$/s.exec(option) ?? [];

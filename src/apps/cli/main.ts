@@ -32,7 +32,9 @@ async function run(argv: readonly string[], terminal: Terminal, signals: Signals
     (await import("../../runtime/supervise.node.ts")).prestartChild();
   const dropIn = dropIns.find(({ name }) => name === argv[argv[0] === "help" ? 1 : 0]);
   if (dropIn !== undefined)
-    return (await dropIn.load()).main(argv[0] === "help" ? ["--help"] : argv.slice(1), terminal, signals);
+    return (await dropIn.load()).main(argv[0] === "help" ? ["--help"] : argv.slice(1), terminal, signals, (args) =>
+      run(args, terminal, signals),
+    );
   const [{ readArguments }, { commands }, { readOptions }] = await Promise.all([
     import("./arguments.ts"),
     import("./commands.ts"),

@@ -11,13 +11,21 @@ import type { DropInMain } from "../cli/drop-ins.ts";
 import { UsageError } from "../cli/usage-error.ts";
 import { readTlcArguments } from "./arguments.ts";
 import { tlcHelp } from "./flags.ts";
+import { replaceTool } from "./other-tools.ts";
 
 /** TLC's exit code for a wrong command line. */
 const usageCode = 1;
 
-export const main: DropInMain = async (args, terminal, signals) => {
+export const main: DropInMain = async (args, terminal, signals, talus) => {
   const print = (message: TlcMessage): void => terminal.print(tlcText(message, args.includes("-tool")));
   try {
+    const replacement = replaceTool(args, process.env);
+    if (replacement !== null) {
+      if (replacement.note !== null) terminal.tell(`${replacement.note}\n`);
+      let code = 0;
+      for (const command of replacement.commands) code = Math.max(code, await talus(command));
+      return code;
+    }
     const request = readTlcArguments(args, process.env);
     if (typeof request === "string") {
       terminal.print(request === "help" ? tlcHelp() : `talus ${version}\n`);
