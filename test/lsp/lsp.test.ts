@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import {
+  type ClientCapabilities,
   CancellationTokenSource,
   CodeLensRequest,
   DefinitionRequest,
@@ -9,6 +10,7 @@ import {
   type Location,
   type WorkspaceEdit,
 } from "vscode-languageserver-protocol/node";
+import { capabilitiesFor } from "../../src/apps/lsp/capabilities.ts";
 import { module } from "../cli/talus.ts";
 import { Editor } from "./editor.ts";
 
@@ -96,7 +98,16 @@ test("a question about all that is configured can be cancelled", async () => {
 });
 
 test("other questions have answers in the protocol's form", async () => {
-  const editor = await Editor.start({ "Count.tla": count, "Count.cfg": config });
+  const editor = await Editor.start(
+    { "Count.tla": count, "Count.cfg": config },
+    {
+      textDocument: {
+        hover: { contentFormat: ["markdown"] },
+        documentSymbol: { hierarchicalDocumentSymbolSupport: true },
+        codeAction: { codeActionLiteralSupport: { codeActionKind: { valueSet: ["quickfix"] } } },
+      },
+    },
+  );
   await editor.open("Count.tla", count);
   const wrong = count.replace("n <= Most", "n <= Mots");
   const ask = (method: string, params: object): Promise<unknown> => editor.connection.sendRequest(method, params);
@@ -120,6 +131,25 @@ test("other questions have answers in the protocol's form", async () => {
   const { position } = editor.at("Count.tla", "Mots");
   const fixes = { textDocument, range: { start: position, end: position }, context: { diagnostics: [] } };
   expect(await ask("textDocument/codeAction", fixes)).toMatchObject([{ title: "Write Most", kind: "quickfix" }]);
+});
+
+test("a client gets only the forms that it supports", async () => {
+  const client: ClientCapabilities = { textDocument: { hover: { contentFormat: ["plaintext", "markdown"] } } };
+  expect(capabilitiesFor(client)).toMatchObject({ renameProvider: true, codeActionProvider: false });
+  const editor = await Editor.start({}, client);
+  await editor.open("Count.tla", count);
+  const small = editor.at("Count.tla", "Small");
+  expect(await editor.connection.sendRequest("textDocument/hover", small)).toMatchObject({
+    contents: { kind: "plaintext", value: "Small == n < 3\n\na state function" },
+  });
+  await editor.open("A.tla", module("A", "(* --algorithm A { variable x = 1; { first: x := 2 } } *)"));
+  const textDocument = { uri: editor.uri("A.tla") };
+  expect(await editor.connection.sendRequest("textDocument/documentSymbol", { textDocument })).toContainEqual({
+    name: "first",
+    kind: 8,
+    containerName: "A",
+    location: { ...textDocument, range: expect.anything() },
+  });
 });
 
 test("a library module opens as a file", async () => {

@@ -7,7 +7,9 @@ import {
   type DocumentSymbol,
   FoldingRangeKind,
   SemanticTokensBuilder,
+  type SymbolInformation,
   SymbolKind,
+  type TextDocumentClientCapabilities,
 } from "vscode-languageserver/node";
 import { fileName } from "../../base/path.ts";
 import {
@@ -27,12 +29,18 @@ import type { RunCommands } from "./run-commands.ts";
 import { pathOf, type Workspace } from "./workspace.ts";
 
 /** Answers questions about whole texts. */
-export function answerDocuments(connection: Connection, workspace: Workspace, runs: RunCommands): void {
+export function answerDocuments(
+  connection: Connection,
+  workspace: Workspace,
+  runs: RunCommands,
+  client: TextDocumentClientCapabilities,
+): void {
   connection.onDocumentSymbol(({ textDocument: { uri } }) => {
     const view = workspace.view(pathOf(uri));
-    return view === null || view.path.endsWith(".cfg")
-      ? []
-      : outlineOf(view).map((entry) => symbolOf(entry, workspace));
+    const outline = view === null || view.path.endsWith(".cfg") ? [] : outlineOf(view);
+    const { symbolKind, hierarchicalDocumentSymbolSupport } = client.documentSymbol ?? {};
+    const symbols = outline.map((entry) => symbolOf(entry, workspace, symbolKind?.valueSet !== undefined));
+    return hierarchicalDocumentSymbolSupport === true ? symbols : flatSymbols(symbols, uri);
   });
   connection.onWorkspaceSymbol(({ query }) =>
     workspace.modules().flatMap((path) => {
@@ -86,6 +94,7 @@ export function answerDocuments(connection: Connection, workspace: Workspace, ru
     }));
   });
   connection.onCodeAction(({ textDocument: { uri }, range }) => {
+    if (client.codeAction?.codeActionLiteralSupport === undefined) return [];
     const path = pathOf(uri);
     const [from, to] = [workspace.offset(path, range.start), workspace.offset(path, range.end)];
     return workspace.present.findings(path).diagnostics.flatMap((diagnostic): CodeAction[] => {
@@ -116,14 +125,26 @@ export function answerDocuments(connection: Connection, workspace: Workspace, ru
   });
 }
 
-function symbolOf({ kind, name, span, at, children }: OutlineEntry, workspace: Workspace): DocumentSymbol {
+/** `knowsAllKinds`: false for a client that only has the kinds of the first protocol, up to Array. */
+function symbolOf(
+  { kind, name, span, at, children }: OutlineEntry,
+  workspace: Workspace,
+  knowsAllKinds: boolean,
+): DocumentSymbol {
   return {
     name,
-    kind: symbolKinds[kind],
+    kind: knowsAllKinds || symbolKinds[kind] <= SymbolKind.Array ? symbolKinds[kind] : SymbolKind.Field,
     range: workspace.range(span),
     selectionRange: workspace.range(at),
-    children: children.map((child) => symbolOf(child, workspace)),
+    children: children.map((child) => symbolOf(child, workspace, knowsAllKinds)),
   };
+}
+
+function flatSymbols(symbols: readonly DocumentSymbol[], uri: string, containerName?: string): SymbolInformation[] {
+  return symbols.flatMap(({ name, kind, range, children = [] }) => [
+    { name, kind, location: { uri, range }, containerName },
+    ...flatSymbols(children, uri, name),
+  ]);
 }
 
 /** Whether the letters of `query` are in `name`, in their order. */

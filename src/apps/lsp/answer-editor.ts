@@ -15,10 +15,14 @@ import { pathOf, Workspace } from "./workspace.ts";
 
 /** Answers an editor whose handshake has begun. */
 export function answerEditor(connection: Connection, client: InitializeParams, settings: Settings): void {
-  const { workspace: known } = client.capabilities;
+  const { workspace: known, textDocument = {} } = client.capabilities;
   const folders = client.workspaceFolders?.map(({ uri }) => uri) ?? (client.rootUri == null ? [] : [client.rootUri]);
   const workspace = new Workspace(settings.request.libraries ?? [], folders.map(pathOf));
-  const findings = new FindingsPublisher(workspace, connection);
+  const findings = new FindingsPublisher(
+    workspace,
+    connection,
+    textDocument.publishDiagnostics?.relatedInformation === true,
+  );
   const { showsAnswers = false } = (client.initializationOptions ?? {}) as { readonly showsAnswers?: boolean };
   const refresh = (): void => {
     if (known?.codeLens?.refreshSupport === true) connection.sendRequest(CodeLensRefreshRequest.type).catch(() => {}); // the editor is gone
@@ -47,6 +51,11 @@ export function answerEditor(connection: Connection, client: InitializeParams, s
     findings.closed(pathOf(document.uri));
   });
   documents.listen(connection);
-  answerNames(connection, workspace);
-  answerDocuments(connection, workspace, runCommands(connection, workspace, settings, { showsAnswers, refresh }));
+  answerNames(connection, workspace, textDocument);
+  answerDocuments(
+    connection,
+    workspace,
+    runCommands(connection, workspace, settings, { showsAnswers, refresh }),
+    textDocument,
+  );
 }

@@ -3,8 +3,8 @@ import {
   DocumentHighlightKind,
   ErrorCodes,
   type Location,
-  MarkupKind,
   ResponseError,
+  type TextDocumentClientCapabilities,
   type TextDocumentPositionParams,
   type WorkspaceEdit,
 } from "vscode-languageserver/node";
@@ -24,11 +24,15 @@ import {
   wordAt,
 } from "../language/index.ts";
 import { libraryFile } from "./library-file.ts";
-import { markdown } from "./markdown.ts";
+import { hoverContents } from "./markdown.ts";
 import { pathOf, type Workspace } from "./workspace.ts";
 
 /** Answers questions about the name at a place of a text. */
-export function answerNames(connection: Connection, workspace: Workspace): void {
+export function answerNames(
+  connection: Connection,
+  workspace: Workspace,
+  client: TextDocumentClientCapabilities,
+): void {
   const at = <T>(
     { textDocument, position }: TextDocumentPositionParams,
     find: (view: View, offset: number) => Occurrence | null,
@@ -73,7 +77,7 @@ export function answerNames(connection: Connection, workspace: Workspace): void 
     at(params, wordAt, (view, { meaning, span }) => {
       const description = describe(meaning, view, workspace.present.model(view.path));
       if (description === null) return null;
-      return { contents: { kind: MarkupKind.Markdown, value: markdown(description) }, range: workspace.range(span) };
+      return { contents: hoverContents(description, client.hover?.contentFormat), range: workspace.range(span) };
     }),
   );
   connection.onPrepareRename((params) =>

@@ -1,14 +1,14 @@
-import { type ServerCapabilities, TextDocumentSyncKind } from "vscode-languageserver/node";
+import { type ClientCapabilities, type ServerCapabilities, TextDocumentSyncKind } from "vscode-languageserver/node";
 import { highlightKinds } from "../language/highlight-kinds.ts";
 
-/** What the server can do. */
-export const capabilities: ServerCapabilities = {
+/** Returns what the server can do for this client. The protocol allows some options only if the client knows them. */
+export const capabilitiesFor = ({ textDocument }: ClientCapabilities): ServerCapabilities => ({
   textDocumentSync: TextDocumentSyncKind.Incremental,
   definitionProvider: true,
   referencesProvider: true,
   documentHighlightProvider: true,
   hoverProvider: true,
-  renameProvider: { prepareProvider: true },
+  renameProvider: textDocument?.rename?.prepareSupport === true ? { prepareProvider: true } : true,
   signatureHelpProvider: { triggerCharacters: ["(", ","] },
   documentSymbolProvider: true,
   workspaceSymbolProvider: true,
@@ -18,7 +18,8 @@ export const capabilities: ServerCapabilities = {
     full: true,
   },
   completionProvider: { triggerCharacters: ["!", "\\", "."] },
-  codeActionProvider: { codeActionKinds: ["quickfix"] },
+  codeActionProvider:
+    textDocument?.codeAction?.codeActionLiteralSupport === undefined ? false : { codeActionKinds: ["quickfix"] },
   codeLensProvider: { resolveProvider: false },
   executeCommandProvider: { commands: ["talus.run"], workDoneProgress: true },
-};
+});

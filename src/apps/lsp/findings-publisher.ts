@@ -14,6 +14,7 @@ const turnsOfMessage = 3;
 export class FindingsPublisher {
   readonly #workspace: Workspace;
   readonly #connection: Connection;
+  readonly #showsRelated: boolean;
   /** For each open file what was found from there, by the path of the finding; and all files that were read. */
   readonly #found = new Map<string, ReadonlyMap<string, readonly Shown[]>>();
   readonly #read = new Map<string, ReadonlySet<string>>();
@@ -23,7 +24,8 @@ export class FindingsPublisher {
   #hasFailed = false;
   #warm = 0; // times that something was read for no other reason
 
-  constructor(workspace: Workspace, connection: Connection) {
+  constructor(workspace: Workspace, connection: Connection, showsRelated: boolean) {
+    this.#showsRelated = showsRelated;
     this.#workspace = workspace;
     this.#connection = connection;
   }
@@ -131,10 +133,12 @@ export class FindingsPublisher {
       severity: severities[severity],
       message: hint === undefined ? message : `${message}\n${hint}`,
       range: workspace.range(span.file === file ? span : { file, start: 0, end: 0 }),
-      relatedInformation: places.map((one) => ({
-        message: one.message,
-        location: { uri: workspace.uriOf(one.span.file), range: workspace.range(one.span) },
-      })),
+      relatedInformation: !this.#showsRelated
+        ? undefined
+        : places.map((one) => ({
+            message: one.message,
+            location: { uri: workspace.uriOf(one.span.file), range: workspace.range(one.span) },
+          })),
     };
   }
 }

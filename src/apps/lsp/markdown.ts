@@ -1,5 +1,16 @@
+import { type MarkupContent, MarkupKind } from "vscode-languageserver/node";
 import type { Description } from "../language/index.ts";
 import { escapeMarkdown, markdownBlock } from "../../base/escape.ts";
+
+/** Returns a description in the first of the client's formats. A client that names none takes a string of Markdown. */
+export function hoverContents(description: Description, [kind]: readonly MarkupKind[] = []): MarkupContent | string {
+  if (kind === undefined) return markdown(description);
+  const { code, facts, comment } = description;
+  const plain = [code, facts.join(" · "), comment].filter((part) => part !== "").join("\n\n");
+  return kind === MarkupKind.Markdown
+    ? { kind, value: markdown(description) }
+    : { kind: MarkupKind.PlainText, value: plain };
+}
 
 /** A description as Markdown: the text in TLA+, facts, the comment as it is written. */
 export function markdown({ code, facts, comment }: Description): string {

@@ -10,7 +10,7 @@ import { version } from "../../api/report/version.ts";
 import type { Settings } from "../cli/settings.ts";
 import type { Signals } from "../cli/signals.ts";
 import type { Terminal } from "../cli/terminal.ts";
-import { capabilities } from "./capabilities.ts";
+import { capabilitiesFor } from "./capabilities.ts";
 
 /** `talus lsp`: answers an editor on standard input and output until it goes away, or until Ctrl-C. The code that reads specs is
  *  loaded after the first answer, so that no editor waits for it while it starts. */
@@ -24,7 +24,7 @@ export async function serve(settings: Settings, terminal: Terminal, signals: Sig
   const connection = createConnection(reader, new StreamMessageWriter(process.stdout));
   connection.onInitialize((client) => {
     setImmediate(begin, client);
-    return { serverInfo: { name: "talus", version }, capabilities };
+    return { serverInfo: { name: "talus", version }, capabilities: capabilitiesFor(client.capabilities) };
   });
   const ended = new Promise<void>((resolve) => {
     connection.onExit(resolve);
