@@ -21,11 +21,12 @@ runs:
           npm install --prefix "$RUNNER_TEMP/talus-node" node@22 npm@10
           echo "prefix=$(cd "$RUNNER_TEMP/talus-node/node_modules/.bin" && pwd):" >> "$GITHUB_OUTPUT"
         fi
-    - uses: actions/setup-node@v4
+    - uses: actions/setup-node@v6
       if: steps.node.outputs.missing == 'true'
       with:
         node-version: 22
-    - uses: actions/cache@v4
+        package-manager-cache: false
+    - uses: actions/cache@v5
       with:
         path: .talus
         key: talus-${{ runner.os }}-${{ github.run_id }}-${{ github.run_attempt }}
@@ -35,7 +36,7 @@ runs:
       working-directory: ${{ github.action_path }}
       env:
         TALUS_NODE: ${{ steps.node.outputs.prefix }}
-      run: PATH="$TALUS_NODE$PATH" npm ci
+      run: PATH="$TALUS_NODE$PATH" npm ci --include=dev
     - name: Check the models
       shell: bash
       env:

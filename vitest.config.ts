@@ -13,7 +13,7 @@ const integration = [
 const root = fileURLToPath(new URL(".", import.meta.url)).replaceAll("\\", "/");
 const all = ["test/**/*.test.ts"];
 
-/** The files of each `--mode`; without one, all tests run. */
+/** The files of each `--mode`; without one, and in `nightly`, all tests run. */
 const modes: Readonly<Record<string, { include: string[]; exclude?: string[] }>> = {
   quick: { include: all, exclude: integration },
   integration: { include: integration },
@@ -37,6 +37,7 @@ export default defineConfig(({ mode }) => ({
   ],
   test: {
     ...(modes[mode] ?? { include: all }),
+    env: mode === "nightly" ? { TALUS_NIGHTLY: "1" } : {},
     globalSetup: "test/build-talus.ts",
     setupFiles: ["test/random-seed.ts", "test/model-order.ts", "test/clean-up.ts"],
     testTimeout: 600_000, // only ends a test that hangs, also on a busy machine

@@ -9,12 +9,12 @@ import {
   openSync,
   readFileSync,
   realpathSync,
-  renameSync,
   rmSync,
   type Stats,
   writeFileSync,
 } from "node:fs";
 import { dirname, join } from "node:path";
+import { replaceFile } from "./platform.node.ts";
 import { encodeLike } from "./encode-like.ts";
 
 /** Writes a file completely or not at all: under a temporary name, then synced and renamed. A string is written as
@@ -35,7 +35,7 @@ export function writeAtomically(path: string, content: string | Uint8Array | Ite
     } finally {
       closeSync(file);
     }
-    renameSync(temporary, path);
+    replaceFile(temporary, path);
   } catch (error) {
     rmSync(temporary, { force: true });
     throw error;

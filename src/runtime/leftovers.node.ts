@@ -1,4 +1,5 @@
 import { rmSync } from "node:fs";
+import { killTree } from "../base/platform.node.ts";
 import type { Leftover } from "../base/leftover.ts";
 import type { LeftoverMessage } from "./supervised-messages.ts";
 
@@ -16,7 +17,7 @@ export class Leftovers {
   remove(): void {
     for (const leftover of this.#existing.values()) {
       try {
-        if (leftover.kind === "processes") process.kill(-leftover.group, "SIGKILL");
+        if (leftover.kind === "processes") killTree(leftover.group);
         else rmSync(leftover.path, { recursive: true, force: true, maxRetries: 3 });
       } catch {
         // it has just ended by itself

@@ -1,19 +1,37 @@
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { noteLeftover } from "../base/leftover.ts";
+import { writeFailure } from "../base/write-file.node.ts";
 import { stopwatch } from "../runtime/index.ts";
 import { Evaluator } from "./term/evaluate.ts";
 import { FALSE, TRUE, type Term, type TermTable } from "./term/term-table.ts";
 import { CnfWriter } from "./cnf.ts";
-import { requireCommand, runCommand } from "./run-command.ts";
+import { type CommandResult, requireCommand, runCommand } from "./run-command.ts";
 import type { Answer, CheckLimits, Solver } from "./solver.ts";
 
-/** How each program is told to read DIMACS from its input and to print the model. MiniSat only opens files by name,
- *  which for sockets (what Node gives a child) does not work, so it gets real pipes. */
-const invocations = {
-  cadical: ["cadical", "-q"],
-  kissat: ["kissat", "-q"],
-  minisat: ["sh", "-c", "cat | minisat -verb=0 /dev/stdin /dev/stdout | cat"],
-} as const satisfies Readonly<Record<string, readonly string[]>>;
+export type DimacsCommand = "cadical" | "kissat" | "minisat";
 
-export type DimacsCommand = keyof typeof invocations;
+/** MiniSat writes its model only to a named file. The output is that file, or else what MiniSat printed. */
+async function runMinisat(input: readonly string[], limits: CheckLimits): Promise<CommandResult> {
+  let path: string | undefined;
+  try {
+    path = mkdtempSync(join(tmpdir(), "talus-minisat-"));
+    noteLeftover({ kind: "directory", path }, true);
+    const [formula, model] = [join(path, "formula.cnf"), join(path, "model.txt")];
+    writeFileSync(formula, input.join(""));
+    const result = await runCommand("minisat", ["-verb=0", formula, model], [], limits);
+    return result.kind === "done" && existsSync(model) ? { ...result, output: readFileSync(model, "utf8") } : result;
+  } catch (error) {
+    if (!(error instanceof Error && "syscall" in error)) throw error;
+    return { kind: "failed", detail: `cannot use MiniSat's files in ${tmpdir()}: ${writeFailure(error)}` };
+  } finally {
+    if (path !== undefined) {
+      rmSync(path, { recursive: true, force: true, maxRetries: 3 });
+      noteLeftover({ kind: "directory", path }, false);
+    }
+  }
+}
 
 /** A SAT solver on PATH, started anew for each check, with assumptions as unit clauses. Its core is all assumptions.
  *  Throws `SolverUnavailable`. */
@@ -53,8 +71,10 @@ class DimacsSolver implements Solver {
     const elapsed = stopwatch();
     const units = assumptions.filter((t) => t !== TRUE).map((t) => `${this.#cnf.assumption(t)} 0\n`);
     const header = `p cnf ${this.#variables} ${this.#clauses + units.length}\n`;
-    const [program, ...programArguments] = invocations[this.name];
-    const result = await runCommand(program, programArguments, [header, ...this.#chunks, ...units], limits);
+    const input = [header, ...this.#chunks, ...units];
+    const result = await (this.name === "minisat"
+      ? runMinisat(input, limits)
+      : runCommand(this.name, ["-q"], input, limits));
     this.#checks++;
     this.#seconds += elapsed();
     if (result.kind === "failed") return { kind: "unknown", reason: "incomplete", detail: result.detail };

@@ -1,22 +1,13 @@
 import { checkpoint, deadlineIn, repeatEvery, spendSeconds, tuning } from "../runtime/index.ts";
-import { spawn, type ChildProcess } from "node:child_process";
-import { accessSync, constants } from "node:fs";
-import { delimiter, join } from "node:path";
+import { spawn } from "node:child_process";
+import { findProgram, killTree, treeOptions } from "../base/platform.node.ts";
 import { type Leftover, noteLeftover } from "../base/leftover.ts";
 import { budgetSpent, type CheckLimits } from "./solver.ts";
 import { SolverUnavailable } from "./solver-unavailable.ts";
 
 /** Throws `SolverUnavailable` unless the program can be run. */
 export function requireCommand(command: string): void {
-  const found = (process.env.PATH ?? "").split(delimiter).some((folder) => {
-    try {
-      accessSync(join(folder, command), constants.X_OK);
-      return true;
-    } catch {
-      return false;
-    }
-  });
-  if (!found) throw new SolverUnavailable(`there is no program '${command}' on PATH`);
+  if (findProgram(command) === null) throw new SolverUnavailable(`there is no program '${command}' on PATH`);
 }
 
 export type CommandResult =
@@ -49,8 +40,7 @@ function spawnCommand(
   limits: CheckLimits,
 ): Promise<CommandResult> {
   return new Promise((resolve) => {
-    // In a group of its own, so that whatever it starts ends with it.
-    const child = spawn(command, args, { stdio: ["pipe", "pipe", "pipe"], detached: true });
+    const child = spawn(findProgram(command) ?? command, args, { stdio: ["pipe", "pipe", "pipe"], ...treeOptions() });
     const leftover: Leftover | null = child.pid === undefined ? null : { kind: "processes", group: child.pid };
     if (leftover !== null) noteLeftover(leftover, true);
     const output: string[] = [];
@@ -58,7 +48,7 @@ function spawnCommand(
     let ending: CommandResult | undefined;
     const end = (why: CommandResult): void => {
       ending = why;
-      killGroup(child);
+      if (child.pid !== undefined) killTree(child.pid);
     };
     const abort = (): void => end({ kind: "interrupted" });
     limits.budget?.signal.addEventListener("abort", abort);
@@ -93,12 +83,4 @@ function spawnCommand(
     for (const chunk of input) child.stdin.write(chunk);
     child.stdin.end();
   });
-}
-
-function killGroup(child: ChildProcess): void {
-  try {
-    if (child.pid !== undefined) process.kill(-child.pid, "SIGKILL");
-  } catch {
-    child.kill("SIGKILL"); // it has just ended, or groups are unknown to this system
-  }
 }

@@ -1,7 +1,10 @@
 import { chmodSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, expect, test, onTestFinished, vi } from "vitest";
+import { dimacsSolver } from "../../src/solver/dimacs-solver.ts";
+import { TermTable } from "../../src/solver/term/term-table.ts";
+import { temporaryFolder } from "../temporary-folder.ts";
 import { module, talus } from "./talus.ts";
 
 const programs = mkdtempSync(join(tmpdir(), "talus-programs-"));
@@ -85,3 +88,19 @@ test.skipIf(process.platform === "win32").each([
   });
   expect(JSON.parse(json.stdout)).toMatchObject({ solver: "cadical", trusted: "cadical" });
 });
+
+test.skipIf(process.platform === "win32")(
+  "MiniSat needs no shell on PATH, and its answer is read from a file",
+  async () => {
+    const folder = temporaryFolder({
+      minisat: '#!/bin/sh\nread header < "$2" && echo SATISFIABLE && echo "SAT\n1 0" > "$3"\n',
+    });
+    chmodSync(join(folder, "minisat"), 0o755);
+    vi.stubEnv("PATH", folder);
+    onTestFinished(() => void vi.unstubAllEnvs());
+    const table = new TermTable();
+    const x = table.fresh();
+    const answer = await dimacsSolver("minisat", table).check([x]);
+    expect(answer.kind === "sat" && answer.model.truth(x)).toBe(true);
+  },
+);

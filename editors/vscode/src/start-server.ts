@@ -1,6 +1,7 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { window, workspace } from "vscode";
+import { commandLine } from "../../../src/base/platform.node.ts";
 
 /** Starts `talus lsp`: that of the settings or, where there is none that can run, the one at `bundled` with the Node that runs
  *  VS Code's extensions. */
@@ -10,11 +11,13 @@ export async function startServer(bundled: string): Promise<ChildProcess> {
   const words = ["lsp", ...settings.get<readonly string[]>("arguments", [])];
   if (path !== "")
     try {
-      return await started(spawn(path, words, { shell: process.platform === "win32" })); // npm's commands are scripts there
+      const { program, args, shell } = commandLine(path, words);
+      return await started(spawn(program, args, { shell, windowsHide: true }));
     } catch {
       void window.showErrorMessage(`${path} in the setting talus.path cannot be run. Using the bundled Talus instead.`);
     }
-  return started(spawn(process.execPath, [bundled, ...words], { env: { ...process.env, ELECTRON_RUN_AS_NODE: "1" } }));
+  const env = { ...process.env, ELECTRON_RUN_AS_NODE: "1" };
+  return started(spawn(process.execPath, [bundled, ...words], { env, windowsHide: true }));
 }
 
 async function started(server: ChildProcess): Promise<ChildProcess> {

@@ -1,3 +1,4 @@
+import { killTree, treeOptions } from "../../base/platform.node.ts";
 import { deadlineIn } from "../../runtime/index.ts";
 import { spawn } from "node:child_process";
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -87,14 +88,14 @@ function classPath(jar: string): string | { readonly missing: string } {
 function start(args: readonly string[], directory: string, settings: TlcSettings): Promise<TlcAnswer> {
   return new Promise((done) => {
     // Ctrl-C is for Talus
-    const child = spawn(settings.java, args, { cwd: directory, stdio: ["ignore", "pipe", "pipe"], detached: true });
+    const child = spawn(settings.java, args, { cwd: directory, stdio: ["ignore", "pipe", "pipe"], ...treeOptions() });
     const leftover: Leftover | null = child.pid === undefined ? null : { kind: "processes", group: child.pid };
     if (leftover !== null) noteLeftover(leftover, true);
     let output = "";
     let stopped = false;
     const stop = (): void => {
       stopped = true;
-      child.kill("SIGKILL");
+      if (child.pid !== undefined) killTree(child.pid);
     };
     const cancelTimer = deadlineIn(settings.milliseconds === null ? null : settings.milliseconds / 1000).onExpiry(stop);
     const end = (answer: TlcAnswer): void => {

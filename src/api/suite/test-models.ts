@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { availableParallelism } from "node:os";
+import { processors } from "../../base/platform.node.ts";
 import { hasErrors } from "../../core/diagnostic/index.ts";
 import { diskHost } from "../../frontend/model/disk-host.ts";
 import { workerFile } from "../../runtime/worker-file.ts";
@@ -35,7 +35,7 @@ export interface TestOptions extends Pick<Options, "workers" | "timeoutSeconds" 
  *  cached result is reused if none of its inputs has changed. */
 export async function testModels(options: TestOptions = {}): Promise<Suite> {
   const { paths = ["."], signal = new AbortController().signal } = options;
-  const workers = options.workers ?? Math.min(availableParallelism(), processesWithin(options.memoryMegabytes));
+  const workers = options.workers ?? Math.min(processors(), processesWithin(options.memoryMegabytes));
   const host = diskHost();
   const { cases, ...files } = findCases(paths, host);
   if (hasErrors(files.diagnostics)) return { ...files, models: [] };

@@ -38,9 +38,7 @@ export function answerDocuments(
   connection.onDocumentSymbol(({ textDocument: { uri } }) => {
     const view = workspace.view(pathOf(uri));
     const outline = view === null || view.path.endsWith(".cfg") ? [] : outlineOf(view);
-    const { symbolKind, hierarchicalDocumentSymbolSupport } = client.documentSymbol ?? {};
-    const symbols = outline.map((entry) => symbolOf(entry, workspace, symbolKind?.valueSet !== undefined));
-    return hierarchicalDocumentSymbolSupport === true ? symbols : flatSymbols(symbols, uri);
+    return symbolsFor(client, outline, uri, workspace);
   });
   connection.onWorkspaceSymbol(({ query }) =>
     workspace.modules().flatMap((path) => {
@@ -123,6 +121,17 @@ export function answerDocuments(
       })),
     );
   });
+}
+
+function symbolsFor(
+  client: TextDocumentClientCapabilities,
+  outline: readonly OutlineEntry[],
+  uri: string,
+  workspace: Workspace,
+): DocumentSymbol[] | SymbolInformation[] {
+  const { symbolKind, hierarchicalDocumentSymbolSupport } = client.documentSymbol ?? {};
+  const symbols = outline.map((entry) => symbolOf(entry, workspace, symbolKind?.valueSet !== undefined));
+  return hierarchicalDocumentSymbolSupport === true ? symbols : flatSymbols(symbols, uri);
 }
 
 /** `knowsAllKinds`: false for a client that only has the kinds of the first protocol, up to Array. */

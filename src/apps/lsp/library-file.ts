@@ -1,6 +1,7 @@
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir, userInfo } from "node:os";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { userName } from "../../base/platform.node.ts";
 import { version } from "../../api/report/version.ts";
 import { libraryModules } from "../../frontend/module/library/index.ts";
 
@@ -10,7 +11,7 @@ export function libraryFile(file: string): string | null {
   const name = file.slice(1, -1);
   const text = libraryModules.get(name);
   if (text === undefined) return null;
-  const folder = join(tmpdir(), `talus-${version}-${userInfo().username}`);
+  const folder = join(tmpdir(), `talus-${version}-${userName()}`);
   const path = join(folder, `${name}.tla`);
   try {
     mkdirSync(folder, { recursive: true, mode: 0o700 });

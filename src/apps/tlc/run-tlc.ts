@@ -1,7 +1,7 @@
 import { randomInt } from "node:crypto";
 import { appendFileSync } from "node:fs";
-import { availableParallelism } from "node:os";
 import { join, resolve } from "node:path";
+import { processors } from "../../base/platform.node.ts";
 import { exitCodes } from "../../answer/exit-code.ts";
 import { type Checked, exitCodeOf, isCounterexample, isExitVerdict } from "../../answer/index.ts";
 import { version } from "../../api/report/version.ts";
@@ -135,7 +135,7 @@ function checkpointOptions({ request, folder, say }: Run): Options {
 
 /** One thread takes the walks of all of TLC's workers. */
 function walk(model: Model, { mode, walksPerWorker, length, prefix }: Simulation, run: Run): Promise<Sampled> {
-  const walks = walksPerWorker * (run.request.workers ?? availableParallelism());
+  const walks = walksPerWorker * (run.request.workers ?? processors());
   const options = {
     ...runOptions(run),
     mode,

@@ -1,4 +1,4 @@
-import { availableParallelism } from "node:os";
+import { processors } from "../../../base/platform.node.ts";
 import { exitCodes } from "../../../answer/exit-code.ts";
 import { NoQueue } from "../../../api/cluster/connect.ts";
 import { work } from "../../../api/cluster/work.ts";
@@ -16,7 +16,7 @@ import { buildId } from "../../../base/build-id.ts";
 export async function worker(settings: Settings, terminal: Terminal, signals: Signals): Promise<number> {
   const [url] = settings.paths;
   const budget = settings.options.memoryMegabytes;
-  const places = settings.options.workers ?? Math.min(availableParallelism(), processesWithin(budget));
+  const places = settings.options.workers ?? Math.min(processors(), processesWithin(budget));
   const memoryMegabytes = megabytesOfProcess(budget, places);
   const tell = (text: string): void => {
     if (!settings.quiet) terminal.tell(`${text}\n`);

@@ -1,6 +1,7 @@
 import fs from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { replaceFile } from "../../../base/platform.node.ts";
 import { formatCount } from "../../../base/format-count.ts";
 import { noteLeftover } from "../../../base/leftover.ts";
 import { tuning } from "../../../runtime/index.ts";
@@ -89,7 +90,7 @@ export class DiskFolder implements Disk {
     accessing(folder, () => {
       for (const file of [...files, draft]) if (!old.has(file.name)) withFile(this.pathOf(file), "r+", fs.fsyncSync);
       syncFolder(folder);
-      fs.renameSync(this.pathOf(draft), join(folder, manifestName));
+      replaceFile(this.pathOf(draft), join(folder, manifestName));
       this.#pinned = new Set(files.map(({ name }) => name));
       syncFolder(folder);
     });

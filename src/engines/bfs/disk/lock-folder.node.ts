@@ -1,8 +1,8 @@
 import fs from "node:fs";
 import { hostname } from "node:os";
 import { join } from "node:path";
+import { startTimeOf } from "../../../base/platform.node.ts";
 import { DiskFailure } from "./disk.ts";
-import { systemCode } from "./file-access.node.ts";
 
 /** Marks a folder as used by this process, and returns a function that releases it. Throws `DiskFailure` if a live
  *  process of this machine uses it. The lock of another machine is taken over, since a rescheduled job must resume; files
@@ -16,15 +16,8 @@ export function lockFolder(folder: string): () => void {
   return () => fs.rmSync(path, { force: true });
 }
 
-/** Null for a process that has ended. Linux also gives the start time, which tells a reused number from its last owner. */
+/** Null for a process that has ended. */
 function identityOf(pid: number): string | null {
-  try {
-    process.kill(pid, 0);
-    const status = process.platform === "linux" ? fs.readFileSync(`/proc/${pid}/stat`, "utf8") : "";
-    const { 0: state, 19: startTime = "" } = status.replace(/^.*\) /s, "").split(" ");
-    return state === "Z" ? null : `${pid} ${hostname()} ${startTime}`;
-  } catch (error) {
-    if (systemCode(error) === null && !(error instanceof TypeError)) throw error;
-    return null;
-  }
+  const startTime = startTimeOf(pid);
+  return startTime === null ? null : `${pid} ${hostname()} ${startTime}`;
 }

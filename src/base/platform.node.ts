@@ -1,0 +1,154 @@
+// The differences between Linux, macOS and Windows. Each function takes the system as its last parameter, so that tests
+// can simulate the other ones.
+import { execFileSync } from "node:child_process";
+import fs from "node:fs";
+import { availableParallelism, userInfo } from "node:os";
+import { posix, win32 } from "node:path";
+
+/** The calls to the operating system. Each throws on failure. */
+export interface System {
+  readonly platform: NodeJS.Platform;
+  readonly environment: NodeJS.ProcessEnv;
+  readonly isExecutable: (path: string) => boolean;
+  readonly read: (path: string) => string;
+  /** Runs a program and returns its output. */
+  readonly run: (program: string, args: readonly string[]) => string;
+  readonly kill: (pid: number, signal: "SIGKILL" | 0) => void;
+  readonly rename: (from: string, to: string) => void;
+  readonly sleep: (milliseconds: number) => void;
+  readonly userName: () => string;
+  readonly userId: () => number | undefined;
+  readonly processors: () => number;
+}
+
+export const thisSystem: System = {
+  platform: process.platform,
+  environment: process.env,
+  isExecutable: (path) => {
+    fs.accessSync(path, fs.constants.X_OK);
+    return fs.statSync(path).isFile();
+  },
+  read: (path) => fs.readFileSync(path, "utf8"),
+  run: (program, args) => {
+    const env = { ...process.env, LC_ALL: "C", TZ: "UTC" };
+    return execFileSync(program, args, { env, encoding: "utf8", stdio: "pipe", windowsHide: true, timeout: 10_000 });
+  },
+  kill: (pid, signal) => process.kill(pid, signal),
+  rename: (from, to) => fs.renameSync(from, to),
+  sleep: (milliseconds) => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, milliseconds),
+  userName: () => userInfo().username,
+  userId: () => process.getuid?.(),
+  processors: availableParallelism,
+};
+
+function attempt<T>(call: () => T): T | null {
+  try {
+    return call();
+  } catch {
+    return null;
+  }
+}
+
+/** Windows ignores the case of variable names, but the environment of a worker thread does not. */
+function windowsVariable(name: string, { environment }: System): string | undefined {
+  return Object.entries(environment).find(([key]) => key.toUpperCase() === name)?.[1];
+}
+
+/** A bare name would be looked up in the working directory first. */
+const windowsTool = (path: string, system: System): string =>
+  win32.join(windowsVariable("SYSTEMROOT", system) ?? "C:\\Windows", "System32", path);
+
+/** Returns the path of a program on PATH, or null. */
+export function findProgram(name: string, system: System = thisSystem): string | null {
+  const paths =
+    system.platform === "win32"
+      ? (windowsVariable("PATH", system)?.match(/[^;"]+/g) ?? []).map((folder) => win32.join(folder, `${name}.exe`))
+      : (system.environment.PATH ?? "").split(":").map((folder) => posix.resolve(folder, name));
+  return paths.find((path) => attempt(() => system.isExecutable(path))) ?? null;
+}
+
+/** Returns the options of `spawn` for a child that `killTree` can end. Windows has no process groups: a detached child
+ *  would get a console there, and outlive Talus. */
+export function treeOptions({ platform }: System = thisSystem): { detached: boolean; windowsHide: true } {
+  return { detached: platform !== "win32", windowsHide: true };
+}
+
+/** Kills a child that was started with `treeOptions`, and its descendants. Does nothing if they have ended. */
+export function killTree(pid: number, system: System = thisSystem): void {
+  if (system.platform !== "win32") attempt(() => system.kill(-pid, "SIGKILL"));
+  else if (attempt(() => system.run(windowsTool("taskkill.exe", system), ["/pid", `${pid}`, "/t", "/f"])) === null)
+    attempt(() => system.kill(pid, "SIGKILL"));
+}
+
+/** Returns the arguments of `spawn` for a command that the user has named. On Windows, npm installs commands as scripts,
+ *  which need a shell, and Node quotes nothing for it. */
+export function commandLine(
+  program: string,
+  args: readonly string[],
+  { platform }: System = thisSystem,
+): { readonly program: string; readonly args: readonly string[]; readonly shell: boolean } {
+  if (platform !== "win32" || /\.exe$/i.test(program)) return { program, args, shell: false };
+  // a script that is called by a quoted bare name cannot find its own folder
+  const quoted = (word: string): string =>
+    /^[\w.:\\/@+-]+$/.test(word) ? word : `"${word.replace(/(\\*)("|$)/g, "$1$1$2$2")}"`;
+  return { program: [program, ...args].map(quoted).join(" "), args: [], shell: true };
+}
+
+/** Returns the start time of a process, which distinguishes it from others with the same id: empty if the system does
+ *  not give it, null if the process has ended. */
+export function startTimeOf(pid: number, system: System = thisSystem): string | null {
+  if (attempt(() => system.kill(pid, 0)) === null) return null;
+  if (system.platform === "win32") {
+    const query = ["-NoProfile", "-NonInteractive", "-Command", `(Get-Process -Id ${pid}).StartTime.ToFileTimeUtc()`];
+    return attempt(() => system.run(windowsTool("WindowsPowerShell/v1.0/powershell.exe", system), query).trim()) ?? "";
+  }
+  if (system.platform !== "linux") {
+    const status = attempt(() => system.run("/bin/ps", ["-o", "state=", "-o", "lstart=", "-p", `${pid}`]).trim()) ?? "";
+    return status.startsWith("Z") ? null : status.replace(/^\S+\s*/, "");
+  }
+  const status = attempt(() => system.read(`/proc/${pid}/stat`)) ?? "";
+  const { 0: state, 19: startTime = "" } = status.replace(/^.*\) /s, "").split(" ");
+  return state === "Z" ? null : startTime;
+}
+
+const maxRenamePause = 640;
+
+/** Renames a file over another. Windows refuses that while a reader or a virus scanner has either open, so it is retried
+ *  there for about a second. */
+export function replaceFile(from: string, to: string, system: System = thisSystem): void {
+  for (let pause = 10; ; pause *= 2) {
+    try {
+      return system.rename(from, to);
+    } catch (error) {
+      const isBusy = error instanceof Error && "code" in error && /^(EPERM|EACCES|EBUSY)$/.test(String(error.code));
+      if (system.platform !== "win32" || !isBusy || pause > maxRenamePause) throw error;
+      system.sleep(pause);
+    }
+  }
+}
+
+/** Returns the user's name, or the id where there is none, as under `docker run --user 1234`. */
+export function userName(system: System = thisSystem): string {
+  return attempt(system.userName) ?? String(system.userId() ?? "user");
+}
+
+/** Returns the number of threads that can run at once. Node 20 ignores the processor quota of a container. */
+export function processors(system: System = thisSystem): number {
+  return Math.min(system.processors(), ...(system.platform === "linux" ? processorQuotas(system) : []));
+}
+
+/** Returns the quotas of this process's control groups, version 1 or 2, and of their ancestors, rounded up. */
+function processorQuotas(system: System): readonly number[] {
+  const read = (path: string): string => attempt(() => system.read(path))?.trim() ?? "";
+  const quotas: number[] = [];
+  for (const [, controllers, group] of read("/proc/self/cgroup").matchAll(/^\d+:(|(?:.*,)?cpu(?:,.*)?):(\/.*)$/gm)) {
+    const parts = group.split("/").filter((part) => part !== "");
+    for (let depth = parts.length; depth >= 0; depth--) {
+      const folder = posix.join("/sys/fs/cgroup", controllers === "" ? "" : "cpu", ...parts.slice(0, depth));
+      const files = controllers === "" ? ["cpu.max"] : ["cpu.cfs_quota_us", "cpu.cfs_period_us"];
+      const [quota, period] = files.flatMap((file) => read(`${folder}/${file}`).split(" ")).map(Number);
+      if (quota > 0 && period > 0) quotas.push(Math.ceil(quota / period));
+    }
+  }
+  return quotas;
+}

@@ -1,0 +1,150 @@
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { readFileSync } from "node:fs";
+import { describe, expect, test } from "vitest";
+import {
+  commandLine,
+  findProgram,
+  killTree,
+  processors,
+  replaceFile,
+  startTimeOf,
+  type System,
+  thisSystem,
+  treeOptions,
+  userName,
+} from "../../src/base/platform.node.ts";
+import { sourceFiles } from "../tidy/sources.ts";
+
+const fail = (code: string): never => {
+  throw Object.assign(new Error(code), { code });
+};
+
+/** A system on which every call fails, except those given. */
+function simulated(platform: NodeJS.Platform, calls: Partial<System> = {}): System {
+  const failing = (): never => fail("ENOENT");
+  const none = { isExecutable: failing, read: failing, run: failing, kill: failing, rename: failing, sleep: failing };
+  return { platform, environment: {}, ...none, userName: failing, userId: failing, processors: failing, ...calls };
+}
+
+test.each([
+  ["win32", { Path: 'C:\\a;"C:\\Program Files\\z3"' }, "C:\\Program Files\\z3\\z3.exe", true],
+  ["win32", { Path: "C:\\a" }, "C:\\a\\z3", false],
+  ["win32", { Path: "C:\\a;;" }, "z3.exe", false],
+  ["darwin", { PATH: "/a:/opt/bin" }, "/opt/bin/z3", true],
+] as const)("on %s with %j, is %s the solver? %s", (platform, environment, file, isFound) => {
+  const system = simulated(platform, { environment, isExecutable: (path) => path === file });
+  expect(findProgram("z3", system)).toBe(isFound ? file : null);
+});
+
+describe("process trees", () => {
+  test("Windows uses taskkill, and kills at least the child without it", () => {
+    const calls: unknown[] = [];
+    const environment = { SystemRoot: "D:\\Win" };
+    killTree(7, simulated("win32", { environment, run: (program, args) => `${calls.push([program, ...args])}` }));
+    killTree(8, simulated("win32", { kill: (pid) => calls.push(pid) }));
+    expect(calls).toEqual([["D:\\Win\\System32\\taskkill.exe", "/pid", "7", "/t", "/f"], 8]);
+    expect(treeOptions(simulated("win32"))).toEqual({ detached: false, windowsHide: true });
+  });
+
+  test("a grandchild ends with its parent", async () => {
+    const grandchild = JSON.stringify("console.log('up'); setInterval(() => {}, 1000)");
+    const script = `require("child_process").spawn(process.execPath, ["-e", ${grandchild}], { stdio: "inherit" })`;
+    const child = spawn(process.execPath, ["-e", script], treeOptions());
+    await once(child.stdout, "data");
+    const pid = child.pid ?? fail("no child");
+    expect(startTimeOf(pid)).toMatch(/\d/);
+    killTree(pid);
+    await once(child, "close"); // only when the grandchild has released the pipe
+    expect(startTimeOf(pid)).toBeNull();
+  });
+
+  test("no child opens a console window", () => {
+    const starting = sourceFiles(["src", "editors/vscode/src"], [".ts"]).filter(({ text }) =>
+      /child_process/.test(text),
+    );
+    expect(starting).not.toEqual([]);
+    expect(starting.filter(({ text }) => !/windowsHide|treeOptions\(/.test(text)).map(({ path }) => path)).toEqual([]);
+  });
+});
+
+test.each([
+  ["win32", "talus", ["lsp"], "talus lsp", true],
+  [
+    "win32",
+    "C:\\My Tools\\talus.cmd",
+    ["--library=a b\\", "x&y"],
+    '"C:\\My Tools\\talus.cmd" "--library=a b\\\\" "x&y"',
+    true,
+  ],
+  ["win32", "C:\\My Tools\\talus.exe", ["a b"], "C:\\My Tools\\talus.exe", false],
+  ["linux", "/my tools/talus", ["a b"], "/my tools/talus", false],
+] as const)("on %s, %s %j is started as %s", (platform, program, args, started, shell) => {
+  expect(commandLine(program, args, simulated(platform))).toEqual({ program: started, args: shell ? [] : args, shell });
+});
+
+test.each([
+  ["win32", "EPERM", 3, 4, false],
+  ["win32", "EBUSY", Infinity, 8, true],
+  ["win32", "ENOENT", 1, 1, true],
+  ["linux", "EPERM", 1, 1, true],
+] as const)("on %s, a rename that meets %s %d times is tried %d times", (platform, code, failures, tries, throws) => {
+  let count = 0;
+  const system = simulated(platform, { rename: () => ++count <= failures && fail(code), sleep: () => {} });
+  const rename = expect(() => replaceFile("a", "b", system));
+  (throws ? rename : rename.not).toThrow(code);
+  expect(count).toBe(tries);
+});
+
+test.each([
+  ["win32", "134118\r\n", "134118"],
+  ["darwin", "Ss   Mon Jan  5 10:00:00 2026\n", "Mon Jan  5 10:00:00 2026"],
+  ["darwin", "Z    Mon Jan  5 10:00:00 2026\n", null],
+  ["linux", `7 (a) b) S ${"0 ".repeat(18)}4711 0`, "4711"],
+] as const)("on %s, the status %j has the start time %j", (platform, status, time) => {
+  const answers = { run: () => status, read: () => status };
+  expect(startTimeOf(7, simulated(platform, { ...answers, kill: () => {} }))).toBe(time);
+  expect(startTimeOf(7, simulated(platform, answers))).toBeNull();
+});
+
+test("a user without a name is known by the id", () => {
+  expect(userName(simulated("linux", { userId: () => 1234 }))).toBe("1234");
+  expect(userName({ ...thisSystem, userName: () => "ada" })).toBe("ada");
+});
+
+test.each<[string, Record<string, string>, number]>([
+  ["0::/", { "cpu.max": "150000 100000\n" }, 2],
+  ["0::/", { "cpu.max": "20000 100000\n" }, 1],
+  ["0::/", { "cpu.max": "max 100000\n" }, 64],
+  ["0::/pod/job", { "pod/job/cpu.max": "800000 100000", "pod/cpu.max": "400000 100000" }, 4],
+  ["4:cpu,cpuacct:/docker/a\n3:cpuset:/", { "cpu/cpu.cfs_quota_us": "300000", "cpu/cpu.cfs_period_us": "100000" }, 3],
+  ["1:cpu:/", { "cpu/cpu.cfs_quota_us": "-1", "cpu/cpu.cfs_period_us": "100000" }, 64],
+])("the control group %j with %j has %d of 64 processors", (group, files, count) => {
+  const read = (path: string): string =>
+    path === "/proc/self/cgroup" ? group : (files[path.replace("/sys/fs/cgroup/", "")] ?? fail("ENOENT"));
+  expect(processors(simulated("linux", { read, processors: () => 64 }))).toBe(count);
+});
+
+describe("the checkout", () => {
+  const read = (path: string): string => readFileSync(path, "utf8");
+
+  test("has LF line ends on every system", () => expect(read(".gitattributes")).toMatch(/^\* text=auto eol=lf$/m));
+
+  test("has npm scripts that cmd.exe can run", () => {
+    const scripts = Object.values<string>(JSON.parse(read("package.json")).scripts);
+    expect(scripts.filter((script) => /(^|&& )(\w+=|(rm|cp|mv|sh|bash) )|[$';`]/.test(script))).toEqual([]);
+  });
+
+  test("has an action that builds under NODE_ENV=production", () =>
+    expect(read("action.yml")).toContain("npm ci --include=dev"));
+
+  test("names no action that runs on Node 20", () => {
+    const oldest: Record<string, number> = { checkout: 5, "setup-node": 5, cache: 5, upload: 6, download: 7 };
+    const texts = ["action.yml", ".github/workflows/platforms.yml", "docs/guide/ci.md", "docs/guide/cluster.md"].map(
+      read,
+    );
+    const uses = [...texts.join("").matchAll(/actions\/([\w-]+?)(?:-artifact)?@v(\d+)/g)];
+    expect(uses).not.toEqual([]);
+    expect(uses.filter(([, name, version]) => !(Number(version) >= oldest[name])).map(([use]) => use)).toEqual([]);
+  });
+});
