@@ -1,4 +1,3 @@
-import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { cpus, loadavg, totalmem } from "node:os";
 import { delimiter, join } from "node:path";
@@ -6,6 +5,7 @@ import type { BenchCase, Run } from "./case.ts";
 import { cases } from "./cases/index.ts";
 import { runCase } from "./run-case.ts";
 import { head, type Row, rowsOf, textOf } from "./table.ts";
+import { runProcessSync } from "./run-process.ts";
 
 /** Measures the cases one after the other, prints a row for each figure as it is known, and writes all into
  *  `bench/results/`. Comes back with 1 when an answer is wrong: a target that is missed is a figure, a wrong answer a
@@ -86,13 +86,6 @@ function write(rows: readonly Row[], loadBefore: readonly number[], root: string
 }
 
 function commitOf(root: string): string | null {
-  try {
-    return execFileSync("git", ["rev-parse", "--short", "HEAD"], {
-      cwd: root,
-      encoding: "utf8",
-      stdio: ["ignore", "pipe", "ignore"],
-    }).trim();
-  } catch {
-    return null;
-  }
+  const { exit, stdout } = runProcessSync(["git", "rev-parse", "--short", "HEAD"], { cwd: root });
+  return exit === 0 ? stdout.trim() : null;
 }

@@ -1,5 +1,5 @@
 // Bundles one benchmark of benchmarks.js and runs it: `npm run bench -- NAME ARGUMENTS`.
-import { basename, join } from "node:path";
+import { join, parse } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { build } from "esbuild";
 import { bundle } from "../build.js";
@@ -16,7 +16,6 @@ const usage = [
 async function compile(name) {
   const { files = [`${name}/main.ts`], library = false } = benchmarks[name];
   const entryPoints = files.map((file) => join(root, "bench", file));
-  if (files[0].endsWith(".js")) return entryPoints[0];
   const outdir = join(root, `node_modules/.cache/talus-${name}`);
   if (library) await bundle(outdir);
   await build({
@@ -29,12 +28,14 @@ async function compile(name) {
     target: "node20",
     external: ["z3-solver", "bullmq", "ioredis"],
     loader: { ".tla": "text" },
+    // a script finds the checkout from its own source
+    define: files[0].endsWith(".js") ? { "import.meta.url": JSON.stringify(pathToFileURL(entryPoints[0]).href) } : {},
     logLevel: "warning",
     banner: {
       js: "import { createRequire as __createRequire } from 'node:module'; const require = __createRequire(import.meta.url);",
     },
   });
-  return join(outdir, `${basename(files[0], ".ts")}.js`);
+  return join(outdir, `${parse(files[0]).name}.js`);
 }
 
 function reject(message) {

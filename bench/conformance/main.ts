@@ -1,11 +1,11 @@
 // conformance: `talus explore` beside TLC on the public models of models.tsv; docs/conformance.md has the method.
 // Output: Markdown. Each run is kept in bench/results/conformance/{tlc,LABEL} and is not repeated; delete it to run again.
-import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, dirname, join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { type Run, runLimited } from "./run-limited.ts";
+import { outputOf } from "../run-process.ts";
 
 interface Row {
   readonly tlc: Run;
@@ -32,7 +32,7 @@ export async function main(args: readonly string[], root: string): Promise<numbe
     const name = `${repository}/${config}`;
     if (!new RegExp(only).test(name)) continue;
     const checkout = join(checkouts, repository.replace("/", "+"));
-    if (!execFileSync("git", ["-C", checkout, "rev-parse", "HEAD"], { encoding: "utf8" }).startsWith(revision))
+    if (!outputOf(["git", "-C", checkout, "rev-parse", "HEAD"]).startsWith(revision))
       throw new Error(`${checkout} is not at revision ${revision}`);
     const run = (folder: string, command: readonly string[]): Promise<Run> =>
       cached(join(root, "bench/results/conformance", folder, `${name.replaceAll("/", "+")}.json`), () =>

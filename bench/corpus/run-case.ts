@@ -1,7 +1,6 @@
-import { type ChildProcess, spawn } from "node:child_process";
 import { resolve } from "node:path";
 import type { Case } from "./case.ts";
-import { processUsage } from "../process-usage.js";
+import { runProcess, type Usage } from "../run-process.ts";
 
 export interface Limits {
   /** Path of the command's script. */
@@ -29,11 +28,10 @@ export interface Ran {
 }
 
 const graceSeconds = 15;
-const pollMilliseconds = 100;
 
 /** Runs one case in a process of its own, in a process group of its own, and watches its time and its resident memory.
  *  Never rejects. */
-export function runCase(
+export async function runCase(
   one: Pick<Case, "command" | "directory" | "spec" | "options"> & Partial<Case>,
   limits: Limits,
 ): Promise<Ran> {
@@ -43,54 +41,20 @@ export function runCase(
       : one.options;
   const configs = options.map((option, i) => (options[i - 1] === "--config" ? resolve(one.directory, option) : option));
   const args = [one.command, resolve(one.directory, one.spec), ...configs, "--json", "--quiet"];
-  const begin = performance.now();
-  const child = spawn(process.execPath, [limits.talus, ...args], {
+  const isFull = ({ megabytes }: Usage): boolean => (megabytes ?? 0) > limits.megabytes;
+  const run = await runProcess([process.execPath, limits.talus, ...args], {
     cwd: limits.directory,
-    detached: true,
-    stdio: ["ignore", "pipe", "pipe"],
+    isOver: (usage) => isFull(usage) || usage.seconds > limits.seconds + graceSeconds,
   });
-  const command = `talus ${[one.command, one.spec, ...options].join(" ")}`;
-  return new Promise((done) => {
-    let killed: Ran["killed"] = null;
-    let megabytes = 0;
-    let processorSeconds = 0;
-    const texts = { stdout: "", stderr: "" };
-    const watch = setInterval(() => {
-      const usage = processUsage(child.pid);
-      megabytes = Math.max(megabytes, usage?.megabytes ?? 0);
-      processorSeconds = Math.max(processorSeconds, usage?.cpuSeconds ?? 0);
-      if (megabytes > limits.megabytes) killed ??= "memory";
-      if (performance.now() - begin > (limits.seconds + graceSeconds) * 1000) killed ??= "time";
-      if (killed !== null) end(child);
-    }, pollMilliseconds);
-    const finish = (exit: number | null, signal: string | null): void => {
-      clearInterval(watch);
-      done({
-        exit,
-        signal,
-        killed,
-        ...texts,
-        seconds: (performance.now() - begin) / 1000,
-        processorSeconds,
-        megabytes,
-        command,
-      });
-    };
-    child.stdout.setEncoding("utf8").on("data", (text: string) => {
-      texts.stdout += text;
-    });
-    child.stderr.setEncoding("utf8").on("data", (text: string) => {
-      texts.stderr = (texts.stderr + text).slice(-20_000);
-    });
-    child.once("error", () => finish(null, "not started"));
-    child.once("close", finish);
-  });
-}
-
-function end(child: ChildProcess): void {
-  try {
-    if (child.pid !== undefined) process.kill(-child.pid, "SIGKILL");
-  } catch {
-    child.kill("SIGKILL");
-  }
+  return {
+    exit: run.exit,
+    signal: run.error === undefined ? run.signal : "not started",
+    killed: !run.isStopped ? null : isFull(run) ? "memory" : "time",
+    stdout: run.stdout,
+    stderr: run.stderr.slice(-20_000),
+    seconds: run.seconds,
+    processorSeconds: run.cpuSeconds ?? 0,
+    megabytes: run.megabytes ?? 0,
+    command: `talus ${[one.command, one.spec, ...options].join(" ")}`,
+  };
 }

@@ -1,6 +1,4 @@
-import { spawn } from "node:child_process";
-import { once } from "node:events";
-import { processUsage } from "../process-usage.js";
+import { runProcess } from "../run-process.ts";
 
 /** The keys of the command's JSON that are read here. */
 export interface Report {
@@ -21,29 +19,12 @@ export interface Measured {
 
 /** Runs `talus explore` in `root`. `kill` sends SIGKILL to the command and its child at once. */
 export async function runExplore(root: string, args: readonly string[], kill?: AbortSignal): Promise<Measured> {
-  const start = performance.now();
-  const words = ["bin/talus.js", "explore", ...args, "--json"];
-  const child = spawn(process.execPath, words, {
-    cwd: root,
-    detached: kill !== undefined,
-    stdio: ["ignore", "pipe", "inherit"],
-  });
-  const { pid } = child;
-  if (pid === undefined) throw new Error("cannot start talus");
-  let [output, megabytes] = ["", 0];
-  child.stdout.on("data", (chunk) => (output += chunk));
-  const sampling = setInterval(() => (megabytes = Math.max(megabytes, processUsage(pid)?.megabytes ?? 0)), 100);
-  kill?.addEventListener(
-    "abort",
-    () => child.exitCode === null && child.signalCode === null && process.kill(-pid, "SIGKILL"),
-  );
-  const [, signal] = await once(child, "close");
-  clearInterval(sampling);
-  return {
-    report: signal === null ? JSON.parse(output) : null,
-    seconds: (performance.now() - start) / 1000,
-    megabytes,
-  };
+  const command = [process.execPath, "bin/talus.js", "explore", ...args, "--json"];
+  const run = await runProcess(command, { cwd: root, signal: kill });
+  if (run.error !== undefined) throw run.error;
+  process.stderr.write(run.stderr);
+  const report = run.signal === null ? JSON.parse(run.stdout) : null;
+  return { report, seconds: run.seconds, megabytes: run.megabytes ?? 0 };
 }
 
 /** Returns the part of a report that spilling and resuming must not change. */

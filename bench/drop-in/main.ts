@@ -1,10 +1,10 @@
 // drop-in: whether public TLC and Apalache command lines, and the CI script of tlaplus/Examples, pass with only the
 // program replaced. Output: Markdown. Logs go to bench/results/drop-in; a row that has passed there is not run again.
-import { spawnSync } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { basename, delimiter, join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { type Line, type Source, sources } from "./lines.ts";
+import { runProcessSync } from "../run-process.ts";
 
 const usage =
   "usage: node bench/run.js drop-in --checkouts DIR [--only REGEX] [--timeout SECONDS] [--fresh] lines|examples ...";
@@ -83,11 +83,11 @@ function runLine(source: Source, line: Line, { checkouts, work, timeoutSeconds }
   const files = Object.entries(line.files ?? {}).map(([name, pattern]) => ({ path: join(cwd, name), pattern }));
   for (const { path } of files) rmSync(path, { force: true });
   const [program, ...args] = line.command.split(" ");
-  const settings = { cwd, encoding: "utf8", timeout: 1000 * timeoutSeconds, maxBuffer: 1 << 28 } as const;
-  const run = spawnSync(join(work, "bin", program === "apalache-mc" ? program : "java"), args, settings);
+  const path = join(work, "bin", program === "apalache-mc" ? program : "java");
+  const run = runProcessSync([path, ...args], { cwd, seconds: timeoutSeconds });
   const failures = [
     ...(run.error === undefined ? [] : [run.error.message.replace(/.* /, "")]),
-    ...(run.status === line.code ? [] : [`exit code ${run.status}, not ${line.code}`]),
+    ...(run.exit === line.code ? [] : [`exit code ${run.exit}, not ${line.code}`]),
     ...(line.output ?? []).filter((pattern) => !pattern.test(run.stdout)).map((pattern) => `no ${pattern}`),
     ...files
       .filter(({ path, pattern }) => !existsSync(path) || !pattern.test(readFileSync(path, "utf8")))
@@ -117,9 +117,9 @@ function exampleRows({ checkouts, work }: Setup): readonly Row[] {
       name: `${mode === "symbolic" ? "Apalache" : "TLC"} ${path.replace("specifications/", "")}`,
       run: () => {
         const args = ["-B", script, "--verbose", "--apalache_path", work, "--only", path];
-        const run = spawnSync("python3", args, { cwd: work, env, encoding: "utf8", maxBuffer: 1 << 28 });
+        const run = runProcessSync(["python3", ...args], { cwd: work, env });
         const log = run.error?.message ?? run.stderr;
-        const isPassed = run.status === 0 && log.includes(`${path} in `);
+        const isPassed = run.exit === 0 && log.includes(`${path} in `);
         return { failures: isPassed ? [] : [/^ERROR:root:(.*)/m.exec(log)?.[1] ?? "see the log"], log };
       },
     }));

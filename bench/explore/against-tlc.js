@@ -1,12 +1,11 @@
 // The ratio to TLC, measured in one run: both search the same cut of cluster-membership, with one thread and with two,
 // one after the other. `TLA2TOOLS_JAR=tla2tools.jar node bench/run.js explore-tlc [LEVELS]`: one line of JSON;
 // without a jar it says so and measures nothing.
-import { spawn } from "node:child_process";
 import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { processUsage } from "../process-usage.js";
+import { runProcess } from "../run-process.ts";
 
 const here = fileURLToPath(new URL(".", import.meta.url));
 const specs = join(here, "../../specs/cluster-membership");
@@ -15,24 +14,10 @@ const jar = process.env.TLA2TOOLS_JAR;
 
 /** Runs a program to its end: what it printed, and its wall and processor seconds (as the kernel's books have them, to
  *  a twentieth of a second). */
-function run(program, args, cwd) {
-  const begin = performance.now();
-  return new Promise((done, fail) => {
-    const child = spawn(program, args, { cwd, stdio: ["ignore", "pipe", "ignore"] });
-    let text = "";
-    let cpuSeconds = null;
-    const look = setInterval(() => {
-      cpuSeconds = processUsage(child.pid)?.cpuSeconds ?? cpuSeconds;
-    }, 50);
-    child.stdout.setEncoding("utf8").on("data", (part) => {
-      text += part;
-    });
-    child.on("error", fail);
-    child.on("close", () => {
-      clearInterval(look);
-      done({ text, seconds: (performance.now() - begin) / 1000, cpuSeconds });
-    });
-  });
+async function run(program, args, cwd) {
+  const { stdout, seconds, cpuSeconds, error } = await runProcess([program, ...args], { cwd });
+  if (error !== undefined) throw error;
+  return { text: stdout, seconds, cpuSeconds };
 }
 
 const counted = (text) =>

@@ -1,11 +1,11 @@
 // industry: how deep the bounded search, or another engine, gets on the models of `models.ts`. Input: a folder with their repositories, and
 // the built states of Talus to compare. Output: a row a model as Markdown: the steps that each state completes within
 // the given processor seconds; and at the greatest depth that all of them reach, the terms and the processor seconds.
-import { spawn } from "node:child_process";
 import { join, resolve } from "node:path";
 import { createInterface } from "node:readline";
 import { parseArgs } from "node:util";
 import { type IndustryModel, models } from "./models.ts";
+import { startProcess } from "../run-process.ts";
 
 /** A line of `steps-of.js`: a step that was completed. */
 interface Step {
@@ -84,7 +84,7 @@ async function stepsOf(
   const path = join(checkouts, repository.replace("/", "+"), spec);
   const question = [path, join(path, "..", config), String(limits.length), limits.engine];
   const limited = ["-c", `ulimit -t ${limits.seconds}; exec "$0" "$@"`, process.execPath, ...command, ...question];
-  const child = spawn("sh", limited, { stdio: ["ignore", "pipe", "inherit"] });
+  const child = startProcess(["sh", ...limited]);
   const steps: Step[] = [];
   let verdict: string | null = null;
   for await (const line of createInterface({ input: child.stdout })) {

@@ -1,12 +1,12 @@
 // integer-proofs: `induct`, `prove` and the bounded search on specs with unbounded integers, and `prove` on a broken variant
 // of each. Output: Markdown. Finished cells are kept in bench/results/integer-proofs, so a run can be resumed.
-import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { processUsage } from "../process-usage.js";
 import { wrapperOf } from "../protocols/wrapper.ts";
 import { type IntegerModel, models } from "./models.ts";
+import { runProcessSync } from "../run-process.ts";
 
 /** The verdict that is right in each column. */
 const columns = { induct: "proved", prove: "proved", broken: "violated", bounded: "holds" } as const;
@@ -70,9 +70,9 @@ function commandOf({ name, constantInit, defect }: IntegerModel, column: string,
 function measure(args: readonly string[]): string {
   const used = (): number => processUsage(process.pid)?.cpuSeconds ?? Number.NaN;
   const before = used();
-  const { stdout, status } = spawnSync(process.execPath, [...args, "--json"], { encoding: "utf8" });
+  const { stdout, exit } = runProcessSync([process.execPath, ...args, "--json"]);
   const report: { verdict?: string; engine?: string; depth?: number } = JSON.parse(stdout || "{}");
-  const { verdict = `exit code ${status}`, engine, depth = 0 } = report;
+  const { verdict = `exit code ${exit}`, engine, depth = 0 } = report;
   const detail =
     verdict === "proved" && engine !== "induction" ? ` by ${engine}` : depth > 0 ? ` at depth ${depth}` : "";
   return `${verdict}${detail}, ${(used() - before).toFixed(1)} s`;

@@ -1,7 +1,7 @@
-import { spawnSync } from "node:child_process";
 import { mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { outputOf } from "../run-process.ts";
 
 /** Runs that people would give to many machines, without an error, so that every job counts. */
 const runs: readonly { readonly name: string; readonly words: readonly string[] }[] = [
@@ -45,11 +45,7 @@ const latency = 0.01;
 export async function measureWorkers(root: string, parts: number, sample: number, only: RegExp): Promise<number> {
   const talus = (...words: readonly string[]): number => {
     const began = performance.now();
-    const { status, stderr } = spawnSync(process.execPath, [join(root, "bin/talus.js"), ...words], {
-      cwd: join(root, "specs"),
-      encoding: "utf8",
-    });
-    if (status !== 0) throw new Error(`talus ${words.join(" ")}: ${stderr}`);
+    outputOf([process.execPath, join(root, "bin/talus.js"), ...words], { cwd: join(root, "specs") });
     return (performance.now() - began) / 1000;
   };
   let isMissed = false;

@@ -1,12 +1,12 @@
 // load: whether `check` and `prove` answer the same on an idle machine and beside eight busy processes; their time
 // beside another build; and the cost of the cross-check. Output: Markdown. Differing outputs go to bench/results/load.
-import { execFileSync, spawn } from "node:child_process";
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { renewPage } from "../../test/cli/guide-page.ts";
 import { inductions, type LoadModel, membership, models } from "./models.ts";
 import { type Measured, runModel } from "./run-model.ts";
+import { outputOf, startProcess } from "../run-process.ts";
 
 type Run = (model: LoadModel, more: readonly string[], talus?: string) => Promise<Measured>;
 
@@ -38,7 +38,7 @@ export async function main(args: readonly string[], root: string): Promise<numbe
     mkdirSync(directory, { recursive: true });
     await renewPage(page, directory, async ([command, spec]) => {
       if (command === "init")
-        execFileSync(process.execPath, [join(root, "bin/talus.js"), command, spec], { cwd: directory });
+        outputOf([process.execPath, join(root, "bin/talus.js"), command, spec], { cwd: directory });
       return { stdout: "", stderr: "" };
     });
   }
@@ -63,7 +63,7 @@ async function idleAndLoaded(runs: readonly (() => Promise<Measured>)[]): Promis
   const results: Measured[][] = [];
   for (const run of runs) results.push([await run()]);
   const spin = "const parent = process.ppid; for (;;) { for (let i = 0; i < 1e9; i++); process.kill(parent, 0); }";
-  const busy = Array.from({ length: busyProcesses }, () => spawn(process.execPath, ["-e", spin], { stdio: "ignore" }));
+  const busy = Array.from({ length: busyProcesses }, () => startProcess([process.execPath, "-e", spin]));
   const queue = runs.entries();
   const lane = async (): Promise<void> => {
     for (const [i, run] of queue) results[i].push(await run());

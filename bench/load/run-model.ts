@@ -1,4 +1,4 @@
-import { execFile } from "node:child_process";
+import { runProcess } from "../run-process.ts";
 
 /** The keys of the command's JSON that are read here. */
 interface Report {
@@ -22,13 +22,7 @@ export interface Measured {
 
 /** Runs a build of the command without a time limit. Rejects if it prints no report, or rejects the model. */
 export async function runModel(talus: string, cwd: string, args: readonly string[]): Promise<Measured> {
-  const start = performance.now();
-  const [stdout, stderr] = await new Promise<readonly string[]>((resolve) =>
-    execFile(process.execPath, [talus, ...args, "--json"], { cwd, maxBuffer: 2 ** 28 }, (_, ...texts) =>
-      resolve(texts),
-    ),
-  );
-  const seconds = (performance.now() - start) / 1000;
+  const { stdout, stderr, seconds } = await runProcess([process.execPath, talus, ...args, "--json"], { cwd });
   const report: Report | null = stdout.startsWith("{") ? JSON.parse(stdout) : null;
   if (report === null || report.verdict === "error") throw new Error(`${args.join(" ")}: ${stdout}${stderr}`);
   const hasError = !["holds", "proved", "unknown"].includes(report.verdict);

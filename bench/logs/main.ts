@@ -1,13 +1,13 @@
 // logs: Talus and TLC on public trace specs. Input: a folder with a checkout of specula-org/specula-case-studies, and the
 // class path of TLC. Output: a row a log as Markdown: exit codes, distinct states, processor seconds; then how many exit
 // codes agree, and the median of the ratios of processor time. With --memory: the memory of `talus trace` instead.
-import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { type PublicLog, publicLogs } from "./logs.ts";
 import { measureMemory } from "./memory.ts";
+import { runProcessSync } from "../run-process.ts";
 
 interface Ran {
   readonly code: number | null; // null: the limit came first
@@ -66,11 +66,9 @@ export function main(args: readonly string[], root: string): number {
 function run(command: readonly string[], checkout: string, { log, directory }: PublicLog, seconds: number): Ran {
   // the shell tells its own processor time, then that of its children
   const script = `ulimit -t ${seconds}; "$0" "$@"; code=$?; times; exit $code`;
-  const { status, stdout } = spawnSync("bash", ["-c", script, ...command], {
+  const { exit: status, stdout } = runProcessSync(["bash", "-c", script, ...command], {
     cwd: join(checkout, directory),
     env: { ...process.env, JSON: join(checkout, log) },
-    encoding: "utf8",
-    maxBuffer: 2 ** 28,
   });
   const times = stdout.trimEnd().split("\n").at(-1) ?? "";
   const spent = [...times.matchAll(/(\d+)m([\d.]+)s/g)].reduce((sum, [, m, s]) => sum + 60 * Number(m) + Number(s), 0);

@@ -1,8 +1,8 @@
-import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
+import { runProcessSync } from "../run-process.ts";
 
 /** The counter makes every state a new one. */
 const specWith = (definition: string): string => `---- MODULE Door ----
@@ -54,9 +54,9 @@ function peakMegabytes(root: string, { name, logs, definition = "", exitCode = 0
     writeFileSync(join(cwd, "Door.tla"), specWith(definition));
     for (const [path, content] of Object.entries(files)) if (path !== "-") writeFileSync(join(cwd, path), content);
     const args = [join(root, "bin/talus.js"), "trace", "Door.tla", ...Object.keys(files), "--json"];
-    const { status, stdout } = spawnSync(process.execPath, args, { cwd, input: files["-"], encoding: "utf8" });
+    const { exit, stdout } = runProcessSync([process.execPath, ...args], { cwd, input: files["-"] });
     const { lines, stats } = JSON.parse(stdout);
-    if (status !== exitCode || lines !== count) throw new Error(`${name}: exit code ${status} after ${lines} lines`);
+    if (exit !== exitCode || lines !== count) throw new Error(`${name}: exit code ${exit} after ${lines} lines`);
     return stats.peakMegabytes;
   } finally {
     rmSync(cwd, { recursive: true });

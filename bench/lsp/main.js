@@ -1,7 +1,6 @@
 // Measures `talus lsp` as an editor meets it, and prints one object: `node bench/run.js lsp`. Seconds from the start of the process
 // to the answer that ends the handshake, the median of 7; milliseconds from a key press in the model of etcd's Raft to the
 // findings for that text, the median and the 95th of 100 key presses, of which half leave the text wrong.
-import { spawn } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import {
@@ -9,6 +8,7 @@ import {
   StreamMessageReader,
   StreamMessageWriter,
 } from "vscode-languageserver-protocol/node";
+import { startProcess } from "../run-process.ts";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 const spec = `${root}specs/etcd-raft/etcdraft.tla`;
@@ -18,7 +18,7 @@ const warmUp = 20; // key presses that are not counted: V8 compiles what is used
 
 async function start() {
   const began = performance.now();
-  const child = spawn(process.execPath, [`${root}bin/talus.js`, "lsp"], { stdio: ["pipe", "pipe", "inherit"] });
+  const child = startProcess([process.execPath, `${root}bin/talus.js`, "lsp"]);
   const connection = createProtocolConnection(
     new StreamMessageReader(child.stdout),
     new StreamMessageWriter(child.stdin),

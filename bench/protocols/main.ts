@@ -1,12 +1,12 @@
 // protocols: what `talus prove` says of the protocols that come with Endive or with Recomp-Verify, with nothing given but
 // the spec and its safety property. Input: a checkout of will62794/endive or of cmu-soda/recomp-verify. Output: a row a
 // protocol as Markdown.
-import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { type Ran, runCase } from "../corpus/run-case.ts";
 import { wrapperOf } from "./wrapper.ts";
+import { runProcessSync } from "../run-process.ts";
 
 interface Protocol {
   readonly name: string;
@@ -111,10 +111,9 @@ function configOf({ safety, constants, constraint }: Settings): string {
 function obligations(tlapm: string, { directory }: Pick<Protocol, "directory">, proof: string): string {
   const module = existsSync(proof) ? readdirSync(proof).find((file) => file.endsWith("_theorem.tla")) : undefined;
   if (module === undefined) return "";
-  const { stdout, stderr } = spawnSync(tlapm, ["--cleanfp", "-I", directory, module], {
+  const { stdout, stderr } = runProcessSync([tlapm, "--cleanfp", "-I", directory, module], {
     cwd: proof,
-    encoding: "utf8",
-    timeout: 600_000,
+    seconds: 600,
   });
   const [last] = [
     ...`${stdout}${stderr}`.matchAll(/(\d+)\/(\d+) obligations? failed|All (\d+) obligations? proved/g),

@@ -3,12 +3,12 @@
 // busy machine slows all alike. Ours is without the start of Node and the reading of the file, but with the compiler's
 // warming up; with `SAT_WARM` also the search of the fourth of four runs in one process, without loading and
 // simplification. `SAT_ROUNDS` sets how often (3), `SAT_OPTIONS` our options.
-import { spawnSync } from "node:child_process";
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { writeDimacs } from "../../src/solver/sat/index.ts";
 import { instances } from "./instances.ts";
+import { runProcessSync } from "../run-process.ts";
 
 interface Run {
   readonly answer: string;
@@ -53,11 +53,8 @@ function run(tool: Tool, file: string): Run {
   const [command = "", ...args] = tool.command(file);
   // The shell's `times` reports the processor time of its children on its second line.
   const quoted = [command, ...args].map((part) => `'${part}'`).join(" ");
-  const result = spawnSync("sh", ["-c", `timeout ${limitSeconds} ${quoted}; code=$?; times; exit $code`], {
-    encoding: "utf8",
-    maxBuffer: 1 << 28,
-  });
-  const answer = result.status === 10 ? "sat" : result.status === 20 ? "unsat" : "none";
+  const result = runProcessSync(["sh", "-c", `timeout ${limitSeconds} ${quoted}; code=$?; times; exit $code`]);
+  const answer = result.exit === 10 ? "sat" : result.exit === 20 ? "unsat" : "none";
   const time = /(\d+)m([\d.]+)s (\d+)m([\d.]+)s\s*$/.exec(result.stdout) ?? [];
   const own = tool.seconds?.exec(result.stdout)?.[1];
   const seconds =

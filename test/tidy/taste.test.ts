@@ -33,6 +33,11 @@ test.each([
   expect(found.filter((line) => !line.startsWith("src/runtime/"))).toEqual([]);
 });
 
+test("benchmarks start processes in one place", () => {
+  const starting = sourceFiles(["bench"], [".ts", ".js"]).filter(({ text }) => text.includes("child_process"));
+  expect(starting.map(({ path }) => path)).toEqual(["bench/run-process.ts"]);
+});
+
 test("no module waits while it is loaded", async () => {
   // Node 20 crashes when it ends a thread in the middle of such a module; this format has no way to write one
   const waits = async ({ path, raw }: (typeof code)[number]): Promise<readonly string[]> =>

@@ -1,7 +1,7 @@
-import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
+import { outputOf } from "../../run-process.ts";
 
 export type Answer = "accept" | "reject" | "timeout" | "crash";
 
@@ -26,13 +26,7 @@ export function askSany(
   try {
     const list = join(scratch, "files.txt");
     writeFileSync(list, files.join("\n"));
-    return readAnswers(
-      execFileSync("java", ["-cp", jar, program, list, libraries.join(delimiter)], {
-        encoding: "utf8",
-        maxBuffer: 1 << 28,
-        stdio: ["ignore", "pipe", "ignore"],
-      }),
-    );
+    return readAnswers(outputOf(["java", "-cp", jar, program, list, libraries.join(delimiter)]));
   } finally {
     rmSync(scratch, { recursive: true, force: true });
   }
