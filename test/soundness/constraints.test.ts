@@ -1,5 +1,7 @@
 import { expect, test } from "vitest";
 import { type Checked, dfs, exitCodeOf, explore } from "../../src/index.ts";
+import { pose } from "../../src/frontend/model/index.ts";
+import { stateGraph } from "../../src/portfolio/commands/state-graph.ts";
 import { searchedGraph } from "../../src/api/searched-graph.ts";
 import { modelOfLines } from "./model-of-lines.ts";
 
@@ -22,6 +24,13 @@ const rounds = [
 test.each([explore, dfs])("a state outside the CONSTRAINT is checked although its VIEW is known (%#)", async (run) => {
   const model = modelOfLines(rounds, "INIT Init NEXT Next VIEW View CONSTRAINT Small INVARIANT Budget");
   expect(actionsOf(await run(model))).toEqual(["Start", "Finish"]);
+});
+
+test("the drawn graph has the states of the search under a CONSTRAINT on the level", async () => {
+  const lines = ["VARIABLE x", "Init == x = 0", "Next == x' = x + 1", 'Shallow == TLCGet("level") < 4'];
+  const model = modelOfLines(lines, "INIT Init NEXT Next CONSTRAINT Shallow");
+  const [{ problem }, { verdict, stats }] = [pose(model), await explore(model)];
+  expect([stats.distinct, problem && stateGraph(problem, verdict).states.states.length]).toEqual([3, 3]);
 });
 
 test("the state graph has no edge to such a state", async () => {
