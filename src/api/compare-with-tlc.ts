@@ -1,5 +1,5 @@
 import { type Artefact, type Comparison, type Point, tlcParty, type Witness } from "../analysis/compare/index.ts";
-import type { Expr, Problem } from "../core/ir/ir.ts";
+import type { Problem } from "../core/ir/ir.ts";
 import {
   boundedModel,
   isPlainJson,
@@ -115,7 +115,7 @@ function contextOf(model: Model, problem: Problem): TlcContext {
   };
   if (config !== null && [config.specification, config.init, config.next].some((name) => name !== null)) return context;
   // TLC takes no definition by its customary name, as the problem does
-  const names = [nameOf(model, problem, problem.init), nameOf(model, problem, problem.next)];
+  const names = [textInScope(model, problem, problem.init), textInScope(model, problem, problem.next)];
   const isNamed = names.every((name) => name !== null && /^\w+$/.test(name));
   return isNamed && (problem.fairness.length === 0 || init !== undefined || next !== undefined)
     ? { ...context, init: names[0], next: names[1] }
@@ -179,8 +179,8 @@ async function replayPoint(
     if (answer.kind === "ran" && answer.result !== null && isSameTrace(answer.result, trace))
       return asked("confirmed", true);
   }
-  const init = nameOf(input, problem, problem.init);
-  const next = nameOf(input, problem, problem.next);
+  const init = textInScope(input, problem, problem.init);
+  const next = textInScope(input, problem, problem.next);
   if (init === null || next === null) return asked("not asked", null, "Init and Next have no name in the root module");
   const claim = claimOf(problem, input, artefact);
   const { definitions, config } = writtenExpressions(input);
@@ -208,15 +208,6 @@ async function replayPoint(
     confirmed,
     confirmed ? null : `TLC ends the replay with ${verdict.kind} ${text.split("\n")[0]}`.trim(),
   );
-}
-
-/** How a module that extends the root module can say the expression. */
-function nameOf(input: Model, problem: Problem, e: Expr | null): string | null {
-  if (e?.kind === "apply" && e.arguments.length === 0) {
-    const { name } = problem.program.definitions[e.definition];
-    if (!input.expressions.includes(name) && input.lowered?.find(name)?.id === e.definition) return name;
-  }
-  return textInScope(input, e);
 }
 
 /** What TLC can be asked to confirm: a property under the name that the configuration has for it, else only that the

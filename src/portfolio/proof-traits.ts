@@ -1,7 +1,7 @@
 import type { ProofEngineName } from "../answer/engine-names.ts";
 import type { Problem } from "../core/ir/ir.ts";
 import type { PlainOptions } from "./options.ts";
-import { largeConstants } from "./proof/large-constants.ts";
+import { largeConstants } from "../transforms/resize/large-constants.ts";
 
 /** The properties of a strategy of `prove`. Scheduling and merging read these, and never its name. */
 export interface ProofTraits {

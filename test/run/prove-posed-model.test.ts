@@ -135,10 +135,10 @@ Ends == <>(x = 3)`;
   });
 
   test.each([
-    ["Step == 1", "Step == 1 + 0", "Step differs"],
-    ["x = 0", "x = 1", "Init differs"],
+    ["Step == 1", "Step == 1 + 0", "the next-state relation differs in Step"],
+    ["x = 0", "x = 1", "the initial predicate differs in Init"],
     ["x < 9", "x < 8", "a constraint differs in Low"],
-  ])("has no monitor: %s becomes %s", async (from, to, reason) => {
+  ])("has no certificate for a monitor: %s becomes %s", async (from, to, reason) => {
     expect(
       await edited(from, to, "PROPERTY Ends\nCONSTRAINT Low", { strategies: ["ic3"] }, "Safety is proved"),
     ).toContain(reason);

@@ -1,10 +1,11 @@
 import { expect, test } from "vitest";
+import { createEvaluator } from "../../src/eval/explicit/index.ts";
 import { pose } from "../../src/frontend/model/index.ts";
 import { explore } from "../../src/portfolio/commands/explore.ts";
 import { prove } from "../../src/portfolio/commands/prove.ts";
 import { begin } from "../../src/portfolio/run/options.ts";
 import { proveByProgress, proveLiveness } from "../../src/portfolio/proof/prove-liveness.ts";
-import { watchedModels } from "../../src/portfolio/proof/watched-model.ts";
+import { monitorsOf } from "../../src/transforms/liveness-to-safety/monitor.ts";
 import { modelOfLines } from "./model-of-lines.ts";
 
 const network = [
@@ -39,7 +40,7 @@ test.each([
   ["WF_vars(Send(First))", "\\A n \\in Node \\ {First} : <>(n \\in sent)", "violated"],
   // nested quantifiers that bind the same name
   ["TRUE", "\\A n \\in Node : Follows(n)", "violated"],
-  ["TRUE", "All(LAMBDA p : All(LAMBDA q : p \\in sent ~> q \\in sent))", "unknown"],
+  ["TRUE", "All(LAMBDA p : All(LAMBDA q : p \\in sent ~> q \\in sent))", "violated"],
 ])("under %s, %s is %s", async (fairness, property, expected) => {
   const spec = `Spec == Init /\\ [][Next]_vars /\\ (${fairness})`;
   const model = modelOfLines([...network, spec, `Live == ${property}`], config);
@@ -68,7 +69,7 @@ test.each([
   const model = modelOfLines(lines, "SPECIFICATION Spec PROPERTIES Up Stops", { "Inner.tla": inner });
   const problem = pose(model).problem ?? expect.unreachable("the model is valid");
   const [property] = problem.liveness;
-  const [watched] = await watchedModels(model, problem, property);
+  const [watched] = monitorsOf(problem, property, [], createEvaluator(problem.program));
   const task = { model, problem, options: {}, run: begin({}), workers: 1, seconds: null, modules: [] };
   expect((await proveByProgress(watched, property, task))?.verdict.kind).toBe(expected);
 });

@@ -45,6 +45,7 @@ const layers: readonly (string | readonly string[])[] = [
   "src/transforms/predicates",
   "src/transforms/integers",
   "src/transforms/liveness-to-safety",
+  "src/transforms/resize",
   "src/certificate/cross-check",
   "src/certificate/induction", // below the engines, since Houdini and certificate validation both use it
   "src/certificate/invariant",

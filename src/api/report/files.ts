@@ -96,7 +96,7 @@ function counterexamples(answer: Checked, times: Times): readonly OutFile[] {
 }
 
 function contextOf({ model, problem }: Checked, init: Expr | null, times: Times): TraceFileContext {
-  const { definitions, nameOf, config } = writtenExpressions(model);
+  const { definitions, names, nameOf, config } = writtenExpressions(model);
   const invariants = model.request.invariants ?? config?.invariants.map((name) => name.text) ?? [];
   return {
     ...times,
@@ -106,9 +106,9 @@ function contextOf({ model, problem }: Checked, init: Expr | null, times: Times)
     algorithms: model.algorithms,
     types: model.types,
     files: filesOfModules(model),
-    init: textInScope(model, init),
-    next: textInScope(model, problem?.next ?? null),
-    declared: new Set(model.lowered?.names ?? []),
+    init: problem && textInScope(model, problem, init),
+    next: problem && textInScope(model, problem, problem.next),
+    declared: new Set([...(model.lowered?.names ?? []), ...names]),
     open: new Set(model.lowered?.unassignedConstants.map((c) => c.name)),
     definitions,
     nameOf,

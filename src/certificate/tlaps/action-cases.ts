@@ -1,6 +1,6 @@
 import type { Expr, LocalId, Program } from "../../core/ir/ir.ts";
 import { substitute } from "../../core/ir/substitute.ts";
-import { inlineText } from "./inline-text.ts";
+import { inlineText } from "../../frontend/print/index.ts";
 
 /** One way to take a step, as a proof assumes it. */
 export interface ActionCase {

@@ -1,4 +1,4 @@
-import { inlineText } from "./inline-text.ts";
+import { inlineText } from "../../frontend/print/index.ts";
 import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
 import type { Argument, DefId, Definition, Expr, Program } from "../../core/ir/ir.ts";
 import type { Model } from "../../frontend/model/index.ts";

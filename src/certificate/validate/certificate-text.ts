@@ -64,15 +64,17 @@ function requestFor(certificate: Certificate, { request, files }: Model, { nameO
 }
 
 /** Overrides with the names that expressions have in a module. */
-function withNames<T extends Pick<ModelRequest, "init" | "next" | "invariants">>(
+function withNames<T extends Pick<ModelRequest, "init" | "next" | "invariants" | "properties" | "constantInit">>(
   overrides: T,
   nameOf: WrittenExpressions["nameOf"],
 ): T {
-  const { init, next, invariants } = overrides;
+  const { init, next, invariants, properties, constantInit } = overrides;
   return {
     ...overrides,
     ...(init === undefined ? {} : { init: nameOf(init) }),
     ...(next === undefined ? {} : { next: nameOf(next) }),
     ...(invariants === undefined ? {} : { invariants: invariants.map(nameOf) }),
+    ...(properties === undefined ? {} : { properties: properties.map(nameOf) }),
+    ...(constantInit === undefined ? {} : { constantInit: nameOf(constantInit) }),
   };
 }

@@ -2,7 +2,7 @@
 import { noSpan as span } from "../../base/span.ts";
 import type { Value } from "../value/value.ts";
 import type { BuiltinName } from "./builtins.ts";
-import type { Binding, BoundVariable, Definition, Expr } from "./ir.ts";
+import type { Binding, BoundVariable, Definition, Expr, Variable } from "./ir.ts";
 
 export const literal = (value: Value): Expr => ({ kind: "literal", value, span });
 
@@ -22,6 +22,16 @@ export const reference = ({ id, span }: Pick<Definition, "id" | "span">): Expr =
 });
 
 export const local = ({ id, name }: Pick<BoundVariable, "id" | "name">): Expr => ({ kind: "local", id, name, span });
+
+export type VariableUse = Extract<Expr, { kind: "variable" }>;
+
+export const variable = ({ id }: Pick<Variable, "id">): VariableUse => ({ kind: "variable", variable: id, span });
+
+export const prime = (body: Expr): Expr => ({ kind: "prime", body, span });
+
+/** Returns `<<a, b>>`; a single element stands for itself, as in `f[a]`. */
+export const tupled = (elements: readonly Expr[]): Expr =>
+  elements.length === 1 ? elements[0] : { kind: "tuple", elements, span };
 
 /** Returns `f[argument]`. */
 export const select = (f: Expr, argument: Expr): Expr => ({ kind: "select", function: f, argument, span });

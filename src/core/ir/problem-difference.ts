@@ -1,17 +1,17 @@
 import { checksOf } from "./checks-of.ts";
-import type { DefId, Expr, NamedExpr, Problem } from "./ir.ts";
+import type { Expr, NamedExpr, Problem } from "./ir.ts";
 import { ProgramComparison } from "./program-comparison.ts";
 
 /** Says how a problem that was read again differs from the posed one; null if a result about `read` holds for `posed`.
  *  It compares the assumptions, Init, Next, fairness, checks and constraints, with all that they reach. `read` may have
  *  more variables, and temporal properties where `posed` has none. VIEW and SYMMETRY are not compared, since no proof
- *  uses them. `exempt`: see `ProgramComparison`. */
-export function problemDifference(posed: Problem, read: Problem, exempt?: ReadonlySet<DefId>): string | null {
+ *  uses them. */
+export function problemDifference(posed: Problem, read: Problem): string | null {
   const declared = new Set(read.program.variables.map(({ name }) => name));
   const missing = posed.program.variables.find(({ name }) => !declared.has(name));
   if (missing !== undefined) return `the variable ${missing.name} is missing`;
   if (posed.checkDeadlock !== read.checkDeadlock) return "the deadlock check differs";
-  const comparison = new ProgramComparison(posed.program, read.program, exempt);
+  const comparison = new ProgramComparison(posed.program, read.program);
   const others = partsOf(posed.liveness.length === 0 ? { ...read, liveness: [] } : read);
   for (const [i, [role, formulas]] of partsOf(posed).entries()) {
     const [, counterparts] = others[i];

@@ -1,5 +1,6 @@
-import type { Argument, DefId, Definition, LocalId, Program, UnknownId } from "./ir.ts";
+import type { Argument, Definition, LocalId, Program, UnknownId } from "./ir.ts";
 import { sameNode } from "./same-node.ts";
+import { valueExpression } from "./value-expression.ts";
 
 /** Where two expressions differ. */
 export interface Difference {
@@ -15,24 +16,21 @@ interface Pair extends Difference {
 }
 
 /** Compares expressions of two programs structurally, with every definition and constant that they reach. Variables
- *  correspond by name. Ids, spans and the names of definitions and bound variables do not matter, and a definition without
- *  parameters equals its body. Equal expressions have the same meaning; the converse does not hold. Each pair of
- *  definitions is compared once, so the cost is linear for programs that are equal. */
+ *  correspond by name. Ids, spans and the names of definitions and bound variables do not matter. A definition without
+ *  parameters equals its body, and a literal of the first program its constructor. Equal expressions have the same
+ *  meaning; the converse does not hold. Each pair of definitions is compared once, so the cost is linear for programs that are equal. */
 export class ProgramComparison {
   readonly #first: Program;
   readonly #second: Program;
-  readonly #exempt: ReadonlySet<DefId>;
   /** Bodies that are equal if all pending pairs are, which also ends recursion. */
   readonly #assumed = new Map<Argument, Set<Argument>>();
   readonly #pending: Pair[] = [];
   /** The unknowns of ENABLED must correspond one to one. */
   readonly #unknowns = new Map<UnknownId, UnknownId>();
 
-  /** `exempt`: definitions of the first program that equal those of the same name in the second, whatever their bodies. */
-  constructor(first: Program, second: Program, exempt: ReadonlySet<DefId> = new Set()) {
+  constructor(first: Program, second: Program) {
     this.#first = first;
     this.#second = second;
-    this.#exempt = exempt;
   }
 
   /** Returns null if `a` of the first program equals `b` of the second. `locals` maps the free locals of `a` to those
@@ -52,15 +50,16 @@ export class ProgramComparison {
   #same(a: Argument, b: Argument, within: Pair): boolean {
     const left = a.kind === "apply" ? this.#first.definitions[a.definition] : null;
     const right = b.kind === "apply" ? this.#second.definitions[b.definition] : null;
-    if (left !== null && this.#exempt.has(left.id)) {
-      if (left.name !== right?.name) return false;
-    } else if (left !== null && right !== null && signatureOf(left) === signatureOf(right)) {
+    if (left !== null && right !== null && signatureOf(left) === signatureOf(right)) {
       const locals = new Map(left.parameters.map(({ id }, i) => [id, right.parameters[i].id]));
       this.#require({ a: left.body, b: right.body, locals, definition: left.name });
     } else if (left !== null && isAbbreviation(left)) {
       return this.#require({ a: left.body, b, locals: new Map(), definition: left.name });
     } else if (right !== null && isAbbreviation(right)) {
       return this.#require({ a, b: right.body, locals: new Map(), definition: within.definition });
+    } else if (a.kind === "literal" && b.kind !== "literal") {
+      const constructed = valueExpression(a.value);
+      return constructed !== null && this.#same(constructed, b, within);
     } else if (left !== null || !this.#sameVariable(a, b)) return false;
     return sameNode(a, b, within.locals, (x, y) => this.#same(x, y, within));
   }

@@ -14,7 +14,6 @@ import { joinUnknownNames } from "./join-unknown-names.ts";
 import type { LevelAnalysis } from "./level-analysis.ts";
 import { levelDiagnostic, levelName } from "./level-catalogue.ts";
 import { analyseLevels, rememberLevels } from "./levels.ts";
-import { localUnits } from "./local-units.ts";
 import { lowerExpr } from "./lower-expr.ts";
 import type { Lowered, UnassignedConstant } from "./lowered.ts";
 import { type Entry, Lowering } from "./lowering.ts";
@@ -95,7 +94,7 @@ export function lower(
       program,
       find,
       names,
-      local: localUnits(loaded.root, root),
+      localNames: new Set([...root.entries].flatMap(([name, { local }]) => (local ? [name] : []))),
       theorems: alwaysTrue(loaded),
       unassignedConstants: unassigned,
       overridden,

@@ -1,7 +1,6 @@
 import type { Span } from "../../base/span.ts";
 import type { DefId, Definition, Program } from "../../core/ir/ir.ts";
 import type { ConstantAssignment, ConstantReplacement } from "../config/config.ts";
-import type { LocalUnits } from "./local-units.ts";
 
 /** The program, and the names of the root module's scope for the config and the command line to refer to. */
 export interface Lowered {
@@ -10,7 +9,8 @@ export interface Lowered {
   find(name: string): Definition | null;
   /** All such names, for "did you mean". */
   readonly names: readonly string[];
-  readonly local: LocalUnits;
+  /** The canonical names that are LOCAL in the root module, or come from a LOCAL INSTANCE. */
+  readonly localNames: ReadonlySet<string>;
   /** Names that theorems of the spec say are true in every state. */
   readonly theorems: readonly string[];
   /** CONSTANTs that the config leaves without a value. Their definitions fail when evaluated; see

@@ -6,7 +6,6 @@ export type { Model, ModelRequest } from "./model.ts";
 export { copyOf, type ModelCopy } from "./model-copy.ts";
 export { type Abilities, pose, type Posed, resolve } from "./pose.ts";
 export { overridesOf } from "./overrides-of.ts";
-export { takenNames } from "./taken-names.ts";
 export { textInScope } from "./text-in-scope.ts";
-export { type WrittenExpressions, writtenExpressions } from "./written-expressions.ts";
+export { takenNames, type WrittenExpressions, writtenExpressions } from "./written-expressions.ts";
 export { unreadModel } from "./unread-model.ts";

@@ -1,42 +1,120 @@
+import { noSpan as span } from "../../base/span.ts";
+import type { DefId } from "../../core/ir/ir.ts";
+import { isIdentifier } from "../../core/trace/identifier.ts";
 import type { Config } from "../config/config.ts";
+import type { Lowered } from "../lower/lowered.ts";
+import { type PrintedDefinitions, printDefinitions } from "../print/index.ts";
 import type { Name } from "../syntax/tree.ts";
-import { withLocalNames } from "./local-names.ts";
+import { isLocalName, usedLocalNames, withLocalOverrides } from "./local-names.ts";
 import type { Model } from "./model.ts";
-import { takenNames } from "./taken-names.ts";
 
-/** How the expressions of a request stand in files: a module that extends the root module defines them, and its
- *  configuration names them. */
+/** What a module that extends the root module needs to pose the same problem. It cannot see the expressions of the request
+ *  and the LOCAL names, so it defines them, and its configuration names them. */
 export interface WrittenExpressions {
-  /** Lines of the definitions, after those of `withLocalNames`. */
+  /** Lines of the definitions. */
   readonly definitions: readonly string[];
-  /** The name of an expression; any other text as it is. */
+  /** The names that they define. */
+  readonly names: readonly string[];
+  /** The name of an expression, or of a path into a LOCAL instance; any other text as it is. */
   readonly nameOf: (text: string) => string;
-  /** The configuration of the model, with the names of expressions. */
+  /** The configuration of the model, with those names. */
   readonly config: Config | null;
 }
 
+const known = new WeakMap<Model, WrittenExpressions>();
+
+/** A caller that relies on the meaning of the definitions must check it with `problemDifference`. */
 export function writtenExpressions(model: Model): WrittenExpressions {
-  const { expressions } = model;
-  const { lines, config } = withLocalNames(model);
-  const taken = new Set(takenNames(model));
+  const written = known.get(model) ?? write(model);
+  known.set(model, written);
+  return written;
+}
+
+/** Returns the names that a module with the `writtenExpressions` of a model must not define. */
+export const takenNames = (model: Model): readonly string[] => [...ownNames(model), ...writtenExpressions(model).names];
+
+/** The names of the spec, and those that only its configuration has. An entry for an undeclared name has no effect on the
+ *  spec, but would override a new definition. */
+function ownNames({ lowered, config }: Model): readonly string[] {
+  if (lowered === null) return [];
+  // a certificate declares the model value of an entry `v = v` under that name
+  const assigned = (config?.constants ?? []).filter(
+    ({ name, value }) => typeof value !== "object" || value.kind !== "model" || value.name !== name.text,
+  );
+  const configured = [...assigned, ...(config?.replacements ?? [])]
+    .filter(({ name, module }) => module === null && !lowered.localNames.has(name.text)) // see `withLocalOverrides`
+    .map(({ name }) => name.text);
+  return [...lowered.names, ...lowered.program.variables.map((v) => v.name), ...configured];
+}
+
+function write(model: Model): WrittenExpressions {
+  const { expressions, lowered, config } = model;
+  const taken = new Set(ownNames(model));
+  const locals = usedLocalNames(model);
   const names = new Map<string, string>();
   let number = 0;
-  for (const text of expressions) {
+  for (const text of new Set([...expressions, ...locals.filter((name) => !isIdentifier(name))])) {
     do number++;
     while (taken.has(`Expression${number}`));
     names.set(text, `Expression${number}`);
   }
   const nameOf = (text: string): string => names.get(text) ?? text;
-  const named = (name: Name): Name => ({ ...name, text: nameOf(name.text) });
+  // an expression keeps its text unless it may mention a LOCAL name
+  const printed =
+    lowered === null || lowered.localNames.size === 0
+      ? null
+      : printAll(
+          lowered,
+          [...expressions, ...locals],
+          nameOf,
+          [...taken].filter((name) => !isLocalName(model, name)),
+        );
+  const quoted = expressions.flatMap((text) => [`${nameOf(text)} ==`, ...text.split("\n").map((line) => `  ${line}`)]);
   return {
-    definitions: [
-      ...lines,
-      ...[...names].flatMap(([text, name]) => [`${name} ==`, ...text.split("\n").map((line) => `  ${line}`)]),
-    ],
+    definitions: printed?.lines ?? quoted,
+    names: printed?.names ?? expressions.map(nameOf),
     nameOf,
-    config:
-      config === null
-        ? null
-        : { ...config, replacements: config.replacements.map((r) => ({ ...r, target: named(r.target) })) },
+    config: config && renamed(withLocalOverrides(model, config), nameOf, printed?.constants ?? []),
+  };
+}
+
+/** Null if a definition is unprintable; a module that needs it then has an error. */
+function printAll(
+  { program, find, localNames }: Lowered,
+  texts: readonly string[],
+  nameOf: WrittenExpressions["nameOf"],
+  taken: readonly string[],
+): PrintedDefinitions | null {
+  const wanted = new Map<string, DefId>();
+  for (const text of texts) {
+    const definition = find(text);
+    if (definition !== null) wanted.set(nameOf(text), definition.id);
+  }
+  const visible = new Set([...program.namespace.taken].filter((name) => !localNames.has(name)));
+  const printed = printDefinitions(
+    { ...program, namespace: { ...program.namespace, taken: visible } },
+    wanted,
+    new Set(taken),
+  );
+  return printed.kind === "printed" ? printed : null;
+}
+
+function renamed(config: Config, nameOf: WrittenExpressions["nameOf"], added: PrintedDefinitions["constants"]): Config {
+  const named = (name: Name): Name => ({ ...name, text: nameOf(name.text) });
+  const isAssigned = (text: string): boolean => config.constants.some((c) => c.module === null && c.name.text === text);
+  const assignments = added
+    .filter(({ name }) => !isAssigned(name))
+    .map(({ name, value }) => ({ name: { text: name, span }, module: null, arguments: null, value, span }));
+  return {
+    ...config,
+    constants: [...config.constants, ...assignments],
+    replacements: config.replacements.map((r) => ({ ...r, target: named(r.target) })),
+    specification: config.specification && named(config.specification),
+    init: config.init && named(config.init),
+    next: config.next && named(config.next),
+    invariants: config.invariants.map(named),
+    properties: config.properties.map(named),
+    constraints: config.constraints.map(named),
+    actionConstraints: config.actionConstraints.map(named),
   };
 }

@@ -1,9 +1,10 @@
-import { absurd } from "../../base/invariant.ts";
-import { call, junction, literal, reference } from "../../core/ir/build.ts";
+import { absurd, invariant } from "../../base/invariant.ts";
+import { junction, reference } from "../../core/ir/build.ts";
 import { builtin } from "../../core/ir/builtins.ts";
 import { freeLocals } from "../../core/ir/free-locals.ts";
-import type { Argument, Binding, BoundVariable, Expr, LocalId, Parameter, Path } from "../../core/ir/ir.ts";
+import type { Argument, Binding, BoundVariable, Definition, Expr, LocalId, Parameter, Path } from "../../core/ir/ir.ts";
 import { sameExpression } from "../../core/ir/same-expression.ts";
+import { isField, valueExpression } from "../../core/ir/value-expression.ts";
 import { printValue } from "../../core/value/print.ts";
 import type { Value } from "../../core/value/value.ts";
 import { canonicalName } from "../lower/operator-names.ts";
@@ -20,9 +21,8 @@ import {
   symbolOf,
   unlikeBinding,
 } from "./precedence.ts";
-import { declare, freshName, reserve, type Scope, withName } from "./scope.ts";
+import { constantFor, declare, freshName, reserve, type Scope, withName } from "./scope.ts";
 import { UnprintableError } from "./unprintable.ts";
-import { isField, valueExpression } from "./value-expression.ts";
 
 type Of<K extends Argument["kind"]> = Argument & { readonly kind: K };
 
@@ -36,7 +36,7 @@ const symbols = {
   guarantees: "-+->",
 } as const;
 
-/** Prints a result of `inlineHidden`. Throws `UnprintableError`. */
+/** Prints an expression without hidden definitions. Throws `UnprintableError`. */
 export function pieceOf(e: Argument, scope: Scope): Piece {
   const all = (parts: readonly Argument[]): readonly Piece[] => parts.map((part) => pieceOf(part, scope));
   switch (e.kind) {
@@ -96,16 +96,12 @@ function localName({ id, name }: { readonly id: LocalId; readonly name: string }
 function valuePiece(value: Value, scope: Scope): Piece {
   const name = scope.nameOf(value);
   if (name !== null) return { doc: name };
-  if ((typeof value === "number" || typeof value === "bigint") && value < 0)
-    return pieceOf(call("-.", literal(-value)), scope);
+  const constructed = valueExpression(value);
+  if (constructed !== null) return pieceOf(constructed, scope);
   if (typeof value !== "object") return { doc: printValue(value) };
-  if (value.kind !== "model") return pieceOf(valueExpression(value), scope);
-  const { definitions, namespace } = scope.program;
-  const constant = definitions.find(
-    ({ id, parameters, body }) =>
-      body.kind === "literal" && body.value === value && parameters.length === 0 && namespace.definitions.has(id),
-  );
-  if (constant === undefined) throw new UnprintableError(`it has the model value ${value.name}, which has no name`);
+  const constant = constantFor(scope.program, value);
+  if (constant === undefined)
+    throw new UnprintableError(`it has the model value ${printValue(value)}, which has no name`);
   return pieceOf(reference(constant), scope);
 }
 
@@ -158,7 +154,10 @@ function temporal(e: Of<"temporal">, scope: Scope): Piece {
   const { operator, arguments: args } = e;
   if (operator === "weak-fairness" || operator === "strong-fairness") {
     const prefix = operator === "weak-fairness" ? "WF_" : "SF_";
-    return { doc: concat(prefix, subscript(args[0], scope), "(", docOf(args[1], scope), ")") };
+    // the step under ENABLED still has the variables that an INSTANCE replaces
+    const step = args[2].kind === "enabled" ? args[2].body : args[2];
+    invariant(step.kind === "angle-action", "the third argument of fairness is ENABLED <<A>>_v");
+    return { doc: concat(prefix, subscript(step.subscript, scope), "(", docOf(step.action, scope), ")") };
   }
   if (operator === "forall" || operator === "exists") {
     const [inner] = args;
@@ -257,18 +256,24 @@ function letForm({ definitions, body }: Of<"let">, scope: Scope): Doc {
   const units: Doc[] = early.length === 0 ? [] : [`RECURSIVE ${announced.join(", ")}`];
   for (const definition of definitions) {
     if (!early.includes(definition)) inner = declare(inner, [definition]);
-    const { parameters, body: own } = definition;
-    const name = localName(definition, inner);
-    if (own.kind === "function" && own.self !== null) {
-      const [head, within] = bindingsOf(own.bindings, inner);
-      units.push(group(concat(`${name}[`, head, "] ==", line(2), docOf(own.body, withName(within, own.self, name)))));
-      continue;
-    }
-    const within = declare(inner, parameters);
-    const head = parameters.length === 0 ? name : `${name}(${parameters.map((p) => signature(p, within)).join(", ")})`;
-    units.push(group(concat(`${head} ==`, line(2), docOf(own, within))));
+    units.push(definitionDoc(localName(definition, inner), definition, inner));
   }
   return concat("LET ", joined(units, hardLine(4)), line(), "IN ", docOf(body, inner));
+}
+
+/** Prints `name(parameters) == body`, or `name[x \in S] == e` for a recursive function. */
+export function definitionDoc(
+  name: string,
+  { parameters, body }: Pick<Definition, "parameters" | "body">,
+  scope: Scope,
+): Doc {
+  if (body.kind === "function" && body.self !== null && parameters.length === 0) {
+    const [head, within] = bindingsOf(body.bindings, scope);
+    return group(concat(`${name}[`, head, "] ==", line(2), docOf(body.body, withName(within, body.self, name))));
+  }
+  const within = declare(scope, parameters);
+  const head = parameters.length === 0 ? name : `${name}(${parameters.map((p) => signature(p, within)).join(", ")})`;
+  return group(concat(`${head} ==`, line(2), docOf(body, within)));
 }
 
 const signature = (operator: Parameter, scope: Scope): string =>

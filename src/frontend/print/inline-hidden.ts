@@ -10,7 +10,7 @@ import { UnprintableError } from "./unprintable.ts";
 type Application = Extract<Expr, { kind: "apply" }>;
 
 /** Whether `e` applies a definition that a module which extends the spec cannot name. */
-function isHidden(e: Application, { namespace }: Program): boolean {
+export function isHidden(e: Application, { namespace }: Program): boolean {
   const { definitions, constants, overridden, library } = namespace;
   return ![definitions, constants, overridden, library].some((names) => names.has(e.definition));
 }

@@ -1,5 +1,5 @@
 import { isBuiltin } from "../../core/ir/builtins.ts";
-import type { LocalId, Program } from "../../core/ir/ir.ts";
+import type { Definition, LocalId, Program } from "../../core/ir/ir.ts";
 import { isIdentifier } from "../../core/trace/identifier.ts";
 import type { Value } from "../../core/value/value.ts";
 
@@ -33,6 +33,13 @@ export function freshName(wish: string, { program, locals, mayBind }: Scope): st
   for (let i = 2; isTaken(name) || !mayBind(name); i++) name = `${stem}_${i}`;
   return name;
 }
+
+/** Returns a visible constant of the spec that equals a model value. */
+export const constantFor = ({ definitions, namespace }: Program, value: Value): Definition | undefined =>
+  definitions.find(
+    ({ id, parameters, body }) =>
+      body.kind === "literal" && body.value === value && parameters.length === 0 && namespace.definitions.has(id),
+  );
 
 export const withName = (scope: Scope, id: LocalId, name: string): Scope => ({
   ...scope,

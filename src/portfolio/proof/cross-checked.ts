@@ -4,6 +4,7 @@ import { temporalOf } from "../../eval/verdict/verdict.ts";
 import { allVerdicts, type Result } from "../../eval/verdict/result.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { makeSet, modelValue } from "../../core/value/index.ts";
+import { withValues } from "../../transforms/resize/with-values.ts";
 import type { Run } from "../run/options.ts";
 
 /** Returns the report after its proof or complete search, if any, passed the cross-check on the configured model;
@@ -22,14 +23,12 @@ export function crossChecked<R extends Result>(problem: Problem, report: R, run:
  *  if the assumptions are not known to allow that size. */
 function enlarged(problem: Problem, names: readonly string[]): Problem | null {
   if (names.length === 0) return null;
-  const definitions = problem.program.definitions.slice();
-  for (const { name, definition, elements } of freeSets(problem.program)) {
-    if (!names.includes(name)) continue;
-    const added = `another ${name}`; // not an identifier, so no configuration has it
-    const value = makeSet([...elements, typeof elements[0] === "string" ? added : modelValue(added)]);
-    const { span } = definitions[definition].body;
-    definitions[definition] = { ...definitions[definition], body: { kind: "literal", value, span } };
-  }
-  const larger = { ...problem, program: { ...problem.program, definitions }, checkDeadlock: false };
+  const values = freeSets(problem.program)
+    .filter(({ name }) => names.includes(name))
+    .map(({ name, definition, elements }) => {
+      const added = `another ${name}`; // not an identifier, so no configuration has it
+      return [definition, makeSet([...elements, typeof elements[0] === "string" ? added : modelValue(added)])] as const;
+    });
+  const larger = { ...problem, program: withValues(problem.program, new Map(values)), checkDeadlock: false };
   return assumptionsHold(larger) ? larger : null;
 }

@@ -3,8 +3,8 @@ import { ReplayRefused } from "../../eval/verdict/confirm.ts";
 import { confirmLasso } from "../../eval/lasso/index.ts";
 import { NotCheckable } from "../../eval/temporal/translate.ts";
 import { lassoOf } from "../../transforms/liveness-to-safety/lasso-of.ts";
-import { NoMonitor } from "../../transforms/liveness-to-safety/monitor.ts";
-import { progressLines } from "../../transforms/liveness-to-safety/progress-lines.ts";
+import { type Monitor, monitorsOf, NoMonitor } from "../../transforms/liveness-to-safety/monitor.ts";
+import { withProgress } from "../../transforms/liveness-to-safety/with-progress.ts";
 import { finiteTypes } from "../../transforms/predicates/finite-types.ts";
 import type { ProveOptions as EngineOptions, ProofResult } from "../../engines/prover/prove-options.ts";
 import { prove } from "../../engines/prover/prove.ts";
@@ -13,11 +13,10 @@ import { statedPredicates } from "../../transforms/predicates/stated-predicates.
 import { type Reporter, silentReporter } from "../../eval/verdict/report.ts";
 import { type Counterexample, isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
 import { createEvaluator, EvaluationError } from "../../eval/explicit/index.ts";
-import { checksOf } from "../../core/ir/checks-of.ts";
 import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
-import type { Model } from "../../frontend/model/index.ts";
+import { type Model, takenNames } from "../../frontend/model/index.ts";
 import type { Run } from "../run/options.ts";
-import { type WatchedModel, watchedModels } from "./watched-model.ts";
+import { type MonitorModule, monitorModule } from "./monitor-module.ts";
 import { type ProofRequest, runProofPortfolio } from "../proof-portfolio.ts";
 import { noProof } from "../result.ts";
 import type { Strategy } from "../strategy.ts";
@@ -53,19 +52,17 @@ export interface LivenessTask {
 /** Decides a property about whole behaviours: on the spec with a monitor it is an invariant. */
 export async function proveLiveness(property: NamedExpr, task: LivenessTask): Promise<LivenessResult> {
   const { model, problem, options, modules } = task;
-  // a monitor takes steps that change nothing, which are allowed whatever the constraint says of them
-  if (checksOf(problem, "restriction", "step").length > 0) return unknown("there is an ACTION_CONSTRAINT");
   const certificates: LivenessCertificate[] = [];
   try {
-    for (const watched of await watchedModels(model, problem, property)) {
+    for (const monitor of monitorsOf(problem, property, takenNames(model), createEvaluator(problem.program))) {
       const others = [...modules, ...certificates.map((c) => c.module)];
-      const { verdict, details } = await proveWatched(watched, property, { ...task, modules: others });
+      const { verdict, details } = await proveMonitor(monitor, property, { ...task, modules: others });
       const { certificate } = details;
-      if (verdict.kind === "violated") return violation(watched, problem, property, verdict, options.seed ?? 1);
+      if (verdict.kind === "violated") return violation(monitor, problem, property, verdict, options.seed ?? 1);
       if (verdict.kind === "unknown") return { kind: "unknown", reason: verdict.reason, detail: verdict.detail };
       if (verdict.kind !== "proved" || certificate === undefined)
         return unknown("the property or a fairness condition cannot be evaluated in some state");
-      certificates.push({ ...certificate, config: watched.configOf(certificate), proves: property.name });
+      certificates.push({ ...certificate, proves: property.name });
     }
     return { kind: "proved", certificates };
   } catch (error) {
@@ -78,11 +75,13 @@ export async function proveLiveness(property: NamedExpr, task: LivenessTask): Pr
 }
 
 /** Looks for a proof with state bits. Where that takes long, one is tried that says how far each step gets. */
-function proveWatched(watched: WatchedModel, property: NamedExpr, task: LivenessTask): Promise<ProofResult> {
-  const { problem, lines, names } = watched;
+function proveMonitor(monitor: Monitor, property: NamedExpr, task: LivenessTask): Promise<ProofResult> {
+  const { problem } = monitor;
+  const module = monitorModule(task.model, task.problem, problem);
   const provers = {
-    ic3: (own: LivenessTask) => prove(problem, optionsOf(watched, property, own, lines, names), own.run.reporter),
-    houdini: (own: LivenessTask) => proveByProgress(watched, property, own),
+    ic3: async (own: LivenessTask) =>
+      withConfig(await prove(problem, optionsOf(monitor, module, property, own), own.run.reporter), module),
+    houdini: (own: LivenessTask) => proveByProgress(monitor, property, own),
   };
   const requests = (["ic3", "houdini"] as const).map((name): ProofRequest => {
     const run: Strategy["run"] = async (own) => (await provers[name]({ ...task, run: own.run })) ?? noProof;
@@ -91,7 +90,7 @@ function proveWatched(watched: WatchedModel, property: NamedExpr, task: Liveness
   const budget = task.run.budget.child({ timeoutSeconds: task.seconds });
   const { reporter: outer } = task.run;
   // an error of an inexact monitor need not be one of the spec
-  const reporter: Reporter = watched.monitor.isExact
+  const reporter: Reporter = monitor.isExact
     ? outer
     : { ...outer, step: ({ isErrorReachable: _, ...progress }) => outer.step(progress) };
   return runProofPortfolio({ model: task.model, problem, run: { ...task.run, budget, reporter } }, { requests });
@@ -100,33 +99,35 @@ function proveWatched(watched: WatchedModel, property: NamedExpr, task: Liveness
 /** Null: the spec has no action property that helps, or it does not say what finite sets its variables are in. Without
  *  that, a behaviour need not come back to any of its states. */
 export async function proveByProgress(
-  watched: WatchedModel,
+  monitor: Monitor,
   property: NamedExpr,
   task: LivenessTask,
 ): Promise<ProofResult | null> {
-  const { lowered, sources } = task.model;
-  const types = lowered === null ? null : finiteTypes(lowered, task.problem, createEvaluator(lowered.program));
-  if (lowered === null || types === null) return null;
-  const scope = { lowered, sources, variables: [...types.keys()], taken: new Set(watched.names) };
-  const progress = progressLines(watched.monitor, task.problem, types, scope, watched.names);
-  const more = progress === null ? null : watched.withLines(progress.lines);
-  if (progress === null || more === null) return null;
-  // the proof rests on the finiteness of the sets as they were parsed
-  if (finiteTypes(more.lowered, more.problem, createEvaluator(more.lowered.program)) === null) return null;
-  const names = [...watched.names, ...more.lowered.names];
-  const options = optionsOf(watched, property, task, [...watched.lines, ...progress.lines], names);
-  const stated = statedPredicates(more.lowered, more.problem);
-  const { report, lemmas } = await proveStated(more.problem, stated, options, silentReporter);
-  return lemmas.some(({ name }) => name === progress.types) ? report : null;
+  const { model, problem: spec } = task;
+  const types = model.lowered && finiteTypes(model.lowered, spec, createEvaluator(spec.program));
+  const problem = types && withProgress(monitor, spec, types, takenNames(model));
+  if (model.lowered === null || problem === null) return null;
+  const module = monitorModule(model, spec, problem);
+  const stated = statedPredicates({ ...model.lowered, program: problem.program }, problem);
+  const { report } = await proveStated(problem, stated, optionsOf(monitor, module, property, task), silentReporter);
+  return report && withConfig(report, module);
 }
 
-/** What a proof of a monitor is told; `lines`: what stands in its module before the invariant. */
+function withConfig(report: ProofResult, { textOf }: MonitorModule): ProofResult {
+  const { certificate } = report.details;
+  if (certificate === undefined) return report;
+  return {
+    ...report,
+    details: { ...report.details, certificate: { ...certificate, config: textOf(certificate).config } },
+  };
+}
+
+/** Returns the options of an engine whose certificates start with `module`. */
 function optionsOf(
-  { monitor, problem, configOf, request }: WatchedModel,
+  monitor: Monitor,
+  { lines, names, textOf }: MonitorModule,
   property: NamedExpr,
   { model: { name, host }, options, run, workers, modules }: LivenessTask,
-  lines: readonly string[],
-  names: readonly string[],
 ): EngineOptions {
   return {
     crossCheck: run.crossCheck,
@@ -144,15 +145,16 @@ function optionsOf(
     },
     recheck: async (certificate, limits) => {
       const { recheckCertificate } = await import("../../certificate/validate/recheck-certificate.ts"); // with the parser
-      const text = { certificate, config: configOf(certificate), problem, request };
-      const sample = run.crossCheck ? sampleOf(problem) : undefined;
+      const text = textOf(certificate);
+      const sample = run.crossCheck ? sampleOf(text.problem) : undefined;
       return recheckCertificate(text, host, { ...limits, sample, workers }, run.reporter);
     },
   };
 }
 
-function headOf(spec: string, property: string, monitor: WatchedModel["monitor"]): readonly string[] {
-  const { marked, mark, goal } = monitor.names;
+function headOf(spec: string, property: string, { problem, parts }: Monitor): readonly string[] {
+  const [marked, mark] = [parts.marked, parts.mark].map(({ variable }) => problem.program.variables[variable].name);
+  const goal = problem.checks[0].name;
   return [
     `(* Found by Talus: a proof of ${property}.`,
     `   A behaviour of ${spec} that violates it would contain a fair cycle.`,
@@ -166,14 +168,14 @@ function headOf(spec: string, property: string, monitor: WatchedModel["monitor"]
 
 /** The verdict for a trace of the spec with its monitor, judged by definition. */
 function violation(
-  { monitor }: WatchedModel,
+  monitor: Monitor,
   problem: Problem,
   property: NamedExpr,
   { trace }: Counterexample,
   seed: number,
 ): LivenessResult {
   try {
-    const lasso = lassoOf(trace, monitor.names, problem, createEvaluator(problem.program, { seed }));
+    const lasso = lassoOf(trace, monitor, problem, createEvaluator(problem.program, { seed }));
     const verdict = confirmLasso(problem, property, lasso, seed);
     return isCounterexample(verdict)
       ? { kind: "violated", verdict }

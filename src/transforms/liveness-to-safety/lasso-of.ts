@@ -4,25 +4,23 @@ import type { Problem } from "../../core/ir/ir.ts";
 import type { Trace, TraceState } from "../../core/trace/trace.ts";
 import { equalValues } from "../../core/value/compare.ts";
 import { actionOfStep } from "../../eval/problem/action-of-step.ts";
-import type { MonitorNames } from "./monitor-lines.ts";
+import type { Monitor } from "./monitor.ts";
 
 /** The infinite behaviour of the spec behind a trace of the spec with its monitor that ends in the marked state. Steps
  *  that change nothing are left out, and the others have the actions of the spec. */
 export function lassoOf(
-  { variables, states }: Trace,
-  { marked }: MonitorNames,
+  { states }: Trace,
+  { parts: { marked } }: Monitor,
   { program, next }: Problem,
   evaluator: Evaluator,
 ): Trace {
   const names = program.variables.map((v) => v.name);
-  const places = names.map((name) => variables.indexOf(name));
-  const isMarked = variables.indexOf(marked);
-  const after = states.findIndex((s) => s.values[isMarked] === true);
+  const after = states.findIndex((s) => s.values[marked.variable] === true);
   invariant(after > 0, "a state is marked on the way");
   const walk: TraceState[] = [];
   let loop = 0;
   states.forEach((state, i) => {
-    const values = places.map((place) => state.values[place]);
+    const values = state.values.slice(0, names.length);
     const before = walk.at(-1);
     if (before === undefined) walk.push({ values, action: null });
     else if (values.some((value, v) => !equalValues(value, before.values[v])))

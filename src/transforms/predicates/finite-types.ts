@@ -1,25 +1,21 @@
-import { printExpression } from "../../frontend/print/index.ts";
 import { EvaluationError, type Evaluator } from "../../eval/explicit/index.ts";
+import { call } from "../../core/ir/build.ts";
 import type { Expr, Problem, VariableId } from "../../core/ir/ir.ts";
+import { inlineText } from "../../frontend/print/index.ts";
 import type { Lowered } from "../../frontend/lower/lowered.ts";
 import { levelOf } from "../../frontend/lower/levels.ts";
 import { splitConjuncts } from "../../eval/problem/split-conjuncts.ts";
 import { statedPredicates } from "./stated-predicates.ts";
 
-/** A finite set for each variable of the spec, by the variable's name, as the spec writes it in a conjunct `x \in S`; null
- *  where some variable has none. Whether the variable keeps to it is not known. */
-export function finiteTypes(
-  lowered: Lowered,
-  problem: Problem,
-  evaluator: Evaluator,
-): ReadonlyMap<string, string> | null {
-  const { program } = lowered;
-  const found = new Map<VariableId, string>();
+/** Returns a finite set for each variable, from the shortest conjunct `x \in S` of a predicate of the spec; null if some
+ *  variable has none. Whether the variable stays in the set is not known. */
+export function finiteTypes(lowered: Lowered, problem: Problem, evaluator: Evaluator): readonly Expr[] | null {
+  const { program } = problem;
+  const found = new Map<VariableId, Expr>();
+  const sizeOf = (set: Expr): number => inlineText(program, set)?.length ?? Infinity;
   const isFinite = (set: Expr): boolean => {
     try {
-      return (
-        evaluator.constant({ kind: "builtin", operator: "IsFiniteSet", arguments: [set], span: set.span }) === true
-      );
+      return evaluator.constant(call("IsFiniteSet", set)) === true;
     } catch (error) {
       if (error instanceof EvaluationError) return false;
       throw error;
@@ -28,13 +24,10 @@ export function finiteTypes(
   for (const { expr } of statedPredicates(lowered, problem).flatMap((one) => splitConjuncts(program, one))) {
     if (expr.kind !== "builtin" || expr.operator !== "\\in") continue;
     const [left, set] = expr.arguments;
-    if (left.kind !== "variable" || set.kind === "lambda" || levelOf(program, set) > 0) continue;
-    const printed = printExpression(program, set, { width: Infinity });
-    const text = printed.kind === "printed" && printed.modules.length === 0 ? printed.text : null;
-    if (text === null || text.includes("\n") || !isFinite(set)) continue;
+    if (left.kind !== "variable" || set.kind === "lambda" || levelOf(program, set) > 0 || !isFinite(set)) continue;
     const known = found.get(left.variable);
-    if (known === undefined || text.length < known.length) found.set(left.variable, text);
+    if (known === undefined || sizeOf(set) < sizeOf(known)) found.set(left.variable, set);
   }
-  const types = program.variables.map(({ id, name }) => [name, found.get(id)] as const);
-  return types.some(([, text]) => text === undefined) ? null : new Map(types.map(([name, text]) => [name, text ?? ""]));
+  const types = program.variables.flatMap(({ id }) => found.get(id) ?? []);
+  return types.length === program.variables.length ? types : null;
 }

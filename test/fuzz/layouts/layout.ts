@@ -21,6 +21,22 @@ export interface Layout {
   readonly deadlock: "configuration" | "option";
 }
 
+/** One module without LOCAL names and overrides, and a configuration that names everything. */
+export const plainLayout: Layout = {
+  split: 0,
+  link: "extends",
+  isLinkLocal: false,
+  renames: false,
+  localNaturals: false,
+  local: [],
+  overridden: [],
+  size: "value",
+  behaviour: "specification",
+  otherNext: "none",
+  checks: "one section",
+  deadlock: "configuration",
+};
+
 /** The positions of MayFail and MayReset among the definitions. */
 const flags = [3, 4];
 

@@ -12,8 +12,9 @@ import { bounded } from "../../../src/portfolio/commands/bounded.ts";
 import { explore } from "../../../src/portfolio/commands/explore.ts";
 import { prove } from "../../../src/portfolio/commands/prove.ts";
 import { Budget } from "../../../src/runtime/index.ts";
+import type { Model } from "../../../src/frontend/model/index.ts";
 import { type LaidOut, layOut } from "./lay-out.ts";
-import { layouts } from "./layout.ts";
+import { layouts, plainLayout } from "./layout.ts";
 import { tinyModel } from "./tiny-model.ts";
 
 const { TALUS_NIGHTLY, TALUS_LAYOUTS, TALUS_TLC } = process.env;
@@ -34,6 +35,15 @@ function errorOf({ verdict }: Checked): string {
   }
 }
 
+/** What an answer lacks to be the strongest one: a verdict, a certificate for a temporal property, or any size of Node. */
+function gapsOf({ verdict }: Checked, hasNodes: boolean): readonly string[] {
+  if (verdict.kind !== "proved") return verdict.kind === "unknown" ? ["verdict", "certificate", "any size"] : [];
+  return [
+    ...(verdict.byStateGraph === undefined ? [] : ["certificate"]),
+    ...(hasNodes && verdict.anySize?.sets.includes("Node") !== true ? ["any size"] : []),
+  ];
+}
+
 const textOf = ({ files, request }: LaidOut): string =>
   `${Object.values(files).join("\n")}${JSON.stringify(request)}\n`;
 
@@ -44,9 +54,9 @@ const strategies = fc.oneof(
   { weight: 2, arbitrary: fc.constantFrom(["guards"] as const, ["houdini"] as const) },
 );
 
-test("no layout of a model changes its verdict", async () => {
+test("no layout of a model changes or weakens its verdict", async () => {
   const numRuns = Number(TALUS_LAYOUTS ?? (TALUS_NIGHTLY === undefined ? quickRuns : 10_000));
-  const unknown = new Map<string, number>();
+  let unknowns = 0;
   const inputs = fc.record({
     model: tinyModel,
     layout: layouts(false),
@@ -55,35 +65,36 @@ test("no layout of a model changes its verdict", async () => {
   });
   await fc.assert(
     fc.asyncProperty(inputs, async ({ model: tiny, layout, strategies: some, crossCheck }) => {
-      const laidOut = layOut(tiny, layout);
-      const model = readModel(laidOut.request, memoryHost(laidOut.files));
+      const [laidOut, plain] = [layout, plainLayout].map((one) => layOut(tiny, one));
+      const read = ({ request, files }: LaidOut): Model => readModel(request, memoryHost(files));
+      const model = read(laidOut);
       const limits = () => ({ workers: 1, crossCheck, signal: new Budget().child({ workSeconds: 5 }).signal });
-      const check = (engine: string, answer: Checked, expected: string): void => {
+      type Engine = (model: Model, candidate: readonly string[]) => Promise<Checked>;
+      const check = async (name: string, engine: Engine, expected: string): Promise<void> => {
+        const answer = await engine(model, laidOut.candidate);
         const { verdict, warnings } = answer;
-        expect([expected, "unknown"], `${engine}\n${textOf(laidOut)}`).toContain(errorOf(answer));
+        const context = `${name}: ${verdict.kind === "unknown" ? verdict.detail : verdict.kind}\n${textOf(laidOut)}`;
+        expect([expected, "unknown"], context).toContain(errorOf(answer));
         expect(
           warnings.filter(({ code }) => code === "W712"),
           "a strategy has crashed",
         ).toEqual([]);
-        if (verdict.kind !== "unknown") return;
-        const key = `${engine}: ${verdict.detail}`;
-        unknown.set(key, (unknown.get(key) ?? 0) + 1);
+        if (verdict.kind === "unknown") unknowns++;
+        const gaps = gapsOf(answer, tiny.nodes > 0);
+        if (gaps.length === 0) return;
+        const plainGaps = gapsOf(await engine(read(plain), plain.candidate), tiny.nodes > 0);
+        expect(plainGaps, context).toEqual(expect.arrayContaining([...gaps]));
       };
-      check("explore", await explore(model, limits()), tiny.error);
-      check("bounded", await bounded(model, { ...limits(), length: 4 }), tiny.error);
+      await check("explore", (m) => explore(m, limits()), tiny.error);
+      await check("bounded", (m) => bounded(m, { ...limits(), length: 4 }), tiny.error);
       const chosen = tiny.nodes > 4 ? (["smaller"] as const) : some;
-      check(`prove ${chosen ?? ""}`, await prove(model, { ...limits(), strategies: chosen }), tiny.error);
-      const induction = await induct(model, { ...limits(), candidate: laidOut.candidate });
-      check("induct", induction, tiny.error === "invariant" ? "invariant" : "none");
+      await check(`prove ${chosen ?? ""}`, (m) => prove(m, { ...limits(), strategies: chosen }), tiny.error);
+      const inductive = tiny.error === "invariant" ? "invariant" : "none";
+      await check("induct", (m, candidate) => induct(m, { ...limits(), candidate }), inductive);
     }),
-    { numRuns },
+    { numRuns, endOnFailure: TALUS_LAYOUTS !== undefined },
   );
-  const reasons = [...unknown].map(
-    ([reason, count]) => `${count} unknown by ${reason}
-`,
-  );
-  if (numRuns > quickRuns) process.stdout.write(reasons.sort().join(""));
-  expect([...unknown.values()].reduce((sum, count) => sum + count, 0)).toBeLessThan(numRuns / 2);
+  expect(unknowns).toBeLessThan(numRuns / 2);
 }, 3_600_000);
 
 const tlcExitCodes = { none: 0, deadlock: 11, invariant: 12, "action property": 13, liveness: 13 };

@@ -1,14 +1,16 @@
 import { noSpan as span } from "../../base/span.ts";
-import { call, literal } from "../../core/ir/build.ts";
-import type { Expr } from "../../core/ir/ir.ts";
-import { isIdentifier } from "../../core/trace/identifier.ts";
-import type { ModelValue, Value } from "../../core/value/value.ts";
+import { call, literal } from "./build.ts";
+import type { Expr } from "./ir.ts";
+import { isIdentifier } from "../trace/identifier.ts";
+import type { Value } from "../value/value.ts";
 
 /** Whether a key can be written as `r.key` and `[key |-> e]`. */
 export const isField = (key: Value): key is string => typeof key === "string" && isIdentifier(key) && !/^\d/.test(key);
 
-/** Returns the constructor of a composite value, applied to literals. */
-export function valueExpression(value: Exclude<Extract<Value, object>, ModelValue>): Expr {
+/** Returns the constructor of a composite value or a negative number, applied to literals; null for any other value. */
+export function valueExpression(value: Value): Expr | null {
+  if ((typeof value === "number" || typeof value === "bigint") && value < 0) return call("-.", literal(-value));
+  if (typeof value !== "object" || value.kind === "model") return null;
   if (value.kind === "set" || value.kind === "tuple")
     return { kind: value.kind, elements: value.elements.map(literal), span };
   const values = value.values.map(literal);

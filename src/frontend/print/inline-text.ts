@@ -1,7 +1,7 @@
 import type { Expr, LocalId, Program } from "../../core/ir/ir.ts";
-import { printExpression } from "../../frontend/print/index.ts";
+import { printExpression } from "./print-expression.ts";
 
-/** Returns an expression as part of a line of a proof; null if it is longer than `width` or needs another module. */
+/** Returns an expression as part of a line; null if it is longer than `width` or needs another module. */
 export function inlineText(
   program: Program,
   e: Expr,

@@ -1,0 +1,34 @@
+import { invariant } from "../../base/invariant.ts";
+import { noSpan as span } from "../../base/span.ts";
+import type { Definition } from "../../core/ir/ir.ts";
+import { printValue, type Value } from "../../core/value/index.ts";
+import type { Config } from "../../frontend/config/config.ts";
+import { parseConfig } from "../../frontend/config/parse-config.ts";
+import type { Model } from "../../frontend/model/index.ts";
+import type { Smaller } from "../../transforms/resize/smaller-problem.ts";
+import { withValues } from "../../transforms/resize/with-values.ts";
+
+/** Returns the model that poses a smaller problem, for its workers and for the configuration of its certificates.
+ *  Validation compares each certificate with the problem. */
+export function smallerModel(model: Model, { problem, values }: Smaller): Model {
+  const { lowered } = model;
+  invariant(lowered !== null, "a model with a problem has a program");
+  const program = { ...withValues(lowered.program, values), modelValues: problem.program.modelValues };
+  const find = (name: string): Definition | null => program.definitions[lowered.find(name)?.id ?? -1] ?? null;
+  let config = model.config ?? parseConfig("", "").config;
+  for (const [id, value] of values) config = assigning(config, lowered.program.definitions[id], value);
+  return { ...model, config, lowered: { ...lowered, program, find } };
+}
+
+/** Changes the entry that gives the definition its value, in place since entries order the model values; or adds one. */
+function assigning(config: Config, { name, body, instance }: Definition, value: Value): Config {
+  const text = name.slice(name.lastIndexOf("!") + 1);
+  const given = body.kind === "literal" ? printValue(body.value) : null;
+  const at = config.constants.findIndex((c) => c.name.text.split("!").at(-1) === text && printValue(c.value) === given);
+  if (at >= 0) return { ...config, constants: config.constants.with(at, { ...config.constants[at], value }) };
+  const module = instance === undefined ? null : { text: instance.module, span };
+  return {
+    ...config,
+    constants: [...config.constants, { name: { text, span }, module, arguments: null, value, span }],
+  };
+}

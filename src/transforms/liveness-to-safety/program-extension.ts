@@ -1,0 +1,107 @@
+import type { Span } from "../../base/span.ts";
+import { reference, variable, type VariableUse } from "../../core/ir/build.ts";
+import type {
+  BoundVariable,
+  Check,
+  DefId,
+  Definition,
+  Expr,
+  Level,
+  LocalId,
+  Program,
+  Variable,
+  VariableId,
+} from "../../core/ir/ir.ts";
+import { localLimit, shiftLocals } from "../../core/ir/shift-locals.ts";
+import { NameSupply } from "../text/name-supply.ts";
+
+type Operator = Pick<Definition, "level" | "parameters" | "body">;
+
+/** Adds variables and definitions to a program, as a module that extends it would. Ids and names stay unique. */
+export class ProgramExtension {
+  readonly #base: Program;
+  readonly #variables: Variable[];
+  readonly #definitions: Definition[];
+  readonly #named: Definition[] = [];
+  readonly #supply: NameSupply;
+  readonly #span: Span;
+  /** The locals of the program and the formulas are below this number. Each new definition gets a range of that size. */
+  readonly #limit: number;
+  #nextLocal: number;
+
+  /** `formulas`: those outside the program whose parts are copied. `taken`: names to avoid besides those of the program.
+   *  `span`: the location of all that is added. */
+  constructor(program: Program, formulas: readonly Expr[], taken: readonly string[], span: Span) {
+    this.#base = program;
+    this.#variables = [...program.variables];
+    this.#definitions = [...program.definitions];
+    this.#supply = new NameSupply(new Set([...taken, ...program.namespace.taken]));
+    this.#span = span;
+    this.#limit = localLimit(program, formulas);
+    this.#nextLocal = this.#limit;
+  }
+
+  variable(wish: string): VariableUse {
+    const id = this.#variables.length as VariableId; // ids are indices
+    this.#variables.push({ id, name: this.#supply.global(wish), span: this.#span });
+    return variable({ id });
+  }
+
+  bound(name: string): BoundVariable {
+    return { id: this.#nextLocal++ as LocalId, name, tuple: null }; // a number that no local has
+  }
+
+  /** Defines a formula whose bound variables come from `bound`, and returns a use of it. */
+  define(wish: string, level: Level, body: Expr): Expr {
+    return reference(this.#name(wish, { level, body, parameters: [] }));
+  }
+
+  /** Defines a state predicate, and returns the check that it is an invariant. */
+  invariant(wish: string, body: Expr): Check {
+    const definition = this.#name(wish, { level: 1, body, parameters: [] });
+    return { name: definition.name, expr: reference(definition), span: this.#span, about: "state", role: "required" };
+  }
+
+  /** Defines an operator that consists of parts of the program and the formulas. */
+  copy(wish: string, parts: Operator): Definition {
+    return this.#name(wish, this.#withOwnLocals(parts));
+  }
+
+  /** The same without a name in the namespace. */
+  hiddenCopy(name: string, parts: Operator): Definition {
+    return this.#add(name, this.#withOwnLocals(parts));
+  }
+
+  program(): Program {
+    const { namespace } = this.#base;
+    const paths = this.#named.map(({ id, name, parameters }) => [id, [{ name, arity: parameters.length }]] as const);
+    const names = [...this.#named, ...this.#variables].map(({ name }) => name);
+    return {
+      ...this.#base,
+      variables: [...this.#variables],
+      definitions: [...this.#definitions],
+      namespace: {
+        ...namespace,
+        taken: new Set([...namespace.taken, ...names]),
+        definitions: new Map([...namespace.definitions, ...paths]),
+      },
+    };
+  }
+
+  #withOwnLocals<T>(parts: T): T {
+    this.#nextLocal += this.#limit;
+    return shiftLocals(parts, this.#nextLocal - this.#limit);
+  }
+
+  #name(wish: string, parts: Operator): Definition {
+    const definition = this.#add(this.#supply.global(wish), parts);
+    this.#named.push(definition);
+    return definition;
+  }
+
+  #add(name: string, parts: Operator): Definition {
+    const id = this.#definitions.length as DefId; // ids are indices
+    this.#definitions.push({ ...parts, id, name, captured: 0, recursive: false, span: this.#span });
+    return this.#definitions[id];
+  }
+}
