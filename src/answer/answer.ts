@@ -1,7 +1,7 @@
 import type { Diagnostic } from "../core/diagnostic/index.ts";
 import type { LostState, Point } from "../analysis/compare/index.ts";
 import type { SearchStatistics } from "../search/counters.ts";
-import type { ChoicesResult, Explained, SearchEnd, WhyFair } from "../analysis/explain/index.ts";
+import type { ChoicesResult, Explained, SearchEnd, Starvation, WhyFair } from "../analysis/explain/index.ts";
 import type { CoverGoal, CoverReport } from "../analysis/test-generation/index.ts";
 import type { Circuit } from "../analysis/export/index.ts";
 import type { Refusal } from "../analysis/trace-validation/index.ts";
@@ -111,6 +111,8 @@ export interface Details {
   readonly completion?: Completion;
   /** Where a liveness property is violated: why the fairness allows the behaviour. */
   readonly fair?: WhyFair;
+  /** With `fair`: the goal that the behaviour misses, and the process that starves. */
+  readonly starvation?: Starvation;
   /** Where a property that asks for TLCGet("queue") is violated: what keeps the spec from following its log. */
   readonly end?: SearchEnd;
   /** Explains the first counterexample. */

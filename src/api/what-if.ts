@@ -1,6 +1,6 @@
 import { Budget } from "../runtime/index.ts";
 import { directoryOf, inDirectory } from "../base/path.ts";
-import { verdictOfTrace } from "../analysis/explain/index.ts";
+import { nameSteps, verdictOfTrace } from "../analysis/explain/index.ts";
 import { checkBounded } from "../engines/bmc/check-bounded.ts";
 import { type Counterexample, isCounterexample, type Verdict } from "../eval/verdict/verdict.ts";
 import { createEvaluator, EvaluationError } from "../eval/explicit/index.ts";
@@ -19,6 +19,8 @@ export interface WhatIf {
   readonly problem: Problem;
   /** The initial states, or the states that Next allows after `before`, each with its action. Throws `EvaluationError`. */
   next(before: TraceState | null): readonly TraceState[];
+  /** `next`, with the innermost action of each step as its label. */
+  namedNext(before: TraceState | null): readonly TraceState[];
   /** A behaviour that begins with all of `path` and goes on to the violation that `goal` shows, with as few steps as
    *  possible and up to `length` more; a loop begins behind the path. Else the verdict that says how far there is none.
    *  `path` is a behaviour. */
@@ -33,10 +35,16 @@ export function whatIf(model: Model): WhatIf | null {
   if (problem?.init == null || problem.next === null) return null;
   const { init, next } = problem;
   const evaluator = createEvaluator(problem.program);
+  const variables = problem.program.variables.map(({ name }) => name);
+  const successors: WhatIf["next"] = (before) =>
+    distinct(before === null ? evaluator.initialStates(init) : evaluator.successors(next, before.values));
   return {
     problem,
-    next: (before) =>
-      distinct(before === null ? evaluator.initialStates(init) : evaluator.successors(next, before.values)),
+    next: successors,
+    namedNext: (before) =>
+      successors(before).map((state) =>
+        before === null ? state : nameSteps(problem, { variables, states: [before, state] }).states[1],
+      ),
     complete: async (path, goal, length, seconds) => {
       const shown = verdictOfTrace(problem, goal);
       if (shown.kind !== "error") return unknown("this trace shows no violation");

@@ -309,8 +309,15 @@ export const tuning = {
     configure: 10,
     /** Types to suggest for variables that a candidate invariant leaves open. */
     types: 20,
-    /** Each half of the explanation in a trace page: a page without one is better than none. */
+    /** Each part of the explanation in a trace page: a page without one is better than none. */
     pageExplanation: 4,
+    /** Following the guards of a counterexample, from its end. */
+    guards: 10,
+    /** The process that starves in a lasso. */
+    starvation: 1,
+    /** The inner actions of all steps of a trace, and one test before it tries the step's own values for a large set. */
+    stepNames: 2,
+    stepChoice: 0.05,
     /** Whether Houdini's invariant implies the properties. Without an answer it still serves IC3 as a lemma. */
     houdiniSafety: 30,
     /** The same factor, for budgets that a caller states as time. */

@@ -3,6 +3,7 @@ import { pathToFileURL } from "node:url";
 import type { Page } from "playwright-core";
 import { afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { talus } from "../cli/talus.ts";
+import { specs } from "../engines/explain/explained.ts";
 import { hasBrowser, open } from "./browser.ts";
 
 /** Five servers take turns to broadcast; the only behaviour violates the invariant after 40 steps. */
@@ -159,5 +160,63 @@ describe.runIf(hasBrowser)("40 steps of five servers at 1366 x 850", () => {
     expect(await texts(".current")).toEqual(["State 36", "7", "7"]);
     await openTab("Messages");
     expect(await boxes(".message")).toHaveLength(11);
+  });
+});
+
+describe.runIf(hasBrowser)("explanations at 1366 x 768", () => {
+  let complaints: readonly string[];
+  afterEach(() => expect(complaints).toEqual([]));
+
+  async function show(name: string, options: string, files = specs): Promise<void> {
+    const { directory } = await talus.run(`explore ${name}.tla --html --workers 1 ${options}`.trim().split(" "), files);
+    ({ page, complaints } = await open(pathToFileURL(join(directory, `${name}_Trace1.html`)).href));
+    await page.setViewportSize({ width: 1366, height: 768 });
+  }
+
+  test("a double charge marks its stale reads, and shows only the changed field", async () => {
+    await show("Payments", "--const Keys={k1}");
+    const steps = await texts(".steps li");
+    expect(steps.filter((step) => step.includes("Check"))).toEqual(["6Check(w1)●", "8Check(w2)reads●"]);
+    expect(steps[3]).toBe("4Accept(w1, client → api)●");
+    expect(await visible(".race li")).toBe(3);
+    expect(await texts("td.changed summary")).toContain('.pc "charge" "commit"');
+    await page.click("td.changed summary:has-text('.pc')");
+    await page.waitForSelector("td.changed li");
+    expect(await texts("td.changed li")).toEqual(["key |-> k1", 'pc |-> "commit"']);
+    await page.click(".race button >> nth=0");
+    expect(await texts("[aria-current] .number")).toEqual(["8"]);
+  });
+
+  test("a PlusCal lasso starts with the starving process, has pc with the locals, and marks its loop", async () => {
+    await show("MSQueue", "--config MSQueue_Live.cfg");
+    expect((await texts(".why p"))[0]).toMatch(/^Process c1 starves/);
+    const names = await each<string>(
+      ".state table",
+      "[...e.querySelectorAll('.name')].map((n) => n.textContent).join(' ')",
+    );
+    expect(names).toEqual(["pc node t nx sent", "pc h ct cn got", "next val", "head tail free fresh ghost"]);
+    expect(await visible(".state .name")).toBe(17);
+    await openTab("All states");
+    const [[span], columns] = await Promise.all([".loop-span", "th.loop"].map(boxes));
+    expect(columns).toHaveLength((await boxes(".steps li.loop")).length);
+    expect(span.left).toBeCloseTo(columns[0].left, 0);
+    expect(span.right).toBeCloseTo(columns[columns.length - 1].right, 0);
+  });
+
+  test("a refinement shows the abstract state; nested values fold, and stay text", async () => {
+    const markup = '"<img src=x onerror=alert(1)>"';
+    const config = specs["Chain.cfg"].replace("Value={v1}", "Value <- Nested");
+    const nested = `Nested == {[body |-> [first |-> ${markup}, second |-> ${markup}]]}\nRefinesLog ==`;
+    const files = { ...specs, "Chain.cfg": config, "Chain.tla": specs["Chain.tla"].replace("RefinesLog ==", nested) };
+    await show("Chain", "", files);
+    expect(await texts(".abstract th")).toEqual(["Log", "before", "after", "log", "commit", "seen"]);
+    expect(await page.innerText(".why")).toContain("Nearest action: L!Read(c1)");
+    for (const depth of [1, 2, 3]) await page.click(`td.changed ${"details ".repeat(depth)}> summary`);
+    await page.waitForSelector("td.changed details details details li");
+    expect(await texts("td.changed details details details li")).toEqual([
+      `first |-> ${markup}`,
+      `second |-> ${markup}`,
+    ]);
+    expect(await page.locator("img").count()).toBe(0);
   });
 });

@@ -111,7 +111,7 @@ Never == ~done
   await page.click("text=Messages");
   expect(await page.locator(".sent span").allTextContents()).toEqual(["ask"]);
   expect(await page.locator(".message:not(.open)").count()).toBe(1);
-  expect(await page.textContent("[aria-current=step]")).toContain("Take a → b");
+  expect(await page.textContent("[aria-current=step]")).toContain("Take(a → b)");
   const run = await talus.run(["explore", "Ping.tla", "--inv", "Never", "--graph"], { "Ping.tla": text });
   expect(readFileSync(join(run.directory, "Ping_Graph.dot"), "utf8")).toContain('1 -> 2 [label="Ask", color=red];');
   const graph = await open(addressOf(join(run.directory, "Ping_Graph.html")));

@@ -26,8 +26,8 @@ export interface FlowState {
   readonly places: readonly TracePlace[];
   /** Those of them that were not so in the state before: the step to this state matters because of these. */
   readonly fresh: readonly TracePlace[];
-  /** Where there are such: the places of the state before that the conditions of the step look at. They are not
-   *  followed further. */
+  /** Where there are such: the places of the state before that the conditions of the step look at. `followGuards`
+   *  follows them. */
   readonly when: readonly TracePlace[];
 }
 
@@ -94,7 +94,8 @@ function placesAt(
   return [...places.values()];
 }
 
-function placeOf(read: Read, trace: Trace, chosen: boolean): TracePlace {
+/** The location that a read names, with its text. */
+export function placeOf(read: Read, trace: Trace, chosen: boolean): TracePlace {
   const { variable, path, value } = read;
   return {
     variable,
@@ -106,7 +107,7 @@ function placeOf(read: Read, trace: Trace, chosen: boolean): TracePlace {
 }
 
 /** Without the places inside other ones. */
-function withoutParts(places: readonly TracePlace[]): TracePlace[] {
+export function withoutParts<T extends TracePlace>(places: readonly T[]): T[] {
   const isInside = (p: TracePlace, q: TracePlace): boolean =>
     q.variable === p.variable && q.path.length < p.path.length && q.path.every((key, i) => equalValues(key, p.path[i]));
   return places.filter((p) => !places.some((q) => isInside(p, q)));

@@ -21,7 +21,16 @@ export function guardsOf(scene: Scene, part: Part): readonly Read[] {
       const taken = instancesOf(scene, expr.bindings, frames, 2000)?.find(
         (i) => evaluate(scene, { expr: expr.body, frames: i.frames }) === true,
       );
-      return taken === undefined ? [] : guardsOf(scene, { expr: expr.body, frames: taken.frames });
+      if (taken === undefined) return [];
+      const sets = expr.bindings.flatMap(({ set }) => readsOf(scene, { expr: set, frames }));
+      return [...sets, ...guardsOf(scene, { expr: expr.body, frames: taken.frames })];
+    }
+    case "case": {
+      const at = expr.arms.findIndex(({ guard }) => evaluate(scene, { expr: guard, frames }) === true);
+      const tested = at < 0 ? expr.arms : expr.arms.slice(0, at + 1);
+      const taken = at < 0 ? expr.other : expr.arms[at].value;
+      const guards = tested.flatMap(({ guard }) => readsOf(scene, { expr: guard, frames }));
+      return taken === null ? guards : [...guards, ...inner(taken)];
     }
     case "if": {
       const truth = evaluate(scene, { expr: expr.condition, frames });

@@ -2,10 +2,15 @@
 // to the values (explicit evaluator only), and what it follows from: the places of each state that decide it
 // (NOTE(flow)) and the choices that force it, from a core of the unrolled spec (NOTE(choices));
 // docs/internals/analyses.md. Start reading at `explain-counterexample.ts`, then `because.ts`, `flow.ts`, `choices.ts`.
-export { type Explained, explainCounterexample, explainSoon } from "./explain-counterexample.ts";
-export type { Why } from "./why.ts";
+export { type Explained, explainCounterexample, explainSoon, type GuardFlow } from "./explain-counterexample.ts";
+export { type Why, whyLasso } from "./why.ts";
+export { nameSteps } from "./name-steps.ts";
+export type { EnablingStep } from "./follow-guards.ts";
+export type { Race } from "./races.ts";
+export type { Refinement } from "./refinement.ts";
+export type { Starvation } from "./starvation.ts";
 export { type TraceVerdict, verdictOfTrace } from "./verdict-of-trace.ts";
-export { type IdleAction, type WhyFair, whyFair } from "./why-fair.ts";
+export type { IdleAction, WhyFair } from "./why-fair.ts";
 export { type SearchEnd, searchEnd } from "./search-end.ts";
 export { type DisabledAction, disabledActions, type Label } from "./disabled.ts";
 export { makeScene } from "./scene.ts";

@@ -27,7 +27,7 @@ export interface Scene {
 }
 
 /** One evaluator for each program, since making one costs more than a question to it. */
-const evaluatorOf = perProgram((program) =>
+export const evaluatorOf = perProgram((program) =>
   createLevelled(program, { enumerationSeconds: tuning.integers.explanation }),
 );
 

@@ -9,24 +9,33 @@ import { evaluate, instancesOf, type Scene } from "./scene.ts";
 /** The part of a next-state relation that a step with this label takes: the action with its arguments bound. A step may
  *  be one of several actions; it is the labelled one that is told of. The relation as a whole where none is found. */
 export function takenPart(scene: Scene, next: Expr, action: ActionLabel | null): Part {
-  const whole: Part = { expr: next, frames: [] };
+  return takenAction(scene, next, action).part;
+}
+
+/** An action with its arguments bound, and the sets that they were chosen from. */
+interface Taken {
+  readonly part: Part;
+  readonly sets: readonly Part[];
+}
+
+/** `takenPart`, with the sets of the quantifiers around it. */
+export function takenAction(scene: Scene, next: Expr, action: ActionLabel | null): Taken {
+  const whole: Taken = { part: { expr: next, frames: [] }, sets: [] };
   if (action === null) return whole;
   const wanted = action.arguments.map((a) => printValue(a.value)).join(", ");
-  let named: Part | null = null;
-  let exact: Part | null = null;
-  visit(scene, whole, { name: "Next", arguments: [] }, (part, label) => {
+  let named: Taken | null = null;
+  let exact: Taken | null = null;
+  visit(scene, whole.part, { name: "Next", arguments: [], sets: [] }, (part, label) => {
     if (label.name !== action.name) return false;
-    named ??= part;
-    if (label.arguments.join(", ") === wanted) exact = part;
+    named ??= { part, sets: label.sets };
+    if (label.arguments.join(", ") === wanted) exact = { part, sets: label.sets };
     return exact !== null;
   });
   return exact ?? named ?? whole;
 }
 
-type Named = Pick<Label, "name" | "arguments">;
-
 /** Visits the alternatives that hold over the step, until `found` says so. */
-function visit(scene: Scene, part: Part, label: Named, found: (part: Part, label: Named) => boolean): boolean {
+function visit(scene: Scene, part: Part, label: Label, found: (part: Part, label: Label) => boolean): boolean {
   const { expr, frames } = part;
   const holds = (p: Part): boolean => evaluate(scene, p) === true;
   switch (expr.kind) {
@@ -42,7 +51,11 @@ function visit(scene: Scene, part: Part, label: Named, found: (part: Part, label
           visit(
             scene,
             inside,
-            { ...label, arguments: [...label.arguments, ...i.bound.map((b) => printValue(b.value))] },
+            {
+              ...label,
+              sets: [...label.sets, ...expr.bindings.map(({ set }) => ({ expr: set, frames }))],
+              arguments: [...label.arguments, ...i.bound.map((b) => printValue(b.value))],
+            },
             found,
           )
         );
@@ -55,7 +68,12 @@ function visit(scene: Scene, part: Part, label: Named, found: (part: Part, label
     case "apply-local": {
       const unfolded = isOfLibrary(scene, expr) ? null : unfold(scene.program, part);
       if (unfolded === null) return found(part, label);
-      return visit(scene, unfolded, expr.kind === "apply" ? applied(scene, expr, frames) : label, found);
+      return visit(
+        scene,
+        unfolded,
+        expr.kind === "apply" ? { ...label, ...applied(scene, expr, frames) } : label,
+        found,
+      );
     }
     default:
       return found(part, label);

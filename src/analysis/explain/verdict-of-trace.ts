@@ -21,8 +21,12 @@ export function verdictOfTrace(problem: Problem, trace: Trace): TraceVerdict {
   const replay = replayTrace(problem, trace);
   if (replay.kind !== "accepted") return { kind: "refused", replay };
   const { evaluator, atLevel } = createLevelled(problem.program);
+  const { loop, states } = trace;
+  const lacksBack = loop !== undefined && loop < states.length - 1 && trace.back == null;
+  atLevel(states.length);
   const named: Trace = {
     ...trace,
+    ...(lacksBack ? { back: actionOf(problem, evaluator, states[states.length - 1].values, states[loop].values) } : {}),
     states: trace.states.map((s, i) => {
       atLevel(i);
       return i === 0 || s.action !== null

@@ -3,8 +3,9 @@ import type { Sources } from "../../core/diagnostic/index.ts";
 import { EvaluationError } from "../../eval/explicit/index.ts";
 import type { Expr, Problem, Program } from "../../core/ir/ir.ts";
 import type { Trace } from "../../core/trace/index.ts";
-import { equalValues } from "../../core/value/index.ts";
-import { type DisabledAction, disabledActions } from "./disabled.ts";
+import { equalValues, printValue } from "../../core/value/index.ts";
+import { applied, type DisabledAction, disabledActions } from "./disabled.ts";
+import { readsOf } from "./reads.ts";
 import { evaluate, instancesOf, makeScene, type Scene } from "./scene.ts";
 import { sourceText } from "../../eval/problem/source-text.ts";
 
@@ -21,6 +22,8 @@ export interface IdleAction {
   readonly stronger: string | null;
   /** The parts of the action that keep it from having a step there; empty where they were not asked for. */
   readonly parts: readonly DisabledAction[];
+  /** Whether it is an action of the process that starves; absent if no such process is known. */
+  readonly starves?: boolean;
 }
 
 /** Why a behaviour that repeats itself is one that the fairness of the spec allows. */
@@ -35,9 +38,15 @@ export type WhyFair =
   /** The fairness is not made of WF and SF, or a part of it has no value. */
   | { readonly kind: "unknown" };
 
-/** Actions that are possible in some state of the loop come first. `withParts`: find the
+/** The actions of the `starving` process come first, then those that are possible in some state of the loop. `withParts`: find the
  *  `parts` of each, too, which may cost much for an action with many choices. Asks the explicit evaluator about each state and step of the loop. */
-export function whyFair(problem: Problem, trace: Trace, sources: Sources, withParts: boolean): WhyFair {
+export function whyFair(
+  problem: Problem,
+  trace: Trace,
+  sources: Sources,
+  withParts: boolean,
+  starving: string | null,
+): WhyFair {
   const { program, fairness } = problem;
   const { states, loop = states.length - 1 } = trace;
   const scenes = states.map(({ values }, i) => makeScene(program, sources, values, null, i + 1)).slice(loop);
@@ -47,13 +56,30 @@ export function whyFair(problem: Problem, trace: Trace, sources: Sources, withPa
   const steps = scenes.map((scene, i) =>
     makeScene(program, sources, scene.values, scenes[(i + 1) % scenes.length].values, loop + i + 1),
   );
-  const idle = conditions.flatMap((c) =>
-    c === null || isTaken(c, steps) ? [] : [idleAction(c, scenes, loop, withParts)],
-  );
+  const idle = conditions.flatMap((c) => {
+    if (c === null || isTaken(c, steps)) return [];
+    const action = idleAction(c, scenes, loop, withParts);
+    return [action && starving !== null ? { ...action, starves: isOfProcess(scenes[0], c.action, starving) } : action];
+  });
   const known = idle.filter((action) => action !== null);
-  const actions = [...known.filter((a) => a.stronger !== null), ...known.filter((a) => a.stronger === null)];
+  const actions = known.toSorted((a, b) => rank(a) - rank(b));
   if (actions.length < idle.length) return { kind: "unknown" };
   return actions.length === 0 ? { kind: "taken" } : { kind: "idle", actions };
+}
+
+const rank = ({ starves, stronger }: IdleAction): number => (starves === true ? 0 : 2) + (stronger === null ? 1 : 0);
+
+/** Whether an action has the process as its first argument, or else as its outermost bound variable, or reads only its `pc`. */
+function isOfProcess(scene: Scene, action: Part, process: string): boolean {
+  const { expr, frames } = action;
+  const [first] = expr.kind === "apply" ? applied(scene, expr, frames).arguments : [];
+  if (first !== undefined) return first === process;
+  const bound = frames.flatMap((frame) => (frame.kind === "definitions" && !frame.isLet ? frame.definitions : []));
+  const [outermost] = bound.flatMap(({ body }) => (body.kind === "literal" ? [body.value] : []));
+  if (outermost !== undefined) return printValue(outermost) === process;
+  const isCounter = (variable: number): boolean => scene.program.variables[variable].name === "pc";
+  const keys = readsOf(scene, action).flatMap(({ variable, path }) => (isCounter(variable) ? path.slice(0, 1) : []));
+  return keys.length > 0 && keys.every((key) => printValue(key) === process);
 }
 
 function withoutFairness({ program, next }: Problem, scenes: readonly Scene[], last: number): WhyFair {

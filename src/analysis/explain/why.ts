@@ -7,19 +7,22 @@ import type { Counterexample } from "../../eval/verdict/verdict.ts";
 import { because } from "./because.ts";
 import { type DisabledAction, disabledActions } from "./disabled.ts";
 import { type Erring, erringAction, erringPart } from "./erring.ts";
+import { nameSteps } from "./name-steps.ts";
 import type { Reason } from "./reason.ts";
 import { type Read, readsOf } from "./reads.ts";
+import { type Refinement, refinementOf } from "./refinement.ts";
+import { type Starvation, starvationOf } from "./starvation.ts";
 import { makeScene, type Scene } from "./scene.ts";
 import { type WhyFair, whyFair } from "./why-fair.ts";
 
 /** What went wrong at the end of a counterexample, down to the values. `reads` are the places of the last state (or
  *  step) that this depends on. */
 export type Why = { readonly reads: readonly Read[] } & (
-  | { readonly kind: "property"; readonly property: string; readonly reason: Reason }
+  | { readonly kind: "property"; readonly property: string; readonly reason: Reason; readonly refinement?: Refinement }
   | { readonly kind: "deadlock"; readonly actions: readonly DisabledAction[] }
   | { readonly kind: "error"; readonly diagnostic: Diagnostic; readonly erring: Erring | null }
   /** Of a behaviour that violates a liveness property: why the fairness of the spec allows it. */
-  | { readonly kind: "fair"; readonly fair: WhyFair }
+  | { readonly kind: "fair"; readonly fair: WhyFair; readonly starvation?: Starvation }
 );
 
 /** The property that a verdict is about, with the action properties and constraints that are judged over a step. */
@@ -47,14 +50,17 @@ export function whyOf(problem: Problem, verdict: Counterexample, sources: Source
     }
     case "violated": {
       if (verdict.of === "liveness")
-        return { kind: "fair", fair: whyFair(problem, verdict.trace, sources, true), reads: [] };
+        return { kind: "fair", ...whyLasso(problem, verdict.trace, verdict.property, sources, true), reads: [] };
       const { property, overStep } = found(judged, verdict.property);
       const scene = sceneFor(problem, verdict.trace, sources, overStep);
       const part: Part = { expr: property.expr, frames: [] };
+      const step = overStep ? nameSteps(problem, verdict.trace).states[states.length - 1].action : null;
+      const refinement = overStep ? refinementOf(scene, part, step?.name ?? "") : null;
       return {
         kind: "property",
         property: verdict.property,
         reason: because(scene, part, false),
+        ...(refinement === null ? {} : { refinement }),
         reads: readsOf(scene, part),
       };
     }
@@ -72,6 +78,19 @@ export function whyOf(problem: Problem, verdict: Counterexample, sources: Source
       return { kind: "error", diagnostic, erring: erringPart(scene, part, diagnostic), reads: readsOf(scene, part) };
     }
   }
+}
+
+/** The goal that a lasso misses, and why the fairness allows that; the conditions of the starving process come first. */
+export function whyLasso(
+  problem: Problem,
+  trace: Trace,
+  property: string,
+  sources: Sources,
+  withParts: boolean,
+): { readonly fair: WhyFair; readonly starvation?: Starvation } {
+  const starvation = starvationOf(problem, trace, property, sources);
+  const fair = whyFair(problem, trace, sources, withParts, starvation?.process ?? null);
+  return starvation === null ? { fair } : { fair, starvation };
 }
 
 /** An Assert that fails may stand in an invariant or another property: its verdict does not say which. */

@@ -5,18 +5,32 @@ import type {
   Explained,
   NamedValue,
   TracePlace,
+  Race,
   Reason,
+  Refinement,
+  Starvation,
   Why,
 } from "../../analysis/explain/index.ts";
 import { actionText, changesAt, type Trace } from "../../core/trace/index.ts";
-import { fairnessSentences } from "./fairness.ts";
-import { printValue } from "../../core/value/index.ts";
+import { fairnessSentences, starvationSentences } from "./fairness.ts";
+import type { RaceJson } from "./race-events.ts";
+import { printValue, type Value } from "../../core/value/index.ts";
 
 /** What fails, as JSON; values are TLA+ text, places `Spec.tla:279:5`. */
 export type WhyJson =
-  | { readonly kind: "property"; readonly property: string; readonly reason: ReasonJson }
+  | {
+      readonly kind: "property";
+      readonly property: string;
+      readonly reason: ReasonJson;
+      readonly refinement?: RefinementJson;
+    }
   | { readonly kind: "deadlock"; readonly actions: readonly DisabledJson[] }
-  | { readonly kind: "fair"; readonly reasons: readonly string[]; readonly actions: readonly DisabledJson[] }
+  | {
+      readonly kind: "fair";
+      readonly reasons: readonly string[];
+      readonly actions: readonly DisabledJson[];
+      readonly starvation?: StarvationJson;
+    }
   | {
       readonly kind: "error";
       readonly message: string;
@@ -26,6 +40,26 @@ export type WhyJson =
       readonly values: readonly ValueJson[];
       readonly condition: ReasonJson | null;
     };
+
+/** The failing step in terms of the abstract spec; a value is null where the refinement mapping has none. */
+export interface RefinementJson {
+  readonly module: string;
+  readonly variables: readonly {
+    readonly name: string;
+    readonly before: string | null;
+    readonly after: string | null;
+  }[];
+  readonly action: string;
+  readonly reasons: readonly ReasonJson[];
+  readonly others: readonly string[];
+}
+
+export interface StarvationJson {
+  readonly process: string | null;
+  readonly goal: string;
+  readonly since: number;
+  readonly sentences: readonly string[];
+}
 
 export type ReasonJson = LeafJson | BecauseJson;
 
@@ -60,7 +94,7 @@ export interface ValueJson {
 
 /** The `explanation` of the `--json` object; values are TLA+ text. */
 export function explanationJson(
-  { verdict: { trace }, why, flow }: Explained,
+  { verdict: { trace }, why, flow, guards }: Explained,
   choices: ChoicesResult,
   sources: Sources,
 ): unknown {
@@ -83,6 +117,13 @@ export function explanationJson(
             },
           ],
     ),
+    enabling: guards.enabling.map(({ state, writes, inputs }) => ({
+      state,
+      places: writes.map(({ text, readBy }) => ({ text, readBy })),
+      inputs: inputs.map(({ text }) => text),
+    })),
+    guardsFrom: guards.from,
+    races: guards.races.map(raceJson),
     places: flow.map((s) => s.places.map((p) => p.text)),
     choices:
       choices.kind === "unknown"
@@ -122,7 +163,12 @@ function placeJson(p: TracePlace): unknown {
 export function whyJson(why: Why, sources: Sources): WhyJson {
   switch (why.kind) {
     case "property":
-      return { kind: why.kind, property: why.property, reason: reasonJson(why.reason, sources) };
+      return {
+        kind: why.kind,
+        property: why.property,
+        reason: reasonJson(why.reason, sources),
+        ...(why.refinement && { refinement: refinementJson(why.refinement, sources) }),
+      };
     case "deadlock":
       return {
         kind: why.kind,
@@ -131,6 +177,7 @@ export function whyJson(why: Why, sources: Sources): WhyJson {
     case "fair":
       return {
         kind: why.kind,
+        ...(why.starvation && { starvation: starvationJson(why.starvation) }),
         reasons: fairnessSentences(why.fair),
         actions:
           why.fair.kind === "idle" ? why.fair.actions.flatMap((a) => a.parts.map((p) => disabledJson(p, sources))) : [],
@@ -146,6 +193,29 @@ export function whyJson(why: Why, sources: Sources): WhyJson {
         condition: why.erring?.condition == null ? null : reasonJson(why.erring.condition, sources),
       };
   }
+}
+
+const textOrNull = (value: Value | null): string | null => (value === null ? null : printValue(value));
+
+export function raceJson(race: Race): RaceJson {
+  return { ...race, value: printValue(race.value), written: textOrNull(race.written) };
+}
+
+export function starvationJson(starvation: Starvation): StarvationJson {
+  const { process, goal, since } = starvation;
+  return { process, goal, since, sentences: starvationSentences(starvation) };
+}
+
+function refinementJson(refinement: Refinement, sources: Sources): RefinementJson {
+  return {
+    ...refinement,
+    variables: refinement.variables.map(({ name, before, after }) => ({
+      name,
+      before: textOrNull(before),
+      after: textOrNull(after),
+    })),
+    reasons: refinement.reasons.map((reason) => reasonJson(reason, sources)),
+  };
 }
 
 function disabledJson({ action, choices, reason }: DisabledAction, sources: Sources): DisabledJson {

@@ -1,5 +1,5 @@
 import { absurd } from "../../base/invariant.ts";
-import type { IdleAction, WhyFair } from "../../analysis/explain/index.ts";
+import type { IdleAction, Starvation, WhyFair } from "../../analysis/explain/index.ts";
 
 /** Fairness conditions that are told of one by one. */
 const most = 5;
@@ -28,6 +28,19 @@ export function fairnessSentences(fair: WhyFair): readonly string[] {
     default:
       return absurd(fair);
   }
+}
+
+/** Who waits for what in a lasso, as sentences. */
+export function starvationSentences({ process, trigger, goal, since, recurs, actions }: Starvation): readonly string[] {
+  const state = `state ${since + 1}`;
+  const missed = recurs
+    ? `${goal} is false in ${state}, which the loop repeats forever.`
+    : trigger !== null
+      ? `${trigger} holds in ${state}, but ${goal} never holds from then on.`
+      : `${goal} never holds${since === 0 ? "" : ` from ${state} on`}.`;
+  if (process === null) return [missed];
+  const steps = actions.length === 0 ? "takes no step" : `keeps taking ${actions.join(", ")}`;
+  return [`Process ${process} ${recurs ? "never settles" : "starves"}: ${missed}`, `In the loop, ${process} ${steps}.`];
 }
 
 /** `WF_vars(Receive) allows this behaviour: Receive is disabled in state 3.` */

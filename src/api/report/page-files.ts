@@ -1,4 +1,4 @@
-import { verdictOfTrace } from "../../analysis/explain/index.ts";
+import { nameSteps, verdictOfTrace } from "../../analysis/explain/index.ts";
 import { isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
 import { pose } from "../../frontend/model/index.ts";
 import type { Answer, Checked } from "../../answer/answer.ts";
@@ -30,7 +30,7 @@ function pagesOf(answer: Answer): readonly TracePage[] {
   const judged = problem && verdictOfTrace(problem, trace);
   if (judged?.kind === "error" && problem !== null) return [pageOfCounterexample(model, problem, judged.verdict)];
   const [finding] = toText(answer, { color: false, width: Infinity, brief: true }).split("\n");
-  return [pageOfTrace(model, trace, finding)];
+  return [pageOfTrace(model, nameSteps(problem, trace), finding)];
 }
 
 function counterexamplesOf({ model, problem, verdict, others, shown, details }: Checked): readonly TracePage[] {

@@ -8,8 +8,7 @@ import { layoutOf, sections, titleOf } from "./text/explain-text.ts";
 
 /** The explanation of a counterexample as a section of a log in Markdown. */
 export function recordOf({ model }: Checked, { explained, choices, from }: Explanation, date: Date): string {
-  const { verdict, why } = explained;
-  const { trace } = verdict;
+  const { verdict, named: trace, why } = explained;
   const parts = sections(explained, choices, layoutOf(false, 120, model.sources));
   const property =
     verdict.kind === "violated"

@@ -1,10 +1,13 @@
 import { absurd } from "../../base/invariant.ts";
+import { remember } from "../../base/remember.ts";
+import type { Span } from "../../base/span.ts";
+import { nameSteps } from "../../analysis/explain/index.ts";
 import { describePlace, diagnosticToJson, type Sources } from "../../core/diagnostic/index.ts";
 import { describe } from "../../certificate/induction/obligation.ts";
 import type { FailingConjunct } from "../../eval/replay/index.ts";
 import { restrictionText } from "../../eval/verdict/restriction.ts";
 import { type Counterexample, isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
-import { type Trace, toItf, valueToItf } from "../../core/trace/index.ts";
+import { actionText, type Trace, toItf, valueToItf } from "../../core/trace/index.ts";
 import { printValue } from "../../core/value/index.ts";
 import type {
   Answer,
@@ -19,7 +22,7 @@ import type {
   Replayed,
 } from "../../answer/answer.ts";
 import { cutText, goalText } from "./cover-words.ts";
-import { explanationJson } from "./explain-json.ts";
+import { explanationJson, starvationJson } from "./explain-json.ts";
 import { fairnessSentences } from "./fairness.ts";
 import { headline } from "../../answer/headline.ts";
 import { profileJson } from "./profile-json.ts";
@@ -73,6 +76,7 @@ function checkedFields(answer: Checked): Partial<Report> {
     solver,
     ...(trusted === null ? {} : { trusted }),
     trace: trace === null ? null : toItf(trace, { source: model.request.spec, description: headline(verdict) }, model),
+    ...(found === null ? {} : innerActionsField(found, answer)),
     replayed: trace === null ? null : true,
     reason: details.exported === undefined && details.horn === undefined ? reasonOf(verdict) : null,
     invariant: proof?.invariant ?? null,
@@ -87,6 +91,20 @@ function checkedFields(answer: Checked): Partial<Report> {
     within: ("within" in verdict ? (verdict.within ?? []) : []).map((r) => restrictionText([r])),
     ...(details.induction === undefined ? {} : notInductive(details.induction)),
   };
+}
+
+/** The steps whose innermost action is not the label that `trace` has. */
+function innerActionsField(trace: Trace, { problem, model }: Checked): Partial<Report> {
+  const named = nameSteps(problem, trace);
+  if (named === trace) return {};
+  const placeOf = remember((span: Span) => describePlace(span, model.sources));
+  const labels = [...named.states.map(({ action }) => action), named.back];
+  const innerActions = labels.flatMap((action, state) =>
+    action == null || action === (trace.states[state]?.action ?? trace.back)
+      ? []
+      : [{ state, action: actionText(action), place: placeOf(action.span) }],
+  );
+  return { innerActions };
 }
 
 /** The field is not called `obligations`: that is the list of `induct`'s solver queries. */
@@ -197,6 +215,7 @@ function detailFields({ details, model }: Checked): Partial<Report> {
     ...(details.completion === undefined ? {} : { completion: details.completion }),
     ...(isShortest === undefined ? {} : { shortest: isShortest }),
     ...(fair === undefined ? {} : { fairness: fairnessSentences(fair) }),
+    ...(details.starvation === undefined ? {} : { starvation: starvationJson(details.starvation) }),
     ...(induction === undefined ? {} : { obligations: obligationsJson(induction), missing: induction.missing }),
     ...(explanation === undefined || "refused" in explanation
       ? {}

@@ -1,11 +1,12 @@
 import { tuning } from "../../runtime/index.ts";
-import { type Explained, explainSoon } from "../../analysis/explain/index.ts";
+import { type Explained, explainSoon, nameSteps } from "../../analysis/explain/index.ts";
 import { type Counterexample, isCounterexample } from "../../eval/verdict/verdict.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Model, ModelRequest } from "../../frontend/model/index.ts";
-import { type PackedTrace, packTrace, type Trace } from "../../core/trace/index.ts";
+import { byProcess, type PackedTrace, packTrace, type Trace } from "../../core/trace/index.ts";
 import { printValue } from "../../core/value/index.ts";
-import { whyJson, type WhyJson } from "./explain-json.ts";
+import { raceJson, whyJson, type WhyJson } from "./explain-json.ts";
+import type { RaceJson } from "./race-events.ts";
 import { headline } from "../../answer/headline.ts";
 import { version } from "./version.ts";
 
@@ -23,6 +24,11 @@ export interface TracePage {
   readonly why: WhyJson | null;
   /** For each state, the places that the failure follows from. */
   readonly places: readonly (readonly PagePlace[])[];
+  /** The steps that matter only through the guards of later ones; `decides`: from other values than those it writes. */
+  readonly enabling?: readonly { readonly state: number; readonly decides: boolean }[];
+  readonly races?: readonly RaceJson[];
+  /** For each process of a PlusCal algorithm, in the order of the domain of `pc`, the variables that it declares. */
+  readonly locals?: readonly (readonly string[])[];
   /** Columns that ALIAS adds, with the text of their value in each state. */
   readonly aliases: readonly { readonly name: string; readonly values: readonly string[] }[];
   /** Where the model can be read from again; a page then answers questions about it. */
@@ -46,10 +52,12 @@ export function pageOfCounterexample(
   shown: (trace: Trace) => Trace = (trace) => trace,
   explained?: Explained,
 ): TracePage {
-  const page = { ...pageOfTrace(model, verdict.trace, headline(verdict), shown), fails: true };
+  const named = packTrace(nameSteps(problem, verdict.trace));
+  const page = { ...pageOf(model, verdict.trace, headline(verdict), shown), trace: named, fails: true };
   // an invariant of traces is about a variable that the trace does not have
   if (!isCounterexample(verdict) || verdict.trace.variables.length < problem.program.variables.length) return page;
-  const { why, flow } = explained ?? explainSoon(problem, verdict, model.sources, tuning.budgets.pageExplanation);
+  const { why, flow, guards } =
+    explained ?? explainSoon(problem, verdict, model.sources, tuning.budgets.pageExplanation);
   const places = (flow ?? []).map(({ places: all, fresh }) =>
     all.map((place) => ({
       variable: place.variable,
@@ -57,7 +65,14 @@ export function pageOfCounterexample(
       fresh: fresh.some((f) => f.text === place.text),
     })),
   );
-  return { ...page, why: why && whyJson(why, model.sources), places };
+  const enabling = (guards?.enabling ?? []).map(({ state, inputs }) => ({ state, decides: inputs.length > 0 }));
+  return {
+    ...page,
+    why: why && whyJson(why, model.sources),
+    places,
+    enabling,
+    races: (guards?.races ?? []).map(raceJson),
+  };
 }
 
 /** The page of any trace of the model. */
@@ -67,11 +82,17 @@ export function pageOfTrace(
   finding: string,
   shown: (trace: Trace) => Trace = (t) => t,
 ): TracePage {
+  return { ...pageOf(model, trace, finding, shown), trace: packTrace(trace) };
+}
+
+function pageOf(model: Model, trace: Trace, finding: string, shown: (trace: Trace) => Trace): Omit<TracePage, "trace"> {
   return {
     version,
     spec: model.name,
     finding,
-    trace: packTrace(trace),
+    locals: byProcess(trace, model.algorithms)
+      .slice(1)
+      .map(({ declared }) => declared),
     fails: false,
     why: null,
     places: [],

@@ -29,7 +29,7 @@ export const traceAnswers: Answers<TraceQuestions> = {
     opened = what && { model, what };
     return model.diagnostics.filter((d) => d.severity === "error").map((d) => d.message);
   },
-  next: async (path) => about((what) => what.next(reviveTrace(path).states.at(-1) ?? null)),
+  next: async (path) => about((what) => what.namedNext(reviveTrace(path).states.at(-1) ?? null)),
   complete: async ({ path, goal, length }) =>
     about(async (what, model) => {
       const verdict = await what.complete(reviveTrace(path), reviveTrace(goal), length, patience);

@@ -2,9 +2,10 @@
 // and `-tool` output. Input: a `Trace` that was replayed. Invariant: `fromItf` reads back the values that `toItf`
 // wrote. Start reading at `trace.ts`, then `print-trace.ts`.
 export type * from "./trace.ts";
-export { type Algorithm, inAlgorithm, placesOf } from "./algorithm.ts";
+export { type Algorithm, byProcess, inAlgorithm, placesOf } from "./algorithm.ts";
 export { changesAt, changeLines, type PlaceChange } from "./change-lines.ts";
-export { changesOf, placeText } from "./changes.ts";
+export { type Change, changesOf, placeText } from "./changes.ts";
+export { partsOf } from "./parts.ts";
 export { printChanges, shortAction } from "./print-changes.ts";
 export { inReadingOrder } from "./reading-order.ts";
 export { shorten } from "./shorten.ts";

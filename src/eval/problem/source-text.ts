@@ -28,11 +28,11 @@ export function sourceText({ expr, frames }: Part, sources: Sources): string {
   return oneLine(written + text.slice(at, end));
 }
 
-/** What a name is replaced by: a value, or the text of an argument. A LET's name stays. */
+/** What a name is replaced by: a value, or the text of an argument. A LET's name stays, unless it only renames another. */
 function standsFor(part: Part, isLet: boolean, sources: Sources): string | null {
   const { expr } = part;
   if (expr.kind === "literal") return upTo(24, printValue(expr.value));
-  if (isLet) return null;
+  if (isLet && expr.kind !== "local") return null;
   const text = upTo(48, sourceText(part, sources));
   if (text === null || text === "") return null;
   return atomic.has(expr.kind) || /^[\w!']+$/.test(text) ? text : `(${text})`;

@@ -1,6 +1,6 @@
 import type { Checked, CommandName, Details } from "../../answer/index.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
-import { searchEnd, whyFair } from "../../analysis/explain/index.ts";
+import { searchEnd, whyLasso } from "../../analysis/explain/index.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { type Model, pose } from "../../frontend/model/index.ts";
@@ -63,10 +63,14 @@ function askedOf({ command, model, details: { induction } }: Checked, problem: P
 }
 
 /** Why the spec allows a behaviour as a whole that violates a property. */
-function whyPossible(verdict: Verdict, problem: Problem, { sources }: Model): Pick<Details, "fair" | "end"> {
+function whyPossible(
+  verdict: Verdict,
+  problem: Problem,
+  { sources }: Model,
+): Pick<Details, "fair" | "starvation" | "end"> {
   if (verdict.kind !== "violated" || verdict.of !== "liveness") return {};
   const { property, trace, queue } = verdict;
   return queue === undefined
-    ? { fair: whyFair(problem, trace, sources, false) }
+    ? whyLasso(problem, trace, property, sources, false)
     : { end: searchEnd(problem, property, trace, queue, sources) };
 }

@@ -3,16 +3,20 @@ import type { Span } from "../../../base/span.ts";
 import type {
   ChoicesResult,
   DisabledAction,
+  EnablingStep,
   Erring,
   Explained,
   ForcedState,
   NamedValue,
   TracePlace,
   Reason,
+  Refinement,
   Why,
 } from "../../../analysis/explain/index.ts";
 import type { Explanation } from "../../../answer/answer.ts";
-import { fairnessSentences, idleSentence } from "../fairness.ts";
+import { fairnessSentences, idleSentence, starvationSentences } from "../fairness.ts";
+import { raceJson } from "../explain-json.ts";
+import { raceEvents } from "../race-events.ts";
 import { steps } from "../../../answer/headline.ts";
 import type { Style } from "./style.ts";
 import {
@@ -47,19 +51,32 @@ const mark = `${" ".repeat(5)}* `;
 
 /** The behaviour as what each step changes; the first state with one line a variable. `*` marks what the error follows
  *  from. */
-export function pathLines({ verdict: { trace }, flow }: Explained, layout: Layout): readonly string[] {
+export function pathLines({ named: trace, flow, guards }: Explained, layout: Layout): readonly string[] {
+  const decided = new Map(
+    guards.enabling.map(({ state, writes, inputs }) => [state, inputs.length === 0 ? [] : writes]),
+  );
   return trace.states.flatMap((state, i) => {
     const changes = i === 0 ? initialParts(trace, layout) : changesAt(trace, i, layout.width - inset.length);
     const shown = changes.flatMap(({ place, lines }) => {
-      const marked = i > 0 && flow[i].fresh.some((p) => touches(place, placeName(p)));
+      const marked = i > 0 && (decided.get(i) ?? flow[i].fresh).some((p) => touches(place, placeName(p)));
       if (!marked) return lines.map((line) => `${inset}${line}`);
       return lines.map((line, j) => layout.paint.changed(`${j === 0 ? mark : inset}${line}`));
     });
     return [
+      ...(i === trace.loop && i < trace.states.length - 1 ? [layout.paint.faint("     The loop starts here:")] : []),
       stateHead(i, state.action, layout),
       ...(shown.length === 0 ? [layout.paint.faint(`${inset}(stuttering step)`)] : shown),
+      ...(i === trace.states.length - 1 ? loopEnd(trace, layout) : []),
     ];
   });
+}
+
+/** How a lasso goes on after its last state. */
+function loopEnd({ states, loop, back }: Trace, layout: Layout): readonly string[] {
+  if (loop === undefined) return [];
+  if (loop === states.length - 1) return [layout.paint.faint("     Stuttering forever")];
+  const action = back == null ? "" : `: ${shortAction(back, layout.width - 30)}`;
+  return [layout.paint.faint(`     Back to state ${loop + 1}${action}`)];
 }
 
 /** The variables of the first state. */
@@ -98,12 +115,17 @@ function stateHead(index: number, action: ActionLabel | null, layout: Layout): s
   return `${head} ${layout.paint.strong(shortAction(action, layout.width - 5))}${place}`;
 }
 
+/** A process that does not starve has its disabled actions listed only if they are this few. */
+const maxOtherParts = 3;
+
 /** Why the end is wrong. */
 export function whyLines(why: Why, layout: Layout): readonly string[] {
   const told = new Set<string>();
   switch (why.kind) {
     case "property":
-      return reasonLines(why.reason, 1, layout, told);
+      return why.refinement === undefined
+        ? reasonLines(why.reason, 1, layout, told)
+        : refinementLines(why.refinement, layout);
     case "deadlock":
       return why.actions.length === 0
         ? ["  Next has no action"]
@@ -112,7 +134,9 @@ export function whyLines(why: Why, layout: Layout): readonly string[] {
       return why.fair.kind === "idle"
         ? why.fair.actions.flatMap((a) => [
             `  ${idleSentence(a)}`,
-            ...a.parts.flatMap((part) => disabledLines(part, layout, told)),
+            ...(a.starves === false && a.parts.length > maxOtherParts ? [] : a.parts).flatMap((part) =>
+              disabledLines(part, layout, told),
+            ),
           ])
         : fairnessSentences(why.fair).map((line) => `  ${line}`);
     case "error":
@@ -120,6 +144,37 @@ export function whyLines(why: Why, layout: Layout): readonly string[] {
         ? [`  ${why.diagnostic.message}${placeNote(why.diagnostic.span, layout)}`]
         : erringLines(why.erring, why.diagnostic.message, layout, told);
   }
+}
+
+/** The abstract state with what the step changes in it, then the nearest abstract action. */
+function refinementLines(
+  { module, variables, action, reasons, others }: Refinement,
+  layout: Layout,
+): readonly string[] {
+  const { paint, width } = layout;
+  const state = variables.flatMap(({ name, before, after }) => {
+    const line = (value: Value | null, note: string): string =>
+      inset +
+      (value === null ? `${name} has no value` : valueLine(name, value, { ...layout, width: width - 13 })) +
+      paint.faint(`  (${note})`);
+    const changes = before === null || after === null ? null : changesOf(before, after);
+    if (changes?.length === 0) return [line(before, "unchanged")];
+    const isCut = [before, after].some(
+      (value) => value !== null && `${inset}${name} = ${printValue(value)}`.length > width - 13,
+    );
+    const details = (isCut ? (changes ?? []) : []).flatMap((c) =>
+      changeLines(placeText(name, c.path), c, width - inset.length - 2),
+    );
+    return [line(before, "before"), line(after, "after"), ...details.map((text) => `${inset}  ${text}`)];
+  });
+  const told = new Set<string>();
+  return [
+    `  The step is not a step of ${module}. The abstract state:`,
+    ...state,
+    `  Nearest action: ${paint.strong(cut(action, layout))}`,
+    ...reasons.flatMap((reason) => reasonLines(reason, 2, layout, told)),
+    ...(others.length === 0 ? [] : [paint.faint(cut(`  Further off: ${others.join(", ")}`, layout))]),
+  ];
 }
 
 /** Why an action has no step. `told`: lines about values that are not to be said again. */
@@ -184,8 +239,11 @@ function valueLines(
 
 /** What the error follows from: of each state the places that decide it and were not so before, under the step that
  *  made them so and what let it. */
-export function flowLines({ flow, verdict: { trace } }: Explained, layout: Layout): readonly string[] {
+export function flowLines({ flow, guards, named: trace }: Explained, layout: Layout): readonly string[] {
+  const enabling = new Map(guards.enabling.map((step) => [step.state, step]));
   const lines = flow.flatMap(({ fresh, when }, k) => {
+    const step = enabling.get(k);
+    if (step !== undefined) return enablingLines(step, trace, layout);
     if (fresh.length === 0) return [];
     const places = fresh.flatMap((p) => {
       const chosen = p.chosen ? "  (chosen by the step)" : "";
@@ -201,7 +259,49 @@ export function flowLines({ flow, verdict: { trace } }: Explained, layout: Layou
           );
     return [stateHead(k, trace.states[k].action, layout), ...places, ...why];
   });
-  return lines.length === 0 ? ["  no state variable"] : lines;
+  const limit = `  Guards were followed back only to state ${guards.from + 1}: the work limit was reached.`;
+  return lines.length === 0 ? ["  no state variable"] : [...(guards.from === 0 ? [] : [limit]), ...lines];
+}
+
+/** The locations that are listed for a step which only enables others. */
+const maxWrites = 3;
+
+function enablingLines({ state, writes, inputs }: EnablingStep, trace: Trace, layout: Layout): readonly string[] {
+  const places = writes.slice(0, maxWrites).flatMap((write) => {
+    const note = write.readBy === null ? "" : `  (needed by step ${write.readBy + 1})`;
+    const lines = placeLines(write, trace, state, { ...layout, width: layout.width - note.length });
+    return lines.map(
+      (line, i) => inset + line + (i === lines.length - 1 && note !== "" ? layout.paint.faint(note) : ""),
+    );
+  });
+  const more = writes.length > maxWrites ? [layout.paint.faint(`${inset}(and ${writes.length - maxWrites} more)`)] : [];
+  const from =
+    inputs.length === 0
+      ? []
+      : wrap(
+          "computed from: ",
+          inputs.map(({ text }) => shortenText(text)),
+          layout,
+        );
+  return [stateHead(state, trace.states[state].action, layout), ...places, ...more, ...from];
+}
+
+/** Each race as its steps in order; an empty line separates two races. */
+function raceLines({ guards, named: { states } }: Explained, layout: Layout): readonly string[] {
+  return guards.races.flatMap((race, i) => {
+    const events = raceEvents(raceJson(race));
+    const titles = events.map(({ state }) => {
+      const action = states[state]?.action;
+      return action === undefined ? "the failure" : action === null ? "a step" : shortAction(action, 40);
+    });
+    const width = Math.max(...titles.map(({ length }) => length));
+    const lines = events.map(({ state, verb, text }, j) => {
+      const head = `${(state < states.length ? String(state + 1) : "").padStart(4)} `;
+      const rest = cut(`  ${verb} ${text}`, { ...layout, width: Math.max(30, layout.width - head.length - width) });
+      return head + layout.paint.strong(titles[j].padEnd(width)) + rest;
+    });
+    return i === 0 ? lines : ["", ...lines];
+  });
 }
 
 /** The place with its value; where that is long, what changed in it. */
@@ -231,10 +331,17 @@ function wrap(head: string, items: readonly string[], { paint, width }: Layout):
 }
 
 /** The choices that force the error, one line a state; those that do not matter are left out. */
-export function choiceLines(choices: ChoicesResult, trace: Trace, layout: Layout): readonly string[] {
+export function choiceLines(
+  choices: ChoicesResult,
+  { verdict: { trace }, named }: Explained,
+  layout: Layout,
+): readonly string[] {
   if (choices.kind === "unknown") return [`  unknown: ${choices.reason}`];
   const lines = choices.choices.flatMap((s, k) => {
-    const parts = [...(s.action ? [choiceText(s, k, trace)] : []), ...s.facts.map((f) => f.text)];
+    // The claim is about the label, so the inner action only stands beside it.
+    const inner = named.states[k].action;
+    const here = inner === null || inner.name === trace.states[k].action?.name ? "" : ` (here ${inner.name})`;
+    const parts = [...(s.action ? [choiceText(s, k, trace) + here] : []), ...s.facts.map((f) => f.text)];
     return parts.length === 0 ? [] : [cut(`${String(k + 1).padStart(4)} ${parts.join(", ")}`, layout)];
   });
   return lines.length === 0 ? ["  none: the failure is unavoidable"] : lines;
@@ -259,18 +366,24 @@ interface Section {
 }
 
 /** The parts of an explanation, in the order in which they are read: what fails, what it follows from, what forces it.
- *  Of a violated liveness property one part: why the behaviour is fair. */
+ *  Of a violated liveness property: the goal that it misses, and why the behaviour is fair. */
 export function sections(explained: Explained, choices: ChoicesResult, layout: Layout): readonly Section[] {
   const { trace } = explained.verdict;
   const many = trace.states.length > 1;
-  if (explained.why.kind === "fair")
-    return [{ title: "Why the behaviour is fair", note: "", lines: whyLines(explained.why, layout) }];
+  if (explained.why.kind === "fair") {
+    const { starvation } = explained.why;
+    const missed = (starvation === undefined ? [] : starvationSentences(starvation)).map((line) => `  ${line}`);
+    const fair = { title: "Why the behaviour is fair", note: "", lines: whyLines(explained.why, layout) };
+    return missed.length === 0 ? [fair] : [{ title: "Failure in the loop", note: "", lines: missed }, fair];
+  }
+  const races = { title: "Races", note: "a write between a read and its use", lines: raceLines(explained, layout) };
   return [
     { title: `Failure ${whereOf(explained)}`, note: "", lines: whyLines(explained.why, layout) },
+    ...(races.lines.length === 0 ? [] : [races]),
     { title: "Data flow to the failure", note: "", lines: flowLines(explained, layout) },
     {
       title: "Choices that force the failure",
-      lines: choiceLines(choices, trace, layout),
+      lines: choiceLines(choices, explained, layout),
       note: many
         ? `any behaviour of ${steps(trace.states.length - 1)} with these choices fails; _ is any value`
         : "any initial state with these values fails",

@@ -8,7 +8,7 @@ import { traceOf } from "../to-json.ts";
 import { trustedProgram, trustLines } from "../trusted-program.ts";
 import { sizesLines } from "./sizes-lines.ts";
 import type { Style } from "./style.ts";
-import { traceText } from "./trace-text.ts";
+import { displayedTrace, traceText } from "./trace-text.ts";
 
 /** Of more obligations, only those are listed that do not hold, if there are any. */
 const mostShown = 20;
@@ -94,7 +94,7 @@ function counterexampleLines(o: Obligation, name: string, answer: Checked, style
 
 /** The states as TLC prints them; the first one of a counterexample to induction need not be an initial state. */
 function stateText(o: Obligation, trace: Trace, name: string, answer: Checked, style: Style): string {
-  const text = traceText(answer.shown(trace), style, answer.model).trimEnd();
+  const text = traceText(displayedTrace(answer, trace, style), style, answer.model).trimEnd();
   return o.kind === "initiation" ? text : text.replace("<Initial predicate>", `<${name}>`);
 }
 

@@ -1,3 +1,5 @@
+import { nameSteps } from "../../../analysis/explain/index.ts";
+import type { Checked } from "../../../answer/answer.ts";
 import type { Model } from "../../../frontend/model/index.ts";
 import { printChanges, printTrace, type Trace } from "../../../core/trace/index.ts";
 import type { Style } from "./style.ts";
@@ -11,4 +13,9 @@ export function traceText(trace: Trace, style: Style, { sources, algorithms }: M
 /** The last state of a trace: what its step changes. Ends with a line break. */
 export function lastStepText(trace: Trace, style: Style, { sources, algorithms }: Model): string {
   return printChanges(trace, { ...style, sources, from: trace.states.length - 1 }, algorithms);
+}
+
+/** A trace of an answer under its ALIAS, with the innermost actions as labels. `full` is TLC's format, and keeps TLC's. */
+export function displayedTrace({ problem, shown }: Checked, trace: Trace, { full }: Style): Trace {
+  return full === true ? shown(trace) : nameSteps(problem, trace, shown(trace));
 }

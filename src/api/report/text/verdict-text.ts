@@ -8,14 +8,14 @@ import {
 } from "../../../core/diagnostic/index.ts";
 import type { Verdict } from "../../../eval/verdict/verdict.ts";
 import type { Checked } from "../../../answer/answer.ts";
-import { fairnessSentences } from "../fairness.ts";
+import { fairnessSentences, starvationSentences } from "../fairness.ts";
 import { headline, steps } from "../../../answer/headline.ts";
 import { traceOf } from "../to-json.ts";
 import { trustedProgram, trustLines } from "../trusted-program.ts";
 import { sizesLines } from "./sizes-lines.ts";
 import type { Style } from "./style.ts";
 import { searchEndLines } from "./search-end-text.ts";
-import { lastStepText, traceText } from "./trace-text.ts";
+import { displayedTrace, lastStepText, traceText } from "./trace-text.ts";
 
 /** The verdicts of an answer, each with its reason and its counterexample. What holds up to a bound says nothing new
  *  beside a verdict that says how far the search came. */
@@ -32,12 +32,13 @@ export function verdictsText(answer: Checked, style: Style): string {
 function verdictText(verdict: Verdict, index: number, answer: Checked, style: Style): string {
   const paint = paintFor(style.color);
   const trace = traceOf(verdict);
-  const { end } = answer.details;
+  const { end, starvation } = answer.details;
   const title = index > 0 && trace !== null ? `Counterexample ${index + 1}: ` : "";
   const lines = [
     `${title}${(answer.details.completion === undefined ? toneOf(verdict, paint) : paint.warning)(sentence(verdict, answer))}`,
     ...(index === 0 ? beyondLines(answer, paint) : []),
     ...reasonLines(verdict, answer.model.sources, style),
+    ...(index === 0 && starvation?.process != null ? starvationSentences(starvation).map((line) => `  ${line}`) : []),
     ...(index === 0 && answer.details.fair !== undefined
       ? fairnessSentences(answer.details.fair).map((line) => `  ${line}`)
       : []),
@@ -48,7 +49,7 @@ function verdictText(verdict: Verdict, index: number, answer: Checked, style: St
   const { length } = trace.states;
   const states = `${length} ${length === 1 ? "state" : "states"}, ${steps(length - 1)}; replayed by the explicit evaluator.`;
   const isLong = index === 0 && end !== undefined && length > 1 && style.full !== true;
-  const shown = (isLong ? lastStepText : traceText)(answer.shown(trace), style, answer.model);
+  const shown = (isLong ? lastStepText : traceText)(displayedTrace(answer, trace, style), style, answer.model);
   const more = isLong ? " --full shows all of them." : "";
   return `${lines.join("\n")}\n\n${shown}\n${paint.faint(states + more)}\n`;
 }

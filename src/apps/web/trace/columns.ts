@@ -1,12 +1,18 @@
 import type { Trace } from "../../../core/trace/index.ts";
-import { domainList, isFunction, printValue, type Value } from "../../../core/value/index.ts";
+import { domainList, isFunction, printValue, type Value, valueAt } from "../../../core/value/index.ts";
 import { nameOf } from "./step-title.ts";
 
 /** Variables whose values are functions over the same keys in all states: a table with one column for each key. */
 export interface Columns {
   readonly keys: readonly Value[];
   readonly variables: readonly number[];
+  /** Those of `variables` that are not functions, since a single PlusCal process declares them. */
+  readonly whole?: readonly number[];
 }
+
+/** The keys that select the cell of a variable in the column of `key`. */
+export const pathOf = ({ whole }: Columns, variable: number, key: Value): readonly Value[] =>
+  whole?.includes(variable) ? [] : [key];
 
 /** The variables on the screen: those in tables, and those with a row of their own. */
 export interface VariableLayout {
@@ -33,13 +39,47 @@ export function columnsOf({ variables, states }: Trace): readonly Columns[] {
 export const isPerProcess = ({ keys }: Columns, processes: readonly string[]): boolean =>
   keys.every((key) => processes.includes(nameOf(key)));
 
-/** A group becomes a table if it is indexed by processes, or has several rows and columns. */
-export function layoutVariables(trace: Trace, processes: readonly string[]): VariableLayout {
-  const tables = columnsOf(trace).filter(
-    (group) => isPerProcess(group, processes) || (group.variables.length > 1 && group.keys.length > 1),
-  );
+/** Each kind of PlusCal process has a table, with `pc` above its `locals`. Another group becomes a table if it is indexed by
+ *  processes, or has several columns and either several rows or records under names. */
+export function layoutVariables(trace: Trace, processes: readonly string[], locals: Locals = []): VariableLayout {
+  const groups = columnsOf(trace);
+  const own = processTables(trace, groups, locals);
+  const hasRecords = ({ keys, variables: [v] }: Columns): boolean => {
+    const first = valueAt(trace.states[0].values[v], keys.slice(0, 1));
+    return typeof keys[0] === "object" && typeof first === "object" && first.kind === "record";
+  };
+  const rest = groups
+    .map((group) => ({
+      ...group,
+      variables: group.variables.filter((v) => !own.some((one) => one.variables.includes(v))),
+    }))
+    .filter(({ variables }) => variables.length > 0)
+    .filter(
+      (group) =>
+        isPerProcess(group, processes) || (group.keys.length > 1 && (group.variables.length > 1 || hasRecords(group))),
+    );
+  const tables = [...own, ...rest];
   const inTables = new Set(tables.flatMap(({ variables }) => variables));
   return { tables, others: [...trace.variables.keys()].filter((variable) => !inTables.has(variable)) };
+}
+
+/** For each key of `pc`, the variables that its process declares. */
+type Locals = readonly (readonly string[])[];
+
+/** One table for the processes that declare the same variables. All other functions over the domain of `pc`, such as
+ *  `stack`, have a row in each. */
+function processTables({ variables: names }: Trace, groups: readonly Columns[], locals: Locals): readonly Columns[] {
+  const pc = names.indexOf("pc");
+  const all = groups.find(({ variables }) => variables.includes(pc));
+  if (all === undefined || all.keys.length !== locals.length) return [];
+  return [...new Set(locals.map((declared) => declared.join()))].map((kind) => {
+    const keys = all.keys.filter((_, i) => locals[i].join() === kind);
+    const declared = (locals.find((one) => one.join() === kind) ?? []).map((name) => names.indexOf(name));
+    const id = keys.map(printValue).join("\n");
+    const indexed = groups.find((group) => group.keys.map(printValue).join("\n") === id)?.variables ?? [];
+    const variables = [...new Set([pc, ...declared, ...all.variables])];
+    return { keys, variables, whole: declared.filter((v) => keys.length === 1 && !indexed.includes(v)) };
+  });
 }
 
 const keysOf = (value: Value): readonly Value[] =>

@@ -47,6 +47,7 @@ export function filterVariables(
   return {
     tables: tables
       .map((table) => ({
+        ...table,
         keys: table.keys.filter((key) => showsProcess(filter, nameOf(key)) || !isPerProcess(table, processes)),
         variables: table.variables.filter(isShown),
       }))

@@ -1,6 +1,6 @@
 import { useMemo, useState } from "preact/hooks";
 import { printValue, type Value, valueAt } from "../../../core/value/index.ts";
-import type { VariableLayout } from "./columns.ts";
+import { pathOf, type VariableLayout } from "./columns.ts";
 import type { Watch } from "./expressions.tsx";
 import { useKeepInView } from "./keep-in-view.ts";
 import { isSame } from "./processes.ts";
@@ -25,7 +25,7 @@ interface Props {
 /** The trace as in a waveform viewer: a row for each variable or part of one, with its value in the selected state
  *  and a bar for each run of equal values. */
 export function OverTime({ shown, layout, watches, at, onlyChanged, onStep }: Props) {
-  const { states } = shown.trace;
+  const { states, loop } = shown.trace;
   const [zoom, setZoom] = useState(0);
   const columnWidth = (states.length < 100 ? 16 : 24) + zoom;
   const container = useKeepInView("thead .here", "column", [at, zoom, shown]);
@@ -50,13 +50,14 @@ export function OverTime({ shown, layout, watches, at, onlyChanged, onStep }: Pr
               State {at + 1}
             </th>
             {states.map((_, i) => (
-              <th key={i} scope="col" class={i === at ? "here" : ""}>
+              <th key={i} scope="col" class={`${i === at ? "here" : ""} ${i >= (loop ?? Infinity) ? "loop" : ""}`}>
                 <button type="button" onClick={() => onStep(i)}>
                   {i + 1}
                 </button>
               </th>
             ))}
           </tr>
+          {loop !== undefined && <LoopRow loop={loop} length={states.length} />}
         </thead>
         <tbody>
           {rows.map((row, i) => (
@@ -68,6 +69,26 @@ export function OverTime({ shown, layout, watches, at, onlyChanged, onStep }: Pr
     </div>
   );
 }
+
+/** A bracket under the states that repeat forever. */
+function LoopRow({ loop, length }: { readonly loop: number; readonly length: number }) {
+  const text = loop === length - 1 ? `stutters in state ${length}` : `states ${loop + 1} to ${length}`;
+  return (
+    <tr class="loop-row">
+      <th scope="row" class="label">
+        Loop
+      </th>
+      <td class="current">{text}</td>
+      {loop > 0 && <td colSpan={loop} />}
+      <td colSpan={length - loop} class="loop-span" title={`Repeats forever: ${text}`}>
+        ↺ repeats forever
+      </td>
+    </tr>
+  );
+}
+
+/** A bar of fewer states has no room for the quotes around a name. */
+const minQuotedRun = 3;
 
 function Timeline({ row: { label, runs }, at, onStep }: { readonly row: Row } & Pick<Props, "at" | "onStep">) {
   const current = runs.find(({ to }) => at < to);
@@ -82,7 +103,7 @@ function Timeline({ row: { label, runs }, at, onStep }: { readonly row: Row } & 
       {runs.map(({ from, to, value, isCause }) => (
         <td key={from} colSpan={to - from} class={`bar ${isCause ? "cause" : ""} ${from > 0 ? "changed" : ""}`}>
           <button type="button" tabIndex={-1} title={value} onClick={() => onStep(from)}>
-            {value}
+            {value.replace(/^"(\w*[a-z]\w*)"$/i, to - from < minQuotedRun ? "$1" : "$&")}
           </button>
         </td>
       ))}
@@ -105,7 +126,9 @@ function rowsOf({ trace, places }: Shown, { tables, others }: VariableLayout): r
     };
   };
   return [
-    ...tables.flatMap(({ keys, variables }) => variables.flatMap((v) => keys.map((key) => rowOf(v, [key])))),
+    ...tables.flatMap((table) =>
+      table.variables.flatMap((v) => table.keys.map((key) => rowOf(v, pathOf(table, v, key)))),
+    ),
     ...others.map((v) => rowOf(v, [])),
   ];
 }

@@ -1,23 +1,42 @@
-import type { DisabledJson, LeafJson, ReasonJson, WhyJson } from "../../../api/report/index.ts";
+import type { DisabledJson, LeafJson, ReasonJson, RefinementJson, WhyJson } from "../../../api/report/index.ts";
 import { keepArrows } from "./keep-arrows.tsx";
 
 /** Told that somebody wants to see a place in the spec: `Spec.tla:279:5`. */
 export type OnPlace = (place: string) => void;
 
+/** More disabled actions than these are folded under one line. */
+const maxUnfolded = 3;
+
 /** What fails at the end of the trace, down to the values. */
 export function Why({ why, onPlace }: { readonly why: WhyJson; readonly onPlace: OnPlace }) {
   switch (why.kind) {
     case "property":
-      return <Reason reason={why.reason} onPlace={onPlace} />;
+      return why.refinement === undefined ? (
+        <Reason reason={why.reason} onPlace={onPlace} />
+      ) : (
+        <Refinement refinement={why.refinement} onPlace={onPlace} />
+      );
     case "deadlock":
       return <Disabled actions={why.actions} onPlace={onPlace} />;
     case "fair":
       return (
         <>
+          {why.starvation?.sentences.map((sentence) => (
+            <p key={sentence} class="starvation">
+              {keepArrows(sentence)}
+            </p>
+          ))}
           {why.reasons.map((sentence) => (
             <p key={sentence}>{sentence}</p>
           ))}
-          <Disabled actions={why.actions} onPlace={onPlace} />
+          {why.actions.length <= maxUnfolded ? (
+            <Disabled actions={why.actions} onPlace={onPlace} />
+          ) : (
+            <details>
+              <summary>{why.actions.length} disabled actions</summary>
+              <Disabled actions={why.actions} onPlace={onPlace} />
+            </details>
+          )}
         </>
       );
     case "error":
@@ -40,13 +59,55 @@ export function failingPlaces(why: WhyJson): readonly string[] {
     "truth" in reason ? (reason.truth === true ? [] : [reason.place]) : reason.parts.flatMap(inside);
   switch (why.kind) {
     case "property":
-      return inside(why.reason);
+      return (why.refinement?.reasons ?? [why.reason]).flatMap(inside);
     case "error":
       return [why.place];
     case "deadlock":
     case "fair":
       return why.actions.flatMap(({ reason }) => inside(reason));
   }
+}
+
+/** The abstract state around the failing step, and the abstract action that comes nearest. */
+function Refinement({ refinement, onPlace }: { readonly refinement: RefinementJson; readonly onPlace: OnPlace }) {
+  const { module, variables, action, reasons, others } = refinement;
+  return (
+    <>
+      <table class="abstract">
+        <thead>
+          <tr>
+            <th scope="col">{module}</th>
+            <th scope="col">before</th>
+            <th scope="col">after</th>
+          </tr>
+        </thead>
+        <tbody>
+          {variables.map(({ name, before, after }) => (
+            <tr key={name}>
+              <th scope="row">{name}</th>
+              <td>
+                <LongText text={before ?? "no value"} />
+              </td>
+              {before === after ? (
+                <td class="note">unchanged</td>
+              ) : (
+                <td class="changed">
+                  <LongText text={after ?? "no value"} />
+                </td>
+              )}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      <p>
+        Nearest action: <code>{action}</code>
+      </p>
+      {reasons.map((reason, i) => (
+        <Reason key={i} reason={reason} onPlace={onPlace} />
+      ))}
+      {others.length > 0 && <p class="note">Further off: {others.join(", ")}</p>}
+    </>
+  );
 }
 
 function Disabled({ actions, onPlace }: { readonly actions: readonly DisabledJson[]; readonly onPlace: OnPlace }) {

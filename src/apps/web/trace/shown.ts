@@ -2,7 +2,7 @@ import type { PagePlace, TracePage, WhyJson } from "../../../api/report/index.ts
 import { type Trace, unpackTrace } from "../../../core/trace/index.ts";
 
 /** The behaviour on the screen. */
-export interface Shown {
+export interface Shown extends Pick<TracePage, "enabling" | "races" | "locals"> {
   readonly trace: Trace;
   readonly finding: string;
   readonly fails: boolean;
@@ -11,8 +11,9 @@ export interface Shown {
   readonly aliases: TracePage["aliases"];
 }
 
-export function shownOf({ trace, finding, fails, why, places, aliases }: TracePage): Shown {
-  return { trace: unpackTrace(trace), finding, fails, why, places, aliases };
+export function shownOf(page: TracePage): Shown {
+  const { trace, finding, fails, why, places, aliases, enabling = [], races = [], locals = [] } = page;
+  return { trace: unpackTrace(trace), finding, fails, why, places, aliases, enabling, races, locals };
 }
 
 /** Which states of a place matter: the failure follows from the value that it has there. */

@@ -1,5 +1,7 @@
+import { useMemo } from "preact/hooks";
 import { equalValues, printValue, type Value, valueAt } from "../../../core/value/index.ts";
-import type { VariableLayout } from "./columns.ts";
+import { partsOf, type Trace } from "../../../core/trace/index.ts";
+import { pathOf, type VariableLayout } from "./columns.ts";
 import { type Filter, toggled } from "./filter.ts";
 import { isSame } from "./processes.ts";
 import { matters, type Shown } from "./shown.ts";
@@ -23,9 +25,13 @@ export function StateTable({ shown, layout, at, filter, onFilter }: Props) {
   const [before, { values }] = [states[Math.max(0, at - 1)].values, states[at]];
   const isChanged = (v: number): boolean => !equalValues(before[v], values[v]);
   const isShown = (v: number): boolean => filter.only !== "changed" || isChanged(v);
+  const lengths = useMemo(() => longestValues(shown.trace), [shown]);
   const row = (v: number, paths: readonly (readonly Value[])[]) => (
     <tr key={v}>
-      <th scope="row" class={isChanged(v) ? "changed" : ""}>
+      <th
+        scope="row"
+        class={paths.every((path) => isSame(valueAt(before[v], path), valueAt(values[v], path))) ? "" : "changed"}
+      >
         <span class="name">{variables[v]}</span>
         <PinAndHide name={variables[v]} filter={filter} onFilter={onFilter} />
       </th>
@@ -50,12 +56,19 @@ export function StateTable({ shown, layout, at, filter, onFilter }: Props) {
   if (others.length + tables.length === 0) return <p class="nothing">No variable matches the filter.</p>;
   return (
     <div class="state" style={{ "--characters": Math.max(...variables.map((name) => name.length)) }}>
-      {tables.map(({ keys, variables: rows }) => (
-        <table key={rows[0]} class="keys" style={{ "--columns": keys.length }}>
+      {tables.map((table) => (
+        <table
+          key={`${table.variables[0]} ${printValue(table.keys[0])}`}
+          class="keys"
+          style={{
+            "--columns": table.keys.length,
+            "--cell": Math.max(...table.variables.map((v) => lengths[v][table.whole?.includes(v) ? "whole" : "part"])),
+          }}
+        >
           <thead>
             <tr>
               <td />
-              {keys.map(printValue).map((key) => (
+              {table.keys.map(printValue).map((key) => (
                 <th key={key} scope="col">
                   {key}
                 </th>
@@ -63,22 +76,41 @@ export function StateTable({ shown, layout, at, filter, onFilter }: Props) {
             </tr>
           </thead>
           <tbody>
-            {rows.filter(isShown).map((v) =>
+            {table.variables.filter(isShown).map((v) =>
               row(
                 v,
-                keys.map((key) => [key]),
+                table.keys.map((key) => pathOf(table, v, key)),
               ),
             )}
           </tbody>
         </table>
       ))}
       {others.length > 0 && (
-        <table class="lines">
+        <table class="lines" style={{ "--cell": Math.max(...others.map((v) => lengths[v].whole)) }}>
           <tbody>{others.map((v) => row(v, [[]]))}</tbody>
         </table>
       )}
     </div>
   );
+}
+
+/** States that are sampled for the widths of the tables. */
+const samples = 40;
+
+/** The length of each variable's longest value, and of its longest value under one key. They are taken over the trace, so
+ *  that the tables stay in place from step to step. */
+function longestValues({ variables, states }: Trace): readonly { readonly whole: number; readonly part: number }[] {
+  const stride = Math.ceil(states.length / samples);
+  const sampled = states.filter((_, i) => (states.length - 1 - i) % stride === 0);
+  const longest = (values: readonly Value[]): number =>
+    values.reduce<number>((max, value) => Math.max(max, printValue(value).length), 0);
+  return variables.map((_, v) => {
+    const values = [...new Set(sampled.map((state) => state.values[v]))];
+    return {
+      whole: longest(values),
+      part: longest(values.flatMap((value) => partsOf(value).parts.map((part) => part.value))),
+    };
+  });
 }
 
 function PinAndHide({ name, filter, onFilter }: { readonly name: string } & Pick<Props, "filter" | "onFilter">) {

@@ -1,17 +1,23 @@
-import { type ActionLabel, shortAction } from "../../../core/trace/index.ts";
+import { type ActionLabel, inReadingOrder, shorten } from "../../../core/trace/index.ts";
 import { printValue, type Value } from "../../../core/value/index.ts";
 import type { Ends } from "./messages-of.ts";
 
-/** `HandleRequestVoteRequest s1 → s2` for an action that is about a message, else the action with its arguments. */
+/** Characters for one argument. */
+const argumentWidth = 40;
+
+/** The action with all its arguments; a message is abbreviated to its ends: `Accept(w1, client → api)`. */
 export function stepTitle(action: ActionLabel | null, index: number, ends: Ends | null): string {
   if (action === null) return index === 0 ? "Initial state" : "Step";
-  if (ends !== null)
-    for (const { value } of action.arguments) {
-      if (typeof value !== "object" || value.kind !== "record") continue;
-      const [from, to] = [ends.sender, ends.receiver].map((name) => value.fields.indexOf(name));
-      if (from >= 0 && to >= 0) return `${action.name} ${nameOf(value.values[from])} → ${nameOf(value.values[to])}`;
-    }
-  return shortAction(action, 60);
+  if (action.arguments.length === 0) return action.name;
+  return `${action.name}(${action.arguments.map(({ value }) => argumentText(value, ends)).join(", ")})`;
+}
+
+function argumentText(value: Value, ends: Ends | null): string {
+  if (ends !== null && typeof value === "object" && value.kind === "record") {
+    const [from, to] = [ends.sender, ends.receiver].map((name) => value.fields.indexOf(name));
+    if (from >= 0 && to >= 0) return `${nameOf(value.values[from])} → ${nameOf(value.values[to])}`;
+  }
+  return shorten(inReadingOrder(value), argumentWidth);
 }
 
 /** A process, without the quotes of a string. */

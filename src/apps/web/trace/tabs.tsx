@@ -36,7 +36,7 @@ export function Tabs(props: Props) {
   const { trace } = shown;
   const [tab, setTab] = useState<(typeof tabs)[number]>(trace.states.length > 1 || shown.fails ? "State" : "What if");
   const [watches, addWatch] = useWatches(shown, ask);
-  const unfiltered = useMemo(() => layoutVariables(trace, processes.names), [trace, processes]);
+  const unfiltered = useMemo(() => layoutVariables(trace, processes.names, shown.locals), [trace, processes]);
   const layout = useMemo(
     () => filterVariables(filter, unfiltered, trace.variables, processes.names),
     [filter, unfiltered],

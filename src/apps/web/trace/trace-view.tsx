@@ -1,6 +1,6 @@
 import { useEffect, useLayoutEffect, useMemo, useState } from "preact/hooks";
 import type { TracePage } from "../../../api/report/index.ts";
-import type { Trace } from "../../../core/trace/index.ts";
+import { actionText, type Trace } from "../../../core/trace/index.ts";
 import { Pane, Splitter } from "../pane.tsx";
 import type { Ask } from "../questions.ts";
 import { filterSteps, noFilter } from "./filter.ts";
@@ -8,6 +8,7 @@ import { ProcessFilter } from "./filter-controls.tsx";
 import { keepArrows } from "./keep-arrows.tsx";
 import { type Ends, endsOf, messagesOf } from "./messages-of.ts";
 import { processesOf } from "./processes.ts";
+import { Races } from "./races.tsx";
 import { failingPlaces, Why } from "./reason.tsx";
 import { type Shown, shownOf } from "./shown.ts";
 import { type Lines, linesAt, linesOfStep, Source } from "./source.tsx";
@@ -62,22 +63,32 @@ export function TraceView({ page, ask }: Props) {
         <div class="split-column">
           <Tabs
             {...{ ...selection, ask, messages, processes, filter, onFilter, onEnds }}
-            onPath={(path) => show(nothingWrong(path))}
+            onPath={(path) => show({ ...nothingWrong(path), locals: original.locals ?? [] })}
           />
           <Splitter label="Resize the changes" dimension="height" resizes="next" />
-          <Changes trace={trace} at={at} ends={ends} />
+          <Changes trace={trace} at={at} />
           <Splitter label="Resize the spec" dimension="height" resizes="next" />
-          <Dock files={page.files} shown={shown} at={at} />
+          <Dock files={page.files} shown={shown} at={at} onStep={setAt} />
         </div>
       </div>
     </div>
   );
 }
 
-function Changes({ trace, at, ends }: { readonly trace: Trace; readonly at: number; readonly ends: Ends | null }) {
+function Changes({ trace, at }: { readonly trace: Trace; readonly at: number }) {
   const changes = useMemo(() => (at === 0 ? [] : stepChanges(trace, at)), [trace, at]);
+  const { action } = trace.states[at];
+  const title = action === null ? stepTitle(action, at, null) : actionText(action);
   return (
-    <Pane title="Changes" class="diff" caption={`State ${at + 1}: ${stepTitle(trace.states[at].action, at, ends)}`}>
+    <Pane
+      title="Changes"
+      class="diff"
+      caption={
+        <span title={title}>
+          State {at + 1}: {title}
+        </span>
+      }
+    >
       <div class="changes scroll padded">
         {changes.map((text) => (
           <pre key={text}>{keepArrows(text)}</pre>
@@ -88,8 +99,17 @@ function Changes({ trace, at, ends }: { readonly trace: Trace; readonly at: numb
 }
 
 /** The explanation beside the spec, which shows the selected action or the location that was clicked last. */
-function Dock({ files, shown, at }: Pick<TracePage, "files"> & { readonly shown: Shown; readonly at: number }) {
-  const { why, trace } = shown;
+function Dock({
+  files,
+  shown,
+  at,
+  onStep,
+}: Pick<TracePage, "files"> & {
+  readonly shown: Shown;
+  readonly at: number;
+  readonly onStep: (state: number) => void;
+}) {
+  const { why, trace, races = [] } = shown;
   const [clicked, setClicked] = useState<Lines | null>(null);
   useLayoutEffect(() => setClicked(null), [shown, at]);
   return (
@@ -99,6 +119,7 @@ function Dock({ files, shown, at }: Pick<TracePage, "files"> & { readonly shown:
           <Pane title="Explanation" class="why">
             <div class="scroll padded">
               <Why why={why} onPlace={(place) => setClicked(linesAt(files, place))} />
+              <Races races={races} trace={trace} onStep={onStep} />
             </div>
           </Pane>
           <Splitter label="Resize the explanation" dimension="width" resizes="previous" />

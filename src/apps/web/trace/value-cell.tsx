@@ -1,52 +1,103 @@
+import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
-import { inReadingOrder, layoutValue, shorten } from "../../../core/trace/index.ts";
-import { equalValues, printValue, type Value } from "../../../core/value/index.ts";
+import { type Change, changesOf, inReadingOrder, partsOf, placeText, shorten } from "../../../core/trace/index.ts";
+import { printValue, type Value } from "../../../core/value/index.ts";
 import { keepArrows } from "./keep-arrows.tsx";
 
-/** Characters of a line for a whole value. */
-const columns = 72;
+/** Characters of a part of a value that need no folding, and the changes that a cell lists. */
+const [foldWidth, maxChanges] = [48, 6];
 
 interface Props {
   readonly value: Value | undefined;
   readonly before?: Value | undefined;
-  /** Characters that there is room for; a longer value is cut until it is clicked. */
+  /** Characters that there is room for; a longer value is folded. */
   readonly room: number;
 }
 
-/** A value of a state. Where it differs from the one `before`, that is shown as well if both fit. */
+/** A value of a state. Where it differs from the one `before`, only the parts that changed are shown until it is
+ *  unfolded. */
 export function ValueCell({ value, before, room }: Props) {
-  const [isWhole, setWhole] = useState(false);
   if (value === undefined) return <span class="absent">–</span>;
-  if (isWhole)
-    return (
-      <button type="button" class="value whole" onClick={() => setWhole(false)} title="Collapse">
-        {layoutValue(inReadingOrder(value), columns).join("\n")}
-      </button>
+  const changes = before === undefined ? [] : changesOf(before, value);
+  const [first] = changes;
+  const isWhole = first === undefined || (first.path.length === 0 && first.kind === "becomes");
+  const summary =
+    first === undefined
+      ? keepArrows(fitted(value, room))
+      : [
+          ...changes.slice(0, maxChanges).map((change, i) => <ChangedPart key={i} change={change} room={room} />),
+          changes.length > maxChanges && `and ${changes.length - maxChanges} more`,
+        ];
+  if (isWhole && fits(value, room)) return <span class="value">{summary}</span>;
+  return <Folded value={inReadingOrder(value)}>{summary}</Folded>;
+}
+
+function ChangedPart({ change, room }: { readonly change: Change; readonly room: number }) {
+  const path = placeText("", change.path.map(inReadingOrder));
+  const text = (value: Value) => keepArrows(fitted(value, room));
+  const list = (values: readonly Value[]) =>
+    keepArrows(
+      values
+        .slice(0, maxChanges)
+        .map((value) => fitted(value, room))
+        .join(", ") + (values.length > maxChanges ? ", ..." : ""),
     );
-  const whole = textOf(value);
-  const fits = whole.length <= (pairsOf(value) === null ? room : 3 * room); // pairs read well on several lines
-  const short = fits ? whole : shorten(inReadingOrder(value), room);
-  const old = before === undefined || equalValues(before, value) ? "" : textOf(before);
-  const text =
-    old === "" ? (
-      keepArrows(short)
-    ) : (
-      <>
-        {old.length + short.length <= 2 * room && (
-          <>
-            <del>{keepArrows(old)}</del>{" "}
-          </>
-        )}
-        <ins>{keepArrows(short)}</ins>
-      </>
-    );
-  if (fits) return <span class="value">{text}</span>;
   return (
-    <button type="button" class="value" onClick={() => setWhole(true)} title="Expand">
-      {text}
-    </button>
+    <span class="part">
+      {path !== "" && <span class="path">{keepArrows(path)} </span>}
+      {change.kind === "becomes" ? (
+        <>
+          <del>{text(change.before)}</del> <ins>{text(change.after)}</ins>
+        </>
+      ) : change.kind === "new" ? (
+        <ins>+ {text(change.value)}</ins>
+      ) : change.kind === "gone" ? (
+        <del>removed</del>
+      ) : change.kind === "gains" ? (
+        <ins>+ {list(change.elements)}</ins>
+      ) : (
+        <>
+          − <del>{list(change.elements)}</del>
+        </>
+      )}
+    </span>
   );
 }
+
+/** A value behind its summary. Each part has a line, and a long one folds in turn; only open parts are rendered. */
+function Folded({ value, children }: { readonly value: Value; readonly children: ComponentChildren }) {
+  const [isOpen, setOpen] = useState(false);
+  const { parts } = partsOf(value);
+  if (parts.length === 0) return <span class="value">{children}</span>;
+  const isSequence = typeof value === "object" && value.kind === "tuple";
+  return (
+    <details class="value" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+      <summary>{children}</summary>
+      {isOpen && (
+        <ul>
+          {parts.map(({ label, value: part }, i) => {
+            const line = [
+              <span key="label" class="path">
+                {keepArrows(isSequence ? `${i + 1}: ` : label)}
+              </span>,
+              keepArrows(shorten(part, foldWidth)),
+            ];
+            return (
+              <li key={i}>{printValue(part).length <= foldWidth ? line : <Folded value={part}>{line}</Folded>}</li>
+            );
+          })}
+        </ul>
+      )}
+    </details>
+  );
+}
+
+/** Pairs read well on several lines. */
+const fits = (value: Value, room: number): boolean =>
+  textOf(value).length <= (pairsOf(value) === null ? room : 3 * room);
+
+const fitted = (value: Value, room: number): string =>
+  fits(value, room) ? textOf(value) : shorten(inReadingOrder(value), room);
 
 /** The value on one line of about `width` characters. */
 export function shortText(value: Value, width: number): string {

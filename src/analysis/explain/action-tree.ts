@@ -1,0 +1,225 @@
+import { close, type Frame, type Part, unfold } from "../../frontend/config/part.ts";
+import { children } from "../../core/ir/children.ts";
+import type { Binding, Definition, DefId, Expr, LocalDefinition, Program, VariableId } from "../../core/ir/ir.ts";
+import { reachable } from "../../core/ir/reachable.ts";
+import type { ActionLabel } from "../../core/trace/index.ts";
+import { assignedVariables, mayChange, subactions } from "./assigned-variables.ts";
+
+/** A decision tree that leads from an action to the named actions inside it. Its expressions are closed: they read bound
+ *  variables from slots, which are extra state variables, so each is compiled once for all steps. */
+export type ActionTree =
+  /** The first branch whose test holds over the step. */
+  | { readonly kind: "branches"; readonly branches: readonly { readonly test: Expr; readonly tree: ActionTree }[] }
+  /** The first element of `set` for which `test` holds; `member` tests the slot for membership. */
+  | {
+      readonly kind: "choice";
+      readonly slot: VariableId;
+      readonly set: Expr;
+      readonly member: Expr;
+      readonly test: Expr;
+      readonly tree: ActionTree;
+    }
+  | {
+      readonly kind: "action";
+      readonly name: string;
+      readonly span: ActionLabel["span"];
+      readonly arguments: readonly { readonly name: string; readonly expr: Expr }[];
+      readonly tree: ActionTree | null;
+    };
+
+/** The number of slots; variables that are bound deeper than this end the tree. */
+export const slotCount = 24;
+
+export function slotOf({ variables }: Program, index: number): VariableId {
+  return (variables.length + index) as VariableId; // the brand's constructor
+}
+
+/** Where a part stands, relative to the innermost name around it. */
+interface Position {
+  /** No conjunction lies between the next-state relation and the part, so every name counts, as in a label. */
+  readonly isOpen: boolean;
+  /** The part lies in one of several alternatives of that name, so the name does not say what happened. */
+  readonly isAlternative: boolean;
+  /** No other conjunct changes a variable. */
+  readonly isAlone: boolean;
+  readonly usedSlots: number;
+}
+
+/** Builds the action trees of one next-state relation. */
+export class ActionTrees {
+  readonly #program: Program;
+  readonly #next: Expr;
+  /** For each action that Next can reach, the number of definitions that apply it. */
+  readonly #callers = new Map<DefId, number>();
+
+  constructor(program: Program, next: Expr) {
+    this.#program = program;
+    this.#next = next;
+    const bodies = [next];
+    for (const body of bodies) {
+      const parts = reachable(body, (e) => (e.kind === "enabled" ? [] : children(e)));
+      for (const id of new Set([...parts].flatMap((e) => (e.kind === "apply" ? [e.definition] : [])))) {
+        if (!this.#callers.has(id)) bodies.push(program.definitions[id].body);
+        this.#callers.set(id, (this.#callers.get(id) ?? 0) + 1);
+      }
+    }
+  }
+
+  /** The tree for steps with this label, whose arguments fill the first slots; null if it has no inner action. */
+  of(label: ActionLabel): ActionTree | null {
+    const { file, start } = label.span;
+    const definition = this.#program.definitions.find(
+      ({ name, body: { span } }) => name === label.name && span.file === file && span.start === start,
+    );
+    const usedSlots = label.arguments.length;
+    if (usedSlots > slotCount) return null;
+    const position = { isOpen: false, isAlternative: true, isAlone: true, usedSlots };
+    const fromNext = (): ActionTree | null =>
+      this.#tree({ expr: this.#next, frames: [] }, { ...position, isOpen: true });
+    if (definition === undefined) return fromNext();
+    const { parameters, body } = definition;
+    const definitions = parameters.map(({ id, name }, i) =>
+      slotDefinition({ id, name }, slotOf(this.#program, i), body),
+    );
+    const part: Part = { expr: body, frames: [{ kind: "definitions", definitions, isLet: false }] };
+    const isRoot = this.#next.kind === "apply" && this.#next.definition === definition.id;
+    const tree = this.#tree(part, { ...position, isAlternative: isRoot });
+    // A label omits the arguments that have no value, such as actions; only the caller knows those.
+    if (parameters.length <= usedSlots) return tree;
+    const takesAction = (e: Expr): boolean =>
+      e.kind === "local" || e.kind === "apply-local" || subactions(e).some(takesAction);
+    return tree !== null || takesAction(body) ? fromNext() : null;
+  }
+
+  #tree(part: Part, position: Position): ActionTree | null {
+    const { expr, frames } = part;
+    switch (expr.kind) {
+      case "and":
+        return this.#conjunction(expr.items, frames, position);
+      case "or": {
+        const inside = { ...position, isAlternative: position.isAlternative || expr.items.length > 1 };
+        return this.#branches(
+          expr.items.map((item) => [item, item]),
+          frames,
+          inside,
+        );
+      }
+      case "if":
+      case "case": {
+        const branches = subactions(expr).map((item): [Expr, Expr] => [only(expr, item), item]);
+        return this.#branches(branches, frames, { ...position, isOpen: false, isAlternative: true });
+      }
+      case "box-action":
+      case "angle-action":
+        return this.#branches([[expr.action, expr.action]], frames, position);
+      case "exists":
+        return this.#choice(expr.bindings, expr.body, frames, position);
+      case "apply":
+        return this.#application(expr, frames, position);
+      default: {
+        const unfolded = unfold(this.#program, part);
+        return unfolded && this.#tree(unfolded, position);
+      }
+    }
+  }
+
+  #branches(
+    alternatives: readonly (readonly [test: Expr, action: Expr])[],
+    frames: readonly Frame[],
+    position: Position,
+  ): ActionTree | null {
+    const branches = alternatives.flatMap(([test, expr]) => {
+      const tree = this.#tree({ expr, frames }, position);
+      return tree === null ? [] : [{ test: close({ expr: test, frames }), tree }];
+    });
+    return branches.length === 0 ? null : { kind: "branches", branches };
+  }
+
+  /** A conjunction of several named actions, as in a synchronous composition, keeps its own name. */
+  #conjunction(items: readonly Expr[], frames: readonly Frame[], position: Position): ActionTree | null {
+    if (items.length === 1) return this.#tree({ expr: items[0], frames }, position);
+    const changing = items.filter((expr) => mayChange(assignedVariables(this.#program, { expr, frames })));
+    const inside = { ...position, isOpen: false, isAlone: position.isAlone && changing.length === 1 };
+    const trees = changing.flatMap((expr) => this.#tree({ expr, frames }, inside) ?? []);
+    return trees.length === 1 ? trees[0] : null;
+  }
+
+  #choice(bindings: readonly Binding[], body: Expr, frames: readonly Frame[], position: Position): ActionTree | null {
+    if (bindings.length === 0) return this.#tree({ expr: body, frames }, position);
+    if (position.usedSlots === slotCount) return null;
+    const [{ variable, set }, ...rest] = bindings;
+    const slot = slotOf(this.#program, position.usedSlots);
+    const bound = slotDefinition(variable, slot, set);
+    const inner: Frame[] = [...frames, { kind: "definitions", definitions: [bound], isLet: false }];
+    if (variable.tuple !== null) inner.push({ kind: "definitions", definitions: variable.tuple, isLet: true });
+    const tree = this.#choice(rest, body, inner, { ...position, usedSlots: position.usedSlots + 1 });
+    if (tree === null) return null;
+    const test: Expr = rest.length === 0 ? body : { kind: "exists", bindings: rest, body, span: body.span };
+    const member: Expr = { kind: "builtin", operator: "\\in", arguments: [bound.body, set], span: set.span };
+    return {
+      kind: "choice",
+      slot,
+      set: close({ expr: set, frames }),
+      member: close({ expr: member, frames }),
+      test: close({ expr: test, frames: inner }),
+      tree,
+    };
+  }
+
+  #application(
+    expr: Extract<Expr, { kind: "apply" }>,
+    frames: readonly Frame[],
+    position: Position,
+  ): ActionTree | null {
+    const definition = this.#program.definitions[expr.definition];
+    const body = unfold(this.#program, { expr, frames });
+    if (body === null || !(position.isOpen || this.#isAction(definition, body, position))) return null;
+    const values = definition.parameters.flatMap(({ name }, i) => {
+      const argument = expr.arguments[i];
+      if (argument.kind === "lambda" || assignedVariables(this.#program, { expr: argument, frames }).size > 0)
+        return [];
+      return [{ name, expr: close({ expr: argument, frames }) }];
+    });
+    return {
+      kind: "action",
+      name: position.isOpen ? definition.name : this.#shortName(definition),
+      span: definition.body.span,
+      arguments: values,
+      tree: this.#tree(body, { ...position, isAlternative: false, isAlone: true }),
+    };
+  }
+
+  /** Tells an action, such as `RequestVote`, from a helper, such as `Send`; see docs/internals/analyses.md. */
+  #isAction({ id, body: { kind } }: Definition, body: Part, { isAlternative, isAlone }: Position): boolean {
+    const assigned = assignedVariables(this.#program, body);
+    if (!mayChange(assigned)) return false;
+    const isShared = this.#callers.get(id) !== 1;
+    if (assigned.size > Math.max(1, this.#program.variables.length / 2)) return isAlternative || !isShared;
+    return isAlternative && !isShared && (isAlone || kind === "or" || kind === "exists");
+  }
+
+  /** `RequestVote` for `etcd!RequestVote`, unless another action has that name. */
+  #shortName({ id, name, captured }: Definition): string {
+    const last = (path: string): string => path.slice(path.lastIndexOf("!") + 1);
+    const isTaken = [...this.#callers.keys()].some(
+      (other) => other !== id && last(this.#program.definitions[other].name) === last(name),
+    );
+    return isTaken || captured > 0 ? name : last(name);
+  }
+}
+
+function slotDefinition(
+  { id, name }: Pick<LocalDefinition, "id" | "name">,
+  variable: VariableId,
+  { span }: Expr,
+): LocalDefinition {
+  return { id, name, parameters: [], body: { kind: "variable", variable, span }, recursive: false, span };
+}
+
+/** The condition under which an IF or a CASE takes `branch`. */
+function only(expr: Extract<Expr, { kind: "if" | "case" }>, branch: Expr): Expr {
+  const truth = (e: Expr): Expr => ({ kind: "literal", value: e === branch, span: e.span });
+  if (expr.kind === "if") return { ...expr, then: truth(expr.then), else: truth(expr.else) };
+  const arms = expr.arms.map((arm) => ({ ...arm, value: truth(arm.value) }));
+  return { ...expr, arms, other: expr.other && truth(expr.other) };
+}

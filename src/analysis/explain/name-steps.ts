@@ -1,0 +1,154 @@
+import { remember } from "../../base/remember.ts";
+import { metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
+import type { Expr, Problem, Program } from "../../core/ir/ir.ts";
+import type { ActionLabel, Trace } from "../../core/trace/index.ts";
+import type { Value } from "../../core/value/index.ts";
+import {
+  createLevelled,
+  EvaluationError,
+  isUnlistable,
+  type Levelled,
+  witnessesIn,
+} from "../../eval/explicit/index.ts";
+import { type ActionTree, ActionTrees, slotCount, slotOf } from "./action-tree.ts";
+
+/** Labels each step with the innermost named action that it takes: `RequestVote(s1, s2)` for `MCNextAsync(s1)`. The
+ *  result is for display; replay and the stored formats need the original labels. `shown` is the trace under an ALIAS.
+ *  Returns `shown` itself if no label changes. Only steps whose action contains another one are evaluated, from the last
+ *  to the first, within `tuning.budgets.stepNames`. */
+export function nameSteps(problem: Problem | null, trace: Trace, shown: Trace = trace): Trace {
+  const namer = problem && namerOf(problem);
+  if (namer === null) return shown;
+  const labels = namer.labels(trace);
+  if (labels.size === 0) return shown;
+  const back = labels.get(trace.states.length);
+  return {
+    ...shown,
+    states: shown.states.map((state, i) => (labels.has(i) ? { ...state, action: labels.get(i) ?? null } : state)),
+    ...(back === undefined ? {} : { back }),
+  };
+}
+
+const namerOf = remember(
+  ({ program, next }: Problem) => next && new StepNamer(program, next),
+  new WeakMap<Problem, StepNamer | null>(),
+);
+
+/** Two states, each followed by the slots. */
+interface Step {
+  readonly before: Value[];
+  readonly after: Value[];
+  /** Candidates for a choice from a set that is too large to enumerate. */
+  readonly witnesses: () => readonly Value[];
+}
+
+class StepNamer {
+  readonly #program: Program;
+  readonly #trees: ActionTrees;
+  /** By the name and the offset of a label. */
+  readonly #known = new Map<string, Map<number, ActionTree | null>>();
+  /** Tests and sets that were too large to enumerate once. */
+  readonly #wide = new Set<Expr>();
+  #levelled: Levelled | null = null;
+
+  constructor(program: Program, next: Expr) {
+    this.#program = program;
+    this.#trees = new ActionTrees(program, next);
+  }
+
+  /** The new labels by the index of their state; the step back to the loop follows the last state. */
+  readonly labels = remember((trace: Trace): ReadonlyMap<number, ActionLabel> => {
+    const { states, loop, back = null } = trace;
+    const found = new Map<number, ActionLabel>();
+    // A trace omits the history variable of a trace invariant, which no named action reads.
+    const columns = this.#program.variables.map(({ name }) => trace.variables.indexOf(name));
+    const padded = (values: readonly Value[]): Value[] => columns.map((column) => values[column] ?? false);
+    metered(tuning.budgets.stepNames * ticksPerSecond, () => {
+      for (let i = states.length; i > 0; i--) {
+        const { action, values, witnesses = [] } = states[i] ?? { ...states[loop ?? 0], action: back };
+        const tree = action && this.#treeOf(action);
+        if (action === null || tree === null) continue;
+        const given = action.arguments.map(({ value }) => value);
+        const before = states[i - 1].values;
+        this.#evaluator().atLevel(i);
+        const label = this.#walk(tree, {
+          before: [...padded(before), ...given],
+          after: [...padded(values), ...given],
+          witnesses: () => [...witnesses, ...witnessesIn([...given, ...before, ...values])],
+        });
+        if (label !== null) found.set(i, label);
+      }
+    });
+    return found;
+  }, new WeakMap<Trace, ReadonlyMap<number, ActionLabel>>());
+
+  #treeOf(label: ActionLabel): ActionTree | null {
+    const trees = this.#known.get(label.name) ?? new Map<number, ActionTree | null>();
+    this.#known.set(label.name, trees);
+    const key = label.span.start * (slotCount + 1) + label.arguments.length;
+    if (!trees.has(key)) trees.set(key, this.#trees.of(label));
+    return trees.get(key) ?? null;
+  }
+
+  #evaluator(): Levelled {
+    if (this.#levelled !== null) return this.#levelled;
+    const { variables } = this.#program;
+    const slots = Array.from({ length: slotCount }, (_, i) => ({
+      ...variables[0],
+      id: slotOf(this.#program, i),
+      name: `slot ${i}`,
+    }));
+    const program = { ...this.#program, variables: [...variables, ...slots] };
+    this.#levelled = createLevelled(program, { enumerationSeconds: tuning.budgets.stepChoice });
+    return this.#levelled;
+  }
+
+  #walk(tree: ActionTree, step: Step): ActionLabel | null {
+    switch (tree.kind) {
+      case "branches": {
+        const taken = tree.branches.find(({ test }) => this.#value(test, step) === true);
+        return taken === undefined ? null : this.#walk(taken.tree, step);
+      }
+      case "choice": {
+        const set = this.#wide.has(tree.set) ? null : this.#value(tree.set, step);
+        const elements = typeof set === "object" && set?.kind === "set" ? set.elements : null;
+        if (elements === null || elements.length > tuning.integers.maxNarrow) this.#wide.add(tree.set);
+        const isWide = this.#wide.has(tree.set);
+        for (const element of isWide || elements === null ? step.witnesses() : elements) {
+          step.before[tree.slot] = element;
+          step.after[tree.slot] = element;
+          if (isWide && this.#value(tree.member, step) !== true) continue;
+          if (this.#value(tree.test, step) === true) return this.#walk(tree.tree, step);
+        }
+        return null;
+      }
+      case "action": {
+        const inner = tree.tree && this.#walk(tree.tree, step);
+        if (inner !== null) return inner;
+        const values = tree.arguments.flatMap(({ name, expr }) => {
+          const value = this.#value(expr, step);
+          return value === null ? [] : [{ name, value }];
+        });
+        return values.length < tree.arguments.length ? null : { name: tree.name, span: tree.span, arguments: values };
+      }
+    }
+  }
+
+  /** Null where the expression has no value. Witnesses cost more than most tests, so they are collected only for an
+   *  expression that has needed them. */
+  #value(expr: Expr, step: Step): Value | null {
+    const { evaluator } = this.#evaluator();
+    const { before, after } = step;
+    const isWide = this.#wide.has(expr);
+    try {
+      if (isWide) return evaluator.step(expr, before, after, step.witnesses());
+      const { result } = metered(tuning.budgets.stepChoice * ticksPerSecond, () => evaluator.step(expr, before, after));
+      if (result !== undefined) return result;
+    } catch (error) {
+      if (!(error instanceof EvaluationError)) throw error;
+      if (isWide || !isUnlistable(error.diagnostic)) return null;
+    }
+    this.#wide.add(expr);
+    return this.#value(expr, step);
+  }
+}

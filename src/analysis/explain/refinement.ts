@@ -1,0 +1,169 @@
+import { type Part, unfold, unfoldFully } from "../../frontend/config/part.ts";
+import type { Expr } from "../../core/ir/ir.ts";
+import { equalValues, type Value } from "../../core/value/index.ts";
+import { sourceText } from "../../eval/problem/source-text.ts";
+import { because, isOfLibrary } from "./because.ts";
+import { labelText, visitActions } from "./disabled.ts";
+import type { Reason } from "./reason.ts";
+import { evaluate, instancesOf, type Scene, valueOrNull } from "./scene.ts";
+
+/** Why a step is not a step of an abstract spec. */
+export interface Refinement {
+  /** The abstract module. */
+  readonly module: string;
+  /** The abstract state before and after the step, under the refinement mapping; null where it has no value. */
+  readonly variables: readonly { readonly name: string; readonly before: Value | null; readonly after: Value | null }[];
+  /** The abstract action that comes nearest, with its arguments: `L!Read(c1)`. */
+  readonly action: string;
+  /** Its conjuncts that fail. */
+  readonly reasons: readonly Reason[];
+  /** The names of the other abstract actions, the nearest first. */
+  readonly others: readonly string[];
+}
+
+/** Choices of bound variables that are examined for one quantifier. */
+const maxInstances = 200;
+
+/** Explains a property that is false over the step of the scene; null unless it fails at `[Next]_vars` of an instantiated
+ *  module. `concrete` is the name of the step, which breaks ties. */
+export function refinementOf(scene: Scene, property: Part, concrete: string): Refinement | null {
+  const box = failingBox(scene, property);
+  if (box === null) return null;
+  const { expr, frames } = box;
+  const next: Part = { expr: expr.action, frames };
+  const module = instanceOf(scene, next);
+  if (module === null) return null;
+  const found: (Distance & { readonly name: string; readonly action: string })[] = [];
+  visitActions(scene, next, { name: "Next", arguments: [], sets: [] }, (part, label) =>
+    found.push({ ...distanceOf(scene, part), name: label.name, action: labelText(label) }),
+  );
+  const isNamesake = ({ name }: { readonly name: string }): number => Number(lastName(name) === lastName(concrete));
+  const [nearest] = found.sort((a, b) => a.cost - b.cost || isNamesake(b) - isNamesake(a));
+  return {
+    module,
+    variables: componentsOf(scene, { expr: expr.subscript, frames }).map((part) => ({
+      name: sourceText(part, scene.sources),
+      before: valueOrNull(scene, part),
+      after: valueOrNull(scene, primed(part)),
+    })),
+    action: nearest.action,
+    reasons: nearest.failing.map((part) => reasonOf(scene, part)),
+    others: [...new Set(found.map(({ name }) => name))].slice(1),
+  };
+}
+
+const lastName = (name: string): string => name.slice(name.lastIndexOf("!") + 1);
+const primed = ({ expr, frames }: Part): Part => ({ expr: { kind: "prime", body: expr, span: expr.span }, frames });
+
+type Box = Extract<Expr, { kind: "box-action" | "angle-action" }>;
+
+function failingBox(scene: Scene, part: Part): (Part & { readonly expr: Box }) | null {
+  const { expr, frames } = unfoldFully(scene.program, part);
+  if (expr.kind === "box-action") return { expr, frames };
+  const failing = conjunctsOf(scene, { expr, frames })?.find((conjunct) => evaluate(scene, conjunct) === false);
+  return failing === undefined ? null : failingBox(scene, failing);
+}
+
+/** The operands of a conjunction, or the instances of `\A`; null for any other formula. */
+function conjunctsOf(scene: Scene, { expr, frames }: Part): readonly Part[] | null {
+  if (expr.kind === "and") return expr.items.map((item) => ({ expr: item, frames }));
+  if (expr.kind !== "forall") return null;
+  return (
+    instancesOf(scene, expr.bindings, frames, maxInstances)?.map((i) => ({ expr: expr.body, frames: i.frames })) ?? null
+  );
+}
+
+/** The instantiated module that an action, or its first alternative, is defined in. */
+function instanceOf(scene: Scene, part: Part): string | null {
+  const { expr, frames } = part;
+  const module = expr.kind === "apply" ? scene.program.definitions[expr.definition].instance?.module : undefined;
+  if (module !== undefined && !isOfLibrary(scene, expr)) return module;
+  const inner = expr.kind === "or" ? expr.items[0] : expr.kind === "exists" ? expr.body : undefined;
+  const unfolded = inner === undefined ? unfold(scene.program, part) : { expr: inner, frames };
+  return unfolded && instanceOf(scene, unfolded);
+}
+
+/** The variables in a subscript such as `vars`. It stops at a substituted variable, even if that is a tuple. */
+function componentsOf(scene: Scene, part: Part): readonly Part[] {
+  for (let at: Part | null = part; at !== null; at = unfold(scene.program, at)) {
+    const { expr, frames } = at;
+    if (expr.kind === "tuple")
+      return expr.elements.flatMap((element) => componentsOf(scene, { expr: element, frames }));
+    if (expr.kind === "variable") return [at];
+    if (expr.kind === "apply" && scene.program.definitions[expr.definition].instance?.isVariable === true) return [at];
+  }
+  return [part];
+}
+
+/** How far an action is from holding over the step. */
+interface Distance {
+  readonly cost: number;
+  readonly failing: readonly Part[];
+}
+
+/** A false guard, or a wrong new value, is nearer than disagreeing about which variables change. */
+const costs = { condition: 1, missingChange: 2, forbiddenChange: 3 };
+
+function distanceOf(scene: Scene, part: Part): Distance {
+  if (evaluate(scene, part) === true) return { cost: 0, failing: [] };
+  const { expr, frames } = part;
+  const inner = (e: Expr, at = frames): Distance => distanceOf(scene, { expr: e, frames: at });
+  const nearest = (all: readonly Distance[]): Distance => all.reduce((a, b) => (b.cost < a.cost ? b : a));
+  if (expr.kind === "and") {
+    const all = expr.items.map((item) => inner(item));
+    const failing = all.flatMap((one) => one.failing);
+    // A conjunct behind a false guard often has no value.
+    const shown = failing.filter((one, i) => i === 0 || evaluate(scene, one) === false);
+    return { cost: all.reduce((sum, { cost }) => sum + cost, 0), failing: shown };
+  }
+  if (expr.kind === "or" && expr.items.length > 0) return nearest(expr.items.map((item) => inner(item)));
+  if (expr.kind === "exists") {
+    const instances = instancesOf(scene, expr.bindings, frames, maxInstances) ?? [];
+    if (instances.length > 0) return nearest(instances.map((i) => inner(expr.body, i.frames)));
+    const body = inner(expr.body);
+    return { cost: costs.condition + body.cost, failing: [part] };
+  }
+  if (expr.kind === "if") {
+    const truth = evaluate(scene, { expr: expr.condition, frames });
+    if (typeof truth === "boolean") return inner(truth ? expr.then : expr.else);
+  }
+  if (expr.kind === "unchanged")
+    return {
+      cost: costs.forbiddenChange * Math.max(1, changedIn(scene, { expr: expr.body, frames }).length),
+      failing: [part],
+    };
+  const unfolded = isOfLibrary(scene, expr) ? null : unfold(scene.program, part);
+  if (unfolded !== null) return distanceOf(scene, unfolded);
+  return { cost: costOfLeaf(scene, part), failing: [part] };
+}
+
+function costOfLeaf(scene: Scene, { expr, frames }: Part): number {
+  if (expr.kind !== "builtin" || expr.operator !== "=") return costs.condition;
+  const [left, right] = expr.arguments;
+  if (left.kind !== "prime" || right.kind === "lambda") return costs.condition;
+  const variable: Part = { expr: left.body, frames };
+  if (changedIn(scene, variable).length === 0) return costs.missingChange;
+  const keeps = sourceText(variable, scene.sources) === sourceText({ expr: right, frames }, scene.sources);
+  return keeps ? costs.forbiddenChange : costs.condition;
+}
+
+function changedIn(scene: Scene, subscript: Part): readonly Part[] {
+  return componentsOf(scene, subscript).filter((part) => {
+    const [before, after] = [valueOrNull(scene, part), valueOrNull(scene, primed(part))];
+    return before !== null && after !== null && !equalValues(before, after);
+  });
+}
+
+/** The abstract state is shown above the reasons, so they omit its variables and the concrete locations behind them. */
+function reasonOf(scene: Scene, part: Part): Reason {
+  const { expr, frames } = part;
+  const reason = because(scene, part, false);
+  if (reason.kind !== "leaf") return reason;
+  if (expr.kind === "unchanged") {
+    const names = changedIn(scene, { expr: expr.body, frames }).map((one) => sourceText(one, scene.sources));
+    return { ...reason, values: [], note: `the step changes ${names.join(", ")}` };
+  }
+  const operands = expr.kind === "builtin" ? expr.arguments.filter((operand) => operand.kind !== "lambda") : [];
+  const texts = operands.map((operand) => sourceText({ expr: operand, frames }, scene.sources));
+  return { ...reason, values: reason.values.filter(({ text }) => texts.includes(text)) };
+}

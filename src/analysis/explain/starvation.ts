@@ -1,0 +1,157 @@
+import { metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
+import { close, type Part, unfoldFully } from "../../frontend/config/part.ts";
+import type { Sources } from "../../core/diagnostic/index.ts";
+import type { Expr, Problem } from "../../core/ir/ir.ts";
+import type { Trace } from "../../core/trace/index.ts";
+import { printValue, type Value } from "../../core/value/index.ts";
+import { truthOverLasso } from "../../eval/lasso/index.ts";
+import { sourceText } from "../../eval/problem/source-text.ts";
+import { actorOf, processIds } from "./actor.ts";
+import { nameSteps } from "./name-steps.ts";
+import { readsOf } from "./reads.ts";
+import { evaluate, evaluatorOf, instancesOf, makeScene, type Scene } from "./scene.ts";
+
+/** The goal that a lasso fails to reach, and the process that waits for it. States count from 0. */
+export interface Starvation {
+  /** As TLA+ text; null if the goal is not that of one process. */
+  readonly process: string | null;
+  /** The left side of `~>`, which holds in the state `since`. */
+  readonly trigger: string | null;
+  readonly goal: string;
+  /** The goal is false from this state on, or with `recurs` in this state of each round of the loop. */
+  readonly since: number;
+  readonly recurs: boolean;
+  /** The names of the actions that the process takes in the loop. */
+  readonly actions: readonly string[];
+}
+
+/** `trigger ~> goal`, `<>goal` or `[]<>goal`; with `recurs`, the goal is `[]goal`. */
+interface Obligation {
+  readonly trigger: Part | null;
+  readonly goal: Part;
+  readonly recurs: boolean;
+  /** The values of the quantifiers around it. */
+  readonly bound: readonly Value[];
+}
+
+const maxInstances = 200;
+
+/** Narrows a temporal property that the lasso violates to one instance and one state predicate. Null if it has another
+ *  form, such as a fairness condition, or if that takes more than `tuning.budgets.starvation`. */
+export function starvationOf(problem: Problem, trace: Trace, property: string, sources: Sources): Starvation | null {
+  const formulas = problem.liveness.filter(({ name }) => name === property).map(({ expr }) => ({ expr, frames: [] }));
+  const search = (): Starvation | null => {
+    const lasso = new Lasso(problem, trace, sources);
+    const violated = formulas.find((formula) => lasso.violates(formula, false));
+    const obligation = violated === undefined ? null : lasso.obligationIn(violated, false, []);
+    return obligation && lasso.describe(obligation);
+  };
+  return metered(tuning.budgets.starvation * ticksPerSecond, search).result ?? null;
+}
+
+class Lasso {
+  readonly #problem: Problem;
+  readonly #trace: Trace;
+  readonly #loop: number;
+  readonly #scene: Scene;
+
+  constructor(problem: Problem, trace: Trace, sources: Sources) {
+    this.#problem = problem;
+    this.#trace = trace;
+    this.#loop = trace.loop ?? trace.states.length - 1;
+    this.#scene = makeScene(problem.program, sources, trace.states[this.#loop].values, null, this.#loop + 1);
+  }
+
+  /** Whether the formula, or with `always` the formula under `[]`, is false of the behaviour. */
+  violates(part: Part, always: boolean): boolean {
+    const { evaluator, atLevel } = evaluatorOf(this.#problem.program);
+    const body = close(part);
+    const formula: Expr = always ? { kind: "temporal", operator: "always", arguments: [body], span: body.span } : body;
+    return truthOverLasso(this.#problem, evaluator, this.#trace, formula, atLevel).kind === "false";
+  }
+
+  obligationIn(part: Part, always: boolean, bound: readonly Value[]): Obligation | null {
+    const { expr, frames } = unfoldFully(this.#problem.program, part);
+    const at = (e: Expr): Part => ({ expr: e, frames });
+    const conjunct = this.#conjuncts(at(expr)).find((one) => this.violates(one, always));
+    if (conjunct !== undefined) return this.obligationIn(conjunct, always, [...bound, ...conjunct.bound]);
+    if (expr.kind === "builtin" && expr.operator === "=>") {
+      const [left, right] = expr.arguments.filter((operand) => operand.kind !== "lambda");
+      const inner = this.obligationIn(at(right), always, bound);
+      return inner && always ? { ...inner, trigger: inner.trigger ?? at(left) } : inner;
+    }
+    if (expr.kind !== "temporal") return null;
+    const [first, second] = expr.arguments;
+    if (expr.operator === "always") return this.obligationIn(at(first), true, bound);
+    if (expr.operator !== "leads-to" && expr.operator !== "eventually") return null;
+    const [trigger, goal] = expr.operator === "leads-to" ? [at(first), at(second)] : [null, at(first)];
+    const inner = unfoldFully(this.#problem.program, goal);
+    if (inner.expr.kind !== "temporal") return { trigger, goal, recurs: false, bound };
+    const stable: Part = { expr: inner.expr.arguments[0], frames: inner.frames };
+    return inner.expr.operator === "always" ? { trigger, goal: stable, recurs: true, bound } : null;
+  }
+
+  #conjuncts({ expr, frames }: Part): readonly (Part & { readonly bound: readonly Value[] })[] {
+    if (expr.kind === "and") return expr.items.map((item) => ({ expr: item, frames, bound: [] }));
+    if (expr.kind !== "forall") return [];
+    const instances = instancesOf(this.#scene, expr.bindings, frames, maxInstances) ?? [];
+    return instances.map((i) => ({ expr: expr.body, frames: i.frames, bound: i.bound.map(({ value }) => value) }));
+  }
+
+  /** Evaluates a state predicate in the states of the trace; it is compiled once. */
+  #truth(part: Part): (state: number) => unknown {
+    const closed: Part = { expr: close(part), frames: [] };
+    const { program, sources } = this.#scene;
+    return (state) => evaluate(makeScene(program, sources, this.#trace.states[state].values, null, state + 1), closed);
+  }
+
+  /** The first state of the loop in which the goal is false; unless it `recurs`, it must be false in all of them. */
+  #failsAt(goal: Part, recurs: boolean): number | undefined {
+    const truth = this.#truth(goal);
+    const states = [...this.#trace.states.keys()].slice(this.#loop);
+    if (recurs) return states.find((state) => truth(state) === false);
+    return states.every((state) => truth(state) === false) ? this.#loop : undefined;
+  }
+
+  describe(obligation: Obligation): Starvation | null {
+    const { trigger, goal, recurs, bound } = obligation;
+    const conjuncts = this.#conjuncts(unfoldFully(this.#problem.program, goal));
+    const narrower = conjuncts.find((one) => this.#failsAt(one, recurs) !== undefined);
+    if (narrower !== undefined)
+      return this.describe({ ...obligation, goal: narrower, bound: [...bound, ...narrower.bound] });
+    let since = this.#failsAt(goal, recurs);
+    if (since === undefined) return null;
+    const truth = this.#truth(goal);
+    while (!recurs && since > 0 && truth(since - 1) === false) since--;
+    const isTriggered = trigger && !recurs ? this.#truth(trigger) : null;
+    const start =
+      isTriggered && [...this.#trace.states.keys()].slice(since).find((state) => isTriggered(state) === true);
+    const { sources } = this.#scene;
+    return {
+      ...this.#processOf(goal, bound),
+      trigger: trigger === null || typeof start !== "number" ? null : sourceText(trigger, sources),
+      goal: sourceText(goal, sources),
+      since: start ?? since,
+      recurs,
+    };
+  }
+
+  /** The process is a bound value, or else the only key that the goal reads, if that is in the domain of `pc`, takes a
+   *  step, or has a fairness condition. */
+  #processOf(goal: Part, bound: readonly Value[]): Pick<Starvation, "process" | "actions"> {
+    const named = nameSteps(this.#problem, this.#trace);
+    const labels = [...named.states.map(({ action }) => action), named.back ?? null];
+    const actors = labels.map((_, i) => (i === 0 ? null : actorOf(named, i)));
+    const fair = this.#problem.fairness.flatMap((expr) => this.#boundIn({ expr, frames: [] }));
+    const known = new Set([...actors, ...[...processIds(named), ...fair].map(printValue)]);
+    const keys = new Set(readsOf(this.#scene, goal).flatMap(({ path }) => path.slice(0, 1).map(printValue)));
+    const process = [...bound.map(printValue), ...(keys.size === 1 ? keys : [])].find((one) => known.has(one)) ?? null;
+    const own = labels.filter((_, i) => i > this.#loop && process !== null && actors[i] === process);
+    return { process, actions: [...new Set(own.flatMap((label) => label?.name ?? []))] };
+  }
+
+  #boundIn(part: Part): readonly Value[] {
+    const conjuncts = this.#conjuncts(unfoldFully(this.#problem.program, part));
+    return conjuncts.flatMap((one) => (one.bound.length > 0 ? one.bound.slice(0, 1) : this.#boundIn(one)));
+  }
+}

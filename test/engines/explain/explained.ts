@@ -1,0 +1,55 @@
+import { readdirSync, readFileSync } from "node:fs";
+import type { Checked } from "../../../src/answer/index.ts";
+import { explainCounterexample, type Explained, verdictOfTrace } from "../../../src/analysis/explain/index.ts";
+import { layoutOf, sections } from "../../../src/api/report/text/explain-text.ts";
+import { whatIf } from "../../../src/api/what-if.ts";
+import { actionText, type Trace, type TraceState } from "../../../src/core/trace/index.ts";
+import type { Problem } from "../../../src/core/ir/ir.ts";
+import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
+import { readModel } from "../../../src/frontend/model/read-model.ts";
+
+type Files = Readonly<Record<string, string>>;
+
+const folder = new URL("specs/", import.meta.url);
+
+/** The models in `specs`, by file name. */
+export const specs: Files = Object.fromEntries(
+  readdirSync(folder).map((name) => [name, readFileSync(new URL(name, folder), "utf8")]),
+);
+
+export interface Scripted {
+  readonly model: Checked["model"];
+  readonly problem: Problem;
+  readonly trace: Trace;
+}
+
+/** The behaviour from the first initial state in which each step is the first whose label starts with a word of `script`,
+ *  ignoring spaces. */
+export function scripted(files: Files, spec: string, script: string, loop?: number): Scripted {
+  const model = readModel({ spec }, memoryHost(files));
+  const what = whatIf(model);
+  if (what === null) throw new Error(model.diagnostics.map(({ message }) => message).join("\n"));
+  const states: TraceState[] = what.next(null).slice(0, 1);
+  for (const word of script.match(/\S+/g) ?? []) {
+    const step = what
+      .next(states[states.length - 1])
+      .find(({ action }) => action !== null && actionText(action).replaceAll(" ", "").startsWith(word));
+    if (step === undefined) throw new Error(`${word} is not enabled in state ${states.length}`);
+    states.push(step);
+  }
+  const variables = what.problem.program.variables.map(({ name }) => name);
+  return { model, problem: what.problem, trace: { variables, states, ...(loop === undefined ? {} : { loop }) } };
+}
+
+export function explained({ model, problem, trace }: Scripted): Explained {
+  const judged = verdictOfTrace(problem, trace);
+  if (judged.kind !== "error") throw new Error(`the trace is ${judged.kind}`);
+  return explainCounterexample(problem, judged.verdict, model.sources);
+}
+
+/** The lines of the section whose title starts with `title`, without indentation; none if there is no such section. */
+export function section(behaviour: Scripted, title: string): readonly string[] {
+  const layout = layoutOf(false, 120, behaviour.model.sources);
+  const all = sections(explained(behaviour), { kind: "unknown", reason: "" }, layout);
+  return all.find((one) => one.title.startsWith(title))?.lines.map((line) => line.trim().replaceAll(/ +/g, " ")) ?? [];
+}

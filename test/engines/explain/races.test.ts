@@ -1,0 +1,83 @@
+import { expect, test } from "vitest";
+import { explained, scripted, section, specs } from "./explained.ts";
+
+const doubleCharge = "Send(k1) Send(k1) Accept(w1 LockTimeout(k1) Check(w1) Accept(w2 Check(w2) Charge(w1) Charge(w2)";
+
+test("the stale reads of a double charge are in the data flow, with the write between read and use", () => {
+  const behaviour = scripted(specs, "Payments.tla", doubleCharge);
+  const flow = section(behaviour, "Data flow").join("\n");
+  for (const [step, worker, use] of [
+    [6, "w1", 9],
+    [8, "w2", 10],
+  ])
+    expect(flow).toContain(
+      `${step} Check(${worker}) Payments.tla:68\nworker[${worker}].pc = "charge" (needed by step ${use})\n` +
+        `computed from: worker[${worker}].key = k1, charges[k1] = 0`,
+    );
+  expect(section(behaviour, "Races")).toEqual([
+    "8 Check(w2) reads charges[k1] = 0",
+    "9 Charge(w1) writes charges[k1] = 1",
+    '10 Charge(w2) uses the stale read, through worker[w2].pc = "charge"',
+  ]);
+});
+
+test("a step that no guard or value depends on stays out", () => {
+  const script = doubleCharge.replace("Charge(w1)", "Send(k2) Charge(w1)");
+  const { guards } = explained(
+    scripted(specs, "Payments.tla", script.replace("Check(w2) Send(k2)", "Send(k2) Check(w2)")),
+  );
+  expect(guards.enabling.map(({ state }) => state + 1)).toEqual([2, 3, 6, 9]);
+});
+
+test("a PlusCal queue shows its ABA problem", () => {
+  const script = `P0 P1 P2 P3 P5 P6 C0(c1) C1(c1) C2(c1) C3(c1) C5(c1) C0(c2) C6(c1) C7(c1) P0 P1 P2 P3 P5
+    C0(c1) C1(c2) P6 C1(c1) C2(c1) C3(c1) C5(c1) C6(c1) C2(c2) C3(c2)`;
+  expect(section(scripted(specs, "MSQueue.tla", script), "Races")).toEqual([
+    "22 C1(c2) reads tail = 2",
+    "23 P6(p1) writes tail = 1",
+    "30 C3(c2) uses the stale read, through ct[c2] = 2",
+    "",
+    "13 C0(c2) reads head = 1",
+    "14 C6(c1) writes head = 2",
+    "28 C6(c1) restores head = 1",
+    "29 C2(c2) uses the stale read, through h[c2] = 1",
+  ]);
+});
+
+const counter = String.raw`---- MODULE Counter ----
+EXTENDS Naturals
+VARIABLES x, t, at, done
+Init == x = 0 /\ t = [p \in 1..2 |-> 0] /\ at = [p \in 1..2 |-> "idle"] /\ done = 0
+Move(p, from, to) == at[p] = from /\ at' = [at EXCEPT ![p] = to]
+Read(p) == Move(p, "idle", "read") /\ t' = [t EXCEPT ![p] = x] /\ UNCHANGED <<x, done>>
+Write(p) == Move(p, "read", "idle") /\ x' = t[p] + 1 /\ done' = done + 1 /\ UNCHANGED t
+Bump(p) == x' = x + 5 /\ UNCHANGED <<t, at, done>>
+Retry(p) == x # t[p] /\ Move(p, "read", "idle") /\ done' = done + 2 /\ UNCHANGED <<x, t>>
+Test(p) == x = 0 /\ Move(p, "idle", "tested") /\ UNCHANGED <<x, t, done>>
+Wait(p) == Move(p, "tested", "ready") /\ UNCHANGED <<x, t, done>>
+Act(p) == Move(p, "ready", "idle") /\ done' = done + 2 /\ UNCHANGED <<x, t>>
+Next == \E p \in 1..2 : Read(p) \/ Write(p) \/ Bump(p) \/ Retry(p) \/ Test(p) \/ Wait(p) \/ Act(p)
+Fine == done < 2 \/ x = 100
+====`;
+
+test.each([
+  ["a lost update", "Read(1) Read(2) Write(1) Write(2)", ["x: 3 4 5"]],
+  ["a test, a pause and an action", "Test(1) Wait(1) Bump(2) Act(1)", ["x: 2 4 5"]],
+  ["no interleaving", "Read(1) Write(1) Read(2) Write(2)", []],
+  ["a process's own write", "Test(1) Wait(1) Bump(1) Act(1)", []],
+  ["a read that is validated", "Read(1) Bump(2) Retry(1)", []],
+])("the races of %s, also behind an INSTANCE", (_, script, expected) => {
+  const config = "INIT Init\nNEXT Next\nINVARIANT Fine";
+  const outer =
+    "---- MODULE MC ----\nVARIABLES x, t, at, done\nC == INSTANCE Counter\nInit == C!Init Next == C!Next Fine == C!Fine\n====";
+  const files = { "Counter.tla": counter, "Counter.cfg": config, "MC.tla": outer, "MC.cfg": config };
+  for (const behaviour of [
+    scripted(files, "Counter.tla", script),
+    scripted(files, "MC.tla", script.replaceAll(/\S+/g, "C!$&")),
+  ]) {
+    const { races } = explained(behaviour).guards;
+    expect(races.map(({ place, read, write, use }) => `${place}: ${read + 1} ${write + 1} ${use + 1}`)).toEqual(
+      expected,
+    );
+  }
+});

@@ -1,0 +1,68 @@
+import { expect, test } from "vitest";
+import { scripted, section, specs } from "./explained.ts";
+
+const staleRead = "Write Forward(1) Apply(2) Ack(1) Read(c1,1)";
+
+test("a failed refinement shows the abstract state and the nearest action", () => {
+  expect(section(scripted(specs, "Chain.tla", staleRead), "Failure")).toEqual([
+    "The step is not a step of Log. The abstract state:",
+    "log = <<v1>> (unchanged)",
+    "commit = 0 (unchanged)",
+    "seen = (c1 :> Empty) (before)",
+    "seen = (c1 :> v1) (after)",
+    "Nearest action: L!Read(c1)",
+    "fails seen' = [seen EXCEPT ![c1] = Current] Log.tla:11",
+    "seen' = (c1 :> v1)",
+    "[seen EXCEPT ![c1] = Current] = (c1 :> Empty)",
+    "Further off: L!Truncate, L!Propose, L!Commit",
+  ]);
+});
+
+test("a refinement through two instances speaks of the innermost module", () => {
+  const files = { ...specs, "Chain.cfg": specs["Chain.cfg"].replace("RefinesLog", "RefinesRegister") };
+  expect(section(scripted(files, "Chain.tla", staleRead), "Failure")).toEqual(
+    expect.arrayContaining([
+      "The step is not a step of Register. The abstract state:",
+      "value = Empty (unchanged)",
+      "Nearest action: L!R!Read(c1)",
+    ]),
+  );
+});
+
+const abstract = String.raw`---- MODULE A ----
+EXTENDS Naturals
+VARIABLES u, v
+Up == u < 0 /\ u' = u + 1 /\ UNCHANGED v
+Set(k) == v' = k /\ UNCHANGED u
+Spec == [][Up \/ \E k \in 1..2 : Set(k)]_<<u, v>>
+====`;
+
+test.each([
+  ["a false guard", "x' = 1 /\\ y' = 0", "I!Spec", ["Nearest action: I!Up", "fails u < 0 A.tla:4"]],
+  [
+    "two changes at once",
+    "x' = 7 /\\ y' = 2",
+    "I!Spec",
+    ["Nearest action: I!Set(2)", "fails UNCHANGED u (the step changes u) A.tla:5"],
+  ],
+  ["one of several instances", "x' = 1 /\\ y' = 0", "\\A i \\in {3} : J(i)!Spec", ["u = 3 (before)", "u = 4 (after)"]],
+  ["a mapping to a tuple", "x' = 0 /\\ y' = 9", "K!Spec", ["v = <<0, 0>> (before)", "v = <<0, 9>> (after)"]],
+  ["no instance", "x' = 1 /\\ y' = 0", "[][x' = 5]_x", ["fails x' = 5 M.tla:9"]],
+])("%s", (_, next, property, lines) => {
+  const text = `---- MODULE M ----
+EXTENDS Naturals
+VARIABLES x, y
+I == INSTANCE A WITH u <- x, v <- y
+J(i) == INSTANCE A WITH u <- x + i, v <- y
+K == INSTANCE A WITH u <- x, v <- <<x, y>>
+Init == x = 0 /\\ y = 0
+Next == ${next}
+P == ${property}
+====`;
+  const files = {
+    "A.tla": abstract.replace("v' = k", property === "K!Spec" ? "v' = <<k, k>>" : "$&"),
+    "M.tla": text,
+    "M.cfg": "INIT Init\nNEXT Next\nPROPERTY P",
+  };
+  expect(section(scripted(files, "M.tla", "Next"), "Failure")).toEqual(expect.arrayContaining(lines));
+});
