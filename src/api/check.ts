@@ -10,6 +10,7 @@ import { refused } from "../portfolio/run/refused.ts";
 import type { Diagnostic } from "../core/diagnostic/index.ts";
 import type { Options } from "../portfolio/options.ts";
 import type { OptionsOf, BoundedOptionName } from "./options.ts";
+import { pastUndefined } from "../portfolio/commands/past-undefined.ts";
 
 export type CheckOptions = OptionsOf<
   BoundedOptionName | "engines" | "beyondLength" | "looksBeyond" | "workers" | "memoryMegabytes" | "elsewhere" | "turn"
@@ -19,6 +20,10 @@ export type CheckOptions = OptionsOf<
  *  reachable state, or no error up to `length` steps. `details.engines` has the result of each engine. `endOfRun`
  *  decides when the run ends. */
 export async function check(model: Model, options: CheckOptions = {}): Promise<Checked> {
+  return pastUndefined(model, options, (own) => checkAsTlc(model, own));
+}
+
+async function checkAsTlc(model: Model, options: CheckOptions): Promise<Checked> {
   const run = begin(options);
   const posed = pose(model, checkAbilities);
   const { problem } = posed;

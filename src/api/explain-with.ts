@@ -29,7 +29,7 @@ const ofExplain = (answer: Checked): Checked => ({ ...answer, command: "explain"
 
 async function explainSaved(model: Model, path: string, options: ExplainOptions): Promise<Checked | Replayed> {
   const run = begin(options);
-  const posed = pose(model, { generators: true });
+  const posed = pose(model, { generators: true, undefinedValues: options.undefinedValues });
   const { problem } = posed;
   if (problem === null) return refused("explain", model, posed.diagnostics, run);
   const { trace, found } = readFittingTrace(path, model, problem);

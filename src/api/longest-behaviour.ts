@@ -5,6 +5,7 @@ import { type Model, pose } from "../frontend/model/index.ts";
 import { readModel } from "../frontend/model/read-model.ts";
 import { bounded } from "../portfolio/commands/bounded.ts";
 import type { Options } from "./options.ts";
+import { pastUndefined } from "../portfolio/commands/past-undefined.ts";
 
 /** `TLCGet("level")` in the scope of any module. */
 export const levelText = '(LET Talus_TLC == INSTANCE TLC IN Talus_TLC!TLCGet("level"))';
@@ -15,7 +16,7 @@ export const levelText = '(LET Talus_TLC == INSTANCE TLC IN Talus_TLC!TLCGet("le
 export async function longestBehaviour(model: Model, length: number, options: Options): Promise<Trace | Verdict> {
   const { generated } = pose(model, { generators: true, traceInvariants: true });
   const request = { ...model.request, invariants: [], properties: [], deadlock: false };
-  const { problem } = pose({ ...model, request });
+  const { problem } = pose({ ...model, request }, { undefinedValues: options.undefinedValues });
   let longest: Trace = { variables: [], states: [] };
   for (const walk of problem === null || generated ? [] : sampleBehaviours(problem, length).walks)
     if (walk.states.length > longest.states.length) longest = walk;
@@ -29,7 +30,9 @@ export async function longestBehaviour(model: Model, length: number, options: Op
   ) {
     const isShorter = `${levelText} # ${states}`;
     const query = readModel({ ...request, invariants: [isShorter, ...kept] }, model.host);
-    const { verdict } = await bounded(query, { ...options, length: states - 1, findVacuous: false });
+    const { verdict } = await pastUndefined(query, { ...options, length: states - 1, findVacuous: false }, (own) =>
+      bounded(query, own),
+    );
     if (verdict.kind === "violated" && verdict.property === isShorter) longest = verdict.trace;
     else if (verdict.kind === "holds" && verdict.except === undefined) maxStates = states - 1;
     else if (verdict.kind !== "holds" && verdict.kind !== "unknown") return verdict;

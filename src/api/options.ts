@@ -19,6 +19,7 @@ export type BoundedOptionName =
   | "seed"
   | "findVacuous"
   | "besideOthers"
+  | "undefinedValues"
   | "explain"
   | "profile"
   | "onProfile"

@@ -14,7 +14,7 @@ import { isJsonObject } from "../core/trace/from-tlc-json.ts";
 import { readTlcTrace } from "./read-tlc-trace.ts";
 import type { OptionsOf } from "./options.ts";
 
-export interface ReplayOptions extends OptionsOf<"trace"> {
+export interface ReplayOptions extends OptionsOf<"trace" | "undefinedValues"> {
   readonly trace: string;
 }
 
@@ -22,7 +22,7 @@ export interface ReplayOptions extends OptionsOf<"trace"> {
  *  conjunct. */
 export async function replay(model: Model, options: ReplayOptions): Promise<Replayed | Checked> {
   const run = begin(options);
-  const { problem, diagnostics } = pose(model, { generators: true });
+  const { problem, diagnostics } = pose(model, { generators: true, undefinedValues: options.undefinedValues });
   if (problem === null) return refused("replay", model, diagnostics, run);
   const { trace, found } = readFittingTrace(options.trace, model, problem);
   if (trace === null) return refused("replay", model, [...diagnostics, ...found], run);

@@ -10,7 +10,7 @@ export function violatedConjunct(
   model: Model,
   skipped: readonly string[],
 ): number {
-  const { problem } = pose(model, { traceInvariants: true });
+  const { problem } = pose(model, { traceInvariants: true, undefinedValues: "skip" });
   if (problem === null) return 0;
   const isAction = of === "action-property";
   const [state, next = null] = trace.states.slice(isAction ? -2 : -1).map(({ values }) => values);

@@ -97,6 +97,10 @@ export interface PlainOptions {
   readonly crossCheck?: boolean;
   /** Warn if the check is vacuous. Default true. */
   readonly findVacuous?: boolean;
+  /** What an undefined value such as `f[x]` outside the domain does. "error": it ends the run, as in TLC. "skip": an operand
+   *  that cannot affect the result may be undefined, and the bounded search skips steps that need such a value; it then
+   *  reports a counterexample or the undefined value, never a success. Default "error". */
+  readonly undefinedValues?: "error" | "skip";
   /** Also explain the first counterexample. Default false. */
   readonly explain?: boolean;
   /** Measure every expression; the answer then has a profile. The run takes several times as long. */
@@ -148,6 +152,12 @@ export interface PlainOptions {
   /** Let `merge` trust results from other builds; counterexamples are still replayed. Default false. */
   readonly acceptOtherBuilds?: boolean;
 
+  /** Set by `talus apalache`, where values are typed: an undefined condition or integer may be any. Default false. */
+  readonly choosesUndefined?: boolean;
+  /** Set by `talus apalache`: the bounded search takes so many runs, with one random action for each step. */
+  readonly symbolicRuns?: number;
+  /** Set by `talus apalache`: false if the bounded search closes a lasso only by a step of Next. Default true. */
+  readonly stutters?: boolean;
   /** Set by a portfolio: only an error within this many steps is the verdict. Default: an error at any depth is. */
   readonly bound?: number;
   /** Set by a portfolio: the maximum number of steps of a walk. Default 100. */

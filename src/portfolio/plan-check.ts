@@ -14,9 +14,17 @@ const special: Readonly<Record<SpecialOption, { readonly flag: string; readonly 
   solver: { flag: "solver", standard: "auto" },
   encoding: { flag: "encoding", standard: "auto" },
   profile: { flag: "profile", standard: false },
+  undefinedValues: { flag: "undefined", standard: "error" },
 };
 
-const specialNames: readonly SpecialOption[] = ["maxErrors", "view", "solver", "encoding", "profile"];
+const specialNames: readonly SpecialOption[] = [
+  "maxErrors",
+  "view",
+  "solver",
+  "encoding",
+  "profile",
+  "undefinedValues",
+];
 
 /** Returns the special options that differ from their defaults. */
 export const givenOptions = (options: Options): readonly SpecialOption[] =>

@@ -2,7 +2,7 @@ import type { EngineName } from "../answer/engine-names.ts";
 import type { Strength } from "./rank.ts";
 
 /** The options that only some strategies of `check` honour. All honour the others, or have no use for them. */
-export type SpecialOption = "maxErrors" | "view" | "solver" | "encoding" | "profile";
+export type SpecialOption = "maxErrors" | "view" | "solver" | "encoding" | "profile" | "undefinedValues";
 
 /** The properties of a strategy of `check`. Scheduling and merging read these, and never its name. */
 export interface Traits {
@@ -24,7 +24,7 @@ export const traits: Readonly<Record<EngineName, Traits>> = {
   bounded: {
     decides: ["violated", "complete", "bounded"],
     covers: "behaviours",
-    honours: ["maxErrors", "view", "solver", "encoding", "profile"],
+    honours: ["maxErrors", "view", "solver", "encoding", "profile", "undefinedValues"],
     shortens: true,
     threads: 0,
     heap: 1 / 4,

@@ -21,6 +21,7 @@ Never == <>(x = 9)
 Step == [][x' < 2]_<<x, y>>
 Choose == N = 1
 Zero == 0
+Lax == (y[2] = 0 \/ x >= 0) /\ Next
 Unbounded == x \in Int /\ y \in {<<0>>}
 Random == x = RandomElement(0..3) /\ y = <<0>>
 ====`;
@@ -105,6 +106,7 @@ export const examples: Readonly<Record<string, string>> = {
   "--continue": "| --inv Few",
   "--max-error": "2 | --inv Few",
   "explore --max-error": "1 | --inv Few --continue",
+  "--undefined": "skip | --next Lax",
   "--view": "Zero | --inv Few --max-error 2",
   "--simulate": "",
   "--depth": "1",

@@ -28,7 +28,15 @@ const files = {
     "Short(states) == Len(states) < 3",
     "Partial == <<TRUE>>[n + 1]",
     "Stays == <>[](n = 0)",
+    "Flip == n' = 1 - n",
+    "Climb == n' = IF n < 3 THEN n + 1 ELSE n",
+    "Arrives == <>(n = 3)",
+    "Spec == Init /\\ [][Climb]_n",
+    "Fork == (n = 0 /\\ n' = 1) \\/ (n # 1 /\\ n' = n + 2)",
+    "Either == n' = n + 1 \\/ n' = n + 2",
+    "Random == n' = (LET T == INSTANCE TLC IN T!RandomElement({1, 2}))",
   ),
+  "Climb.cfg": "SPECIFICATION Spec PROPERTY Arrives",
   "Count.cfg": "INIT Init NEXT Next INVARIANT Tiny CONSTRAINT Zero",
   "Ends.cfg": "INIT Init NEXT Next CHECK_DEADLOCK FALSE",
   "options.json": '{"checker": {"length": 1, "inv": ["Zero"]}}',
@@ -51,7 +59,13 @@ test.each<[string, number, string]>([
   ["check --config=Ends.cfg --no-deadlock=false", 12, "Deadlock"],
   ["check --inv=Slow", 12, "State 1: action invariant 0 violated."],
   ["check --inv=Short", 12, "State 2: trace invariant 0 violated."],
-  ["check --temporal=Stays", 12, "The outcome is: Error"],
+  ["check --temporal=Stays --length=3", 0, "NoError"],
+  ["check --next=Flip --temporal=Stays --length=1", 0, "NoError"],
+  ["check --next=Flip --temporal=Stays --length=2", 12, "State 2: state invariant 0 violated."],
+  ["check --next=Climb --temporal=Arrives --length=6", 0, "NoError"],
+  ["check --next=Climb --temporal=Stays --length=3", 0, "NoError"],
+  ["check --next=Climb --temporal=Stays --length=4", 12, "The outcome is: Error"],
+  ["check --config=Climb.cfg --length=6", 12, "stutters forever in state 1"],
   ["check --inv=Tiny,Slow --length=3 --tuning-options=search.invariantFilter=1->.*:smt.randomSeed=7", 0, "NoError"],
   ["check --inv=Slow --tuning-options=search.invariantFilter=2->.*", 12, "State 1: action invariant 0"],
   ["check --inv=Tiny --tuning-options-file=tuning.txt", 12, "State 3: state invariant 2 violated.\n  Invariant Tiny"],
@@ -62,7 +76,11 @@ test.each<[string, number, string]>([
   ["check --inv=Partial", 75, "The outcome is: RuntimeError"],
   ["check --inv=Missing", 255, "Configuration error"],
   ["simulate --inv=Tiny", 12, "violation1.itf.json"],
-  ["simulate --length=3 --max-run=5", 0, "in 5 random runs (this is not a proof)"],
+  ["simulate --next=Either --length=3 --max-run=5", 0, "in 5 random runs (this is not a proof)"],
+  ["simulate --next=Either --length=3", 0, "in 8 random runs, since there are no more sequences of actions"],
+  ["simulate --next=Fork --length=3", 12, "Deadlock"],
+  ["simulate --next=Fork --length=3 --no-deadlock", 0, "NoError"],
+  ["simulate --next=Random --length=3 --max-run=5", 0, "NoError"],
   ["simulate --length=3 --max-run=2 --output-traces", 0, "example2.itf.json"],
   ["simulate --max-run=2", 12, "Deadlock"],
   ["simulate --inv=Short", 12, "trace invariant"],
@@ -141,4 +159,60 @@ test.each(["check", "simulate"])("%s tries every element of a Guess", async (com
   const lines = ["EXTENDS Apalache", "VARIABLE x", "Init == x = 0", "Next == x' = Guess({1, 2, 3})", "Inv == x # 3"];
   enterFolder({ "G.tla": module("G", ...lines) });
   expect((await apalache(`${command} --inv=Inv --length=2 G.tla`)).code).toBe(12);
+});
+
+const bank = (...lines: readonly string[]): Readonly<Record<string, string>> => ({
+  "B.tla": module("B", "EXTENDS Integers, Apalache", "VARIABLES n, v", ...lines),
+});
+
+const inbox = bank(
+  "Init == v = SetAsFun({}) /\\ n = 0",
+  "Fresh(from, id) == from \\notin DOMAIN v \\/ id \\notin v[from]",
+  "Seen(k) == IF k \\in DOMAIN v THEN v[k] ELSE {}",
+  "Take(from, id) == v' = [k \\in DOMAIN v \\cup {from} |-> Seen(k) \\cup IF k = from THEN {id} ELSE {}]",
+  "Next == \\E from \\in 1..2, id \\in 1..2 : Fresh(from, id) /\\ Take(from, id) /\\ n' = n + 1",
+  "Few == n < 3",
+);
+
+const pool = bank(
+  "Init == n = 0 /\\ v = 0",
+  "Join == n' = n + 1 /\\ UNCHANGED v",
+  "Share == v' = 12 \\div n /\\ UNCHANGED n",
+  "Pay == \\E sum \\in 1..100 : v' = sum \\div n /\\ UNCHANGED n",
+  "Next == Join \\/ Share",
+  "Payout == Join \\/ Pay",
+  "Gate == Join \\/ (<<TRUE>>[n + 2] /\\ v' = 50 /\\ UNCHANGED n)",
+  "Sets == Join \\/ (v' \\in <<{1}>>[n + 2] /\\ UNCHANGED n)",
+  "NeverFour == n = 3 => v # 4",
+  "Few == n < 3",
+  "Counts == n >= 0",
+  "Small == v <= 12",
+);
+
+const vault = bank(
+  "Init == n = 0 /\\ v = 0",
+  "Next == \\E a \\in 1..100000 : n' = n + a /\\ v' = v + (IF a = 4242 /\\ n = 777 THEN 2 * a ELSE a)",
+  "Covered == v <= n",
+);
+
+test.each<[string, typeof pool, number, RegExp]>([
+  ["check --inv=Few --length=5", inbox, 12, /^(?!.*W609).*State 3: state invariant/s],
+  ["check --inv=NeverFour --length=5", pool, 12, /W609.*B.tla:6.*State 4: state invariant/s],
+  ["check --next=Payout --inv=Few --length=5", pool, 12, /W609.*State 3: state invariant/s],
+  ["simulate --inv=NeverFour --length=4", pool, 12, /State 4: state invariant/],
+  ["check --inv=Counts --length=3", pool, 0, /W610.*NoError/s],
+  ["simulate --inv=Counts --length=1", pool, 0, /W610.*NoError/s],
+  ["check --next=Gate --inv=Counts --length=3", pool, 0, /W610.*NoError/s],
+  // only a choice of the undefined value violates the invariant, or reaches the bound
+  ["check --inv=Small --length=3", pool, 75, /E515.*RuntimeError/s],
+  ["simulate --inv=Small --length=1", pool, 75, /E515.*RuntimeError/s],
+  ["check --next=Gate --inv=Small --length=3", pool, 75, /E501.*RuntimeError/s],
+  ["check --next=Share --inv=Counts --length=3", pool, 75, /E515.*RuntimeError/s],
+  // an undefined set is no free choice
+  ["check --next=Sets --inv=Counts --length=3", pool, 75, /E501.*RuntimeError/s],
+  ["simulate --inv=Covered --length=3 --max-run=5", vault, 12, /State 2: state invariant/],
+])("undefined values and rare data: apalache %s", async (line, spec, code, text) => {
+  enterFolder(spec);
+  const run = await apalache(`${line} B.tla`);
+  expect(run).toEqual({ code, output: expect.stringMatching(text) });
 });

@@ -4,11 +4,10 @@ import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import type { Trace } from "../../core/trace/index.ts";
 import { type Model, pose } from "../../frontend/model/index.ts";
 import { check } from "../../api/check.ts";
-import { sampleWalks } from "../../api/sample-walks.ts";
-import { isUnsupportedByWalks, simulate } from "../../api/simulate.ts";
 import type { ApalacheRequest } from "./arguments.ts";
 import { filtered } from "./read-apalache-model.ts";
 import type { Options } from "../../api/options.ts";
+import { simulateRuns } from "./simulate-runs.ts";
 
 /** The result of `check` or `simulate`. */
 export interface Outcome {
@@ -23,15 +22,16 @@ export interface Outcome {
 }
 
 /** Checks the properties within the bound, and then for deadlock: in Apalache's sense, no behaviour reaches the bound. */
-export async function findOutcome(model: Model, request: ApalacheRequest, options: Options): Promise<Outcome> {
+export async function findOutcome(model: Model, request: ApalacheRequest, given: Options): Promise<Outcome> {
+  const options: Options = { ...given, undefinedValues: "skip" };
+  const checksDeadlock = !(request.noDeadlock ?? model.config?.checkDeadlock === false);
   const asked = filtered(model, request.filter);
-  const walked = request.command === "simulate" ? await walk(asked, request, options) : null;
+  const walked = request.command === "simulate" ? await simulateRuns(asked, request, checksDeadlock, options) : null;
   const found = walked ?? (await search(asked, request, options));
   const unfiltered = (name: string): string =>
     model.request.invariants?.[asked.request.invariants?.indexOf(name) ?? -1] ?? name;
   const failures = found.failures.map((v) => (v.kind === "violated" ? { ...v, property: unfiltered(v.property) } : v));
   if (failures.length > 0 || found.isTooShort === false) return { ...found, failures };
-  const checksDeadlock = !(request.noDeadlock ?? model.config?.checkDeadlock === false);
   const longest = await longestBehaviour(model, request.length, { ...options, onProgress: undefined });
   if ("kind" in longest) return checksDeadlock || request.outputTraces ? { ...found, failures: [longest] } : found;
   const isTooShort = longest.states.length <= request.length;
@@ -43,9 +43,14 @@ export async function findOutcome(model: Model, request: ApalacheRequest, option
 async function search(model: Model, { length, maxErrors, view }: ApalacheRequest, options: Options): Promise<Outcome> {
   const decided = new AbortController();
   let early: Checked | undefined;
+  const problem = pose(model, { traceInvariants: true }).problem;
+  const stutters = model.config?.specification != null || (problem?.liveness.length ?? 0) === 0;
+  const own: Options = { stutters, choosesUndefined: true };
   const last = await check(model, {
     ...options,
-    ...(maxErrors > 1 ? { maxErrors, view, engines: ["bounded"] } : { engines: ["bounded", "explore", "walks"] }),
+    ...own,
+    ...(maxErrors > 1 ? { maxErrors, view } : {}),
+    engines: maxErrors > 1 || !stutters ? ["bounded"] : ["bounded", "explore", "walks"],
     length,
     looksBeyond: false,
     findVacuous: false,
@@ -61,29 +66,4 @@ async function search(model: Model, { length, maxErrors, view }: ApalacheRequest
     return { failures: [verdict, ...others.filter(isCounterexample)], warnings, caveat: "", examples: [] };
   const left = verdict.except ?? (verdict.sampled && `states that depend on ${verdict.sampled}`);
   return { failures: [], warnings, caveat: left === undefined ? "" : ` (not checked: ${left})`, examples: [] };
-}
-
-/** Null where concrete walks cannot answer the request; the bounded search then covers every run. */
-async function walk(model: Model, request: ApalacheRequest, options: Options): Promise<Outcome | null> {
-  const { length, maxRuns: walks, maxErrors, outputTraces, properties = model.config?.properties ?? [] } = request;
-  if (maxErrors > 1 || properties.length > 0 || pose(model).problem === null) return null;
-  const examples: Trace[] = [];
-  const common = { ...options, walks, length };
-  const answer = outputTraces
-    ? (await sampleWalks(model, { ...common, mode: "simulate", onWalk: (trace) => examples.push(trace) })).answer
-    : await simulate(model, { ...common, uniform: true });
-  const { verdict, warnings, details } = answer;
-  if (verdict.kind === "unknown" && verdict.cause === "walks") {
-    const caveat = ` in ${walks} random runs (this is not a proof)`;
-    return {
-      failures: [],
-      warnings,
-      caveat,
-      examples,
-      ...(details.walks?.longest === length ? { isTooShort: false } : {}),
-    };
-  }
-  return isUnsupportedByWalks(answer) || verdict.kind === "holds"
-    ? null
-    : { failures: [verdict], warnings, caveat: "", examples };
 }

@@ -7,7 +7,7 @@ import { violatedConjunct } from "../../api/violated-conjunct.ts";
 export function violationLine(verdict: Extract<Verdict, { kind: "violated" }>, model: Model): string {
   const { of, property, trace } = verdict;
   const { invariants = [] } = model.request;
-  const steps = trace.states.length - 1;
+  const steps = trace.states.length - (trace.loop === undefined ? 1 : 0); // with the step that closes a lasso
   const ofTraces = invariants.filter((name) => model.lowered?.find(name)?.parameters.length === 1);
   if (ofTraces.includes(property)) return `State ${steps}: trace invariant ${ofTraces.indexOf(property)} violated.`;
   const isAction = of === "action-property";

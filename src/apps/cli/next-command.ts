@@ -1,4 +1,4 @@
-import { type Answer, type Checked, type CommandName, isCounterexample } from "../../answer/index.ts";
+import { type Answer, type Checked, type CommandName, isAboutUndefined, isCounterexample } from "../../answer/index.ts";
 import { commandLine, type GivenOption, optionsOfRequest } from "../../api/report/index.ts";
 import { inDirectory } from "../../base/path.ts";
 import { tuning } from "../../runtime/index.ts";
@@ -17,9 +17,18 @@ export function nextCommand(answer: Answer, settings: Asked): string {
   const mistake = answer.warnings.find((d) => d.severity === "error" && codeExamples.has(d.code));
   if (mistake !== undefined) return `To see an example: talus help ${mistake.code}`;
   const next = followUp(answer, settings);
+  if (isSkippable(answer, settings))
+    return `${next}${next && "\n"}To skip the steps that need this value: ${answer.command === "check" ? "add" : "use talus check with"} --undefined skip`;
   return next !== "" && answer.kind === "checked" && answer.verdict.kind === "deadlock"
     ? `${next}\nIf the spec may stop there, that is not an error: add --no-deadlock`
     : next;
+}
+
+function isSkippable(answer: Answer, { options }: Asked): boolean {
+  if (answer.kind !== "checked" || options.undefinedValues === "skip") return false;
+  const { command, verdict } = answer;
+  const isSearch = command === "check" || command === "explore" || command === "simulate" || command === "dfs";
+  return isSearch && isAboutUndefined(verdict) && verdict.in === "next";
 }
 
 function followUp(answer: Answer, settings: Asked): string {
@@ -74,7 +83,8 @@ function afterTrace(answer: Checked, given: readonly GivenOption[], directory: s
   if (details.explanation !== undefined || command === "induct" || command === "export") return "";
   if (directory !== null && problem?.alias === null && takesAll("explain", given)) {
     const trace = inDirectory(directory, `${model.name}_Trace1.itf.json`);
-    return `To see why: ${commandLine("explain", [model.request.spec, trace], given)}`;
+    const reading: GivenOption[] = problem.program.skipsUndefined === true ? [["undefined", "skip"]] : [];
+    return `To see why: ${commandLine("explain", [model.request.spec, trace], [...given, ...reading])}`;
   }
   return takesAll(command, [["explain", null]]) ? "To see why: add --explain" : "";
 }

@@ -1,4 +1,4 @@
-import { EvaluationError } from "../../eval/explicit/index.ts";
+import { EvaluationError, isUndefinedValue } from "../../eval/explicit/index.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Check, NamedExpr, Problem } from "../../core/ir/ir.ts";
 import type { Trace } from "../../core/trace/trace.ts";
@@ -17,22 +17,28 @@ export interface Claim {
   readonly untaken?: readonly Untaken[] | undefined;
   /** No behaviour has more steps. */
   readonly maxSteps?: number;
+  /** False: the temporal properties hold only of lassos that a step of Next closes. */
+  readonly stutters?: boolean | undefined;
+  /** True: undefined values are no errors, since the checks hold for each choice of them. */
+  readonly allowsUndefined?: boolean;
 }
 
 /** Throws `Disagreement` if a sampled behaviour has an error that `problem` asks about, or contradicts the claim.
  *  Precondition: no walk is longer than the bound of the result. */
 export function testClaim(problem: Problem, sample: Sample, claim: Claim): void {
-  const { temporal = [], untaken = [], maxSteps = Infinity } = claim;
+  const { temporal = [], untaken = [], maxSteps = Infinity, stutters = true, allowsUndefined = false } = claim;
+  const isAllowed = ({ diagnostic }: EvaluationError): boolean => allowsUndefined && isUndefinedValue(diagnostic);
   const probe = new Probe(problem);
   for (const walk of sample.walks) {
-    testChecks(probe, checksOf(problem, "required"), walk);
-    if (walk.end instanceof EvaluationError) throw new Disagreement(walk.end.message, walk);
+    testChecks(probe, checksOf(problem, "required"), walk, isAllowed);
+    if (walk.end instanceof EvaluationError && !isAllowed(walk.end)) throw new Disagreement(walk.end.message, walk);
     if (walk.end === "deadlock" && problem.checkDeadlock) throw new Disagreement("a deadlock is reachable", walk);
     if (walk.states.length - 1 > maxSteps)
       throw new Disagreement("a behaviour is longer than the complete search allows", walk);
     for (const action of untaken) testUntaken(action, walk);
   }
-  for (const property of problem.liveness) if (temporal.includes(property.name)) testLassos(problem, sample, property);
+  for (const property of problem.liveness)
+    if (temporal.includes(property.name)) testLassos(problem, sample, property, stutters);
 }
 
 /** Throws `Disagreement` if an inductive invariant is false in a sampled state within the constraints. */
@@ -49,7 +55,12 @@ export function assumptionsHold(problem: Problem): boolean {
   return problem.program.assumptions.every(({ expr }) => probe.attempt(expr, () => evaluator.constant(expr)) === true);
 }
 
-function testChecks(probe: Probe, checks: readonly Check[], { variables, states }: Trace): void {
+function testChecks(
+  probe: Probe,
+  checks: readonly Check[],
+  { variables, states }: Trace,
+  isAllowed = (_: EvaluationError): boolean => false,
+): void {
   for (const [i, { values }] of states.entries())
     for (const check of checks) {
       if (check.about === (i === 0 ? "step" : "initial state")) continue;
@@ -57,7 +68,7 @@ function testChecks(probe: Probe, checks: readonly Check[], { variables, states 
         check.about === "step"
           ? probe.truth(check, i, states[i - 1].values, values)
           : probe.truth(check, i + 1, values);
-      if (truth === true || truth === undefined) continue;
+      if (truth === true || truth === undefined || (truth !== false && isAllowed(truth))) continue;
       const reason = truth === false ? `${check.name} is violated` : `in ${check.name}, ${truth.message}`;
       throw new Disagreement(reason, { variables, states: states.slice(0, i + 1) });
     }

@@ -11,13 +11,15 @@ type Lasso = Trace & { readonly loop: number };
 
 /** Throws `Disagreement` if a fair lasso among the sampled behaviours violates a temporal property. Both are evaluated
  *  by their definitions, without a tableau or a monitor. */
-export function testLassos(problem: Problem, { walks }: Sample, property: NamedExpr): void {
+export function testLassos(problem: Problem, { walks }: Sample, property: NamedExpr, stutters = true): void {
   const probe = new Probe(problem);
   const satisfies = lassoEvaluator(problem.program, probe.levelled.evaluator, probe.levelled.atLevel);
   const has = ({ states, loop }: Lasso, formula: Expr, truth: boolean): boolean =>
     probe.attempt(formula, () => satisfies({ states: states.map((s) => s.values), loop }, formula)) === truth;
   // Cycles and final states are the likeliest to be fair; stuttering elsewhere is fair only where fairness is missing.
-  const lassos = [walks.flatMap(closedLassos), walks.flatMap(stutteringLassos)].flatMap((all) =>
+  const stays = (walk: Walk): readonly Lasso[] => (stutters ? stutteringLassos(walk) : []);
+  const likeliest = walks.flatMap((walk) => [...cyclesOf(walk), ...stays(walk).slice(-1)]);
+  const lassos = [likeliest, walks.flatMap(stays)].flatMap((all) =>
     [...probe.sampler.shuffled(all)].slice(0, tuning.crossCheck.lassos / 2),
   );
   try {
@@ -29,17 +31,16 @@ export function testLassos(problem: Problem, { walks }: Sample, property: NamedE
   }
 }
 
-/** One lasso for each step back to an earlier state, and one that stays in the last state. */
-function closedLassos(walk: Walk): readonly Lasso[] {
+/** One lasso for each step back to an earlier state. */
+function cyclesOf(walk: Walk): readonly Lasso[] {
   const states = statesWithin(walk);
   const hashes = states.map((s) => hashOf(s.values));
-  const cycles = states.flatMap(({ values }, end) => {
+  return states.flatMap(({ values }, end) => {
     const loop = hashes.indexOf(hashes[end]);
     return loop < end && sameState(states[loop].values, values)
       ? [{ ...walk, states: states.slice(0, end), loop }]
       : [];
   });
-  return [...cycles, ...stutteringLassos(walk).slice(-1)];
 }
 
 function stutteringLassos(walk: Walk): readonly Lasso[] {

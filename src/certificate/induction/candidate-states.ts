@@ -73,6 +73,7 @@ export function assumedBy(options: { readonly candidate: NamedExpr; readonly con
  *  The other failures also occur when the candidate is evaluated as a predicate, or leave the other elements in place. */
 const losesStates: Readonly<Record<FailureKind, boolean>> = {
   infinite: true,
+  element: false,
   unassigned: false, // `refuseOpen` reports it
   apply: false,
   assert: false,

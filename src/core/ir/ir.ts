@@ -28,6 +28,8 @@ export interface Program {
   readonly modelValues: readonly string[];
   readonly outside: Outside;
   readonly namespace: Namespace;
+  /** Evaluation goes on past undefined values, see NOTE(undefined values). Absent: it stops at the first, as in TLC. */
+  readonly skipsUndefined?: true;
 }
 
 /** The names that a module which extends the root module can use, under the same configuration. */

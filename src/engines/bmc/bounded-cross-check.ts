@@ -25,12 +25,14 @@ export class BoundedCrossCheck {
   readonly #solver: Solver;
   readonly #sample: Sample;
   readonly #paths: readonly Trace[];
+  readonly #stutters: boolean | undefined;
   #lost: Disagreement | null = null;
 
-  constructor(problem: Problem, machine: Machine, solver: Solver, { length }: CheckOptions) {
+  constructor(problem: Problem, machine: Machine, solver: Solver, { length, stutters }: CheckOptions) {
     this.#problem = problem;
     this.#machine = machine;
     this.#solver = solver;
+    this.#stutters = stutters;
     this.#sample = sampleBehaviours(problem, length);
     this.#paths = coveringPaths(this.#sample.walks);
   }
@@ -53,7 +55,13 @@ export class BoundedCrossCheck {
   confirm(verdict: Verdict, untaken: EngineDetails["untaken"]): Record<string, number> {
     if (verdict.kind !== "holds") return {};
     const { temporal, complete, depth } = verdict;
-    testClaim(this.#problem, this.#sample, { temporal, untaken, maxSteps: complete ? depth : Infinity });
+    testClaim(this.#problem, this.#sample, {
+      temporal,
+      untaken,
+      maxSteps: complete ? depth : Infinity,
+      stutters: this.#stutters,
+      allowsUndefined: this.#machine.freeChoices !== null,
+    });
     if (this.#lost !== null) throw this.#lost;
     return { crossCheckedStates: this.#sample.states };
   }

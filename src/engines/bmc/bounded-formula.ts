@@ -48,8 +48,9 @@ export interface Closing {
   readonly repeated: readonly Term[];
 }
 
-/** A loop that no behaviour closes is FALSE. Precondition: each query about the result includes the current assertions. */
-export function closingOf(machine: Machine, states: readonly StateSym[]): Closing {
+/** Unless it `stutters`, the last state stays only by a loop. A loop that no behaviour closes is FALSE.
+ *  Precondition: each query about the result includes the current assertions. */
+export function closingOf(machine: Machine, states: readonly StateSym[], stutters = true): Closing {
   const { m } = machine;
   const { terms } = m;
   const last = states.length - 1;
@@ -69,7 +70,7 @@ export function closingOf(machine: Machine, states: readonly StateSym[]): Closin
     loops.push(loop);
   }
   repeated.push(TRUE);
-  return { loops, valid, repeated };
+  return { loops, valid: stutters ? valid : terms.and(valid, begun), repeated };
 }
 
 /** When the behaviour that goes on as `closing` says satisfies the formula (Latvala, Biere, Heljanko, Junttila,

@@ -14,6 +14,8 @@ import { type Closing, closingOf, formulaTerm, SymbolicAtoms } from "./bounded-f
 import type { Formula } from "../../eval/temporal/formula.ts";
 import { NotCheckable, Translator } from "../../eval/temporal/translate.ts";
 import { boundedReplay } from "./bounded-replay.ts";
+import type { CheckOptions } from "../../eval/verdict/report.ts";
+import { confirmSteps } from "../../eval/verdict/confirm.ts";
 
 /** What a bounded search lends: the states so far, when the last one may be part of a behaviour that does not end, a
  *  solver, and a way back. */
@@ -36,16 +38,18 @@ export class BoundedLiveness {
   readonly #problem: Problem;
   readonly #machine: Machine;
   readonly #seed: number;
+  readonly #stutters: boolean;
   readonly #atoms: SymbolicAtoms;
   readonly #undecided = new Map<string, Verdict>();
   /** The fairness, until a behaviour within the constraints was found that has it; null where nobody needs to know. */
   #fairness: Formula | null = null;
   #open: readonly Open[] = [];
 
-  constructor(problem: Problem, machine: Machine, seed: number) {
+  constructor(problem: Problem, machine: Machine, { seed, stutters = true }: CheckOptions) {
     this.#problem = problem;
     this.#machine = machine;
     this.#seed = seed;
+    this.#stutters = stutters;
     const translator = new Translator(problem.program, createEvaluator(problem.program, { seed }));
     this.#atoms = new SymbolicAtoms(machine, translator.atoms);
     this.#open = problem.liveness.flatMap((property) => this.#opened(property, translator));
@@ -68,7 +72,7 @@ export class BoundedLiveness {
    *  given up after its first. Null: nothing (more) was found. */
   async look(unrolled: Unrolled): Promise<Verdict | Extract<Answer, { kind: "unknown" }> | null> {
     if (this.#open.length === 0 || unrolled.allowed === FALSE) return null;
-    const closing = closingOf(this.#machine, unrolled.states);
+    const closing = closingOf(this.#machine, unrolled.states, this.#stutters);
     if (this.#fairness !== null && (await this.#isPossible(this.#fairness, closing, unrolled))) this.#fairness = null;
     for (const open of this.#open) {
       const answer = await this.#ask(open, closing, unrolled);
@@ -166,7 +170,10 @@ export class BoundedLiveness {
       loop < 0
         ? { variables, states, loop: last }
         : { variables, states: states.slice(0, last), loop, back: loop === last - 1 ? null : states[last].action };
-    const replay = (): Verdict => confirmLasso(this.#problem, property, trace, this.#seed);
+    // a lasso is replayed without its stuttering steps
+    const replay = (): Verdict =>
+      (this.#stutters ? null : confirmSteps(this.#problem, { variables, states })) ??
+      confirmLasso(this.#problem, property, trace, this.#seed);
     const verdict =
       this.#machine.m.terms.integers.variables === 0 ? replay() : boundedReplay(property.name, last - 1, replay);
     if (verdict.kind === "unknown") this.#undecided.set(property.name, verdict);

@@ -11,9 +11,21 @@ import { exchangesOf } from "../../transforms/symmetry/exchanges-of.ts";
 import { noUnwinding, raiseLimits, type UnwindingLimits } from "./raise-limits.ts";
 import { Search } from "./search.ts";
 import { invariant } from "../../base/invariant.ts";
-import { type EncodingName, chooseEncoding } from "../../../encodings/index.ts";
+import { chooseEncoding } from "../../../encodings/index.ts";
 import { createLevelled } from "../../eval/explicit/levelled.ts";
 import { tuning } from "../../runtime/index.ts";
+import { pastUndefined, type Searched } from "./past-undefined.ts";
+import { RandomRuns } from "./random-runs.ts";
+import { plural } from "../../base/format-count.ts";
+import { FALSE } from "../../solver/term/term-table.ts";
+
+/** The behaviours that a search covers. */
+interface Scope {
+  /** Undefined values are free choices; see NOTE(free choice). */
+  readonly isFree: boolean;
+  /** Null: all actions at each step. */
+  readonly runs: RandomRuns | null;
+}
 
 /** Bounded model checking (Biere, Cimatti, Clarke, Zhu, TACAS'99): unrolls Next step by step and asks, at each depth,
  *  for something bad. So the first counterexample is a shortest one, unless an arithmetic query was postponed.
@@ -26,12 +38,44 @@ export async function checkBounded(problem: Problem, options: CheckOptions, repo
   if (wrong !== null) return report(wrong, -1, options.solver);
   if (problem.init === null || problem.next === null)
     return report({ kind: "holds", depth: 0, complete: true }, 0, options.solver);
-  const encoding = chooseEncoding(options.encoding, options.solver);
-  let exchanges = options.maxErrors > 1 ? [] : exchangesOf(problem); // each counterexample stands for its permutations
+  const { next } = problem;
+  return pastUndefined(problem, options, (own, isFree) =>
+    options.runs === undefined
+      ? searchAll(own, options, reporter, { isFree, runs: null })
+      : searchRuns(own, options, reporter, { isFree, runs: new RandomRuns(own.program, next, options.seed) }),
+  );
+}
+
+/** Searches one run after the other. Finding no error in them is `unknown`, with the cause "walks". */
+async function searchRuns(
+  problem: Problem,
+  options: CheckOptions,
+  reporter: Reporter,
+  scope: Scope & { readonly runs: RandomRuns },
+): Promise<Searched> {
+  const own = { ...options, crossCheck: false, findVacuous: false };
+  let [skipped, longest]: [Searched["skipped"], number] = [null, -1];
+  for (let runs = 1; ; runs++) {
+    const found = await searchAll(problem, own, reporter, scope);
+    const { verdict } = found;
+    skipped ??= found.skipped;
+    if (verdict.kind !== "holds" && (verdict.kind !== "unknown" || verdict.otherwise === undefined))
+      return { ...found, skipped, depth: -1 };
+    longest = Math.max(longest, verdict.depth);
+    if (scope.runs.advance() && runs < (options.runs ?? 1)) continue;
+    const detail = `no error in ${plural(runs, "random run")}`;
+    const missed: Verdict = { kind: "unknown", depth: -1, reason: "incomplete", cause: "walks", detail };
+    return { ...found, skipped, verdict: missed, others: [], depth: -1, stats: { ...found.stats, runs, longest } };
+  }
+}
+
+async function searchAll(problem: Problem, options: CheckOptions, reporter: Reporter, scope: Scope): Promise<Searched> {
+  // each counterexample stands for its permutations, and an undefined value may tell values apart
+  let exchanges = options.maxErrors > 1 || problem.program.skipsUndefined === true ? [] : exchangesOf(problem);
   let limits = noUnwinding;
   for (let attempt = 0; ; ) {
     try {
-      const found = await searchWith(problem, { ...options, attempt }, reporter, encoding, exchanges, limits);
+      const found = await searchWith(problem, { ...options, attempt }, reporter, scope, exchanges, limits);
       if (found === null) attempt++;
       else if ("unwinding" in found) limits = found;
       else return found;
@@ -51,23 +95,24 @@ async function searchWith(
   problem: Problem,
   options: CheckOptions,
   reporter: Reporter,
-  encoding: EncodingName,
+  { isFree, runs }: Scope,
   exchanges: readonly Exchange[],
   limits: UnwindingLimits,
-): Promise<Result | UnwindingLimits | null> {
+): Promise<Searched | UnwindingLimits | null> {
   const machine = createMachine(
     problem.program,
-    encoding,
+    chooseEncoding(options.encoding, options.solver),
     { ...limits, size: mostElements, composites: mostComposites },
     options.profiler ?? null,
   );
   machine.exchanges = exchanges;
+  if (isFree) machine.freeChoices = { latest: FALSE };
   invariant(isSolverName(options.solver), "the solver is one of the known ones");
   const sat = { stableFirst: true, lemmas: new LemmaLog(tuning.bounded.sharedClauses) };
   const solver = await createSolver(options.solver, machine.m.terms, sat);
   // a lemma is asserted to be defined, which would hide the states that exceed a limit
   const findLemmas = limits === noUnwinding ? options.findLemmas : undefined;
-  const search = new Search(problem, machine, { solver, sat }, { ...options, findLemmas }, reporter);
+  const search = new Search(problem, machine, { solver, sat, runs }, { ...options, findLemmas }, reporter);
   try {
     await search.run();
   } catch (error) {
@@ -89,6 +134,7 @@ async function searchWith(
   const { seconds = 0, ...counts } = solver.statistics();
   return {
     ...splitVerdicts(search.verdicts.map((verdict) => restricted(verdict, constraintsOf(problem)))),
+    skipped: search.skipped,
     warnings: search.warnings,
     details: { untaken: search.untaken, ...(search.isShortest ? {} : { isShortest: false }) },
     depth: search.depth,
@@ -96,7 +142,7 @@ async function searchWith(
     solver: solver.name,
     stats: {
       ...counts,
-      ...search.crossCheck?.confirm(search.verdicts[0], search.untaken),
+      ...(search.skipped === null ? search.crossCheck?.confirm(search.verdicts[0], search.untaken) : {}),
       solverSeconds: seconds,
       terms: machine.m.terms.size,
     },

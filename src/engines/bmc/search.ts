@@ -32,16 +32,19 @@ import { BoundedCrossCheck } from "./bounded-cross-check.ts";
 import { incompleteChoice } from "./incomplete-choice.ts";
 import { differs } from "../../eval/unrolling/differs.ts";
 import { PossibleSearch, type Witness } from "./possible.ts";
-import { emptyChecks, exchanges, possibility, repetition, type Subject } from "./subject.ts";
+import { emptyChecks, enabledAction, exchanges, possibility, repetition, type Subject } from "./subject.ts";
 import { Vacuity } from "./vacuity.ts";
 import { OpenChecks } from "./open-checks.ts";
 import { raiseLimits } from "./raise-limits.ts";
 import { replayModel, TargetSearch, type Unrolling, witnessedStates } from "./target-search.ts";
+import { isAboutUndefined, type UndefinedValue } from "../../eval/verdict/undefined-value.ts";
+import type { RandomRuns } from "./random-runs.ts";
 
-/** A solver, and the options that it was created with. */
+/** A solver, the options that it was created with, and the actions to unroll: null for all. */
 interface Solving {
   readonly solver: Solver;
   readonly sat: SatOptions;
+  readonly runs: RandomRuns | null;
 }
 
 /** One run of bounded model checking: the behaviours so far as a list of guarded states, asserted step by step. */
@@ -53,11 +56,14 @@ export class Search {
   depth = -1;
   /** False if the violated check was left undecided at a smaller depth. */
   isShortest = true;
+  /** The first undefined value that the search has gone past; `verdicts` are about the behaviours without one. */
+  skipped: UndefinedValue | null = null;
   readonly open: OpenChecks;
   readonly crossCheck: BoundedCrossCheck | null;
   readonly #problem: Problem;
   readonly #machine: Machine;
   readonly #solver: Solver;
+  readonly #runs: RandomRuns | null;
   readonly #options: CheckOptions;
   readonly #reporter: Reporter;
   readonly #steps: Step[] = []; // steps[k].state is the state after k steps
@@ -68,10 +74,17 @@ export class Search {
   readonly #possible: PossibleSearch;
   readonly #unrolling: Unrolling;
 
-  constructor(problem: Problem, machine: Machine, { solver, sat }: Solving, options: CheckOptions, reporter: Reporter) {
+  constructor(
+    problem: Problem,
+    machine: Machine,
+    { solver, sat, runs }: Solving,
+    options: CheckOptions,
+    reporter: Reporter,
+  ) {
     this.#problem = problem;
     this.#machine = machine;
     this.#solver = solver;
+    this.#runs = runs;
     this.#options = options;
     this.#reporter = reporter;
     this.#vacuity =
@@ -81,7 +94,7 @@ export class Search {
     this.#assertions = new Assertions(machine, solver, sat);
     this.crossCheck = options.crossCheck === false ? null : new BoundedCrossCheck(problem, machine, solver, options);
     this.#possible = new PossibleSearch(problem, machine);
-    this.#liveness = problem.liveness.length === 0 ? null : new BoundedLiveness(problem, machine, options.seed);
+    this.#liveness = problem.liveness.length === 0 ? null : new BoundedLiveness(problem, machine, options);
     this.open = new OpenChecks(problem, options.attempt ?? 0);
     this.#unrolling = {
       problem,
@@ -124,13 +137,12 @@ export class Search {
       const blocked: Term[] = [];
       // As in TLC, all states after k steps are looked at before one is expanded: where one is bad, Next is not needed.
       if (!(await this.#enumerate(k, targets, blocked))) return;
-      const following = expands ? await this.#expand(k, next, allowed) : null;
-      const ofExpansion = following === null ? [] : this.#targetsOfExpansion(following, allowed);
-      if (following !== null && !(await this.#enumerate(k, ofExpansion, blocked, following))) return;
+      const following = expands ? await this.#expand(k, next, allowed, blocked) : null;
+      if (following === false) return;
       if (!(await this.#repetitions(allowed))) return this.#safetyFirst(k, following, allowed);
       if (!(await this.#witnesses(wanted))) return;
       if (this.open.isEmpty) await this.crossCheck?.unrolled(this.#steps.map((s) => s.state));
-      if (this.#machine.cuts.length === 0 && this.open.isEmpty) this.depth = k; // a cut leaves out behaviours
+      if (this.#machine.cuts.length === 0 && this.open.isEmpty && this.#coversAll) this.depth = k; // a cut leaves out behaviours
       this.#progress(k, "solve", this.depth === k);
       if (following === null) return this.#finish(k, expands); // below the bound: nothing is expanded any more
       this.#assertions.assert(allowed);
@@ -138,16 +150,24 @@ export class Search {
     }
   }
 
-  /** The step after `k` steps, from the states that are expanded; null if there are none. */
-  async #expand(k: number, next: Expr, allowed: Term): Promise<Step | null> {
+  /** The step after `k` steps, from the states that are expanded; null if there are none, false if the search is over. */
+  async #expand(k: number, next: Expr, allowed: Term, blocked: Term[]): Promise<Step | null | false> {
     if ((await this.#vacuity?.expanding(k, allowed)) === false || allowed === FALSE) return null;
     this.#progress(k, "unroll");
-    return this.#restricted(nextStep(this.#machine, next, this.#state(k), this.#steps[k].chosenBefore));
+    const stepOf = async (action: Expr, problem: Problem): Promise<Step | false> => {
+      const step = this.#restricted(nextStep(this.#machine, action, this.#state(k), this.#steps[k].chosenBefore));
+      return (await this.#enumerate(k, this.#targetsOfExpansion(problem, step, allowed), blocked, step)) && step;
+    };
+    if (this.#runs === null) return stepOf(next, this.open.rest);
+    return this.#runs.step(k, this.open.rest, stepOf, async ({ taken }) => {
+      const answer = taken === FALSE ? null : await this.#check([allowed, taken], enabledAction);
+      return answer?.kind === "unknown" ? this.#stop(answer) : (answer?.kind ?? "unsat");
+    });
   }
 
-  #targetsOfExpansion(step: Step, allowed: Term): readonly Target[] {
+  #targetsOfExpansion(problem: Problem, step: Step, allowed: Term): readonly Target[] {
     const { terms } = this.#machine.m;
-    const targets = expansionTargets(this.#machine, this.open.rest, step, false);
+    const targets = expansionTargets(this.#machine, problem, step, false);
     return targets.map(({ term, parts, ...target }) => ({
       ...target,
       term: terms.and(allowed, term),
@@ -170,8 +190,8 @@ export class Search {
   }
 
   #finish(depth: number, complete: boolean): void {
-    if (this.open.isEmpty) this.depth = depth;
-    else if (this.verdicts.length === 0) this.verdicts.push(this.open.verdict(this.depth, depth));
+    if (this.open.isEmpty && this.#coversAll) this.depth = depth;
+    if (!this.open.isEmpty && this.verdicts.length === 0) this.verdicts.push(this.open.verdict(this.depth, depth));
     if (this.verdicts.length > 0) return;
     if (this.#machine.cuts.length > 0) {
       this.verdicts.push(incompleteChoice(this.#machine.cuts, depth, complete));
@@ -188,6 +208,11 @@ export class Search {
       ...(this.#vacuity?.findings(depth, complete) ?? []),
     );
     this.untaken = this.#vacuity?.untaken(depth, complete);
+  }
+
+  /** A skipped step and a random run leave out behaviours. */
+  get #coversAll(): boolean {
+    return this.skipped === null && this.#runs === null;
   }
 
   #state(k: number): StateSym {
@@ -211,7 +236,10 @@ export class Search {
     blocked: Term[],
     following: Step | null = null,
   ): Promise<boolean> {
-    const search = new TargetSearch(this.#unrolling, targets, following);
+    const [skipped, others] = [true, undefined].map((isSkipped) => targets.filter((t) => t.isSkipped === isSkipped));
+    const isFree = this.#machine.freeChoices !== null;
+    if (!isFree && !(await this.#findSkipped(k, skipped, following))) return false;
+    const search = new TargetSearch(this.#unrolling, isFree ? targets : others, following);
     for (;;) {
       const found = await search.next(blocked);
       if (found.kind === "unknown") return this.#stop(found);
@@ -229,6 +257,17 @@ export class Search {
   get #ends(): boolean {
     const restarts = !this.open.isEmpty && this.verdicts.length === 0 && raiseLimits(this.#machine) !== null;
     return restarts || this.open.endsSearch;
+  }
+
+  /** Looks for the first undefined value, past which the search goes on. False if the search is over. */
+  async #findSkipped(k: number, targets: readonly Target[], following: Step | null): Promise<boolean> {
+    if (targets.length === 0 || this.skipped !== null) return true;
+    const found = await new TargetSearch(this.#unrolling, targets, following).next([]);
+    if (found.kind === "unknown") return this.#stop(found);
+    if (found.kind !== "counterexample") return true;
+    if (isAboutUndefined(found.verdict)) this.skipped = found.verdict;
+    else this.#add(k, found.verdict);
+    return this.skipped !== null;
   }
 
   /** Makes sure that the values which were exchanged so far may be. Throws OrderMatters if not. False if that is not

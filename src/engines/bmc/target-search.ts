@@ -151,6 +151,9 @@ export class TargetSearch {
       machine.exceeded.add(limit);
       return this.#omit(target, { detail, span: beyond.span });
     }
+    // no replay can follow a free choice
+    if (machine.freeChoices !== null)
+      return { kind: "unknown", reason: "incomplete", detail: "some choice of undefined values may be an error" };
     const trace = traceOf(this.#unrolling, model);
     if (target.claim.kind === "deadlock") {
       const here = not(

@@ -43,3 +43,8 @@ export function isUnlistable({ code }: Diagnostic): boolean {
 export function isAssertion(error: Pick<EvaluationError, "diagnostic">): boolean {
   return error.diagnostic.code === "E516";
 }
+
+const undefinedValues = /^E5(0[1-9]|1[0-35]|2[1459]|30)$/;
+
+/** Whether the error only says that TLA+ leaves a value unspecified: an operator is applied outside its domain. */
+export const isUndefinedValue = ({ code }: Diagnostic): boolean => undefinedValues.test(code);

@@ -28,6 +28,7 @@ import { wantsPick } from "./wants-pick.ts";
 import { mentionsVariable, unknownPlace } from "./static.ts";
 import type { Guarded, Sym } from "./sym.ts";
 import { assignmentTo } from "../../core/ir/positive-binders.ts";
+import { skippingWalk, pickDefined } from "./action-skip.ts";
 
 /** How an action is walked: `init` assigns unprimed variables; without `inputs` every choice is listed; `label`
  *  names the action that the walk is in, as long as it has met nothing but \/, \E and applications. */
@@ -60,8 +61,9 @@ interface Label {
  *  x is not yet assigned and compares where it is, disjunctions and \E that assign branch (*Specifying Systems*,
  *  14.2.6). */
 export function explore(ax: ActionContext, e: Expr, start: Outcome): readonly Outcome[] {
-  const { profiler } = ax.cx.machine;
-  return profiler === null ? walk(ax, e, start) : profiler.measure(e, () => walk(ax, e, start));
+  const { profiler, program } = ax.cx.machine;
+  const through = program.skipsUndefined === true ? skippingWalk : walk;
+  return profiler === null ? through(ax, e, start) : profiler.measure(e, () => through(ax, e, start));
 }
 
 function walk(ax: ActionContext, e: Expr, start: Outcome): readonly Outcome[] {
@@ -75,6 +77,11 @@ function walk(ax: ActionContext, e: Expr, start: Outcome): readonly Outcome[] {
     const test = testOfAssigned(at(ax, start), e);
     if (test !== null) return passing(ax, start, test);
   }
+  return walkBranches(ax, e, start);
+}
+
+/** `explore` for an expression that is not taken as one test. */
+export function walkBranches(ax: ActionContext, e: Expr, start: Outcome): readonly Outcome[] {
   switch (e.kind) {
     case "and":
       return conjunction(ax, e.items, start);
@@ -150,7 +157,7 @@ function stretch(trail: FailureScope[], turns: readonly number[]): Failure[] {
 const mayAssign = (ax: ActionContext, e: Expr): boolean => leadsTo(ax, e, ax.init ? mentionsVariable : mentionsPrime);
 
 /** Is something that passes `test` in `e`, or in what its locals stand for? */
-function leadsTo(ax: ActionContext, e: Expr, test: (program: Program, e: Expr) => boolean): boolean {
+export function leadsTo(ax: ActionContext, e: Expr, test: (program: Program, e: Expr) => boolean): boolean {
   const { program } = ax.cx.machine;
   const seen = new Set<Binding>(); // not expressions: a recursion binds its parameters to one text again and again
   const search = (expr: Expr, env: Environment | null): boolean => {
@@ -187,7 +194,8 @@ const isComplete = (o: Outcome): boolean => o.values.length > 0 && o.values.ever
 /** `e` as a test, which assigns nothing. */
 export function guard(ax: ActionContext, e: Expr, start: Outcome): readonly Outcome[] {
   const cx = at(ax, start);
-  return passing(ax, start, isComplete(start) ? evaluateBool(cx, e) : testOfAction(cx, e));
+  const isValue = isComplete(start) || cx.machine.program.skipsUndefined === true;
+  return passing(ax, start, isValue ? evaluateBool(cx, e) : testOfAction(cx, e));
 }
 
 /** `guard`, or null if `e` has to branch: its order matters, or it needs a witness from a huge interval. */
@@ -200,7 +208,7 @@ function guardWithoutChoice(ax: ActionContext, e: Expr, start: Outcome): readonl
   }
 }
 
-function passing(ax: ActionContext, start: Outcome, test: Term): readonly Outcome[] {
+export function passing(ax: ActionContext, start: Outcome, test: Term): readonly Outcome[] {
   const path = assume(ax.cx.m.terms, start.path, test);
   return path === null ? [] : [{ ...named(ax, start), path }];
 }
@@ -238,7 +246,7 @@ function branch(
   const sets = bindings.map(({ set }) => {
     const cx = at(ax, start);
     if (inputs === null || !pickable(cx, set, inputs)) return { known: evaluate(cx, set), picked: null };
-    const [picked, after] = inputs.along(first, () => pickElement(cx, inputs, set));
+    const [picked, after] = inputs.along(first, () => pickDefined(cx, inputs, set));
     first = after;
     return { known: null, picked };
   });
@@ -410,7 +418,7 @@ function assignment(ax: ActionContext, e: Extract<Expr, { kind: "builtin" }>, st
     (!ax.inputs.sparing || pickable(cx, set, ax.inputs) || wantsPick(cx, evaluate(cx, set), ax.inputs))
   ) {
     const { inputs } = ax;
-    const [picked, after] = inputs.along(o, () => pickElement(cx, inputs, set));
+    const [picked, after] = inputs.along(o, () => pickDefined(cx, inputs, set));
     inputs.record(assignmentTo(variable), picked.value);
     const path = assume(cx.m.terms, o.path, picked.guard);
     return path === null ? [] : [withValue({ ...after, path }, variable, picked.value)];

@@ -4,6 +4,7 @@ import { type ActionContext, at, explore, guard } from "./action.ts";
 import { type Context, under } from "./context.ts";
 import { evaluateBool } from "./evaluate.ts";
 import { type Inputs, type Outcome, joinOutcomes } from "./outcome.ts";
+import { ofAllBranches } from "./undefined-values.ts";
 
 type Builtin = Extract<Expr, { kind: "builtin" }>;
 
@@ -41,7 +42,10 @@ export function composed(cx: Context, first: Expr, second: Expr): Term {
   const values = cx.machine.program.variables.map(() => null);
   const ax: ActionContext = { cx: { ...cx, next: values }, inputs: null, init: false };
   const found: Term[] = [];
-  for (const between of explore(ax, first, { path: cx.path, values, labels: [] })) {
+  const before = cx.failures.length;
+  const outcomes = explore(ax, first, { path: cx.path, values, labels: [] });
+  if (cx.machine.program.skipsUndefined === true) cx.failures.push(...ofAllBranches(cx.failures.splice(before)));
+  for (const between of outcomes) {
     const here = under(
       { ...at(ax, between), state: between.values, next: cx.next, level: null },
       not(terms.any(found)),

@@ -9,6 +9,7 @@ import { type Doubt, type Exchange, doubt, reorders } from "./first-choice.ts";
 import { type Path, assume } from "./path.ts";
 import type { Sym } from "./sym.ts";
 import type { SymTable } from "./sym-table.ts";
+import type { FreeChoices } from "./free-choice.ts";
 
 /** Where evaluating goes wrong in TLC: `guard` is when. The text comes from replaying the state with the explicit
  *  evaluator. */
@@ -16,6 +17,8 @@ export interface Failure {
   readonly guard: Term;
   readonly kind: FailureKind;
   readonly span: Span;
+  /** The outcomes of its branch of an action exclude it; see NOTE(undefined values). */
+  readonly endsBranch?: true;
 }
 
 export type FailureKind =
@@ -33,6 +36,8 @@ export type FailureKind =
   | "infinite"
   | "unassigned"
   | "power"
+  /** In an element that was picked from a set which is not listed: the whole set is undefined, whatever is picked. */
+  | "element"
   /** Not an error of the spec: `Limits.unfoldings` are not enough there. */
   | "endless"
   /** Nor are these: `Limits.unwinding` is not enough there. */
@@ -102,6 +107,8 @@ export interface Machine {
   readonly exceeded: Set<"unwinding" | "unfoldings">;
   /** Whether errors may be missing from the formulas, because an operand or the elements of a huge interval were skipped. */
   omitsErrors: boolean;
+  /** Null: undefined values are failures. Otherwise see NOTE(free choice). */
+  freeChoices: FreeChoices | null;
   /** Is told each predicate that is encoded. */
   onPredicate: (encoded: EncodedPredicate) => void;
   /** What measures the cost of expressions; null: nothing does. */

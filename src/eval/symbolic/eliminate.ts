@@ -4,6 +4,7 @@ import { FALSE, TRUE, type Term, not } from "../../solver/term/term-table.ts";
 import { type Age, dependsOnYounger } from "../../solver/term/younger.ts";
 import type { Machine } from "./context.ts";
 import type { Inputs } from "./outcome.ts";
+import { hasChosenSince } from "./free-choice.ts";
 
 /** Conditions on a state and on free inputs, all of which are younger than the state. */
 export interface Choice {
@@ -21,6 +22,7 @@ export const canEliminate = ({ limits }: Machine, { cut, isInfinite }: Inputs): 
 
 /** When inputs can make one of the conditions true, as a condition on the state; null where that takes too long. */
 export function eliminate(machine: Machine, choice: Choice): Term | null {
+  if (hasChosenSince(machine, choice.age)) return null;
   const { term, isComplete } = inExamples(machine, choice);
   if (isComplete) return term;
   const { terms } = machine.m;

@@ -8,6 +8,7 @@ import { bindArguments, lookup } from "./environment.ts";
 import { canEliminate, eliminate } from "./eliminate.ts";
 import { Inputs, type Outcome } from "./outcome.ts";
 import { doubt } from "./first-choice.ts";
+import { ofAllBranches, onlyIf, withoutFailing } from "./undefined-values.ts";
 
 interface Ways {
   readonly outcomes: readonly Outcome[];
@@ -37,11 +38,23 @@ function waysThrough(cx: Context, e: Expr, inputs: Inputs | null, sorts = false)
   const values = [...variables, ...unknowns].map(() => null);
   const trail: FailureScope[] = [];
   const order = { sorts, isArbitrary: false };
+  if (cx.machine.program.skipsUndefined === true)
+    return definedWays({ cx: { ...cx, next: values, failures: [] }, inputs, init: false }, e, values);
   const ax: ActionContext = { cx: { ...cx, next: values }, inputs, init: false, trail, order };
   const start: Outcome = { path: cx.path, values, labels: [], turns: [] };
   const outcomes = e.kind === "angle-action" ? changingSteps(ax, e, start) : explore(ax, e, start);
   const failures = order.isArbitrary ? trail.flatMap((scope) => scope.failures) : [];
   return mayFail(cx, failures) ? waysThrough(cx, e, inputs, true) : { outcomes, trail };
+}
+
+/** By NOTE(undefined values), a failure counts only where no branch leads to a state, in whatever order they are. */
+function definedWays(ax: ActionContext, e: Expr, values: Outcome["values"]): Ways {
+  const { m, path, failures } = ax.cx;
+  const start: Outcome = { path, values, labels: [] };
+  const outcomes =
+    e.kind === "angle-action" ? withoutFailing(ax.cx, () => changingSteps(ax, e, start)) : explore(ax, e, start);
+  const isDisabled = not(m.terms.any(outcomes.map((o) => o.path.term)));
+  return { outcomes, trail: [{ turns: [], failures: [...onlyIf(m.terms, ofAllBranches(failures), isDisabled)] }] };
 }
 
 function enabledBy(cx: Context, { outcomes, trail }: Ways): Term {

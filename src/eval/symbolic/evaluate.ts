@@ -28,6 +28,8 @@ import type { Guarded, Sym } from "./sym.ts";
 import { applyDefinition } from "./apply-definition.ts";
 import { applyLocal, readLocal, readReplaced, readVariable } from "./names.ts";
 import { bindVariable, forEachBinding } from "./bindings.ts";
+import { freeCondition, freeValue } from "./free-choice.ts";
+import { anyDefined } from "./undefined-values.ts";
 
 /** The guarded value of `e`. Where TLC would stop with an error, a failure is noted in `cx.failures` and the value is
  *  arbitrary. */
@@ -36,7 +38,8 @@ export function evaluate(cx: Context, e: Expr): Sym {
   const { profiler } = cx.machine;
   const before = cx.failures.length;
   try {
-    return profiler === null || isAtom(e) ? valueOf(cx, e) : profiler.measure(e, () => valueOf(cx, e));
+    const value = profiler === null || isAtom(e) ? valueOf(cx, e) : profiler.measure(e, () => valueOf(cx, e));
+    return mayChoose(cx, before) ? freeValue(cx, before, e, value) : value;
   } catch (error) {
     return cx.m.ground(constantInstead(cx, e, before, error));
   }
@@ -58,6 +61,9 @@ function givenValue(cx: Context, e: Expr): Value | null {
   doubt(cx, changed, TRUE);
   return value;
 }
+
+const mayChoose = (cx: Context, before: number): boolean =>
+  cx.machine.freeChoices !== null && cx.failures.length > before;
 
 /** Too small for a profile; what a name stands for is in it. */
 const isAtom = (e: Expr): boolean => e.kind === "literal" || e.kind === "variable" || e.kind === "local";
@@ -152,7 +158,8 @@ export function evaluateBool(cx: Context, e: Expr): Term {
   const { profiler } = cx.machine;
   const before = cx.failures.length;
   try {
-    return profiler === null || isAtom(e) ? conditionOf(cx, e) : profiler.measure(e, () => conditionOf(cx, e));
+    const t = profiler === null || isAtom(e) ? conditionOf(cx, e) : profiler.measure(e, () => conditionOf(cx, e));
+    return mayChoose(cx, before) ? freeCondition(cx, before, t) : t;
   } catch (error) {
     return truth(cx, cx.m.ground(constantInstead(cx, e, before, error)), e.span);
   }
@@ -176,20 +183,11 @@ function conditionOf(cx: Context, e: Expr): Term {
       const inside = under(cx, not(taken));
       return inside === null ? TRUE : terms.or(taken, unchanged(inside, e.subscript, e.span));
     }
-    case "angle-action":
-      return evaluateJunction(
-        cx,
-        [
-          e.action,
-          {
-            kind: "builtin",
-            operator: "~",
-            arguments: [{ kind: "unchanged", body: e.subscript, span: e.span }],
-            span: e.span,
-          },
-        ],
-        true,
-      );
+    case "angle-action": {
+      const taken = evaluateBool(cx, e.action);
+      const inside = under(cx, taken);
+      return inside === null ? FALSE : terms.and(taken, not(unchanged(inside, e.subscript, e.span)));
+    }
     case "enabled":
       return enabled(cx, e.body);
     case "if":
@@ -237,6 +235,11 @@ export function primed(cx: Context, span: Span): Context {
 
 export function evaluateJunction(cx: Context, items: readonly Expr[], conjunction: boolean): Term {
   const { terms } = cx.m;
+  if (cx.machine.program.skipsUndefined === true) {
+    const signed = (t: Term): Term => (conjunction ? not(t) : t);
+    const operands = items.map((item) => (inside: Context) => signed(evaluateBool(inside, item)));
+    return signed(anyDefined(cx, operands));
+  }
   const parts: Term[] = [];
   let inside: Context | null = cx;
   for (const item of items) {

@@ -39,6 +39,13 @@ export function requireInteger(cx: Context, condition: Term, s: Sym, span: Span)
   fail(cx, cx.m.terms.and(condition, cx.m.terms.any(others)), "kind", span);
 }
 
+/** Whether all values of `s` are integers. */
+export const isIntegerValued = (m: SymTable, s: Sym): boolean =>
+  partsOf(s).every(
+    ({ value }) =>
+      value.kind === "integer" || (isScalar(value) && scalarsOf(m, value).every((a) => isInteger(a.value.value))),
+  );
+
 const integerAlternatives = (m: SymTable, p: PlainSym): Guarded<Ground>[] =>
   scalarsOf(m, p).filter((a) => isInteger(a.value.value));
 

@@ -37,6 +37,7 @@ export function createMachine(
     exceeded: new Set(),
     doubts: [],
     omitsErrors: false,
+    freeChoices: null,
     onPredicate: () => {},
     profiler,
   };

@@ -16,6 +16,7 @@ import { type BuiltinExpr, binary, operand, type Rule, unary, valueOf } from "./
 import { isSet, partsOf } from "./parts.ts";
 import type { Sym } from "./sym.ts";
 import { isHuge } from "./intervals.ts";
+import { anyDefined } from "./undefined-values.ts";
 
 /** The condition under which each built-in predicate holds. */
 export const predicates: { readonly [N in PredicateName]: Rule<Term> } = {
@@ -23,6 +24,8 @@ export const predicates: { readonly [N in PredicateName]: Rule<Term> } = {
   "#": negated(binary(equal)),
   "~": (cx, e) => not(evaluateBool(cx, operand(e, 0))),
   "=>": (cx, e) => {
+    if (cx.machine.program.skipsUndefined === true)
+      return anyDefined(cx, [(at) => not(evaluateBool(at, operand(e, 0))), (at) => evaluateBool(at, operand(e, 1))]);
     const premise = evaluateBool(cx, operand(e, 0));
     const inside = under(cx, premise);
     return inside === null ? TRUE : cx.m.terms.implies(premise, evaluateBool(inside, operand(e, 1)));

@@ -14,6 +14,7 @@ import { isHuge } from "./intervals.ts";
 import { isEnumerable } from "./enumerate-interval.ts";
 import { isInfinite } from "./infinite.ts";
 import { unwindingLimit } from "./unwinding.ts";
+import { excuse, isUndefined, onlyIf, undefinedSince } from "./undefined-values.ts";
 
 type Quantifier = Extract<Expr, { kind: "forall" | "exists" }>;
 
@@ -50,6 +51,7 @@ function eliminated(cx: Context, e: Quantifier, sets: readonly Sym[], test?: (in
 }
 
 function evaluateListed(cx: Context, e: Quantifier, sets: readonly Sym[]): Term {
+  if (cx.machine.program.skipsUndefined === true) return evaluateDefined(cx, e, sets);
   const { answers, moving } = answersInOrder(cx, e, sets, true, (inside) => evaluateBool(inside, e.body));
   let settled: Term = FALSE;
   if (answers.some((a) => a.failures.length > 0)) {
@@ -59,6 +61,23 @@ function evaluateListed(cx: Context, e: Quantifier, sets: readonly Sym[]): Term 
     }
   }
   const decided = cx.m.terms.any(answers.map((a) => a.decides));
+  return e.kind === "forall" ? not(decided) : decided;
+}
+
+/** `evaluateListed` in Kleene's logic: an element decides only where the body is defined, and then excuses the others. */
+function evaluateDefined(cx: Context, e: Quantifier, sets: readonly Sym[]): Term {
+  const { terms } = cx.m;
+  const { answers } = answersInOrder(cx, e, sets, true, (inside) => {
+    const [body, isOpen] = [evaluateBool(inside, e.body), undefinedSince(inside, 0)];
+    return e.kind === "forall" ? terms.or(body, isOpen) : terms.and(body, not(isOpen));
+  });
+  let decided: Term = FALSE;
+  const met = answers.flatMap(({ decides, failures }) => {
+    const own = failures.flatMap((f) => (isUndefined(f) ? f : onlyIf(terms, [f], not(decided))));
+    decided = terms.or(decided, decides);
+    return own;
+  });
+  excuse(cx, met, decided);
   return e.kind === "forall" ? not(decided) : decided;
 }
 
@@ -173,7 +192,8 @@ function answersOfSubsets(
 
 /** May something fail at one combination where another decides? */
 function orderMatters(cx: Context, answers: readonly Answer[]): boolean {
-  const all = answers.flatMap(({ failures }) => failures);
+  const isExcused = cx.machine.program.skipsUndefined === true ? isUndefined : (): boolean => false;
+  const all = answers.flatMap(({ failures }) => failures.filter((f) => !isExcused(f)));
   if (!mayFail(cx, all)) return false;
   return answers.some(({ failures }, i) => {
     if (failures.length === 0) return false;

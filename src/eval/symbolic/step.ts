@@ -24,6 +24,7 @@ import { emptyPath } from "./path.ts";
 import type { Guarded, Sym } from "./sym.ts";
 import { isLimit } from "./unwinding.ts";
 import { type Chooser, positiveBinders } from "../../core/ir/positive-binders.ts";
+import { isUndefined, withoutFailing } from "./undefined-values.ts";
 
 /** All states that Init allows, or that one step of Next leads to, as one guarded state. */
 export interface Step {
@@ -92,7 +93,10 @@ function makeStep(machine: Machine, e: Expr, state: StateSym | null, before: Cho
   const ways = waysThrough(machine, e, state, before);
   const { cx, inputs, found } = ways;
   const isComplete = (o: Outcome): boolean => o.values.every((v) => v !== null);
-  const complete = found.filter(isComplete).map((o) => listedOutcome(cx, o, e.span));
+  const complete = found.filter(isComplete).flatMap((o) => {
+    const listed = (): readonly Outcome[] => [listedOutcome(cx, o, e.span)];
+    return program.skipsUndefined === true ? withoutFailing(cx, listed) : listed();
+  });
   const incomplete = found
     .filter((o) => !isComplete(o))
     .map((o) => ({
@@ -192,7 +196,7 @@ interface Enabled {
 function enabledBy(machine: Machine, e: Expr, state: StateSym | null, ways: Ways, isPart: boolean): Enabled {
   const { terms } = machine.m;
   const { inputs, constraints, age } = ways;
-  const conditions = ways.found.map((o) => o.path.term);
+  const conditions = conditionsOf(ways.cx, ways.found);
   if (state === null) return { term: terms.any(conditions), doubtful: false };
   const independent = conditions.filter((t) => !dependsOnYounger(terms, t, age));
   const term = terms.any(independent);
@@ -211,6 +215,12 @@ function enabledBy(machine: Machine, e: Expr, state: StateSym | null, ways: Ways
   return { term: known, doubtful: machine.feasible([not(known)], true) };
 }
 
+/** When each branch may lead to a successor. A skipped one may, so it never counts towards a deadlock. */
+function conditionsOf({ machine, failures }: Context, outcomes: readonly Outcome[]): readonly Term[] {
+  const skipped = machine.program.skipsUndefined === true ? failures.filter(isUndefined) : [];
+  return [...outcomes.map((o) => o.path.term), ...skipped.map((f) => f.guard)];
+}
+
 /** Without a free choice from a finite set, and with those from infinite ones projected away, so that the result is a
  *  condition on the state alone; null if that fails. `cut`: there may be more choices, because a set is too large to
  *  try all its elements, or because an evaluation may not end. */
@@ -227,11 +237,7 @@ function enabledAtAll(
   try {
     const outcomes = explore({ cx, inputs, init: false }, e, { path: emptyPath, values: unassigned, labels: [] });
     const isPart = cx.failures.some((f) => f.kind === "infinite" || isLimit(f));
-    const term = project(
-      terms,
-      terms.and(terms.any(outcomes.map((o) => o.path.term)), terms.all(inputs.constraints)),
-      age,
-    );
+    const term = project(terms, terms.and(terms.any(conditionsOf(cx, outcomes)), terms.all(inputs.constraints)), age);
     return term === null ? null : { term, cut: inputs.cut || isPart };
   } catch (error) {
     if (!(error instanceof Unsupported)) throw error;

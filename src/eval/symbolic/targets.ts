@@ -7,6 +7,7 @@ import { type Failure, type Machine, type StateSym, joinFailures } from "./conte
 import { evaluateBool } from "./evaluate.ts";
 import { type Step, rootContext } from "./step.ts";
 import { isLimit } from "./unwinding.ts";
+import { anyOf, isUndefined, undefinedSince } from "./undefined-values.ts";
 
 /** Something bad that a state, or a step, may be: what it would be called, and when it is so. */
 export interface Target {
@@ -22,6 +23,8 @@ export interface Target {
   readonly endless?: Term;
   /** The failures behind `term` that are limits of Talus; absent: there are none. */
   readonly limits?: readonly Failure[];
+  /** It is about undefined values, past which a search may go on; see NOTE(undefined values). */
+  readonly isSkipped?: true;
 }
 
 /** When a predicate holds of a state (or of a step, when `next` is given), and when it `fails`: it has no value, and
@@ -34,6 +37,7 @@ export function predicate(
 ): Fails & { readonly holds: Term } {
   const cx = rootContext(machine, state, next);
   const holds = evaluateBool(cx, e);
+  if (machine.program.skipsUndefined === true) undefinedSince(cx, 0);
   machine.onPredicate({ expr: e, state, next, holds, failures: cx.failures });
   return { holds, ...failsBy(machine, cx.failures) };
 }
@@ -42,19 +46,33 @@ interface Fails {
   readonly fails: Term;
   readonly endless: Term;
   readonly limits: readonly Failure[];
+  /** The part of `fails` that ends a search. */
+  readonly fatal: Term;
 }
 
-function failsBy({ m: { terms } }: Machine, failures: readonly Failure[]): Fails {
+function failsBy(machine: Machine, failures: readonly Failure[]): Fails {
+  const { terms } = machine.m;
+  const fails = anyOf(terms, failures);
   const endless = failures.filter((f) => f.kind === "endless");
   return {
-    fails: terms.any(failures.map((f) => f.guard)),
+    fails,
+    fatal: machine.program.skipsUndefined === true ? anyOf(terms, fatalOf(machine, failures)) : fails,
     endless: endless.length === 0 ? FALSE : terms.any(endless.map((f) => f.guard)),
     limits: failures.filter(isLimit),
   };
 }
 
+const fatalOf = ({ program }: Machine, failures: readonly Failure[]): readonly Failure[] =>
+  program.skipsUndefined === true ? failures.filter((f) => !isUndefined(f)) : failures;
+
+/** The target for states in which a value is undefined, if evaluation can fail otherwise than fatally. */
+const skipping = ({ m }: Machine, check: Check | null, fails: Term, fatal: Term): readonly Target[] =>
+  fails === fatal
+    ? []
+    : [{ claim: { kind: "evaluation-error", check }, term: m.terms.and(fails, not(fatal)), isSkipped: true }];
+
 /** The target for states in which evaluation fails. */
-export const failing = (check: Check | null, { fails, endless, limits }: Fails): Target => ({
+export const failing = (check: Check | null, { fails, endless, limits }: Omit<Fails, "fatal">): Target => ({
   claim: { kind: "evaluation-error", check },
   term: fails,
   ...(endless === FALSE ? {} : { endless }),
@@ -72,7 +90,11 @@ function targetsOf(
     const { terms } = machine.m;
     const defined = (t: Term): Term => terms.and(t, not(fails.fails));
     const cases = (): readonly Term[] => disjuncts(terms, not(holds)).map(defined);
-    return [failing(check, fails), { claim: { kind: "violated", check }, term: defined(not(holds)), cases }];
+    return [
+      failing(check, { ...fails, fails: fails.fatal }),
+      ...skipping(machine, check, fails.fails, fails.fatal),
+      { claim: { kind: "violated", check }, term: defined(not(holds)), cases },
+    ];
   });
 }
 
@@ -109,9 +131,11 @@ export function stepTargets(machine: Machine, problem: Problem, state: StateSym,
 /** What may be bad when a state is expanded: no successor, or a next-state relation that cannot be evaluated. */
 export function expansionTargets(machine: Machine, problem: Problem, step: Step, initial: boolean): readonly Target[] {
   const { terms } = machine.m;
-  const wrong = stepFails(machine, step);
-  const parts = step.failures.length < manyFailures ? [] : joinFailures(terms, step.failures);
-  const targets: Target[] = [{ ...failing(null, { ...failsBy(machine, step.failures), fails: wrong }), parts }];
+  const failures = fatalOf(machine, step.failures);
+  const wrong = stepFails(machine, { failures, incomplete: step.incomplete });
+  const parts = failures.length < manyFailures ? [] : joinFailures(terms, failures);
+  const targets: Target[] = [{ ...failing(null, { ...failsBy(machine, failures), fails: wrong }), parts }];
+  if (failures.length < step.failures.length) targets.push(...skipping(machine, null, stepFails(machine, step), wrong));
   if (!initial && problem.checkDeadlock)
     targets.push({
       claim: { kind: "deadlock", doubtful: step.enabledIsDoubtful },
@@ -124,7 +148,10 @@ export function expansionTargets(machine: Machine, problem: Problem, step: Step,
 const manyFailures = 64;
 
 /** When Init or Next cannot be evaluated. */
-export function stepFails({ m: { terms } }: Machine, { failures, incomplete }: Step): Term {
+export function stepFails(
+  { m: { terms } }: Machine,
+  { failures, incomplete }: Pick<Step, "failures" | "incomplete">,
+): Term {
   return terms.or(terms.any(failures.map((f) => f.guard)), terms.any(incomplete.map((i) => i.guard)));
 }
 

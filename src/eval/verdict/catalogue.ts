@@ -42,6 +42,16 @@ export const engineCatalogue = {
       `SYMMETRY ${p.symmetry} is not used: it permutes values that ${p.construct} distinguishes`,
     hint: "symmetry reduction would be unsound here; without it, the search explores more states",
   },
+  W609: {
+    severity: "warning",
+    text: (p: { message: string }) => `the search went on past an undefined value: ${p.message}`,
+    hint: "steps that need it were skipped, so they may hide other errors; guard the expression",
+  },
+  W610: {
+    severity: "warning",
+    text: (p: { message: string }) => `an undefined value was taken as a free choice: ${p.message}`,
+    hint: "no choice violates the checks; guard the expression if it should never be undefined",
+  },
   W605: {
     severity: "warning",
     text: (p: { name: string; whole: boolean }) =>

@@ -81,3 +81,13 @@ export function confirm(
     }
   }
 }
+
+/** Null if each step of the trace is one of Next, `unknown` if that cannot be told. Throws `ReplayRefused` otherwise. */
+export function confirmSteps(problem: Problem, trace: Trace): Verdict | null {
+  const { evaluator, atLevel } = evaluatorOf(problem.program);
+  const replayed = replay(problem, evaluator, trace, null, atLevel);
+  if (replayed.ok) return null;
+  if (!replayed.undecided) throw new ReplayRefused(`a lasso is wrong: ${replayed.reason}\n${statesText(trace)}`, trace);
+  const detail = `there is a counterexample that the explicit evaluator cannot confirm: ${replayed.reason}`;
+  return { kind: "unknown", depth: trace.states.length - 2, reason: "incomplete", detail };
+}

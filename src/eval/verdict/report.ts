@@ -29,6 +29,12 @@ export interface CheckOptions {
   readonly findLemmas?: () => Promise<Lemmas | null | undefined>;
   /** The number of earlier searches that postponed a query; absent: 0. */
   readonly attempt?: number;
+  /** The program skips undefined values and is typed: succeed if the checks hold for each choice of them; absent: no. */
+  readonly choosesUndefined?: boolean | undefined;
+  /** Search only so many runs, each with one random action for each step; absent: all behaviours. */
+  readonly runs?: number | undefined;
+  /** False: only a step of Next closes a lasso; absent: any behaviour may stutter forever. */
+  readonly stutters?: boolean | undefined;
   /** Measures what expressions cost; absent: nothing does. */
   readonly profiler?: Profiler;
 }

@@ -19,6 +19,8 @@ export interface Abilities {
   readonly traceInvariants?: boolean;
   readonly generators?: boolean;
   readonly checks?: readonly ("POSTCONDITION" | "_POSSIBLE")[];
+  /** "skip": the program of the problem `skipsUndefined`. */
+  readonly undefinedValues?: "error" | "skip" | undefined;
 }
 
 /** The problem that a model poses to a command. */
@@ -59,7 +61,11 @@ export function pose(model: Model, can: Abilities = {}): Posed {
   const generated =
     can.generators === true ? withGenerators(problem, model.types) : { problem, near: null, diagnostics: [] };
   const { near } = generated;
-  const starting = (p: Problem): Problem => startingWith(p, request.first ?? []);
+  const starting = (p: Problem): Problem =>
+    startingWith(
+      can.undefinedValues === "skip" ? { ...p, program: { ...p.program, skipsUndefined: true } } : p,
+      request.first ?? [],
+    );
   return {
     problem: starting(generated.problem),
     constantInit,

@@ -25,7 +25,8 @@ import type { Options } from "../options.ts";
 export async function bounded(given: Model, options: Options = {}): Promise<Checked> {
   const model = await withView(given, options);
   const run = begin(options);
-  const posed = pose(model, { traceInvariants: true, generators: true, checks: ["_POSSIBLE"] });
+  const { undefinedValues } = options;
+  const posed = pose(model, { traceInvariants: true, generators: true, checks: ["_POSSIBLE"], undefinedValues });
   const { problem } = posed;
   if (problem === null) return refused("check", model, posed.diagnostics, run);
   const report = await search(model, posed, problem, options, run);
@@ -72,7 +73,9 @@ export async function search(
   // With the history that trace invariants need as a variable no state comes twice, so no behaviour would repeat
   // itself.
   const remembers = problem.program.variables.some((v) => v.name === historyVariable);
-  const lemmas = remembers || posed.generated ? null : lemmaTask(model, problem, options, run);
+  // the provers do not go past undefined values
+  const hasNoLemmas = remembers || posed.generated || problem.program.skipsUndefined === true;
+  const lemmas = hasNoLemmas ? null : lemmaTask(model, problem, options, run);
   try {
     const report = await run.engine(problem.program, async (common) => {
       const asked: CheckOptions = {
@@ -86,6 +89,9 @@ export async function search(
         solver,
         findLemmas: lemmas?.advance,
         encoding: options.encoding ?? "auto",
+        choosesUndefined: options.choosesUndefined,
+        runs: options.symbolicRuns,
+        stutters: options.stutters,
       };
       const own = remembers ? { ...problem, liveness: [] } : problem;
       const chosen = await withinRanges(own, posed, asked, run.reporter);

@@ -135,6 +135,11 @@ export const runCatalogue = {
     text: (p: { option: string; engines: string }) => `--${p.option} has no effect with --engine ${p.engines}`,
     hint: "--engine bounded supports it",
   },
+  W735: {
+    severity: "warning",
+    text: (p: { reason: string }) => `the search could not go on past the undefined value (${p.reason})`,
+    hint: "only the bounded search skips undefined values; guard the expression",
+  },
   W734: {
     severity: "warning",
     text: () => "only one counterexample is shown: the bounded search, which looks for more, did not reach its length",

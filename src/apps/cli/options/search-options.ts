@@ -5,6 +5,7 @@ import { choice } from "./option-value.ts";
 import { readActors, readFields } from "./log-values.ts";
 
 const solvers = ["auto", "z3", "sat", "portfolio", "z3-native", "cvc5", "cadical", "kissat", "minisat"];
+const undefinedModes = ["error", "skip"] as const;
 const encodings = ["auto", "mixed", "bits", "integers"];
 
 /** Options that select and tune the engines. */
@@ -79,6 +80,14 @@ export const searchOptions = {
       simulate: { text: "find up to N errors of different causes" },
     },
     read: (value) => ({ options: { maxErrors: value.count(1) } }),
+  },
+  undefined: {
+    value: "MODE",
+    text: "at an undefined value such as f[x] outside the domain: stop with an error, or skip the steps that need it",
+    default: "error",
+    choices: undefinedModes,
+    commands: ["check", "explain", "replay"],
+    read: (value) => ({ options: { undefinedValues: value.choice(undefinedModes) } }),
   },
   view: {
     value: "EXPR",

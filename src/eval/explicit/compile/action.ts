@@ -13,10 +13,16 @@ import { disjunctBlocks, openChoices } from "./action-choice.ts";
 import { joined } from "./join-paths.ts";
 import { selectedAction } from "./action-select.ts";
 import { forAllActions } from "./action-forall.ts";
+import { skippingAction, skipsUndefined } from "./undefined-values.ts";
 
 /** Generates code that runs `next` once for every way to make the action true: TLC's search, from left to right, with a
  *  partial assignment of the variables of the state that is being built. */
 export function compileAction(e: Expr, context: ActionContext, next: Continuation): void {
+  if (skipsUndefined(context)) skippingAction(e, context, next, compileBranches);
+  else compileBranches(e, context, next);
+}
+
+function compileBranches(e: Expr, context: ActionContext, next: Continuation): void {
   switch (e.kind) {
     case "and":
       return conjunction(e.items, closeLabel(context), next);

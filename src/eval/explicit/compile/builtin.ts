@@ -11,6 +11,8 @@ import { compile, condition } from "./expr.ts";
 import { compileBounds, loopOver } from "./loops.ts";
 import { compileMember } from "./member.ts";
 import { typeOfBuiltin } from "./static-type.ts";
+import { skipsUndefined } from "./undefined-values.ts";
+import { compileJunction } from "./logic.ts";
 
 type Builtin = Extract<Expr, { kind: "builtin" }>;
 type Compile = (e: Builtin, context: CompileContext) => Piece;
@@ -155,6 +157,10 @@ function comparison(helper: "less" | "atMost", e: Builtin, a: Expr, b: Expr, con
 }
 
 function compileImplication(e: Builtin, context: CompileContext): Piece {
+  if (skipsUndefined(context)) {
+    const items: Expr[] = [{ ...e, operator: "~", arguments: [operand(e, 0)] }, operand(e, 1)];
+    return compileJunction({ kind: "or", items, span: e.span }, context);
+  }
   const result = context.unit.base.fresh("t");
   const left = condition(operand(e, 0), context, "=>");
   context.block.line(`let ${result} = true;`);

@@ -5,6 +5,7 @@ import { type CompileContext, keep, type Piece } from "./context.ts";
 import { elsewhere, opened } from "./elsewhere.ts";
 import { condition, fail } from "./expr.ts";
 import { meet } from "./join-paths.ts";
+import { searchBlock } from "./undefined-values.ts";
 
 type Builtin = Extract<Expr, { kind: "builtin" }>;
 
@@ -17,7 +18,7 @@ export function composedAction(e: Builtin, around: ActionContext, next: Continua
   if (unit.analysis.mentionsUnknown(e))
     return void fail(context, "failConstruct", ['"E532"', '"\\\\cdot in an instance under ENABLED"'], e);
   const home = block.child();
-  const { states, open } = statesBetween(e, context, context.target === "next");
+  const { states, open } = statesBetween(e, context, context.target);
   const [after, second] = [unit.base.fresh("k"), unit.base.fresh("b")];
   const { body, frame } = opened(block, second, open);
   const ends: ActionContext["known"][] = [];
@@ -46,7 +47,7 @@ export function composedAction(e: Builtin, around: ActionContext, next: Continua
 export function compileComposition(e: Builtin, context: CompileContext): Piece {
   if (context.mode === 1) return fail(context, "failConstruct", ['"E532"', '"\\\\cdot under a prime"'], e);
   const { block, unit } = context;
-  const { states, open } = statesBetween(e, context, false);
+  const { states, open } = statesBetween(e, context, null);
   const [found, second] = [unit.base.fresh("t"), unit.base.fresh("b")];
   const { body, frame } = opened(block, second, open);
   const inner: CompileContext = {
@@ -68,14 +69,15 @@ function operand(e: Builtin, i: number): Expr {
 }
 
 /** A list of the states that the first action leads to, and whether some of them may lack the value of a variable. TLC
- *  counts them as generated where a next state is searched. */
+ *  counts them as generated where a next state is searched. `target`: that of the search around it, if there is one. */
 function statesBetween(
   e: Builtin,
   context: CompileContext,
-  counted: boolean,
+  target: ActionContext["target"] | null,
 ): { readonly states: string; readonly open: boolean } {
   const [search, list] = [context.unit.base.fresh("e"), context.unit.base.fresh("u")];
-  const block = context.block.braced(`const ${search} = (${list}) =>`, "};");
+  const body = context.block.braced(`const ${search} = (${list}) =>`, "};");
+  const block = target === null ? searchBlock({ ...context, block: body }) : body;
   const inner: ActionContext = {
     ...context,
     block,
@@ -92,5 +94,5 @@ function statesBetween(
       at.block.line(`${list}.push(N.slice());`);
     },
   });
-  return { states: keep(context, `R.statesBetween(${search}, ${counted})`, "value").code, open };
+  return { states: keep(context, `R.statesBetween(${search}, ${target === "next"})`, "value").code, open };
 }

@@ -6,6 +6,7 @@ import { inlineArguments, namedBy } from "./arguments.ts";
 import { variableOf } from "./assign.ts";
 import { type CompileContext, emptyEnvironment, keep, type Piece } from "./context.ts";
 import { elsewhere, opened } from "./elsewhere.ts";
+import { searchBlock } from "./undefined-values.ts";
 
 type Enabled = Extract<Expr, { kind: "enabled" }>;
 
@@ -17,7 +18,7 @@ export function compileEnabled(e: Enabled, context: CompileContext): Piece {
 
 function ofThisState(e: Enabled, context: CompileContext): Piece {
   const search = context.unit.base.fresh("e");
-  const body = context.block.braced(`const ${search} = () =>`, "};");
+  const body = searchBlock({ ...context, block: context.block.braced(`const ${search} = () =>`, "};") });
   const inner: ActionContext = { ...context, block: body, target: "enabled", known: new Map(), label: null };
   const found: Continuation = { tail: true, generate: (at) => at.block.line("throw found;") };
   if (e.body.kind === "angle-action") changingStep(e.body, inner, found);

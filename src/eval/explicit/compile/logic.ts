@@ -3,6 +3,7 @@ import { call, type CompileContext, type Piece, type PieceType, within } from ".
 import { compile, condition, fail } from "./expr.ts";
 import { compileWatchedChoose } from "./choice.ts";
 import { bindVariable, compileBounds, loopOver } from "./loops.ts";
+import { operandsIn, skipsUndefined } from "./undefined-values.ts";
 
 /** Conjunctions and disjunctions, from left to right, as far as needed. */
 export function compileJunction(e: Extract<Expr, { kind: "and" | "or" }>, context: CompileContext): Piece {
@@ -13,6 +14,16 @@ export function compileJunction(e: Extract<Expr, { kind: "and" | "or" }>, contex
   const label = context.unit.base.fresh("L");
   context.block.line(`let ${result} = ${!isAnd};`);
   const inner = context.block.braced(`${label}:`);
+  if (skipsUndefined(context)) {
+    const operands = operandsIn({ ...context, block: inner });
+    for (const item of e.items) {
+      const own = operands.open({ ...context, block: inner });
+      own.block.line(`if (${condition(item, own, operator)} === ${!isAnd}) break ${label};`);
+    }
+    operands.undecided(inner);
+    inner.line(`${result} = ${isAnd};`);
+    return { code: result, type: "bool" };
+  }
   e.items.forEach((item, i) => {
     const test = condition(item, { ...context, block: inner }, operator);
     if (i === e.items.length - 1) inner.line(`${result} = ${test};`);
@@ -72,8 +83,10 @@ export function compileQuantifier(e: Extract<Expr, { kind: "forall" | "exists" }
   context.block.line(`let ${result} = ${isForall};`);
   const outer = context.block.braced(`${label}:`);
   let inner: CompileContext = { ...context, block: outer };
+  const operands = operandsIn(inner);
   // TLC's order: the first variable changes fastest
   for (const bound of bounds.toReversed()) inner = loopOver(bound, inner, isForall ? "infinite" : true);
+  inner = operands.open(inner);
   const test = condition(e.body, inner, operator);
   inner.block.line(`if (${isForall ? `!${test}` : test}) { ${result} = ${!isForall}; break ${label}; }`);
   // witnesses can decide a quantifier over an infinite set, but cannot exhaust it
@@ -81,6 +94,7 @@ export function compileQuantifier(e: Extract<Expr, { kind: "forall" | "exists" }
     outer.line(
       `if (R.witnesses !== null && !R.positive.has(${variable.id})) requireFinite(${set}, ${context.unit.base.site(span)});`,
     );
+  operands.undecided(outer);
   return { code: result, type: "bool" };
 }
 

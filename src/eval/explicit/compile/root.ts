@@ -4,6 +4,7 @@ import { compileAction } from "./action.ts";
 import { type CompileContext, emptyEnvironment, forced } from "./context.ts";
 import { compile } from "./expr.ts";
 import { type CodeBase, FunctionCode, type Mode, Unit } from "./unit.ts";
+import { searchBlock } from "./undefined-values.ts";
 
 /** The source of a function that yields the value of an expression. */
 export function expressionSource(e: Expr, mode: Mode, base: CodeBase, traced: boolean): string {
@@ -53,7 +54,7 @@ export function actionSource(
     known: new Map(),
     label,
   };
-  compileAction(e, context, { tail: true, generate: (at) => found(at, e) });
+  compileAction(e, { ...context, block: searchBlock(context) }, { tail: true, generate: (at) => found(at, e) });
   return unit.source(name);
 }
 

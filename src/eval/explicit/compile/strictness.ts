@@ -64,7 +64,11 @@ function sureLocals(program: Program, strict: ReadonlySet<LocalId>, lets: Readon
     new Set([...a].filter((id) => b.has(id)));
   const strictArguments = (parameters: readonly Parameter[], args: readonly Argument[]): Expr[] =>
     args.filter((a, i): a is Expr => a.kind !== "lambda" && strict.has(parameters[i].id));
+  const mayBeExcused = (e: Expr): boolean =>
+    program.skipsUndefined === true &&
+    (e.kind === "and" || e.kind === "or" || (e.kind === "builtin" && e.operator === "=>"));
   const sure: Sure = (e) => {
+    if (mayBeExcused(e)) return none;
     switch (e.kind) {
       case "local": {
         const body = strict.has(e.id) ? lets.get(e.id) : undefined;

@@ -27,6 +27,7 @@ import { Thunk } from "./thunk.ts";
 import { evaluated, requireListed } from "./unlisted.ts";
 import { intervalSize } from "../../../core/value/sizes.ts";
 import { spend } from "../../../runtime/work.ts";
+import { excused } from "./branches.ts";
 
 /** An operation without a value, by the code of its message. */
 function failConstruct(code: "E507" | "E522" | "E523" | "E532", construct: string, site: Site): never {
@@ -111,6 +112,7 @@ export const helpers = {
   demand,
   spend,
   found,
+  excused,
   booleanSet,
   emptySet,
   emptyTuple,

@@ -20,6 +20,7 @@ import { randomFrom } from "./random.ts";
 import type { Sampler } from "./sampler.ts";
 import { requireListed } from "./unlisted.ts";
 import type { Pins } from "./pins.ts";
+import { Branches } from "./branches.ts";
 
 /** What is being evaluated: decides how an unassigned variable is reported. */
 export type Phase = "constant" | "state" | "init" | "next";
@@ -51,6 +52,7 @@ export class Machine {
   readonly program: Program;
   readonly current: Value[];
   readonly next: (Value | undefined)[];
+  readonly branches: Branches;
   readonly spans: readonly Span[];
   readonly registers: Registers = new Map();
   /** Changes whenever another current state is loaded; generated code keeps what it derived from a state until then. */
@@ -88,6 +90,7 @@ export class Machine {
     this.spans = spans;
     this.current = program.variables.map(() => false);
     this.next = program.variables.map(() => undefined);
+    this.branches = new Branches(this.next);
     this.#surroundings = surroundings;
   }
 

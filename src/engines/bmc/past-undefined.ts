@@ -1,0 +1,43 @@
+import type { Problem } from "../../core/ir/ir.ts";
+import type { UndefinedValue } from "../../eval/verdict/undefined-value.ts";
+import { engineDiagnostic } from "../../eval/verdict/catalogue.ts";
+import type { CheckOptions } from "../../eval/verdict/report.ts";
+import { allVerdicts, type Result } from "../../eval/verdict/result.ts";
+import type { Verdict } from "../../eval/verdict/verdict.ts";
+
+/** The result of a search, and the first undefined value that it went past. */
+export interface Searched extends Result {
+  readonly skipped: UndefinedValue | null;
+}
+
+const isError = ({ kind }: Verdict): boolean => kind !== "holds" && kind !== "unknown";
+
+const findsNoError = (verdict: Verdict): boolean =>
+  verdict.kind === "holds" || (verdict.kind === "unknown" && verdict.cause === "walks");
+
+/** Runs a search that may go past undefined values. After one, only a counterexample counts, with W609; without one, the
+ *  undefined value is the verdict. The exception is `choosesUndefined`, if a second search finds that the checks hold for
+ *  all choices (W610). That search knows nothing of deadlocks, lassos and _POSSIBLE, which more behaviours could hide. */
+export async function pastUndefined(
+  problem: Problem,
+  options: CheckOptions,
+  search: (problem: Problem, isFree: boolean) => Promise<Searched>,
+): Promise<Result> {
+  const { skipped, ...found } = await search(problem, false);
+  if (skipped === null) return found;
+  const { message, span } = skipped.diagnostic;
+  const warned = (result: Result, code: "W609" | "W610"): Result => ({
+    ...result,
+    warnings: [...result.warnings, engineDiagnostic(code, { message }, span)],
+  });
+  if (allVerdicts(found).some(isError)) return warned(found, "W609");
+  const isSafety =
+    problem.liveness.length === 0 &&
+    problem.checks.every(({ role }) => role === "required") &&
+    (!problem.checkDeadlock || options.runs !== undefined);
+  if (options.choosesUndefined === true && isSafety && allVerdicts(found).every(findsNoError)) {
+    const { skipped: _, ...free } = await search({ ...problem, checkDeadlock: false }, true);
+    if (allVerdicts(free).every(findsNoError)) return warned(free, "W610");
+  }
+  return { ...found, verdict: skipped, others: [], warnings: [], details: {} };
+}

@@ -1,0 +1,93 @@
+import { freeLocals } from "../../../core/ir/free-locals.ts";
+import { groupGuards } from "../../../core/ir/group-guards.ts";
+import type { Argument, Expr } from "../../../core/ir/ir.ts";
+import { mentionedVariables } from "../../../core/ir/mentioned-variables.ts";
+import { mentionsPrime } from "../../../core/ir/mentions-prime.ts";
+import { type ActionContext, closeLabel, type Continuation } from "./action-context.ts";
+import { guard } from "./action.ts";
+import type { Block } from "./block.ts";
+import { type CompileContext, type Entry, type Environment, keep } from "./context.ts";
+import { joined } from "./join-paths.ts";
+
+/** Whether to generate code for NOTE(undefined values). */
+export const skipsUndefined = ({ unit }: CompileContext): boolean => unit.analysis.program.skipsUndefined === true;
+
+/** The operands of a connective or a quantifier, of which one may decide the result although others are undefined. */
+export interface Operands {
+  /** The context in which to generate one operand, and the jump past `undecided` if it decides. */
+  readonly open: (context: CompileContext) => CompileContext;
+  /** Generates what happens when no operand has decided. */
+  readonly undecided: (block: Block) => void;
+}
+
+const strict: Operands = { open: (context) => context, undecided: () => {} };
+
+export function operandsIn(context: CompileContext): Operands {
+  if (!skipsUndefined(context)) return strict;
+  const first = context.unit.base.fresh("u");
+  context.block.line(`let ${first} = null;`);
+  const applied = keep(context, "demand.applied", "bool").code;
+  const end = `} catch (thrown) { ${first} = excused(thrown, ${first}, ${applied}); }`;
+  return {
+    open: (inner) => ({ ...inner, block: inner.block.braced("try", end) }),
+    undecided: (block) => block.line(`if (${first} !== null) throw ${first};`),
+  };
+}
+
+/** The block for a whole search, which throws the failure of one of its branches once all are tried. */
+export function searchBlock(context: CompileContext): Block {
+  return skipsUndefined(context) ? context.block.braced("R.branches.search(() =>", "});") : context.block;
+}
+
+type Generate = (e: Expr, context: ActionContext, next: Continuation) => void;
+
+/** Generates an action whose failures end only their own branch. A formula that has nothing left to assign is a test, in
+ *  which an operand may be undefined; `asAction` generates any other. */
+export function skippingAction(e: Expr, around: ActionContext, after: Continuation, asAction: Generate): void {
+  const context = ownBranch(around);
+  const next: Continuation = { tail: after.tail, generate: (at) => after.generate(ownBranch(at)) };
+  const open = assignable(e, context).filter((slot) => !isSurelyAssigned(slot, context));
+  if (open.length === 0) return guard(e, closeLabel(context), next);
+  const grouped: Expr =
+    e.kind === "and" ? { ...e, items: groupGuards(e.items, (item) => assignable(item, context).length === 0) } : e;
+  const known = new Set<number>(context.known.keys());
+  if (!open.every((slot) => known.has(slot))) return asAction(grouped, context, next);
+  joined(context, next, (each) => {
+    const areAssigned = open.map((slot) => `N[${slot}] !== undefined`).join(" && ");
+    guard(e, { ...closeLabel(context), block: context.block.braced(`if (${areAssigned})`, "} else {") }, each);
+    asAction(grouped, { ...context, block: context.block.child() }, each);
+    context.block.line("}");
+  });
+}
+
+const isSurelyAssigned = (slot: number, { known }: ActionContext): boolean =>
+  [...known].some(([id, assigned]) => id === slot && assigned === true);
+
+function ownBranch(context: ActionContext): ActionContext {
+  const start = keep(context, "R.branches.open()", "any").code;
+  return { ...context, block: context.block.braced("try", `} catch (thrown) { R.branches.end(thrown, ${start}); }`) };
+}
+
+/** The slots that `e` is taken to assign: in Init the variables that it mentions, elsewhere all if it has a prime. */
+function assignable(e: Expr, { environment, target, unit }: ActionContext): readonly number[] {
+  const { program } = unit.analysis;
+  const texts = [...textsBehind(e, environment, new Set())];
+  const isUnknown = texts.includes(null);
+  if (target === "init" && !isUnknown)
+    return [...new Set(texts.flatMap((text) => (text === null ? [] : [...mentionedVariables(program, text)])))];
+  if (!texts.some((text) => text === null || mentionsPrime(program, text))) return [];
+  return [...[...program.variables, ...(target === "enabled" ? program.unknowns : [])].keys()];
+}
+
+/** `e` and what its locals stand for; null for one that depends on the state under construction in an unknown way. */
+function* textsBehind(e: Argument, environment: Environment, seen: Set<Entry>): Iterable<Argument | null> {
+  yield e;
+  for (const id of freeLocals(e).keys()) {
+    const entry = environment.get(id);
+    if (entry === undefined || seen.has(entry)) continue;
+    seen.add(entry);
+    if (entry.kind === "inlined") yield* textsBehind(entry.argument, entry.environment, seen);
+    else if (entry.kind === "let") yield* textsBehind(entry.definition.body, entry.context().environment, seen);
+    else if (entry.kind === "value" ? entry.action !== undefined : entry.current?.form === "call") yield null;
+  }
+}

@@ -1,0 +1,61 @@
+import { noSpan } from "../../../base/span.ts";
+import type { Value } from "../../../core/value/value.ts";
+import { isUndefinedValue } from "../evaluation-error.ts";
+import { demand } from "./demand.ts";
+import { Failure } from "./failure.ts";
+
+type Next = (Value | undefined)[];
+
+interface Start {
+  readonly next: Next;
+  readonly applied: boolean;
+}
+
+const isUndefined = (failure: Failure): boolean => isUndefinedValue(failure.diagnose(noSpan));
+
+/** Returns the first undefined operand of a connective or quantifier. Throws anything else again. */
+export function excused(thrown: unknown, first: Failure | null, applied: boolean): Failure {
+  if (!(thrown instanceof Failure && isUndefined(thrown))) throw thrown;
+  demand.applied = applied;
+  return first ?? thrown;
+}
+
+/** The branches of a search in which a failure ends only its own branch; see NOTE(undefined values). */
+export class Branches {
+  readonly #next: Next;
+  #first: { readonly failure: Failure; readonly isUndefined: boolean } | null = null;
+
+  constructor(next: Next) {
+    this.#next = next;
+  }
+
+  /** Runs a search to its end, and then throws its first fatal failure, or else its first undefined value. */
+  search(run: () => void): void {
+    const outer = this.#first;
+    this.#first = null;
+    try {
+      run();
+      this.#throwFirst();
+    } finally {
+      this.#first = outer;
+    }
+  }
+
+  open(): Start {
+    return { next: this.#next.slice(), applied: demand.applied };
+  }
+
+  /** Takes back what a failed branch has assigned. Throws again what is not a failure. */
+  end(thrown: unknown, { next, applied }: Start): void {
+    if (!(thrown instanceof Failure)) throw thrown;
+    this.#next.splice(0, Infinity, ...next);
+    demand.applied = applied;
+    if (this.#first?.isUndefined === false) return;
+    const failed = { failure: thrown, isUndefined: isUndefined(thrown) };
+    if (this.#first === null || !failed.isUndefined) this.#first = failed;
+  }
+
+  #throwFirst(): void {
+    if (this.#first !== null) throw this.#first.failure;
+  }
+}

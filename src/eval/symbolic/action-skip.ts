@@ -1,0 +1,52 @@
+import { groupGuards } from "../../core/ir/group-guards.ts";
+import type { Expr } from "../../core/ir/ir.ts";
+import { mentionedVariables } from "../../core/ir/mentioned-variables.ts";
+import { mentionsPrime } from "../../core/ir/mentions-prime.ts";
+import { testOfAssigned } from "./action-test.ts";
+import { type ActionContext, at, leadsTo, passing, pickable, pickElement, walkBranches } from "./action.ts";
+import { type Context, type Failure, mayFail, Unsupported } from "./context.ts";
+import type { Inputs, Outcome } from "./outcome.ts";
+import { mentionsVariable } from "./static.ts";
+import type { Guarded, Sym } from "./sym.ts";
+import { isUndefined, withoutFailing } from "./undefined-values.ts";
+
+/** `explore` by NOTE(undefined values): a failure ends only its own branch, and a formula that has nothing left to assign
+ *  is a test, in which an operand may be undefined. */
+export function skippingWalk(ax: ActionContext, e: Expr, start: Outcome): readonly Outcome[] {
+  return withoutFailing(ax.cx, () => {
+    if (hasAllValues(ax, e, start)) return passingTest(ax, e, start);
+    if (e.kind !== "and") return walkBranches(ax, e, start);
+    const items = groupGuards(e.items, (item) => !leadsTo(ax, item, ax.init ? mentionsVariable : mentionsPrime));
+    return walkBranches(ax, items.length === 1 ? e : { ...e, items }, start);
+  });
+}
+
+/** A test that needs a witness from a huge set has to branch, and a branch cannot excuse another. */
+function passingTest(ax: ActionContext, e: Expr, start: Outcome): readonly Outcome[] {
+  const cx = at(ax, start);
+  const test = testOfAssigned(cx, e);
+  if (test !== null) return passing(ax, start, test);
+  const before = cx.failures.length;
+  const outcomes = walkBranches(ax, e, start);
+  if (mayFail(cx, cx.failures.slice(before).filter(isUndefined)))
+    throw new Unsupported("a guard that chooses from a very large set has an operand that may be undefined", e.span);
+  return outcomes;
+}
+
+/** Whether the variables that `e` is taken to assign have values: in Init those that it mentions, elsewhere all if it has
+ *  a prime. */
+function hasAllValues(ax: ActionContext, e: Expr, { values }: Outcome): boolean {
+  if (!values.includes(null)) return true;
+  if (!ax.init) return !leadsTo(ax, e, mentionsPrime);
+  return !leadsTo(ax, e, (program, text) => [...mentionedVariables(program, text)].some((v) => values[v] === null));
+}
+
+/** `pickElement` for a choice of an action. Only the picked element is evaluated, so a branch that needs an undefined
+ *  element cannot be told from one that does not, and none is skipped. */
+export function pickDefined(cx: Context, inputs: Inputs, e: Expr): Guarded<Sym> {
+  if (cx.machine.program.skipsUndefined !== true || !pickable(cx, e, inputs)) return pickElement(cx, inputs, e);
+  const failures: Failure[] = [];
+  const picked = pickElement({ ...cx, failures }, inputs, e);
+  for (const f of failures) cx.failures.push(isUndefined(f) ? { ...f, kind: "element" } : f);
+  return picked;
+}

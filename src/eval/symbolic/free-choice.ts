@@ -1,0 +1,60 @@
+import { isPredicate } from "../../core/ir/builtins.ts";
+import type { Expr } from "../../core/ir/ir.ts";
+import { FALSE, type Term, not } from "../../solver/term/term-table.ts";
+import { type Age, dependsOnYounger } from "../../solver/term/younger.ts";
+import type { Context, Machine } from "./context.ts";
+import { isIntegerValued } from "./integers.ts";
+import { mergeAll } from "./merge.ts";
+import type { Sym } from "./sym.ts";
+import { anyOf, isUndefined } from "./undefined-values.ts";
+
+/** NOTE(free choice): in a typed spec an undefined condition is some Boolean, and an undefined integer some integer. A fresh
+ *  variable for each evaluation admits all such behaviours and more, so only "unsat" means something.
+ *  Precondition: each evaluation stands for one concrete evaluation of a behaviour, which is not so under a variable that
+ *  is eliminated; see `hasChosenSince`. */
+export interface FreeChoices {
+  /** A variable that was made for the latest choice; FALSE before the first. */
+  latest: Term;
+}
+
+/** Returns the condition `t` as a free choice where the failures from `before` on make it undefined, and drops these. */
+export function freeCondition(cx: Context, before: number, t: Term): Term {
+  const choice = choose(cx, before);
+  return choice === null ? t : cx.m.terms.ite(choice.where, choice.variable, t);
+}
+
+/** The same for the value of `e`, if it is an integer or a predicate. Any other value keeps its failures. */
+export function freeValue(cx: Context, before: number, e: Expr, value: Sym): Sym {
+  const { m } = cx;
+  const isCondition = e.kind === "builtin" && isPredicate(e.operator);
+  const choice = isCondition || isIntegerValued(m, value) ? choose(cx, before) : null;
+  if (choice === null) return value;
+  const free = isCondition
+    ? m.bool(choice.variable)
+    : m.integer(m.integers.fresh("undefined", { low: null, high: null }).value);
+  const parts = [
+    { guard: choice.where, value: free },
+    { guard: not(choice.where), value },
+  ];
+  return mergeAll(
+    m,
+    parts.filter(({ guard }) => guard !== FALSE),
+  );
+}
+
+/** Whether a free choice is younger than `age`. It may then differ for each value of an input of that age. */
+export function hasChosenSince({ freeChoices, m }: Machine, age: Age): boolean {
+  return freeChoices !== null && dependsOnYounger(m.terms, freeChoices.latest, age);
+}
+
+function choose(cx: Context, before: number): { readonly where: Term; readonly variable: Term } | null {
+  const { freeChoices } = cx.machine;
+  if (freeChoices === null) return null;
+  const noted = cx.failures.splice(before);
+  cx.failures.push(...noted.filter((f) => !isUndefined(f)));
+  const where = anyOf(cx.m.terms, noted.filter(isUndefined));
+  // a failure that no behaviour meets would only cost an unbounded integer
+  if (where === FALSE || !cx.machine.feasible([where], true)) return null;
+  freeChoices.latest = cx.m.terms.fresh("undefined");
+  return { where, variable: freeChoices.latest };
+}

@@ -1,0 +1,39 @@
+import { type Checked, headline, isAboutUndefined } from "../../answer/index.ts";
+import { noSpan } from "../../base/span.ts";
+import type { Model } from "../../frontend/model/index.ts";
+import type { Options } from "../options.ts";
+import { runDiagnostic } from "../run/catalogue.ts";
+import { begin, defaultLength } from "../run/options.ts";
+import { engines } from "./engines.ts";
+
+/** The states of the trace to an undefined value among the verdicts; null if there is none. */
+function statesToUndefined({ verdict, others }: Checked): number | null {
+  return [verdict, ...others].find(isAboutUndefined)?.trace.states.length ?? null;
+}
+
+/** Honours `undefinedValues`. `asTlc` runs first: any of its results but an undefined value is right under both readings.
+ *  After one, the bounded search runs again, since no other engine goes past it. If that search does not support the
+ *  spec, the first answer stays, with W735. */
+export async function pastUndefined(
+  model: Model,
+  options: Options,
+  asTlc: (options: Options) => Promise<Checked>,
+): Promise<Checked> {
+  if (options.undefinedValues !== "skip" || options.engines?.includes("bounded") === false) return asTlc(options);
+  const { budget } = begin(options);
+  const first = await asTlc({
+    ...options,
+    undefinedValues: undefined,
+    onDraft: (draft, left) => (statesToUndefined(draft) === null ? options.onDraft?.(draft, left) : undefined),
+  });
+  const states = statesToUndefined(first);
+  if (states === null) return first;
+  const isBound = options.length !== undefined && options.beyondLength !== true;
+  const length = Math.max(options.length ?? defaultLength, isBound ? 0 : states);
+  const timeoutSeconds = budget.deadline.left() ?? undefined;
+  const second = await engines.bounded(model, { ...options, length, timeoutSeconds });
+  const { verdict } = second;
+  if (verdict.kind !== "unknown" || verdict.reason !== "incomplete" || verdict.depth >= states) return second;
+  const reason = headline(verdict, { brief: true }).replace(/\.$/, "");
+  return { ...first, warnings: [...first.warnings, runDiagnostic("W735", { reason }, verdict.span ?? noSpan)] };
+}
