@@ -208,7 +208,7 @@ test.each<[string, typeof pool, number, RegExp]>([
   ["simulate --inv=Small --length=1", pool, 75, /E515.*RuntimeError/s],
   ["check --next=Gate --inv=Small --length=3", pool, 75, /E501.*RuntimeError/s],
   ["check --next=Share --inv=Counts --length=3", pool, 75, /E515.*RuntimeError/s],
-  // an undefined set is no free choice
+  // an undefined set is not a free choice
   ["check --next=Sets --inv=Counts --length=3", pool, 75, /E501.*RuntimeError/s],
   ["simulate --inv=Covered --length=3 --max-run=5", vault, 12, /State 2: state invariant/],
 ])("undefined values and rare data: apalache %s", async (line, spec, code, text) => {

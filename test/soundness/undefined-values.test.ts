@@ -69,10 +69,10 @@ test.each([
 });
 
 test.each([
-  ["a skipped step is no deadlock", "x' = At(x)", "x < 9", "evaluation-error"],
+  ["a skipped step is not a deadlock", "x' = At(x)", "x < 9", "evaluation-error"],
   ["nor is one among wide choices", "\\E i \\in 0..100000 : i = 77 /\\ x' = i \\div x", "x < 9", "evaluation-error"],
   ["a deadlock elsewhere is one", "x = 0 /\\ (x' = At(x) \\/ Up)", "x < 9", "deadlock W609"],
-  ["a skipped step is no false ENABLED", "Up", "ENABLED (x' = At(x))", "evaluation-error"],
+  ["a skipped step is not a false ENABLED", "Up", "ENABLED (x' = At(x))", "evaluation-error"],
   ["nor a true one", "Up", "x = 0 => ~ENABLED (x' = At(x))", "evaluation-error"],
   ["an undefined invariant is not violated", "Up", "At(x) > 0", "evaluation-error"],
   ["and hides no violation", "Up", "At(x) < 2", "violated W609"],

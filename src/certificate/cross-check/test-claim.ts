@@ -19,7 +19,7 @@ export interface Claim {
   readonly maxSteps?: number;
   /** False: the temporal properties hold only of lassos that a step of Next closes. */
   readonly stutters?: boolean | undefined;
-  /** True: undefined values are no errors, since the checks hold for each choice of them. */
+  /** True: undefined values are not errors, since the checks hold for each choice of them. */
   readonly allowsUndefined?: boolean;
 }
 
