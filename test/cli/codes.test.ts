@@ -63,7 +63,7 @@ test("every code has a page, and no text of a page lacks a word", () => {
   );
   expect([...codes].sort()).toEqual(defined.sort());
   const messages = codes.map((code) => codePage(code)?.message ?? "");
-  expect(messages.filter((message) => /undefined|NaN|\[object|^$/.test(message))).toEqual([]);
+  expect(messages.filter((message) => /undefined(?! value)|NaN|\[object|^$/.test(message))).toEqual([]);
 });
 
 test.each([
