@@ -35,6 +35,32 @@ const counter = ["VARIABLE x", "Init == x = 0", "Next == x' = x + 1"];
 test.each<readonly [string, readonly string[], string, readonly unknown[]]>([
   ["a counter without a bound", [...counter, "Inv == x \\in Nat"], "", ["proved", "Inv"]],
   ["types", [...counter, "Type == x \\in Int", "Inv == x >= 0"], "", ["proved", "Type", "Inv"]],
+  [
+    "a bound on a sequence that gives way to a larger one",
+    [
+      "INSTANCE Sequences",
+      "VARIABLE x",
+      "Init == x = <<>>",
+      "Next == x' = IF Len(x) < 2 THEN Append(x, 0) ELSE <<>>",
+      "Type == x \\in Seq({0})",
+      "Short == Len(x) <= 1",
+      "Inv == Len(x) <= 2",
+    ],
+    "",
+    ["proved", "Type", "Inv"],
+  ],
+  [
+    "a type that is a disjunction",
+    ["VARIABLE x", "Init == x = 0", "Next == x' = 1 - x", "Inv == x = 0 \\/ x = 1"],
+    "",
+    ["proved", "Inv"],
+  ],
+  [
+    "an invariant that cannot be encoded over the types",
+    [...counter, "Type == x \\in Nat", "Inv == {2 * i : i \\in 0..x} # {}"],
+    "",
+    [null, "Type"],
+  ],
   ["no type", [...counter, "Inv == x >= 0"], "", [null]],
   [
     "a part of a definition",

@@ -55,10 +55,10 @@ export class CandidateQueries {
   }
 
   /** Whether no error occurs initially, in a state of the candidates, or in a step from one. */
-  async isSafe(candidates: readonly Candidate[], workSeconds: number): Promise<boolean> {
+  async isSafe(candidates: readonly Candidate[]): Promise<boolean> {
     const { bad, badInitially } = this.typed.system;
     for (const query of [[badInitially], [bad, ...candidates.map((c) => c.current)]])
-      if ((await this.#check(query, workSeconds)).kind !== "unsat") return false;
+      if ((await this.#check(query)).kind !== "unsat") return false;
     return true;
   }
 

@@ -1,5 +1,7 @@
 import { mentionsSequences } from "../../certificate/induction/bound-sequences.ts";
 import { assignmentsAndTests, untypedVariables } from "../../certificate/induction/candidate-states.ts";
+import { withoutChecks } from "../../core/ir/checks-of.ts";
+import { children } from "../../core/ir/children.ts";
 import { expressionKey } from "../../core/ir/expression-key.ts";
 import type { Expr, NamedExpr, Problem, Program } from "../../core/ir/ir.ts";
 import { splitConjuncts } from "../../eval/problem/split-conjuncts.ts";
@@ -8,8 +10,9 @@ import { createMachine } from "../../eval/unrolling/create-machine.ts";
 import { holdsIn } from "../../eval/unrolling/holds-in.ts";
 import type { Budget } from "../../runtime/index.ts";
 import { FALSE } from "../../solver/term/term-table.ts";
+import { CandidateQueries } from "./candidate-queries.ts";
 import { Houdini } from "./houdini.ts";
-import { conjunction } from "./typed-system.ts";
+import { conjunction, typedSystem } from "./typed-system.ts";
 
 /** Runs Houdini on the conjuncts of the predicates, which also provide the types. Returns the inductive ones, and with
  *  `safetySeconds` whether they exclude the problem's errors. Null: a variable has no type left, or the budget ended. */
@@ -22,7 +25,10 @@ export async function inductivePart(
   const { program, init } = problem;
   if (init === null) return null;
   const machine = createMachine(program, "mixed");
-  const houdini = new Houdini({ problem, constantInit: null }, machine, { size: 0 }, budget);
+  // the lemmas are of use even if a check cannot be encoded over their types
+  const unchecked = { ...withoutChecks(problem, "required"), checkDeadlock: false };
+  const houdini = new Houdini({ problem: unchecked, constantInit: null }, machine, { size: 0 }, budget);
+  let conjuncts: readonly NamedExpr[] | null = null;
   try {
     const { state } = initialStep(machine, init);
     const all = predicates.flatMap((predicate) => splitConjuncts(program, predicate));
@@ -40,10 +46,13 @@ export async function inductivePart(
     });
     if (found === null) return null;
     const keys = new Set(found.lemmas.map(({ expr }) => expressionKey(expr)));
-    const isSafe = safetySeconds !== undefined && (await found.queries.isSafe(found.lemmas, safetySeconds));
-    return { conjuncts: possible.filter(({ expr }) => keys.has(expressionKey(expr))), isSafe };
+    conjuncts = possible.filter(({ expr }) => keys.has(expressionKey(expr)));
+    if (safetySeconds === undefined) return { conjuncts, isSafe: false };
+    const typed = typedSystem({ problem, constantInit: null }, found.queries.typed.types, machine, 0);
+    const queries = new CandidateQueries(typed, houdini.solver, budget, safetySeconds);
+    return { conjuncts, isSafe: await queries.isSafe(queries.candidates(conjuncts.map(({ expr }) => expr))) };
   } catch (error) {
-    if (isUnsupported(error)) return null;
+    if (isUnsupported(error)) return conjuncts && { conjuncts, isSafe: false };
     throw error;
   } finally {
     houdini.solver.dispose();
@@ -55,6 +64,6 @@ function typesAmong(program: Program, conjuncts: readonly Expr[]): readonly Expr
   const all = conjunction(conjuncts);
   const tests = new Set(assignmentsAndTests(program, all).tests);
   const types = conjuncts.filter((conjunct) => !tests.has(conjunct));
-  const isOpen = untypedVariables(program, all).length > 0 || types.some((type) => mentionsSequences(program, type));
-  return isOpen ? conjuncts : types;
+  const hasSequences = types.flatMap(children).some((side) => mentionsSequences(program, side));
+  return hasSequences || untypedVariables(program, all).length > 0 ? conjuncts : types;
 }
