@@ -39,7 +39,7 @@ export function main(args: readonly string[], root: string): number {
         const [command, spec, ...rest] = commandOf(model, column, specs, out);
         const wrapper = join(out, "wrapper/Wrapper.tla");
         const names = `Init Next Safe Ind ${model.constantInit ?? ""}`;
-        if (instance !== undefined) writeFileSync(wrapper, wrapperOf(spec, names, instance));
+        if (instance !== undefined) writeFileSync(wrapper, wrapperOf(spec, names, instance).text);
         const input = instance === undefined ? [spec] : [wrapper, "--library", dirname(spec)];
         writeFileSync(file, measure([resolve(talus), command, ...input, ...rest, "--timeout", timeout]));
       }

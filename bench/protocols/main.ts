@@ -70,7 +70,9 @@ export async function main(args: readonly string[], root: string): Promise<numbe
     const options = ["--config", file, ...(values.tlapm === undefined ? [] : ["--out", proof])];
     const spec = instance === undefined ? one.spec : join(out, "Wrapper.tla");
     if (instance !== undefined) {
-      writeFileSync(spec, wrapperOf(join(one.directory, one.spec), config, instance));
+      const wrapper = wrapperOf(join(one.directory, one.spec), config, instance);
+      writeFileSync(spec, wrapper.text);
+      writeFileSync(file, wrapper.config);
       options.push("--library", one.directory);
     }
     const ran = await runCase({ command: "prove", ...one, spec, options }, limits);
