@@ -82,3 +82,22 @@ Inv == y \subseteq x
   const model = readModel({ spec: "Root.tla", init: "First", next: "Step", invariants: ["Safe"] }, memoryHost(files));
   expect((await prove(model, { workers: 1 })).verdict).toMatchObject({ kind: "proved", anySize: { sets: ["M!S"] } });
 });
+
+test("quorums that a named instance lists may be any intersecting sets", async () => {
+  const constants = "CONSTANTS S, a, b, c";
+  const files = {
+    "Root.tla": `---- MODULE Root ----\n${constants}\n${roots.named}\n====`,
+    "Root.cfg": "INIT First NEXT Step INVARIANT Safe CONSTANTS S = {a, b, c} a = a b = b c = c CHECK_DEADLOCK FALSE",
+    "Inner.tla": String.raw`---- MODULE Inner ----
+${constants}
+VARIABLES x, y
+Quorum == {{a, b}, {a, c}, {b, c}}
+Init == x = {} /\ y = {}
+Next == \E p \in S \ (x \cup y) : (x' = x \cup {p} /\ y' = y) \/ (y' = y \cup {p} /\ x' = x)
+Inv == x \subseteq S /\ y \subseteq S /\ x \cap y = {} /\ ~ \E Q, R \in Quorum : Q \subseteq x /\ R \subseteq y
+====`,
+  };
+  const model = readModel({ spec: "Root.tla" }, memoryHost(files));
+  const { verdict } = await prove(model, { strategies: ["inductive"], workers: 1 });
+  expect(verdict).toMatchObject({ kind: "proved", anySize: { sets: ["S"], quorums: ["M!Quorum"] } });
+});

@@ -78,13 +78,16 @@ interface GivenValue {
   readonly value: Value;
 }
 
-/** Those with a name of their own: not another name for one of them, nor of an INSTANCE, except its sets of strings. */
+/** Those with a name of their own: not another name for one of them, nor of an INSTANCE, except its sets of strings and
+ *  its sets of sets, which may be quorums. */
 function givenValues(program: Program): readonly GivenValue[] {
   return program.definitions.flatMap(({ id, name, parameters, body }) => {
-    const isListed = program.namespace.definitions.has(id) && stringSets(program).some((set) => set.definition === id);
-    const isOwn = (!name.includes("!") || isListed) && parameters.length === 0 && body.kind !== "apply";
-    const value = isOwn ? givenValue(program, body) : null;
-    return value === null ? [] : [{ definition: id, name, value }];
+    const value = parameters.length === 0 && body.kind !== "apply" ? givenValue(program, body) : null;
+    if (value === null) return [];
+    const isListed =
+      (isSet(value) && value.elements.every(isSet)) || stringSets(program).some((set) => set.definition === id);
+    const isOwn = !name.includes("!") || (isListed && program.namespace.definitions.has(id));
+    return isOwn ? [{ definition: id, name, value }] : [];
   });
 }
 
