@@ -23,6 +23,7 @@ export const benchmarks = {
   disk: { about: "spilling to disk, and resuming after SIGKILL" },
   mutate: { about: "speed of mutation testing, and agreement of the engines", library: true },
   logs: { about: "trace validation against TLC, and its memory" },
+  warnings: { about: "warnings about comparisons that are never true: typos found, false alarms, cost" },
   lsp: { about: "latency of the language server", files: ["lsp/main.js"] },
   sat: { about: "the SAT solver against native ones", files: ["sat/compare.ts", "sat/solve.ts"] },
   "sat-queries": { about: "the SAT solver on IC3's queries", files: ["sat/queries.ts"] },

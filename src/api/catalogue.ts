@@ -11,6 +11,7 @@ import { moduleCatalogue } from "../frontend/module/catalogue.ts";
 import { plusCalCatalogue } from "../frontend/pluscal/catalogue.ts";
 import { runCatalogue } from "../portfolio/run/catalogue.ts";
 import { syntaxCatalogue } from "../frontend/syntax/catalogue.ts";
+import { valueFlowCatalogue } from "../frontend/value-flow/catalogue.ts";
 import { suiteCatalogue } from "./suite/catalogue.ts";
 
 /** Every diagnostic that a command can report, by its code. */
@@ -21,6 +22,7 @@ export const apiCatalogue: Catalogue = {
   ...lowerCatalogue,
   ...configCatalogue,
   ...generateCatalogue,
+  ...valueFlowCatalogue,
   ...levelCatalogue,
   ...evaluationCatalogue,
   ...engineCatalogue,

@@ -3,6 +3,7 @@ import { assemble } from "../frontend/config/assemble.ts";
 import { positionOf, hasErrors } from "../core/diagnostic/index.ts";
 import type { Definition } from "../core/ir/ir.ts";
 import { type Model, overridesOf } from "../frontend/model/index.ts";
+import { valueWarningsOfSpec } from "../frontend/model/value-warnings.ts";
 import { begin } from "../portfolio/run/options.ts";
 import type { RunOptions } from "./options.ts";
 
@@ -18,12 +19,16 @@ export async function parse(model: Model, options: RunOptions = {}): Promise<Par
       : assemble(lowered, config, overridesOf(request)).diagnostics.filter(
           (d) => d.code === "W308" || d.code === "W309",
         );
+  const aboutValues =
+    lowered === null || hasErrors(model.diagnostics)
+      ? []
+      : valueWarningsOfSpec(lowered, model.sources, config, overridesOf(request));
   return {
     kind: "parsed",
     command: "parse",
     model,
     summary: hasErrors(model.diagnostics) ? emptySummary : summarize(model),
-    warnings: [...model.diagnostics, ...aboutNext],
+    warnings: [...model.diagnostics, ...aboutNext, ...aboutValues],
     stats: run.measured({}),
   };
 }

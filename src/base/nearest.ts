@@ -13,7 +13,7 @@ export function nearest(name: string, candidates: Iterable<string>): readonly st
 }
 
 /** Optimal string alignment: insertions, deletions, replacements and swaps of neighbours. Time |a| * |b|. */
-function editDistance(a: string, b: string): number {
+export function editDistance(a: string, b: string): number {
   let beforeLast: number[] = [];
   let last = Array.from({ length: b.length + 1 }, (_, j) => j);
   for (let i = 1; i <= a.length; i++) {

@@ -60,6 +60,9 @@ export const ticks = {
 } as const;
 
 export const tuning = {
+  /** The search for comparisons that are never true. It is silent after `maxSteps` expressions or `maxDepth` nested
+   *  calls, and forgets a value of more than `maxNesting` levels or `maxSize` parts. */
+  valueFlow: { maxSteps: 400_000, maxDepth: 400, maxNesting: 8, maxSize: 1000 },
   /** Seconds until `talus tlc` prints its first line of progress, and between the later ones; both as in TLC. */
   tlcProgress: { first: 3, interval: 60 },
   scheduler: {

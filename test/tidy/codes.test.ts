@@ -10,7 +10,7 @@ const entries = sourceFiles(["src"], [".ts"]).flatMap((file) =>
 const homes: Readonly<Record<string, RegExp>> = {
   1: /^src\/frontend\/(syntax|pluscal)\//,
   2: /^src\/frontend\/(module|lower)\//,
-  3: /^src\/frontend\/(config|lower|generate)\//,
+  3: /^src\/frontend\/(config|lower|generate|value-flow)\//,
   4: /^src\/frontend\/lower\//,
   5: /^src\/eval\/(explicit|verdict|symbolic)\//,
   6: /^src\/(frontend\/lower|api(?!\/report)|portfolio|eval\/(verdict|symbolic))\//,

@@ -25,6 +25,7 @@ const layers: readonly (string | readonly string[])[] = [
   "src/frontend/types",
   "src/frontend/generate",
   "src/frontend/mutation",
+  "src/frontend/value-flow",
   "src/frontend/model",
   ["src/solver/term", "encodings/integer-encoding.ts"], // the port of the encodings, which terms mention for ranges and models
   "encodings",

@@ -4,6 +4,7 @@ import type { Span } from "../../base/span.ts";
 import { type Diagnostic, positionOf, renderDiagnostics } from "../../core/diagnostic/index.ts";
 import { namedActions } from "../../eval/problem/named-actions.ts";
 import { boundLines } from "./bound-lines.ts";
+import { valueFlowCatalogue } from "../../frontend/value-flow/catalogue.ts";
 import { checkedLines } from "./checked-lines.ts";
 import { countReachable } from "./count-reachable.ts";
 import { type Found, foundVerdicts, type Place, vacuities } from "./found.ts";
@@ -41,6 +42,7 @@ export function foundOf(answer: Checked): Found {
         : [...new Set(actions.filter(({ isTaken }) => isTaken).map(({ name }) => name))].sort(),
     checked: lines.map(({ text }) => text),
     vacuous: vacuitiesIn(answer.warnings),
+    impossibleTests: answer.warnings.filter(({ code }) => code in valueFlowCatalogue),
     headline: headline(verdict),
     text: textOf(answer),
     isCut: verdict.kind === "unknown" && (verdict.reason !== "incomplete" || details.walks !== undefined),

@@ -1,3 +1,5 @@
+import type { Diagnostic } from "../../core/diagnostic/index.ts";
+
 /** The result of running one model. It is plain data, since it is sent between processes and cached. */
 export interface Found {
   readonly verdict: FoundVerdict;
@@ -13,6 +15,8 @@ export interface Found {
   readonly checked: readonly string[];
   /** Reasons why the model holds vacuously. */
   readonly vacuous?: readonly string[];
+  /** Warnings about comparisons that are never true. */
+  readonly impossibleTests?: readonly Diagnostic[];
   /** The size of a model without an error whose `states` are not known. */
   readonly reachable?: Reachable;
   /** The definitions that bound such a model, as lines of `boundLines`. */

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { processors } from "../../base/platform.node.ts";
-import { hasErrors } from "../../core/diagnostic/index.ts";
+import { type Diagnostic, hasErrors } from "../../core/diagnostic/index.ts";
 import { diskHost } from "../../frontend/model/disk-host.ts";
 import { workerFile } from "../../runtime/worker-file.ts";
 import type { CaseOrder } from "./case-messages.ts";
@@ -73,7 +73,9 @@ export async function testModels(options: TestOptions = {}): Promise<Suite> {
     }
   };
   await Promise.all(Array.from({ length: workers }, work));
-  return { ...files, models: tested.sort((a, b) => (a.config < b.config ? -1 : 1)) };
+  const warned = new Set(tested.flatMap(({ found }) => found.impossibleTests ?? []).flatMap(filesOfDiagnostic));
+  const sources = new Map([...[...warned].map((file) => [file, host.read(file) ?? ""] as const), ...files.sources]);
+  return { ...files, sources, models: tested.sort((a, b) => (a.config < b.config ? -1 : 1)) };
 }
 
 /** Builds the worker's request; null if the model is skipped, or its module or configuration is missing. */
@@ -104,6 +106,9 @@ function unrun(one: Case): Tested {
     ? { ...common, status: "failed", differences: [{ message: why, place: { file: one.config, line: 1 } }] }
     : { ...common, status: "skipped", differences: [] };
 }
+
+const filesOfDiagnostic = ({ span, related = [] }: Diagnostic): readonly string[] =>
+  [span, ...related.map((one) => one.span)].map(({ file }) => file);
 
 function compareWithExpectation(one: Case, { found, engine }: CaseRun): Omit<Tested, "seconds" | "isKnown"> {
   const list: readonly Difference[] = differences(one.expected ?? {}, found);

@@ -7,7 +7,7 @@ import type { Found } from "./found.ts";
 import { expectationOf } from "./record.ts";
 
 /** Warnings about a model that has passed: it is vacuous (W741), its entry lacks its size (W742), or a part of its entry
- *  could not be compared (W743). */
+ *  could not be compared (W743). Comparisons that are never true come first. */
 export function warningsOf({ config: model, expected, span }: Case, found: Found): readonly Diagnostic[] {
   const { checked, states, reachable, bounds, actions } = expected ?? {};
   const at = span ?? noSpan;
@@ -21,6 +21,7 @@ export function warningsOf({ config: model, expected, span }: Case, found: Found
     bounds: bounds !== undefined && found.bounds === undefined,
   };
   return [
+    ...(found.impossibleTests ?? []),
     ...newlyVacuous(expected ?? {}, found).map((reason) => suiteDiagnostic("W741", { model, reason }, at)),
     ...(checked !== undefined && lacksSize ? [suiteDiagnostic("W742", { model }, at)] : []),
     ...Object.entries(unknown).flatMap(([field, is]) => (is ? [suiteDiagnostic("W743", { model, field }, at)] : [])),

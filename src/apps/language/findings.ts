@@ -4,6 +4,7 @@ import { findModel } from "../../frontend/model/find-model.ts";
 import type { Model } from "../../frontend/model/model.ts";
 import { pose } from "../../frontend/model/pose.ts";
 import { readModel } from "../../frontend/model/read-model.ts";
+import { valueWarningsOfSpec } from "../../frontend/model/value-warnings.ts";
 import { load } from "../../frontend/module/load.ts";
 import type { FileHost } from "../../frontend/module/loaded.ts";
 import { specOf } from "./spec-of.ts";
@@ -20,9 +21,9 @@ export interface Findings {
 export function findingsOf(path: string, place: Place): Findings {
   const { spec, config } = modelFiles(path, place.host);
   if (spec === null) return { diagnostics: [], sources: new Map() };
-  const findings = spec === path && config === null ? ofSpec(path, place) : ofModel(spec, config, place);
+  const findings = spec === path && config === null ? ofSpec(path, place, true) : ofModel(spec, config, place);
   // a module that another one stands in for, as MCX does for X, is right or wrong by itself
-  const own = path.endsWith(".tla") && spec !== path ? ofSpec(path, place) : null;
+  const own = path.endsWith(".tla") && spec !== path ? ofSpec(path, place, false) : null;
   return {
     diagnostics: sortDiagnostics([...(own?.diagnostics ?? []), ...findings.diagnostics]),
     sources: new Map([...findings.sources, ...(own?.sources ?? [])]),
@@ -40,9 +41,12 @@ export function modelOf(path: string, { host, libraries, parseAlgorithms }: Plac
   return readModel({ spec, libraries, ...(config === null ? {} : { config }) }, host, [], parseAlgorithms);
 }
 
-function ofSpec(path: string, { host, libraries, parse }: Place): Findings {
+function ofSpec(path: string, { host, libraries, parse }: Place, isWholeModel: boolean): Findings {
   const { loaded, sources, diagnostics } = load(path, host, { libraryPaths: libraries, parse });
-  return { diagnostics: loaded === null ? diagnostics : [...diagnostics, ...lower(loaded, null).diagnostics], sources };
+  if (loaded === null) return { diagnostics, sources };
+  const { lowered, diagnostics: ofLowering } = lower(loaded, null);
+  const ofValues = isWholeModel && lowered !== null ? valueWarningsOfSpec(lowered, sources) : [];
+  return { diagnostics: [...diagnostics, ...ofLowering, ...ofValues], sources };
 }
 
 /** Counts all that some command checks as known. */

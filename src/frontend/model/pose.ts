@@ -11,6 +11,7 @@ import { missingConfig } from "./find-model.ts";
 import { startingWith } from "./first-steps.ts";
 import type { Model } from "./model.ts";
 import { ofMissingConfig, overridesOf } from "./overrides-of.ts";
+import { valueWarnings } from "./value-warnings.ts";
 import { applyMutation, comparingSteps } from "../mutation/apply-mutation.ts";
 
 /** What a command knows to check besides states, steps and behaviours: invariants of traces, choices of `Gen`,
@@ -50,6 +51,7 @@ export function pose(model: Model, can: Abilities = {}): Posed {
   if (assembled.problem === null || hasErrors(diagnostics)) return { ...nothing, diagnostics };
   diagnostics.push(...overrideWarnings(model, lowered, assembled.problem));
   const { mutation, comparesSteps } = request;
+  const written = assembled.problem;
   const { problem: original, diagnostics: chosen = [] } =
     request.deterministicGuess === true ? withChoose(assembled.problem) : { problem: withGuesses(assembled.problem) };
   diagnostics.push(...chosen);
@@ -71,7 +73,10 @@ export function pose(model: Model, can: Abilities = {}): Posed {
     constantInit,
     generated: generated.diagnostics.length > 0,
     near: near === null ? null : { ...near, problem: starting(near.problem) },
-    diagnostics: [...diagnostics, ...generated.diagnostics],
+    // on demand: workers and derived models need only the problem
+    get diagnostics() {
+      return [...diagnostics, ...generated.diagnostics, ...valueWarnings(model, written)];
+    },
   };
 }
 

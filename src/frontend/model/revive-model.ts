@@ -3,6 +3,7 @@ import { revive } from "../../core/value/revive.ts";
 import type { FileHost } from "../module/loaded.ts";
 import type { Model } from "./model.ts";
 import type { ModelCopy } from "./model-copy.ts";
+import { withoutValueWarnings } from "./value-warnings.ts";
 import { modelValue } from "../../core/value/construct.ts";
 
 /** The model of the thread that has sent the copy. The spec may read more files while it is evaluated. The copy is part
@@ -20,9 +21,9 @@ export function reviveModel({ model, lowered, texts, disk, environment }: ModelC
   for (const name of order) modelValue(name);
   for (const literal of composite) Object.assign(literal, { value: revive(literal.value) });
   const program = { ...copy, outside: outsideOf(model.files.spec, host) };
-  return {
+  return withoutValueWarnings({
     ...model,
     lowered: { ...rest, program, find: (name) => program.definitions[definitions.get(name) ?? -1] ?? null },
     host,
-  };
+  });
 }

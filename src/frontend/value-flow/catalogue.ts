@@ -1,0 +1,39 @@
+import { type Catalogue, diagnosticsOf } from "../../core/diagnostic/diagnostic.ts";
+
+interface MissingString {
+  /** The text of the other operand. */
+  readonly subject: string;
+  readonly tested: string;
+  readonly possible: string;
+  readonly near: string | null;
+  readonly property: string | null;
+}
+
+const missingString = ({ subject, tested, possible, near, property }: MissingString): string =>
+  `${subject} is never ${tested}, only ${possible}` +
+  (property === null ? "" : `, so ${property} may check less than intended`) +
+  (near === null ? "" : `; did you mean ${near}?`);
+
+/** Comparisons that can never be true. */
+export const valueFlowCatalogue = {
+  W360: {
+    severity: "warning",
+    text: missingString,
+    hint: "one of the two strings is probably misspelt",
+  },
+  W361: {
+    severity: "warning",
+    text: (p: { left: string; right: string; isMembership: boolean }) =>
+      p.isMembership
+        ? `${p.left} is never a member of this set, whose elements are ${p.right}`
+        : `${p.left} is compared with ${p.right}, and never equals it`,
+    hint: "look for a missing or misspelt field, or for swapped arguments",
+  },
+  W362: {
+    severity: "warning",
+    text: missingString,
+    hint: "neither the initial predicate nor the next-state relation puts this string there",
+  },
+} as const satisfies Catalogue;
+
+export const valueFlowDiagnostic = diagnosticsOf(valueFlowCatalogue);

@@ -1,0 +1,200 @@
+import { children } from "../../core/ir/children.ts";
+import type { Argument, Expr, VariableId } from "../../core/ir/ir.ts";
+import { anyValue, elementsOf, type Flow, valuesOf } from "./flow.ts";
+import type { Interpreter } from "./interpreter.ts";
+import { type Closure, type Scope, unfold, withBound, withDefinitions } from "./scope.ts";
+
+type Node<Kind> = Extract<Expr, { kind: Kind }>;
+
+/** A formula that gives a variable a value, in one calling context. */
+export interface Assignment {
+  readonly variable: VariableId;
+  readonly flow: () => Flow;
+}
+
+/** An equality, membership or inclusion, or the negation of one, in one calling context. */
+export interface Comparison {
+  readonly expr: Node<"builtin">;
+  readonly left: Closure;
+  readonly right: Closure;
+  /** The property that it belongs to. */
+  readonly property: string | null;
+  /** It only lists one of the cases that a property allows, so the property is no weaker if it is never true. */
+  readonly isAlternative: boolean;
+}
+
+/** Where a subformula stands. `alternative` is positive polarity under a disjunction; `operand` has no polarity. */
+type Polarity = "positive" | "alternative" | "negative" | "operand";
+
+export interface Context {
+  /** Whether `x = e` or `x' = e` is an assignment. */
+  readonly assigns: "unprimed" | "primed" | null;
+  readonly property: string | null;
+  readonly polarity: Polarity;
+}
+
+const comparing: ReadonlySet<string> = new Set(["=", "#", "\\in", "\\notin", "\\subseteq"]);
+const negated = { positive: "negative", alternative: "negative", negative: "positive", operand: "operand" } as const;
+
+/** Walks formulas once, with operators inlined, and lists their assignments and comparisons. The body of a recursive
+ *  operator is walked with unknown arguments. */
+export class SiteCollector {
+  readonly assignments: Assignment[] = [];
+  readonly comparisons: Comparison[] = [];
+  readonly #interpreter: Interpreter;
+  /** The contexts in which each definition or argument has been walked. */
+  readonly #walked = new Map<object, Context[]>();
+  #depth = 0;
+
+  constructor(interpreter: Interpreter) {
+    this.#interpreter = interpreter;
+  }
+
+  walk(e: Argument, scope: Scope | null, context: Context): void {
+    if (e.kind === "literal" || e.kind === "variable") return;
+    this.#interpreter.step(++this.#depth);
+    this.#walkParts(e, scope, context);
+    this.#depth--;
+  }
+
+  #walkParts(e: Argument, scope: Scope | null, context: Context): void {
+    switch (e.kind) {
+      case "local":
+      case "apply":
+      case "apply-local":
+        return this.#reference(e, scope, context);
+      case "builtin":
+        return this.#builtin(e, scope, context);
+      case "or":
+        return this.#all(e.items, scope, context.polarity === "positive" ? as("alternative", context) : context);
+      case "forall":
+      case "exists":
+      case "map":
+      case "function":
+      case "filter": {
+        const bindings = e.kind === "filter" ? [e.binding] : e.bindings;
+        for (const { set } of bindings) this.walk(set, scope, operand(context));
+        return this.walk(e.body, this.#interpreter.bind(bindings, scope), context);
+      }
+      case "choose": {
+        const bindings = e.set === null ? [] : [{ variable: e.variable, set: e.set }];
+        if (e.set !== null) this.walk(e.set, scope, operand(context));
+        return this.walk(e.body, this.#interpreter.bind(bindings, scope), operand(context));
+      }
+      case "if":
+        this.walk(e.condition, scope, as("operand", context));
+        return this.#all([e.then, e.else], scope, context);
+      case "case":
+        for (const { guard, value } of e.arms) {
+          this.walk(guard, scope, as("operand", context));
+          this.walk(value, scope, context);
+        }
+        return this.#all(e.other === null ? [] : [e.other], scope, context);
+      case "let":
+        for (const { recursive, body } of e.definitions) if (recursive) this.walk(body, scope, context);
+        return this.walk(e.body, withDefinitions(e.definitions, scope), context);
+      case "except":
+        return this.#except(e, scope, operand(context));
+      case "enabled":
+        return this.walk(e.body, scope, { assigns: null, property: null, polarity: "operand" });
+      case "temporal":
+        if (e.operator.endsWith("fairness")) return this.walk(e.arguments[1], scope, { ...context, property: null });
+        if (e.operator !== "leads-to") return this.#all(e.arguments, scope, context);
+        this.walk(e.arguments[0], scope, as(negated[context.polarity], context));
+        return this.walk(e.arguments[1], scope, context);
+      case "unchanged":
+        return;
+      default:
+        return this.#all(children(e), scope, context);
+    }
+  }
+
+  #all(list: readonly Argument[], scope: Scope | null, context: Context): void {
+    for (const e of list) this.walk(e, scope, context);
+  }
+
+  #reference(e: Node<"local" | "apply" | "apply-local">, scope: Scope | null, outer: Context): void {
+    const { program } = this.#interpreter;
+    const definition = e.kind === "apply" ? program.definitions[e.definition] : null;
+    // an implementation need not take every action of the spec that it refines
+    const context = definition?.instance !== undefined && definition.level >= 2 ? { ...outer, property: null } : outer;
+    const body = unfold(program, e, scope);
+    if (body !== null) {
+      const shared = e.kind === "local" ? body : e.arguments.length === 0 ? definition : null;
+      if (shared === null || this.#isNew(shared, context)) this.walk(body.expr, body.scope, context);
+    } else if (e.kind !== "local") {
+      if (definition !== null && this.#isNew(definition, context)) this.walk(definition.body, null, context);
+      this.#all(e.arguments, scope, context);
+      for (const argument of e.arguments) this.#assign(argument, scope, context, () => anyValue);
+    }
+  }
+
+  #isNew(key: object, context: Context): boolean {
+    const before = this.#walked.get(key) ?? [];
+    const { assigns, property, polarity } = context;
+    if (before.some((c) => c.assigns === assigns && c.property === property && c.polarity === polarity)) return false;
+    this.#walked.set(key, [...before, context]);
+    return true;
+  }
+
+  #except({ base, updates }: Node<"except">, scope: Scope | null, context: Context): void {
+    const interpreter = this.#interpreter;
+    this.walk(base, scope, context);
+    updates.forEach(({ path, at, value }, i) => {
+      const before: Expr = { kind: "except", base, updates: updates.slice(0, i), span: base.span };
+      const old = (): Flow =>
+        path.reduce((f, key) => valuesOf(f, interpreter.fieldOf(key, scope)), interpreter.flowOf(before, scope));
+      this.#all(path, scope, context);
+      this.walk(value, withBound(at, old, { expr: base, scope }, scope), context);
+    });
+  }
+
+  #builtin(e: Node<"builtin">, scope: Scope | null, context: Context): void {
+    const [left, right] = e.arguments;
+    if (comparing.has(e.operator) && left.kind !== "lambda" && right.kind !== "lambda") {
+      this.#compare(e, { expr: left, scope }, { expr: right, scope }, context);
+      return this.#all(e.arguments, scope, operand(context));
+    }
+    e.arguments.forEach((argument, i) => {
+      const isNegated = i === 0 && (e.operator === "~" || e.operator === "=>");
+      const polarity = isNegated ? negated[context.polarity] : e.operator === "=>" ? context.polarity : "operand";
+      if (argument.kind !== "lambda") return this.walk(argument, scope, as(polarity, context));
+      const inside = this.#interpreter.bindLambda(e, i, argument, scope, () => this.#interpreter.flowOf(e, scope));
+      this.walk(argument.body, inside, as(polarity, context));
+    });
+  }
+
+  #compare(expr: Node<"builtin">, left: Closure, right: Closure, context: Context): void {
+    const { operator } = expr;
+    const flowOf = ({ expr, scope }: Closure): Flow => this.#interpreter.flowOf(expr, scope);
+    const isPositive = operator !== "#" && operator !== "\\notin";
+    const assigned = (): Flow => (operator === "\\in" ? elementsOf(flowOf(right)) : flowOf(right));
+    if (isPositive && this.#assign(left.expr, left.scope, context, assigned)) return;
+    if (operator === "=" && this.#assign(right.expr, right.scope, context, () => flowOf(left))) return;
+    const isAlternative = isPositive && context.polarity === "alternative";
+    this.comparisons.push({ expr, left, right, property: context.property, isAlternative });
+  }
+
+  /** Lists the assignment if `target` is a variable or a tuple of variables that can be assigned here. */
+  #assign(target: Argument, scope: Scope | null, context: Context, flow: () => Flow): boolean {
+    if (context.assigns === null || target.kind === "lambda") return false;
+    if (target.kind === "variable" && context.assigns === "unprimed") {
+      this.assignments.push({ variable: target.variable, flow });
+      return true;
+    }
+    if (target.kind === "prime") return this.#assign(target.body, scope, { ...context, assigns: "unprimed" }, flow);
+    if (target.kind === "tuple")
+      return target.elements.filter((one) => this.#assign(one, scope, context, () => valuesOf(flow()))).length > 0;
+    const body =
+      target.kind === "let"
+        ? { expr: target.body, scope: withDefinitions(target.definitions, scope) }
+        : unfold(this.#interpreter.program, target, scope);
+    return body !== null && this.#assign(body.expr, body.scope, context, flow);
+  }
+}
+
+const as = (polarity: Polarity, context: Context): Context =>
+  polarity === context.polarity ? context : { ...context, polarity };
+
+const operand = (context: Context): Context =>
+  context.assigns === null ? as("operand", context) : { ...context, assigns: null, polarity: "operand" };

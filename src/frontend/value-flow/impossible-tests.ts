@@ -1,0 +1,40 @@
+import { type Diagnostic, sortDiagnostics, type Sources } from "../../core/diagnostic/index.ts";
+import type { Expr, Problem } from "../../core/ir/ir.ts";
+import { type Context, SiteCollector } from "./collect-sites.ts";
+import { GaveUp, Interpreter } from "./interpreter.ts";
+import { mismatchedShapes } from "./mismatched-shapes.ts";
+import { missingStrings } from "./missing-strings.ts";
+
+/** Warns of comparisons that can never be true (W360 to W362), in the formulas of a problem and in `others`. Reports
+ *  nothing beyond the limits of `tuning.valueFlow`. Its work is not charged to a budget, so it changes no verdict. */
+export function impossibleTests(
+  problem: Problem,
+  sources: Sources,
+  others: readonly Expr[] = [],
+): readonly Diagnostic[] {
+  const { program, init, next, checks, liveness, fairness } = problem;
+  if (init === null || next === null) return [];
+  const interpreter = new Interpreter(program);
+  const sites = new SiteCollector(interpreter);
+  const walk = (e: Expr, assigns: Context["assigns"], property: string | null): void =>
+    sites.walk(e, null, { assigns, property, polarity: "positive" });
+  try {
+    walk(init, "unprimed", null);
+    walk(next, "primed", null);
+    for (const { expr, name, role } of checks) walk(expr, null, role === "restriction" ? null : name);
+    for (const { expr, name } of liveness) walk(expr, null, name);
+    for (const e of [...fairness, ...others]) walk(e, null, null);
+    for (let hasGrown = true; hasGrown; ) {
+      hasGrown = false;
+      for (const { variable, flow } of sites.assignments) if (interpreter.assign(variable, flow())) hasGrown = true;
+    }
+    const { comparisons } = sites;
+    return sortDiagnostics([
+      ...missingStrings(interpreter, comparisons, sources),
+      ...mismatchedShapes(interpreter, comparisons),
+    ]);
+  } catch (error) {
+    if (error instanceof GaveUp) return [];
+    throw error;
+  }
+}

@@ -1,0 +1,97 @@
+import { editDistance, nearest } from "../../base/nearest.ts";
+import type { Span } from "../../base/span.ts";
+import type { Diagnostic, Sources } from "../../core/diagnostic/index.ts";
+import { printValue } from "../../core/value/print.ts";
+import { valueFlowDiagnostic } from "./catalogue.ts";
+import type { Comparison } from "./collect-sites.ts";
+import { describeFlow } from "./describe-flow.ts";
+import { anyValue, type Flow, isString, joinAll, noValue, stringAtom } from "./flow.ts";
+import type { Interpreter } from "./interpreter.ts";
+import { readsState } from "./reads-state.ts";
+import { type StringUse, stringUses } from "./string-uses.ts";
+import { type TestedString, testedStrings } from "./tested-strings.ts";
+
+type Uses = (text: string) => readonly StringUse[];
+
+const keyOf = ({ file, start }: Span): string => `${start}:${file}`;
+const stringsOf = (flow: Flow): readonly string[] => [...flow.atoms].filter(isString).map((atom) => atom.slice(1));
+
+/** Reports quoted strings that match in no calling context, if they look misspelt (W360) or a property tests them
+ *  (W362). */
+export function missingStrings(
+  interpreter: Interpreter,
+  comparisons: readonly Comparison[],
+  sources: Sources,
+): readonly Diagnostic[] {
+  const matched = new Set<string>();
+  const unmatched = new Map<string, TestedString[]>();
+  for (const test of comparisons.flatMap((comparison) => testedStrings(interpreter, comparison))) {
+    const key = keyOf(test.span);
+    if (test.flow === anyValue || test.flow.atoms.has(stringAtom(test.text))) matched.add(key);
+    else if (test.flow !== noValue) unmatched.set(key, [...(unmatched.get(key) ?? []), test]);
+  }
+  const missing = [...unmatched].filter(([key, [{ span }]]) => !matched.has(key) && !span.file.startsWith("<"));
+  if (missing.length === 0) return [];
+  const uses = stringUses(interpreter.program);
+  return missing.flatMap(([, tests]) => diagnose(interpreter, tests, uses, sources));
+}
+
+/** `tests` are those of one quoted string. */
+function diagnose(
+  interpreter: Interpreter,
+  tests: readonly TestedString[],
+  uses: Uses,
+  sources: Sources,
+): Diagnostic[] {
+  const [first] = tests;
+  const { text, span } = first;
+  const flow = joinAll(tests.map((test) => test.flow));
+  const ofState = tests.filter(({ subject }) => readsState(interpreter, subject.expr, subject.scope));
+  const listed = first.siblings.map((e) => (e.kind === "literal" ? e.value : null));
+  const candidates = stringsOf(flow).filter((other) => !listed.includes(other));
+  const misspelt = candidates
+    .filter((other) => isOneEditFrom(text, other) && !areBothInUse(uses(text), uses(other), span))
+    // a constant such as Mode = "sync" has another value in another configuration
+    .filter((other) => ofState.length > 0 || uses(other).some(({ role }) => role === "value"))
+    .sort();
+  const property = ofState.find(weakensProperty)?.comparison.property ?? null;
+  if (misspelt.length === 0 && property === null) return [];
+  const near = misspelt[0] ?? nearest(text, candidates)[0] ?? null;
+  const words = {
+    subject: first.position(excerpt(first.subject.expr.span, sources)),
+    tested: printValue(text),
+    possible: describeFlow(flow, near === null ? [] : [stringAtom(near)]),
+    near: near === null ? null : printValue(near),
+    property,
+  };
+  const origin = near === null ? undefined : uses(near).find(({ role }) => role !== "test");
+  const related = origin && [{ message: `${words.near} is written here`, span: origin.span }];
+  return [valueFlowDiagnostic(misspelt.length > 0 ? "W360" : "W362", words, span, related)];
+}
+
+/** Ignores case. Numbered names such as "p1" and "p2", or "1a" and "1b", differ by design, as do very short ones. */
+function isOneEditFrom(a: string, b: string): boolean {
+  const [x, y] = [a.toLowerCase(), b.toLowerCase()];
+  if (x === y) return x.length > 1;
+  const stem = (name: string): string => name.replace(/\d+[a-z]?\b|\d+/g, "");
+  return Math.max(x.length, y.length) >= 3 && stem(x) !== stem(y) && editDistance(x, y) === 1;
+}
+
+/** Tells pairs such as "ack" and "nack" from typos: the spec also uses the tested string as a value, and quotes the
+ *  other more than once. */
+function areBothInUse(text: readonly StringUse[], other: readonly StringUse[], tested: Span): boolean {
+  return text.some(({ role, span }) => role !== "test" && keyOf(span) !== keyOf(tested)) && other.length > 1;
+}
+
+/** One of several strings in a set only counts if none of them can occur. */
+function weakensProperty({ comparison, siblings, flow }: TestedString): boolean {
+  if (comparison.property === null || comparison.isAlternative) return false;
+  return siblings.every(
+    (e) => e.kind === "literal" && typeof e.value === "string" && !flow.atoms.has(stringAtom(e.value)),
+  );
+}
+
+function excerpt({ file, start, end }: Span, sources: Sources): string {
+  const text = sources.get(file)?.slice(start, end) ?? "";
+  return text === "" || text.length > 40 || text.includes("\n") ? "the other operand" : text;
+}

@@ -1,0 +1,15 @@
+import { children } from "../../core/ir/children.ts";
+import type { Argument } from "../../core/ir/ir.ts";
+import type { Interpreter } from "./interpreter.ts";
+import { lookup, type Scope } from "./scope.ts";
+
+/** Whether an expression depends on a variable, also through its parameters and the sets of its bound variables. */
+export function readsState(interpreter: Interpreter, e: Argument, scope: Scope | null): boolean {
+  interpreter.step(0);
+  if (e.kind === "variable") return true;
+  if (e.kind === "apply" && interpreter.program.definitions[e.definition].level > 0) return true;
+  const meaning = e.kind === "local" || e.kind === "apply-local" ? lookup(e.id, scope) : null;
+  const source = meaning?.kind === "bound" ? meaning.source : meaning;
+  if (source !== null && readsState(interpreter, source.expr, source.scope)) return true;
+  return children(e).some((part) => readsState(interpreter, part, scope));
+}
