@@ -65,3 +65,45 @@ test("a model value takes effect inside an instance", async () => {
   const project = { "M.tla": ["VARIABLE x", "INSTANCE Cell"], "Cell.tla": cell };
   expect((await run({ ...project, "M.cfg": await draft(project) })).summary).toBe("0");
 });
+
+const layers = {
+  "Flag.tla": ["VARIABLE on", "Init == on = FALSE", "Next == on' = TRUE", "Spec == Init /\\ [][Next]_on"],
+  "Bit.tla": [
+    "VARIABLE b",
+    "Init == b = 0",
+    "Next == b = 0 /\\ b' = 1",
+    "Spec == Init /\\ [][Next]_b /\\ WF_b(Next)",
+    "F == INSTANCE Flag WITH on <- b # 0",
+  ],
+};
+
+test.each([
+  ["Spec == Init /\\ [][Next]_charged", "SPECIFICATION Spec"],
+  ["", "INIT Init"],
+])("refinements are checked, with %j", async (specification, section) => {
+  const refinements = [
+    "B == INSTANCE Bit WITH b <- charged",
+    "Each(k) == INSTANCE Bit WITH b <- charged * k",
+    "BitSpec == B!Spec",
+    "RefinesFlag == B!F!Spec",
+    "InParts == B!Init /\\ [][B!Next]_charged",
+    "ForAll == \\A k \\in {1} : Each(k)!Spec",
+    "Mixed == Init /\\ [][B!Next]_charged",
+  ];
+  const project = { ...layers, "M.tla": [...pay.slice(0, 5), specification, ...refinements] };
+  const text = await draft(project);
+  expect(text).toContain(section);
+  expect(entries(text)).toEqual([
+    "BitSpec",
+    "RefinesFlag",
+    "InParts",
+    "ForAll",
+    "\\* Mixed \\* may be another specification",
+  ]);
+  expect((await run({ ...project, "M.cfg": text })).summary).toBe("13");
+});
+
+test("a variant of a specification that comes from an instance is no refinement", async () => {
+  const lines = ["VARIABLE b", "B == INSTANCE Bit", "Spec == B!Init /\\ [][B!Next]_b", "Fair == B!Spec"];
+  expect(entries(await draft({ ...layers, "M.tla": lines }))).toEqual(["\\* Fair \\* may be another specification"]);
+});

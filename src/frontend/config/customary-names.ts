@@ -3,6 +3,7 @@ import type { Lowered } from "../lower/lowered.ts";
 import type { ExprNode, ModuleNode } from "../syntax/tree.ts";
 import { assemble } from "./assemble.ts";
 import type { Config } from "./config.ts";
+import { isRefinement } from "./is-refinement.ts";
 
 /** What a configuration is likely to name. */
 export interface CustomaryNames {
@@ -27,7 +28,11 @@ export function customaryNames(lowered: Lowered, root: ModuleNode, silent: Confi
     // a constant without a value does not matter here
     return diagnostics?.every((d) => d.severity !== "error" || d.code === "E390") === true;
   };
-  const specifications = ["Spec", ...theorems, ...own.filter((n) => /spec/i.test(n))];
+  const isRefined = (name: string): boolean => {
+    const [definition, next] = [lowered.find(name), lowered.find("Next")];
+    return definition !== null && next !== null && isRefinement(lowered.program, definition.body, [next.body]);
+  };
+  const specifications = ["Spec", ...theorems, ...own.filter((n) => /spec/i.test(n) && !isRefined(n))];
   const specification = specifications.find(isSpecification) ?? null;
   const named = (level: 1 | 2, ...patterns: readonly RegExp[]): string | null =>
     patterns.map((p) => own.find((name) => p.test(name) && isPlain(name, level))).find((n) => n !== undefined) ?? null;

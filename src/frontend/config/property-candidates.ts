@@ -4,6 +4,7 @@ import type { Lowered } from "../lower/lowered.ts";
 import { reachableDefinitions } from "../lower/missing-constants.ts";
 import { referredDefinitions } from "../lower/recursion.ts";
 import { classifyProperty } from "./classify-property.ts";
+import { isRefinement } from "./is-refinement.ts";
 import { nonBooleanKind } from "./non-boolean.ts";
 import { splitSpecification } from "./split-specification.ts";
 
@@ -38,7 +39,7 @@ export function propertyCandidates(lowered: Lowered, behaviour: readonly Expr[])
     const isDeclared = level === 1 && (theorems.includes(name) || invariantName.test(name));
     if (isDeclared) return [{ name, kind: "invariant", isDeclared, doubt: null }];
     if (inBehaviour.has(id)) return [];
-    const doubt = users.has(id) ? `is used by ${users.get(id)}` : doubtAbout(definition, program, isFair);
+    const doubt = users.has(id) ? `is used by ${users.get(id)}` : doubtAbout(definition, program, behaviour, isFair);
     return [{ name, kind: level === 1 ? "invariant" : "property", isDeclared, doubt }];
   });
 }
@@ -47,16 +48,23 @@ function isFormula({ parameters, level, span, body }: Definition, program: Progr
   return parameters.length === 0 && level > 0 && !span.file.startsWith("<") && nonBooleanKind(program, body) === null;
 }
 
-function doubtAbout({ name, level, body, span }: Definition, program: Program, isFair: boolean): string | null {
+function doubtAbout(
+  { name, level, body, span }: Definition,
+  program: Program,
+  behaviour: readonly Expr[],
+  isFair: boolean,
+): string | null {
   if (level === 2) return `is an action: a property would be [][${name}]_vars`;
   if (level === 1) {
     if (/constraint?s?$/i.test(name)) return "may be a CONSTRAINT";
     return /^Init(?![a-z])|Init$/.test(name) ? "may be an initial predicate" : null;
   }
+  const { classified, diagnostics } = classifyProperty(program, name, body);
+  const isCheckable = diagnostics.every(({ severity }) => severity !== "error");
+  if (isCheckable && isRefinement(program, body, behaviour)) return null;
   const { init, next } = splitSpecification(program, name, body, span).specification;
   if (init !== null && next !== null) return "may be another specification";
   if (hasFairness(program, body)) return "may be a fairness condition";
-  const { classified, diagnostics } = classifyProperty(program, name, body);
-  if (diagnostics.some(({ severity }) => severity === "error")) return "cannot be checked in this form";
+  if (!isCheckable) return "cannot be checked in this form";
   return classified.liveness.length > 0 && !isFair ? "may need fairness, which the specification lacks" : null;
 }
