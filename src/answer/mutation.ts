@@ -1,7 +1,7 @@
 import type { Verdict } from "../eval/verdict/verdict.ts";
 import type { ListedMutation } from "../frontend/mutation/list-mutations.ts";
 
-/** "equivalent": it survived, and changes no reachable step. "pending": the run ended before it was checked. */
+/** "equivalent": it survived, and changes no reachable step but for stuttering. "pending": the run ended before it was checked. */
 export const mutantStatuses = [
   "killed",
   "survived",
@@ -45,9 +45,10 @@ export function mutationScore(report: MutationReport): number | null {
   return scored === 0 ? null : (100 * withStatus(report, "killed").length) / scored;
 }
 
-/** Returns the properties that no killing trace violates. */
-export function idleProperties({ mutants, properties }: MutationReport): readonly string[] {
-  return properties.filter((name) => !mutants.some(({ killedBy }) => killedBy.includes(name)));
+/** Returns the properties that no killing trace violates; none while they might still kill an open mutant. */
+export function idleProperties(report: MutationReport): readonly string[] {
+  if (withStatus(report, "undecided", "pending").length > 0) return [];
+  return report.properties.filter((name) => !report.mutants.some(({ killedBy }) => killedBy.includes(name)));
 }
 
 /** "failed": the score stays below the threshold whatever the open mutants turn out to be. Without a threshold, a run

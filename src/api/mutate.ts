@@ -1,4 +1,4 @@
-import { behaviourTest, violatedProperties } from "../analysis/mutation/killing-traces.ts";
+import { counterexampleTest, violatedProperties } from "../analysis/mutation/killing-traces.ts";
 import { type Checked, type EngineName, exitCodeOf, type Details } from "../answer/index.ts";
 import type { Result } from "../eval/verdict/result.ts";
 import type { Mutant, MutantStatus } from "../answer/mutation.ts";
@@ -10,6 +10,7 @@ import { modelDiagnostic } from "../frontend/model/catalogue.ts";
 import { type Model, pose } from "../frontend/model/index.ts";
 import { listMutations } from "../frontend/mutation/list-mutations.ts";
 import { keyOf } from "../frontend/mutation/operators.ts";
+import { readsEnabled } from "../frontend/mutation/reads-enabled.ts";
 import { checkAbilities } from "../portfolio/conclude.ts";
 import { skipsStates, strengthOf } from "../portfolio/rank.ts";
 import { begin } from "../portfolio/run/options.ts";
@@ -86,8 +87,7 @@ export async function mutateWith(
 
 /** An original that passed only up to a bound may have a deeper bug of its own, which must not count as a kill. */
 function bugOfOriginal(original: Problem, mutants: readonly Mutant[]): Checked["verdict"] | undefined {
-  const allows = behaviourTest(original);
-  return mutants.flatMap(({ verdict }) => verdict ?? []).find((v) => v.kind === "violated" && allows(v.trace));
+  return mutants.flatMap(({ verdict }) => verdict ?? []).find(counterexampleTest(original));
 }
 
 /** Returns the mutants of a model, all pending. */
@@ -156,10 +156,12 @@ async function checkRound(
     const mutated = mutantModel(model, mutant);
     const { problem } = pose(mutated, checkAbilities);
     invariant(problem !== null, "a listed mutation applies");
-    const allows = behaviourTest(problem);
-    const twin = killed.find(({ verdict }) => verdict?.kind === "violated" && allows(verdict.trace));
-    if (twin !== undefined)
-      return { ...mutant, status: "killed", verdict: twin.verdict, killedBy: twin.killedBy, traceOf: twin.id };
+    const kills = counterexampleTest(problem);
+    const twin = killed.find(({ verdict }) => kills(verdict));
+    if (twin?.verdict != null) {
+      const killedBy = readsEnabled(problem) ? violatedProperties(problem, twin.verdict) : twin.killedBy;
+      return { ...mutant, status: "killed", verdict: twin.verdict, killedBy, traceOf: twin.id };
+    }
     const result = await checker({ request: mutated.request, lead, workSeconds }, signal);
     const judged = withResult(mutant, problem, result, maySkip);
     return signal.aborted && judged.status === "undecided" ? mutant : judged;

@@ -185,3 +185,71 @@ test("a counterexample refutes a bound that covers it", async () => {
   const { verdict } = await explore(mutantModel(counter, mutantsOf(counter)[1]), { workers: 1 });
   expect([3, 4].map((depth) => refutes(verdict, { kind: "holds", depth, complete: false }))).toEqual([false, true]);
 });
+
+describe("stuttering steps and ENABLED", () => {
+  const send = "Send == 1 \\notin x /\\ x' = x \\union {1}\nNext == Send \\/ UNCHANGED x";
+  const dropped = "drop the guard: 1 \\notin x";
+
+  test.each([
+    ["x \\subseteq {1}", "equivalent"],
+    ["x = {} => ENABLED Send", "equivalent"],
+    ["x = {1} => ~ENABLED Send", "killed Inv"],
+  ])("a mutant that only adds stuttering steps, with the invariant %s", async (invariant, result) => {
+    const model = modelOf(
+      `${send}\nInv == ${invariant}`,
+      "INIT Init NEXT Next INVARIANT Inv",
+      "VARIABLE x\nInit == x = {}",
+    );
+    expect((await results(model))[dropped]).toBe(result);
+  });
+
+  test.each([
+    ["x \\subseteq {1}", "FALSE", 0],
+    ["x = {} => ENABLED Send", "FALSE", 13],
+    ["x \\subseteq {1}", "TRUE", 11],
+  ])("%s with CHECK_DEADLOCK %s: comparing the steps ends with %i", async (invariant, deadlock, code) => {
+    const body = `${send.replace(" \\/ UNCHANGED x", "")}\nInv == ${invariant}`;
+    const config = `INIT Init NEXT Next INVARIANT Inv CHECK_DEADLOCK ${deadlock}`;
+    const model = modelOf(body, config, "VARIABLE x\nInit == x = {}");
+    const { request } = mutantModel(model, mutantsOf(model)[0]);
+    const compared = { ...model, request: { ...request, comparesSteps: true } };
+    expect(exitCodeOf(await explore(compared, { workers: 1 }))).toBe(code);
+  });
+
+  test.each([
+    ["INVARIANT", "x = 3 \\/ ENABLED Step"],
+    ["INVARIANT", "x = 3 \\/ Can(Step)"],
+    ["INVARIANT", "LET A == Step IN x = 3 \\/ ENABLED A"],
+    ["PROPERTY", "[]<>(x = 3 \\/ ENABLED Step)"],
+  ])("%s %s sees the mutated action, and the original still passes", async (section, formula) => {
+    const body = `Step == x <= 2 /\\ x' = x + 1\nNext == Step\nCan(Act) == ENABLED Act\nNotStuck == ${formula}`;
+    const model = modelOf(body, `${plain} ${section} NotStuck`);
+    const shifted = mutantsOf(model).filter(({ operator }) => operator === "shift-comparison");
+    const { verdict } = await explore(mutantModel(model, shifted[0]), { workers: 1 });
+    expect(verdict).toMatchObject({ kind: "violated", property: "NotStuck" });
+  });
+
+  test("a kill through ENABLED is no bug of the original, nor a kill of another mutant", async () => {
+    const body = "Next == x <= 2 /\\ x' = (x + 1) % 4\nNotStuck == x = 3 \\/ ENABLED Next";
+    expect(await results(modelOf(body, `${plain} INVARIANT NotStuck`))).toEqual({
+      "drop the guard: x <= 2": "survived",
+      "replace <= with <: x <= 2": "killed NotStuck",
+      "leave x unchanged: x' = (x + 1) % 4": "survived",
+    });
+  });
+});
+
+test.each([1, Infinity])("a run that decides only the mutants after the first %d has no score", async (count) => {
+  const detail = "the spec reads environment variables, which jobs cannot access";
+  const open = mutantsOf(counter).slice(0, count);
+  const keys = open.map((mutant) => mutantModel(counter, mutant).request.mutation);
+  const answer = await run(counter, { threshold: 100 }, async (job, signal) =>
+    keys.includes(job.request.mutation)
+      ? bareResult({ kind: "unknown", depth: -1, reason: "incomplete", detail })
+      : inThread(counter)(job, signal),
+  );
+  const text = toText(answer, { color: false, width: 100 });
+  expect(text).toContain(`not decided:\n  ${open.length}: ${detail}`);
+  expect(text).not.toMatch(/Mutation score|killed nothing/);
+  expect(exitCodeOf(answer)).toBe(count === 1 ? 21 : 20);
+});

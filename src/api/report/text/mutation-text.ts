@@ -13,6 +13,7 @@ import { fileAndLine, paintFor, renderPlace } from "../../../core/diagnostic/ind
 import { inAlgorithm } from "../../../core/trace/algorithm.ts";
 import { oneLine } from "../../../eval/problem/source-text.ts";
 import type { Model } from "../../../frontend/model/index.ts";
+import { skipsStates } from "../../../portfolio/rank.ts";
 import type { Style } from "./style.ts";
 
 /** The survivors as code frames, the other mutants one to a line unless `brief`, and the totals. */
@@ -26,7 +27,7 @@ export function mutationText(original: Checked, report: MutationReport, style: S
   const killers = new Set(report.mutants.flatMap(({ killedBy }) => killedBy));
   const groups: readonly (readonly [string, readonly Mutant[]])[] = [
     ["Undecided", withStatus(report, "undecided")],
-    ["Equivalent (no reachable step changes)", withStatus(report, "equivalent")],
+    ["Equivalent (at most stuttering steps change)", withStatus(report, "equivalent")],
     ...[...killers].map(
       (name) => [`Killed by ${name}`, report.mutants.filter((m) => m.killedBy.includes(name))] as const,
     ),
@@ -65,7 +66,7 @@ function summary(report: MutationReport): readonly string[] {
     const { length } = withStatus(report, status);
     return length === 0 ? [] : [`${length} ${labels[status] ?? status}`];
   });
-  const [idle, score] = [idleProperties(report), mutationScore(report)];
+  const idle = idleProperties(report);
   const outcome = { passed: "is met", failed: "is not met", unknown: "is undecided" }[outcomeOfMutation(report)];
   return [
     `${mutants.length} ${mutants.length === 1 ? "mutant" : "mutants"}: ${counts.join(", ")}.`,
@@ -74,7 +75,27 @@ function summary(report: MutationReport): readonly string[] {
       ? []
       : ["A mutant stops at its first violation; to see what one invariant needs, use --inv."]),
     ...(idle.length === 0 ? [] : [`Properties that killed nothing: ${idle.join(", ")}.`]),
-    ...(score === null ? [] : [`Mutation score: ${Math.floor(score)} %.`]),
+    ...scoreLines(report),
     ...(threshold === undefined ? [] : [`The threshold of ${threshold} % ${outcome}.`]),
   ];
+}
+
+/** The score, or why there is none. */
+function scoreLines(report: MutationReport): readonly string[] {
+  const open = withStatus(report, "undecided", "pending");
+  const score = mutationScore(report);
+  if (open.length === 0) return score === null ? [] : [`Mutation score: ${Math.floor(score)} %.`];
+  const reasons = open.map(whyOpen);
+  return [
+    `No mutation score, because ${open.length} ${open.length === 1 ? "mutant was" : "mutants were"} not decided:`,
+    ...[...new Set(reasons)].map((reason) => `  ${reasons.filter((one) => one === reason).length}: ${reason}`),
+  ];
+}
+
+function whyOpen({ verdict }: Mutant): string {
+  if (verdict === null) return "the run ended first";
+  if (verdict.kind === "error") return headline(verdict);
+  if (verdict.kind === "unknown" && verdict.reason === "memory") return "memory ran out";
+  if (verdict.kind === "unknown" && verdict.reason === "incomplete" && verdict.cause !== "walks") return verdict.detail;
+  return skipsStates(verdict) ? "a VIEW hid states" : "the budget ran out; --timeout allows more retries";
 }
