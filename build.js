@@ -137,14 +137,31 @@ function examples() {
     const modules = readdirSync(folder).filter((file) => file.endsWith(".tla"));
     return JSON.parse(readFileSync(join(folder, "expect.json"), "utf8"))
       .filter(({ config }) => !config.includes("/"))
-      .map(({ spec, config }) => {
+      .map((expected) => {
+        const { spec, config } = expected;
         const names = [spec, config, ...modulesOf(spec, modules, folder)];
         return {
           title: config.replace(".cfg", ""),
+          description: descriptionOf(expected, read(config)[1]),
           draft: { files: Object.fromEntries(names.map(read)), spec, config },
         };
       });
   });
+}
+
+/** The subject of the spec, the first comment of the configuration, and the expected result. */
+function descriptionOf({ spec, verdict, property }, configText) {
+  const subject = JSON.parse(readFileSync(join(root, "src/apps/web/playground/descriptions.json"), "utf8"))[spec];
+  const result = {
+    holds: "no error",
+    violated: `${property} is violated`,
+    deadlock: "a deadlock",
+    assumption: "a false ASSUME",
+    "evaluation-error": "an evaluation error",
+  }[verdict];
+  if (subject === undefined || result === undefined) throw new Error(`the example ${spec} has no description`);
+  const comment = /^\\\* (.*)/.exec(configText)?.slice(1) ?? [];
+  return [`${subject}.`, ...comment, `Expected result: ${result}.`].join(" ");
 }
 
 /** The modules of a folder that a spec names, and those that they name. */

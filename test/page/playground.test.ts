@@ -103,7 +103,7 @@ test.runIf(hasBrowser)("a pasted spec names its files, and the length bounds its
     await page.keyboard.insertText(text);
   };
   await paste(0, count);
-  expect(await page.innerText(".errors li")).toMatch(/^Count\.cfg:\d+ /); // still the example's configuration
+  await page.waitForSelector("text=was generated");
   await paste(1, "INIT Init NEXT Next INVARIANT Small");
   expect(await page.locator(".files [role=tab]").allInnerTexts()).toEqual(["Count.tla", "Count.cfg"]);
   await page.fill("[type=number]", "3");
@@ -115,6 +115,33 @@ test.runIf(hasBrowser)("a pasted spec names its files, and the length bounds its
   await page.press(".cm-content", "Control+Z");
   expect(await page.innerText(".files")).toContain("BoundedQueue.cfg");
   expect(await page.innerText(".stale")).toContain("has changed");
+  expect(complaints).toEqual([]);
+});
+
+test.runIf(hasBrowser)("an example says what it shows, and a pasted spec gets a configuration", async () => {
+  const { page, complaints } = await open(await serve(folder, false), own);
+  await page.selectOption("select", { label: "Peterson_Buggy" });
+  expect(await page.innerText(".about")).toMatch(/^Peterson's .* MutualExclusion is violated\.$/);
+  const [header, about, editor] = await Promise.all(
+    [".playground > header", ".about", ".editor-pane"].map((selector) => page.locator(selector).boundingBox()),
+  );
+  expect(about?.y).toBeCloseTo((header?.y ?? 0) + (header?.height ?? 0), 0);
+  expect(editor?.y).toBeCloseTo((about?.y ?? 0) + (about?.height ?? 0), 0);
+  expect(about?.height).toBeLessThan(32);
+
+  await page.press(".cm-content", "Control+A");
+  await page.keyboard.insertText(count.replace("VARIABLE n", "CONSTANT Node\nVARIABLE n").replace("+ 1)", "+ one)"));
+  expect(await page.innerText(".errors li")).toMatch(/^Count\.tla:6 .*one/);
+  await page.click(".errors li button");
+  await page.press(".cm-content", "Control+Delete");
+  await page.keyboard.insertText("1");
+  await page.click("text=Review its constants and checks");
+  expect(await page.locator(".files [role=tab]").allInnerTexts()).toEqual(["Count.tla", "Count.cfg"]);
+  expect(await page.innerText(".cm-content")).toMatch(/Node = .*INIT Init.*INVARIANTS\s+Small/s);
+  await page.waitForSelector(".errors li", { state: "detached" });
+  await page.click("button.run >> text=explore");
+  expect(await page.innerText(".trace-view h1", { timeout: 90_000 })).toContain("Small is violated after 11 steps");
+  expect(await page.evaluate("document.documentElement.scrollHeight - innerHeight")).toBe(0);
   expect(complaints).toEqual([]);
 });
 

@@ -5,6 +5,7 @@ import {
   createFile,
   deleteFile,
   editFile,
+  editOrPaste,
   nameError,
   renameFile,
   type Workspace,
@@ -67,4 +68,16 @@ test("files are decoded and named after their modules, and none is skipped silen
       "Skipped A.pdf: it is not UTF-8 text.",
     ],
   });
+});
+
+test("only a paste over the root module replaces a configuration, and never the user's own", () => {
+  const other = tla("C", "VARIABLE counter\nInit == counter = 0");
+  const supplied = () => true;
+  const pasted = editOrPaste(start, other, supplied);
+  expect([summary(pasted), pasted.pasted]).toEqual(["C.tla* C.cfg* B.tla", "other name"]);
+  expect(editOrPaste({ ...pasted, active: "C.cfg" }, "INIT Init", supplied).pasted).toBeUndefined();
+  expect(editOrPaste(start, other.replace("MODULE C", "MODULE A"), supplied).pasted).toBe("same name");
+  expect(editOrPaste(start, other, () => false).pasted).toBeUndefined();
+  expect(editOrPaste(start, start.files["A.tla"].replace("MODULE A", "MODULE AB"), supplied).pasted).toBeUndefined();
+  expect(editOrPaste({ ...start, active: "B.tla" }, other, supplied).pasted).toBeUndefined();
 });

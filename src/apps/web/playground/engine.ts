@@ -1,11 +1,12 @@
 // The engine of the playground, which runs in a web worker. The workers of the portfolio run this script too.
 import { exitCodeOf, headline, isCounterexample } from "../../../answer/index.ts";
 import { pageOfCounterexample, pageOfTrace, toText } from "../../../api/report/index.ts";
-import { diagnosticToJson, renderDiagnostics, sortDiagnostics } from "../../../core/diagnostic/index.ts";
+import { diagnosticToJson, hasErrors, renderDiagnostics, sortDiagnostics } from "../../../core/diagnostic/index.ts";
 import { pose } from "../../../frontend/model/index.ts";
 import { memoryHost } from "../../../frontend/model/memory-host.ts";
 import { readIndependentModel, readModel } from "../../../frontend/model/read-model.ts";
 import { check } from "../../../api/check.ts";
+import { configure } from "../../../api/configure.ts";
 import { explain } from "../../../api/explain.ts";
 import { explore } from "../../../api/explore.ts";
 import { prove } from "../../../api/prove.ts";
@@ -26,6 +27,11 @@ serve<PlaygroundQuestions>({
   findings: async ({ request, files }) => {
     const model = readModel(request, memoryHost(files)); // keeps the model values of a run in progress
     return sortDiagnostics(diagnose(model)).map((d) => diagnosticToJson(d, model.sources));
+  },
+  configure: async ({ model: { request, files }, keepsValid }) => {
+    const model = readModel(request, memoryHost(files));
+    if (keepsValid && !hasErrors(diagnose(model))) return files[request.config ?? ""] ?? null;
+    return (await configure(model, { force: true })).text;
   },
   run: async ({ command, model, length }) => {
     const isBounded = length !== undefined && (command === "check" || command === "explain");

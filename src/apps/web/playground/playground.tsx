@@ -4,15 +4,18 @@ import { Pane, Splitter } from "../pane.tsx";
 import type { Engine } from "../start-engine.ts";
 import { Editor } from "./editor.tsx";
 import { FileTabs } from "./file-tabs.tsx";
+import { useGeneratedConfig } from "./generated-config.ts";
 import { toLink } from "./link.ts";
 import type { PlaygroundQuestions } from "./questions.ts";
 import { readFiles } from "./read-files.ts";
 import { modelOf, Result, useRuns } from "./result.tsx";
 import { RunControls } from "./run-controls.tsx";
-import { addFiles, type Draft, editFile, modulesIn, type Workspace } from "./workspace.ts";
+import { addFiles, type Draft, editOrPaste, modulesIn, type Workspace } from "./workspace.ts";
 
 export interface Example {
   readonly title: string;
+  /** One line on what it shows. */
+  readonly description: string;
   readonly draft: Draft;
 }
 
@@ -34,6 +37,7 @@ export function Playground({ first, firstNotice, examples, typing, running }: Pr
   const [workspace, setWorkspace] = useState<Workspace>({ ...first, active: first.spec });
   const [notice, setNotice] = useState(firstNotice);
   const runs = useRuns(workspace, running);
+  const isWaiting = useGeneratedConfig(workspace, typing, setWorkspace);
   const isExample = ({ files }: Draft): boolean => examples.some(({ draft }) => draft.files === files);
   const openExample = ({ draft, title }: Example): void => {
     if (!isExample(workspace) && !confirm(`Replace your files with the example ${title}?`)) return;
@@ -53,11 +57,12 @@ export function Playground({ first, firstNotice, examples, typing, running }: Pr
       <header>
         <h1>Talus</h1>
         <Examples examples={examples} onOpen={openExample} />
-        <RunControls workspace={workspace} runs={runs} onChange={setWorkspace} />
+        <RunControls workspace={workspace} runs={runs} isWaiting={isWaiting} onChange={setWorkspace} />
         <button type="button" onClick={() => void share(workspace).then(setNotice)}>
           Copy link
         </button>
       </header>
+      <About workspace={workspace} examples={examples} onChange={setWorkspace} />
       {notice !== "" && (
         <p class="notice" role="status">
           {notice}
@@ -69,7 +74,7 @@ export function Playground({ first, firstNotice, examples, typing, running }: Pr
       <div class="split-row">
         <Pane title="Editor" class="editor-pane">
           <FileTabs workspace={workspace} onChange={setWorkspace} onOpen={openFiles} />
-          <ActiveFile workspace={workspace} typing={typing} onUpdate={setWorkspace} />
+          <ActiveFile {...{ workspace, examples, typing, isWaiting }} onUpdate={setWorkspace} />
         </Pane>
         <Splitter label="Resize the editor" dimension="width" resizes="previous" />
         <div class="split-column">
@@ -91,28 +96,57 @@ function Examples({ examples, onOpen }: Pick<Props, "examples"> & { readonly onO
       }}
     >
       <option>Examples</option>
-      {examples.map(({ title }) => (
-        <option key={title}>{title}</option>
+      {examples.map(({ title, description }) => (
+        <option key={title} title={description}>
+          {title}
+        </option>
       ))}
     </select>
   );
 }
 
-interface ActiveFileProps extends Pick<Props, "typing"> {
+interface AboutProps extends Pick<Props, "examples"> {
+  readonly workspace: Workspace;
+  readonly onChange: (workspace: Workspace) => void;
+}
+
+/** Says what the example shows, or that the configuration is generated. */
+function About({ workspace, examples, onChange }: AboutProps) {
+  const { files, spec, config, generated, pasted } = workspace;
+  if (generated !== undefined && files[config] === generated && pasted === undefined)
+    return (
+      <p class="about">
+        {config} was generated from the spec.{" "}
+        <button type="button" class="place" onClick={() => onChange({ ...workspace, active: config })}>
+          Review its constants and checks
+        </button>
+      </p>
+    );
+  const example = examples.find(
+    ({ draft }) => draft.spec === spec && draft.config === config && draft.files[config] === files[config],
+  );
+  return example === undefined ? null : <p class="about">{example.description}</p>;
+}
+
+interface ActiveFileProps extends Pick<Props, "typing" | "examples"> {
+  /** The configuration is about to be replaced, so its errors are of no interest. */
+  readonly isWaiting: boolean;
   readonly workspace: Workspace;
   readonly onUpdate: (update: (workspace: Workspace) => Workspace) => void;
 }
 
 /** The editor, above the errors of all files. */
-function ActiveFile({ workspace, typing, onUpdate }: ActiveFileProps) {
+function ActiveFile({ workspace, examples, typing, isWaiting, onUpdate }: ActiveFileProps) {
   const { files, spec, config, active } = workspace;
   const [findings, setFindings] = useState<readonly JsonDiagnostic[]>([]);
   const [revealed, setRevealed] = useState<JsonDiagnostic | null>(null);
   useEffect(() => {
+    if (isWaiting) return;
     const parse = (): void => void typing.ask("findings", modelOf(workspace)).then(setFindings, () => {});
     const timer = setTimeout(parse, pause);
     return () => clearTimeout(timer);
-  }, [files, spec, config, typing]);
+  }, [files, spec, config, typing, isWaiting]);
+  const isSupplied = (text: string): boolean => examples.some(({ draft }) => draft.files[draft.config] === text);
   const reveal = (error: JsonDiagnostic): void => {
     if (!Object.hasOwn(files, error.file)) return;
     onUpdate((now) => ({ ...now, active: error.file }));
@@ -125,7 +159,7 @@ function ActiveFile({ workspace, typing, onUpdate }: ActiveFileProps) {
         text={files[active]}
         findings={findings}
         revealed={revealed}
-        onChange={(text) => onUpdate((now) => editFile(now, text))}
+        onChange={(text) => onUpdate((now) => editOrPaste(now, text, isSupplied))}
       />
       <ul class="errors" aria-label="Errors">
         {findings

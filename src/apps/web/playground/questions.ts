@@ -19,6 +19,9 @@ export interface Found {
 export interface PlaygroundQuestions extends TraceQuestions {
   /** What is wrong with a model, or worth a warning. */
   findings(model: PageModel): readonly JsonDiagnostic[];
+  /** The configuration that `talus init` writes; null if the spec has errors. With `keepsValid`, the model's own
+   *  configuration if that has no errors. */
+  configure(question: { readonly model: PageModel; readonly keepsValid: boolean }): string | null;
   run(question: { readonly command: Command; readonly model: PageModel; readonly length: number | undefined }): Found;
   /** A trace of one initial state, or why the model has none. */
   begin(model: PageModel): Found;

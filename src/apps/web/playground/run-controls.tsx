@@ -6,11 +6,13 @@ import { configsIn, modulesIn, selectSpec, type Workspace } from "./workspace.ts
 interface Props {
   readonly workspace: Workspace;
   readonly runs: Runs;
+  /** The configuration is being generated, so no run can start. */
+  readonly isWaiting: boolean;
   readonly onChange: (workspace: Workspace) => void;
 }
 
 /** Selects the root module, the configuration and the bound, and starts a command. */
-export function RunControls({ workspace, runs, onChange }: Props) {
+export function RunControls({ workspace, runs, isWaiting, onChange }: Props) {
   const { files, spec, config, length } = workspace;
   const bound = useRef<HTMLInputElement>(null);
   const isRunning = runs.found === "running";
@@ -32,7 +34,7 @@ export function RunControls({ workspace, runs, onChange }: Props) {
         <select
           name="config"
           value={config}
-          onChange={(e) => onChange({ ...workspace, config: e.currentTarget.value })}
+          onChange={(e) => onChange({ ...workspace, config: e.currentTarget.value, pasted: undefined })}
         >
           <option value="">(default)</option>
           {configsIn(files).map(option)}
@@ -57,13 +59,13 @@ export function RunControls({ workspace, runs, onChange }: Props) {
             type="button"
             class="run"
             key={command}
-            disabled={isRunning}
+            disabled={isRunning || isWaiting}
             onClick={() => bound.current?.reportValidity() && runs.run(command)}
           >
             {command}
           </button>
         ))}
-        <button type="button" onClick={isRunning ? runs.stop : runs.begin}>
+        <button type="button" disabled={isWaiting && !isRunning} onClick={isRunning ? runs.stop : runs.begin}>
           {isRunning ? "Stop" : "Step through"}
         </button>
       </span>

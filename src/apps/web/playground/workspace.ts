@@ -17,6 +17,10 @@ export interface Draft {
 /** A draft with the file that is open in the editor. */
 export interface Workspace extends Draft {
   readonly active: string;
+  /** Set while a pasted root module waits for its configuration: whether it has the name of the module it replaced. */
+  readonly pasted?: "same name" | "other name" | undefined;
+  /** The text of the configuration that was generated last. */
+  readonly generated?: string | undefined;
 }
 
 const stem = (file: string): string => file.replace(/\.\w+$/, "");
@@ -49,6 +53,41 @@ export function editFile(workspace: Workspace, text: string): Workspace {
   return Object.keys(files)
     .filter((file) => file.endsWith(".cfg") && moduleFor(files, file) === active)
     .reduce((all, file) => move(all, file, stem(name) + file.slice(stem(active).length)), move(edited, active, name));
+}
+
+/** `editFile` for an edit by the user. A root module that is pasted over the old one gets a new configuration, unless
+ *  the user has written the current one: `isSupplied` tells those of the examples. */
+export function editOrPaste(workspace: Workspace, text: string, isSupplied: (config: string) => boolean): Workspace {
+  const { files, spec, config, active, generated } = workspace;
+  const edited = editFile(workspace, text);
+  if (active === config || edited.config === edited.spec) return { ...edited, pasted: undefined };
+  const isOwn = config !== "" && files[config] !== generated && !isSupplied(files[config]);
+  if (active !== spec || isOwn || !replacesModule(files[active], text)) return edited;
+  if (edited.spec === spec && config !== "" && workspace.pasted !== "other name")
+    return { ...edited, pasted: "same name" };
+  const name = `${stem(edited.spec)}.cfg`;
+  if (config === "" && Object.hasOwn(edited.files, name)) return edited;
+  const named = config === "" ? { ...edited, config: name } : move(edited, edited.config, name);
+  const blank = "\\* The configuration is generated as soon as the spec has no errors.\n";
+  return { ...named, files: { ...named.files, [named.config]: blank }, generated: blank, pasted: "other name" };
+}
+
+/** Whether an edit leaves a module of which at least half is new. */
+function replacesModule(before: string, after: string): boolean {
+  const limit = Math.min(before.length, after.length);
+  let [head, tail] = [0, 0];
+  while (head < limit && before[head] === after[head]) head++;
+  while (head + tail < limit && before.at(-1 - tail) === after.at(-1 - tail)) tail++;
+  return moduleNames(after).length > 0 && 2 * (head + tail) <= after.length;
+}
+
+/** Ends the wait of a pasted module. `text` may be that of its current configuration. */
+export function withGeneratedConfig(workspace: Workspace, text: string): Workspace {
+  const { files, config, generated } = workspace;
+  // meanwhile the user may have opened or selected a configuration of their own
+  const isReplaced = config === "" || (workspace.pasted === "other name" && files[config] !== generated);
+  if (isReplaced || files[config] === text) return { ...workspace, pasted: undefined };
+  return { ...workspace, files: { ...files, [config]: text }, generated: text, pasted: undefined };
 }
 
 /** Never overwrites a file, and keeps the order of the tabs. */
