@@ -121,6 +121,13 @@ describe("errors", () => {
     ["CONSTANTS T = <<1, 2 R = [a |-> 1 b] F = [x \\in S |-> 1] M = 4", "M = 4", ["E341 R", "E341 b", "E311 ["]],
     ["CONSTANTS R = [a |-> 1, a |-> 2] M = 4", "M = 4", ["E341 a"]],
     ["CONSTANTS N = 3 § M = 4", "N = 3; M = 4", ["E312 §"]],
+    [
+      "# don't INIT A\nINIT Init # the start\nNEXT Next // a step",
+      "init Init; next Next",
+      ["E343 #", "E343 #", "E343 //"],
+    ],
+    ["CONSTANTS N = 3 # nodes\n### ====\nM = 4", "N = 3; M = 4", ["E343 #", "E343 ###"]],
+    ["CONSTRAINT x # 3", "", ["E342 x # 3"]],
     ["INIT Init (* no end", "init Init", ["E313 (*"]],
     ['CONSTANTS S = "abc\nM = 4', 'S = "ab"; M = 4', ['E313 "abc']],
     ["INVARIANTS A, B", "invariants A B", ["E314 ,"]],

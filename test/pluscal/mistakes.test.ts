@@ -20,7 +20,10 @@ test.each<[string, string, readonly string[]]>([
   ["nothing wrong", one("L: x := 1;"), []],
   ["no ';' before a statement", one("L: x := 1 print x;"), ["E141 print"]],
   ["a word in place of another", one("L: if x = 0 do x := 1; end if;"), ["E140 do"]],
-  ["'end' of another statement", one("L: while x = 0 do x := 1; end if;"), ["E140 if"]],
+  ["'end' of another statement", one("L: while x = 0 do x := 1; end if;"), ["E160 while"]],
+  ["no 'end if'", one("L: if x = 0 then x := 1; elsif x = 1 then skip; K: y := 1;"), ["E160 if"]],
+  ["no 'end if' in a branch", one("L: either if x = 0 then x := 1; or skip; end either;"), ["E160 if"]],
+  ["no 'end with'", one("L: with i = 1, j = 2 do x := i;"), ["E160 with"]],
   ["no end", "--algorithm a variables x = 0; begin L: x := 1;", ["E140 *)"]],
   ["nothing to assign", one("L: x := ;"), ["E142 ;"]],
   ["'=' in place of ':='", one("L: x = 1;"), ["E158 ="]],
@@ -63,3 +66,12 @@ test.each<[string, string, readonly string[]]>([
   ["no variables", "--algorithm a begin while TRUE do skip; end while; end algorithm", ["E157 a"]],
   ["an unknown option", `PlusCal options (-wf, -fast) ${one("L: x := 1;")}`, ["W140 -fast"]],
 ])("%s", (_, algorithm, expected) => expect(check(algorithm)).toEqual(expected));
+
+test.each([
+  ["\nif x = 0 then\n  if y = 0 then\n    skip;\nend if;\n", "if y"],
+  ["\nif x = 0 then\n  if y = 0 then\n    skip;\n  end if;\n", "if x"],
+])("indentation tells which 'if' has no end in %j", (body, culprit) => {
+  const text = `---- MODULE M ----\n(* ${one(`L: ${body}`)} *)\n====\n`;
+  const found = findAlgorithm(text);
+  expect(found && translate(text, "M.tla", found).diagnostics[0].span.start).toBe(text.indexOf(culprit));
+});

@@ -54,3 +54,8 @@ test.each([
   const { diagnostics } = readExpectations("talus.json", marked.replace("^", ""));
   expect(diagnostics).toMatchObject([{ code: "E741", span: { start: marked.indexOf("^") } }]);
 });
+
+test.each(["WF(Step)", "SF(x, Step)"])("%s lacks a subscript", async (fairness) => {
+  const { diagnostics } = await run({ "M.tla": [...start, `Spec == Init /\\ [][Step]_x /\\ ${fairness}`] });
+  expect(diagnostics.map(({ message }) => message)).toEqual([expect.stringContaining("F has no subscript")]);
+});

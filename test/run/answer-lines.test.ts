@@ -36,3 +36,22 @@ test("each line is answered, and a refused one changes nothing", () => {
   });
   expect(said).toEqual(rows);
 });
+
+test.each([
+  ['{"action":"Pay","cash":"1"}', 'after Pay(1) cash is 1; the log says the string "1", not a number'],
+  ['{"action":"Pay","open":"true"}', 'after Pay(1) open is TRUE; the log says the string "true", not a Boolean'],
+  [
+    '{"action":"Pay","arguments":["1"]}',
+    'Pay("1") is not enabled; enabled actions: Pay(1); the log has the string "1", not a number',
+  ],
+])("a quoted value in %s is named as the cause", (line, reason) => {
+  const till = `---- MODULE Till ----
+VARIABLES cash, open
+Init == cash = 0 /\\ open = TRUE
+Pay(n) == cash' = n /\\ UNCHANGED open
+Next == \\E n \\in {1} : Pay(n)
+====`;
+  const run = startLiveRun(readModel({ spec: "Till.tla" }, memoryHost({ "Till.tla": till })), {});
+  if ("error" in run) throw new Error(run.error);
+  expect(answerLines(run)(line)).toMatchObject({ accepted: false, reason });
+});

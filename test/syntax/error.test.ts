@@ -51,6 +51,7 @@ describe("one error", () => {
     ["Foo(a, b) = a + b", "1:11 E112 expected '==' in the definition of Foo, found '='"],
     ["x == a b", "1:8 E118 unexpected 'b' after a complete expression or declaration"],
     ["CONSTANT c = 1", "1:12 E118 unexpected '=' after a complete expression or declaration"],
+    ["x == WF_(A)", "1:6 E136 the fairness condition WF_ has no subscript"],
     ["x == WF_v", "1:6 E122 WF_ needs an action in parentheses after its subscript"],
     ["== 1", "1:1 E123 expected a declaration or a definition, found '=='"],
     ["x == a != b", "1:8 E126 '!=' is not a TLA+ operator"],

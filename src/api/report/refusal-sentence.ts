@@ -1,12 +1,26 @@
 import type { Refusal } from "../../analysis/trace-validation/index.ts";
 import { actionText, placeText, shorten } from "../../core/trace/index.ts";
-import { actionsOf, isList, isObject, type LogLine, textOf } from "../../core/log/index.ts";
+import { actionsOf, isList, isObject, type Json, type LogLine, textOf } from "../../core/log/index.ts";
 
 /** Values in a sentence take up to so many columns. */
 const width = 60;
 
 /** Why a line of a log does not fit, as one sentence that follows "line 23 cannot happen: ". */
-export function refusalSentence({ line, reason }: Refusal): string {
+export function refusalSentence(refusal: Refusal): string {
+  const { line, reason } = refusal;
+  const given = isObject(line.arguments) ? Object.values(line.arguments) : [line.arguments].flat();
+  const possible = reason.kind === "arguments" ? reason.possible.join(" ") : "";
+  // the spec may have such strings too, and then they are listed in quotes
+  const quoted = possible === "" || /"-?\d+"/.test(possible) ? undefined : given.find(isQuotedNumber);
+  const cause = quoted === undefined ? "" : `; the log has the string ${argumentText(quoted)}, not a number`;
+  return reasonText(refusal) + cause;
+}
+
+const isQuotedNumber = (json: Json): boolean => typeof json === "string" && /^-?\d+$/.test(json);
+
+const argumentText = (json: Json): string => (isQuotedNumber(json) ? JSON.stringify(json) : textOf(json));
+
+function reasonText({ line, reason }: Refusal): string {
   const said = stepText(line);
   switch (reason.kind) {
     case "unknown action": {
@@ -37,9 +51,9 @@ export function refusalSentence({ line, reason }: Refusal): string {
 function stepText(line: LogLine): string {
   const name = actionsOf(line).join(" or ");
   if (name === "") return "this step";
-  if (isList(line.arguments)) return `${name}(${line.arguments.map(textOf).join(", ")})`;
+  if (isList(line.arguments)) return `${name}(${line.arguments.map(argumentText).join(", ")})`;
   if (isObject(line.arguments)) {
-    const given = Object.entries(line.arguments).map(([parameter, value]) => `${parameter} = ${textOf(value)}`);
+    const given = Object.entries(line.arguments).map(([parameter, value]) => `${parameter} = ${argumentText(value)}`);
     return `${name}(${given.join(", ")})`;
   }
   return line.process === null ? name : `${name} of ${textOf(line.process)}`;

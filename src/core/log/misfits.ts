@@ -15,7 +15,7 @@ export interface Misfit {
  *  values. */
 export function misfitsOf(value: Value, said: Json, path: readonly Value[] = []): readonly Misfit[] {
   if (said === null) return [];
-  const wrong = (): readonly Misfit[] => [{ path, value, said: textOf(said) }];
+  const wrong = (): readonly Misfit[] => [{ path, value, said: contrasted(said, value) }];
   if (isList(said)) return ofList(value, said, path, wrong);
   if (!isObject(said)) return isScalar(value, said) ? [] : wrong();
   const [special = ""] = Object.keys(said).filter((key) => key.startsWith("#"));
@@ -39,6 +39,12 @@ export function misfitsOf(value: Value, said: Json, path: readonly Value[] = [])
     default:
       return printValue(value) === content ? [] : wrong();
   }
+}
+
+/** A string that stands for a number or a Boolean would read like one without its quotes. */
+function contrasted(said: Json, value: Value): string {
+  if (typeof said !== "string" || typeof value === "string" || typeof value === "object") return textOf(said);
+  return `the string ${JSON.stringify(said)}, not ${typeof value === "boolean" ? "a Boolean" : "a number"}`;
 }
 
 function isScalar(value: Value, said: boolean | number | string): boolean {

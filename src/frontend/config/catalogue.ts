@@ -66,6 +66,11 @@ export const catalogue = {
     text: (p: { section: string }) => `${p.section} takes the name of a definition, not an expression`,
     hint: "define the expression in the spec, and name that definition here",
   },
+  E343: {
+    text: (p: { marker: string }) => `'${p.marker}' does not start a comment in a configuration`,
+    repair: () => "\\*",
+    hint: "write \\* before a comment, or enclose it in (* and *)",
+  },
   E319: {
     text: (p: { role: string; name: string }) => `the ${p.role} '${p.name}' is a variable`,
     hint: "define an operator equal to this variable, and name the operator here",

@@ -99,9 +99,11 @@ const word = /[A-Za-z0-9_]*[A-Za-z][A-Za-z0-9_]*|[ℕℤℝ]/y;
 const string = /"(?:[^"\n\r\\]|\\[ntrf\\"])*"/y;
 const underscores = /_[0-9_]*/y; // without a letter, or they were a word
 const backslashed = /\\[A-Za-z]+/y;
+// These are operators as well, which `<-` or `=` may override.
+const foreignComment = /(?:#+(?!#)|\/\/+(?!\/))(?!\s*(?:<-(?!-)|←|=(?!=)))/y;
 
 /** The tokens of a TLC configuration, the last of kind "end"; they are TLA+'s own, with its comments, nested ones
- *  included. What cannot be read is reported (E312, E313). */
+ *  included. What cannot be read is reported (E312, E313, E343). */
 export function scanConfig(
   text: string,
   file: string,
@@ -123,6 +125,12 @@ export function scanConfig(
       diagnostics.push(configDiagnostic("E313", { what: "comment" }, { file, start: blank.end - 2, end: blank.end }));
     if (blank.end > at) {
       at = blank.unclosed ? text.length : blank.end;
+      continue;
+    }
+    const marker = match(foreignComment);
+    if (marker !== null && !continuesExpression(text, at, tokens.at(-1))) {
+      diagnostics.push(configDiagnostic("E343", { marker }, { file, start: at, end: at + marker.length }));
+      at = lineEnd(text, at);
       continue;
     }
     const plainNumber = match(number);
@@ -168,6 +176,12 @@ function skipBlank(text: string, at: number): { readonly end: number; readonly u
     }
   }
   return { end: at + 2, unclosed: true };
+}
+
+/** Whether the `#` at `at` is more likely an inequality, as in `CONSTRAINT x # 3`. */
+function continuesExpression(text: string, at: number, before: ConfigToken | undefined): boolean {
+  if (before?.kind !== "word" || lineEnd(text, before.span.end) < at) return false;
+  return /^#[ \t]*(?:\d+|\w|"[^"]*"|\{\s*\}|<<\s*>>)[ \t]*$/.test(text.slice(at, lineEnd(text, at)));
 }
 
 function lineEnd(text: string, at: number): number {

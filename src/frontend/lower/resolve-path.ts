@@ -3,6 +3,7 @@ import { absurd } from "../../base/invariant.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import { builtin, isBuiltin } from "../../core/ir/builtins.ts";
 import type { Argument, Expr, LocalId } from "../../core/ir/ir.ts";
+import { syntaxDiagnostic } from "../syntax/catalogue.ts";
 import type { ExprNode, Name, PathStep } from "../syntax/tree.ts";
 import { lowerDiagnostic, withHint, withNearest } from "./catalogue.ts";
 import type { Captured, LoweringFrame } from "./context.ts";
@@ -159,7 +160,8 @@ export function reportUnknown(lowering: Lowering, frame: LoweringFrame, name: Na
   const diagnostic = lowerDiagnostic(isSymbolic(name.text) ? "E221" : "E220", said, name.span);
   const spelling = foreignSpelling(name.text);
   const module = isBuiltin(key) ? builtin(key).module : null;
-  if (spelling !== null) lowering.report({ ...diagnostic, ...spelling });
+  if (key === "WF" || key === "SF") lowering.report(syntaxDiagnostic("E136", { operator: key }, name.span));
+  else if (spelling !== null) lowering.report({ ...diagnostic, ...spelling });
   else if (module !== null && module !== "TalusFolds") lowering.report(withExtends(diagnostic, module));
   else {
     const names = [...boundNames(frame.environment), ...visibleNames(frame.scope, frame.position)];

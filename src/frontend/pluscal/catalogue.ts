@@ -87,6 +87,10 @@ export const plusCalCatalogue = {
     text: (p: { name: string }) => `'${p.name}' belongs to a procedure, so it cannot be initialized with \\in`,
     hint: "choose the value in the procedure's first step, using 'with'",
   },
+  E160: {
+    text: (p: { word: string }) => `this '${p.word}' has no 'end ${p.word}'`,
+    hint: "each if, while, either and with needs its own end",
+  },
   E157: {
     text: () => "the algorithm has no variables",
     hint: "declare at least one under 'variables'",

@@ -64,14 +64,14 @@ function parseAction(syntax: Syntax, first: Token): Action {
   const { reader } = syntax;
   switch (first.text) {
     case "if":
-      return parseIf(syntax);
+      return parseIf(syntax, first);
     case "either":
       return parseEither(syntax, first);
     case "while":
-      return { kind: "while", test: condition(syntax), body: block(syntax, "do", "while") };
+      return { kind: "while", test: condition(syntax), body: block(syntax, first) };
     case "with":
       if (syntax.braces) reader.take("(");
-      return parseWith(syntax);
+      return parseWith(syntax, first);
     case "await":
     case "when":
       return { kind: "await", value: reader.expression() };
@@ -99,19 +99,18 @@ function condition({ reader, braces }: Syntax): Block {
 }
 
 /** `do ... end while`, or one statement or `{ }` with braces. */
-function block(syntax: Syntax, begin: string, end: string): readonly Statement[] {
+function block(syntax: Syntax, first: Token): readonly Statement[] {
   const { reader, braces } = syntax;
   if (braces) return parseStatement(syntax);
-  reader.take(begin);
+  reader.take("do");
   const statements = parseStatements(syntax);
   if (statements.length === 0) reader.refuse("a statement");
-  reader.take("end");
-  reader.take(end);
+  reader.close(first);
   return statements;
 }
 
 /** After `if` or `elsif`. */
-function parseIf(syntax: Syntax): Action {
+function parseIf(syntax: Syntax, first: Token): Action {
   const { reader, braces } = syntax;
   const test = condition(syntax);
   if (braces) {
@@ -122,12 +121,11 @@ function parseIf(syntax: Syntax): Action {
   const then = parseStatements(syntax);
   if (reader.peek() === "elsif") {
     const at = reader.next("");
-    const inner = parseIf(syntax); // reads the 'end if' of both
+    const inner = parseIf(syntax, first); // reads the 'end if' of both
     return { kind: "if", test, then, else: [{ label: null, at, calledAt: null, span: reader.spanFrom(at), ...inner }] };
   }
   const otherwise = reader.skip("else") ? parseStatements(syntax) : [];
-  reader.take("end");
-  reader.take("if");
+  reader.close(first);
   return { kind: "if", test, then, else: otherwise };
 }
 
@@ -139,16 +137,13 @@ function parseEither(syntax: Syntax, first: Token): Action {
     if (branch.length === 0) reader.refuse("a statement");
     branches.push(branch);
   } while (reader.skip("or"));
-  if (!braces) {
-    reader.take("end");
-    reader.take("either");
-  }
+  if (!braces) reader.close(first);
   if (branches.length === 1) throw new Refusal(plusCalDiagnostic("E145", undefined, first.span));
   return { kind: "either", branches };
 }
 
 /** The bindings of `with` one in the other. */
-function parseWith(syntax: Syntax): Action {
+function parseWith(syntax: Syntax, first: Token): Action {
   const { reader, braces } = syntax;
   const variable = reader.name("a name to bind");
   const relation = parseRelation(reader);
@@ -158,9 +153,9 @@ function parseWith(syntax: Syntax): Action {
   }
   const last = reader.peek() === (braces ? ")" : "do");
   if (last && braces) reader.take(")");
-  if (last) return { kind: "with", variable: variable.text, relation, value, body: block(syntax, "do", "with") };
+  if (last) return { kind: "with", variable: variable.text, relation, value, body: block(syntax, first) };
   const at = variable;
-  const inner = parseWith(syntax);
+  const inner = parseWith(syntax, first);
   const body = [{ label: null, at, calledAt: null, span: reader.spanFrom(at), ...inner }];
   return { kind: "with", variable: variable.text, relation, value, body };
 }

@@ -31,6 +31,8 @@ export class TokenReader {
   readonly #tokens: readonly Token[];
   readonly #end: Span;
   #at = 0;
+  /** The statements that `close` has ended. */
+  readonly #closed: { readonly first: Token; readonly end: Token }[] = [];
 
   /** `end` is the place of what follows the last token. */
   constructor(tokens: readonly Token[], end: Span) {
@@ -68,6 +70,31 @@ export class TokenReader {
     if (this.peek() !== text) return false;
     this.#at += 1;
     return true;
+  }
+
+  /** Reads the `end if` or the like of the statement that begins with `first`. If it is missing, a statement of the same
+   *  kind inside may have taken it: the one whose `end` is aligned with `first`, and not with itself. */
+  close(first: Token): void {
+    const word = first.text;
+    if (this.peek() === "end" && this.peek(1) === word) {
+      this.#closed.push({ first, end: this.next("") });
+      this.next("");
+      return;
+    }
+    const blame = (outer: Token): Token => {
+      const inner = this.#closed.findLast(
+        (one) =>
+          one.first.text === word &&
+          one.first.span.start > outer.span.start &&
+          one.first.column > outer.column &&
+          one.end.column <= outer.column &&
+          one.end.row > one.first.row,
+      );
+      return inner === undefined ? outer : blame(inner.first);
+    };
+    const found = this.peek() === "end" && /^\w/.test(this.peek(1)) ? `'end ${this.peek(1)}'` : this.#found();
+    const related = [{ message: `found ${found} here`, span: this.#place() }];
+    throw new Refusal(plusCalDiagnostic("E160", { word }, blame(first).span, related));
   }
 
   name(expected: string): Token {

@@ -132,6 +132,10 @@ export const syntaxCatalogue = {
       `this '${p.symbol}' is not aligned with the bullets above it, so it belongs to the item before it`,
     hint: "align the bullets of a list in one column",
   },
+  E136: {
+    text: (p: { operator: string }) => `the fairness condition ${p.operator} has no subscript`,
+    hint: "write WF_vars(Action) or SF_vars(Action), where vars is the tuple of all variables",
+  },
 } as const satisfies Catalogue;
 
 /** Builds the diagnostics of this folder. */

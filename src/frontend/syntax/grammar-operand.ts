@@ -381,7 +381,8 @@ export abstract class OperandGrammar extends ExpressionGrammar {
     const last = subscript.kind === "name" ? subscript.path[subscript.path.length - 1] : undefined;
     const [only, ...more] = last?.arguments ?? [];
     if (subscript.kind !== "name" || last === undefined || only === undefined || more.length > 0) {
-      this.report(syntaxDiagnostic("E122", { operator: first.image }, this.spanOf(first)));
+      const code = subscript.span.end < span.end ? "E136" : "E122"; // `WF_(A)` ends with a parenthesis
+      this.report(syntaxDiagnostic(code, { operator: first.image }, this.spanOf(first)));
       return { kind: "fairness", strength, subscript, action: subscript, span };
     }
     const path = [...subscript.path.slice(0, -1), { name: last.name, arguments: [] }];

@@ -118,6 +118,12 @@ wrong
 right
   Inv == x = 0 /\ y = 0
 
+E136
+wrong
+  Fair == WF(x' = 1)
+right
+  Fair == WF_x(x' = 1)
+
 E141
 wrong
   (* --algorithm count
@@ -281,6 +287,12 @@ wrong
 right
   PROPERTY Grows
 
+E343 cfg
+wrong
+  INVARIANT Positive # x never falls below zero
+right
+  INVARIANT Positive \* x never falls below zero
+
 E390 cfg
 wrong
   INVARIANT Small
@@ -305,6 +317,31 @@ wrong
   Positive == x >= 0
 right
   Inv == x >= 0
+
+W360
+wrong
+  Init == x = "idle" /\ y = 0
+  Inv == x = "idel" => y = 0
+right
+  Init == x = "idle" /\ y = 0
+  Inv == x = "idle" => y = 0
+
+W361
+wrong
+  Init == x = {[from |-> 1]} /\ y = 0
+  Inv == [sender |-> 2] \notin x
+right
+  Init == x = {[from |-> 1]} /\ y = 0
+  Inv == [from |-> 2] \notin x
+
+W362
+wrong
+  Init == x = "idle" /\ y = 0
+  Inv == x # "lost"
+right
+  Init == x = "idle" /\ y = 0
+  Next == y' = y /\ x' = IF y = 0 THEN "idle" ELSE "lost"
+  Inv == x # "lost"
 
 E401
 wrong
