@@ -23,7 +23,7 @@ function check(body: string, config = "", modules: Record<string, string> = {}):
 const guarded = (initial: string, guard: string, more = ""): readonly string[] =>
   check(`${more}\nInit == x = ${initial}\nNext == (${guard}) /\\ UNCHANGED x`);
 
-describe("a misspelt string", () => {
+describe("a misspelled string", () => {
   test.each([
     ['"idle"', 'x = "idel"'],
     ['"idle"', '"idel" # x'],

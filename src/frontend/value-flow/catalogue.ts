@@ -19,7 +19,7 @@ export const valueFlowCatalogue = {
   W360: {
     severity: "warning",
     text: missingString,
-    hint: "one of the two strings is probably misspelt",
+    hint: "one of the two strings is probably misspelled",
   },
   W361: {
     severity: "warning",
@@ -27,7 +27,7 @@ export const valueFlowCatalogue = {
       p.isMembership
         ? `${p.left} is never a member of this set, whose elements are ${p.right}`
         : `${p.left} is compared with ${p.right}, and never equals it`,
-    hint: "look for a missing or misspelt field, or for swapped arguments",
+    hint: "look for a missing or misspelled field, or for swapped arguments",
   },
   W362: {
     severity: "warning",

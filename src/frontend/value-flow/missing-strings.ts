@@ -16,7 +16,7 @@ type Uses = (text: string) => readonly StringUse[];
 const keyOf = ({ file, start }: Span): string => `${start}:${file}`;
 const stringsOf = (flow: Flow): readonly string[] => [...flow.atoms].filter(isString).map((atom) => atom.slice(1));
 
-/** Reports quoted strings that match in no calling context, if they look misspelt (W360) or a property tests them
+/** Reports quoted strings that match in no calling context, if they look misspelled (W360) or a property tests them
  *  (W362). */
 export function missingStrings(
   interpreter: Interpreter,
@@ -49,14 +49,14 @@ function diagnose(
   const ofState = tests.filter(({ subject }) => readsState(interpreter, subject.expr, subject.scope));
   const listed = first.siblings.map((e) => (e.kind === "literal" ? e.value : null));
   const candidates = stringsOf(flow).filter((other) => !listed.includes(other));
-  const misspelt = candidates
+  const misspelled = candidates
     .filter((other) => isOneEditFrom(text, other) && !areBothInUse(uses(text), uses(other), span))
     // a constant such as Mode = "sync" has another value in another configuration
     .filter((other) => ofState.length > 0 || uses(other).some(({ role }) => role === "value"))
     .sort();
   const property = ofState.find(weakensProperty)?.comparison.property ?? null;
-  if (misspelt.length === 0 && property === null) return [];
-  const near = misspelt[0] ?? nearest(text, candidates)[0] ?? null;
+  if (misspelled.length === 0 && property === null) return [];
+  const near = misspelled[0] ?? nearest(text, candidates)[0] ?? null;
   const words = {
     subject: first.position(excerpt(first.subject.expr.span, sources)),
     tested: printValue(text),
@@ -66,7 +66,7 @@ function diagnose(
   };
   const origin = near === null ? undefined : uses(near).find(({ role }) => role !== "test");
   const related = origin && [{ message: `${words.near} is written here`, span: origin.span }];
-  return [valueFlowDiagnostic(misspelt.length > 0 ? "W360" : "W362", words, span, related)];
+  return [valueFlowDiagnostic(misspelled.length > 0 ? "W360" : "W362", words, span, related)];
 }
 
 /** Ignores case. Numbered names such as "p1" and "p2", or "1a" and "1b", differ by design, as do very short ones. */

@@ -22,7 +22,7 @@ export interface TestedString {
 type Opposite = Pick<TestedString, "position" | "siblings"> & { readonly flow: () => Flow };
 
 /** Lists the quoted strings of a comparison: operands, and parts of their records, tuples and sets. It follows
- *  parameters and the names of sets. A string with a name of its own is spelt only once, so it is left out. */
+ *  parameters and the names of sets. A string with a name of its own is spelled only once, so it is left out. */
 export function testedStrings(interpreter: Interpreter, comparison: Comparison): readonly TestedString[] {
   const { expr, left, right } = comparison;
   const found: TestedString[] = [];
