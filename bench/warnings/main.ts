@@ -1,10 +1,10 @@
 // warnings: the comparisons that are never true, on the public models of models.tsv; docs/benchmarks.md has the method.
-import { execFileSync } from "node:child_process";
 import { join } from "node:path";
+import { setTimeout } from "node:timers/promises";
 import { parseArgs } from "node:util";
 import { describePlace } from "../../src/core/diagnostic/index.ts";
 import { pose } from "../../src/frontend/model/index.ts";
-import { runCommand } from "../run-case.ts";
+import { outputOf, runProcess } from "../run-process.ts";
 import { type PublicModel, publicModels, read, warningsOf } from "./models.ts";
 import { hashOf, plantTypo } from "./plant-typo.ts";
 
@@ -75,9 +75,9 @@ async function printCost(models: readonly PublicModel[], root: string): Promise<
   const total = { analysis: 0, run: 0 };
   for (const { name, spec, config } of models) {
     const cold = ["-e", launcher, "cold", spec, config];
-    const analysis = Number(execFileSync(process.execPath, cold, { encoding: "utf8" }));
+    const analysis = Number(outputOf([process.execPath, ...cold]));
     const command = [join(root, "bin/talus.js"), "check", spec, "--config", config, "--length", "2", "--workers", "1"];
-    const run = (await runCommand([...command, "--json"], root, 20)).cpuSeconds ?? Number.NaN;
+    const run = (await runProcess([process.execPath, ...command, "--timeout", "5"])).cpuSeconds ?? Number.NaN;
     total.analysis += analysis;
     total.run += run;
     console.log(
@@ -89,8 +89,9 @@ async function printCost(models: readonly PublicModel[], root: string): Promise<
 
 const percent = (share: number): string => `${(100 * share).toFixed(1)} %`;
 
-function printColdSeconds(files: Pick<PublicModel, "spec" | "config">): number {
+async function printColdSeconds(files: Pick<PublicModel, "spec" | "config">): Promise<number> {
   const posed = pose(read(files));
+  await setTimeout(300); // lets background compilation of the parser end
   const before = process.cpuUsage();
   const { diagnostics } = posed; // a getter, which runs the analysis
   const { user, system } = process.cpuUsage(before);

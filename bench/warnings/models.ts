@@ -1,4 +1,3 @@
-import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { Diagnostic } from "../../src/core/diagnostic/index.ts";
@@ -7,6 +6,7 @@ import { type Model, pose } from "../../src/frontend/model/index.ts";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
 import { valueFlowCatalogue } from "../../src/frontend/value-flow/catalogue.ts";
+import { outputOf } from "../run-process.ts";
 
 /** A row of models.tsv. The rules were made with the `known` models, and without the `held-out` ones. */
 export interface PublicModel {
@@ -22,7 +22,7 @@ export function publicModels(root: string, checkouts: string): readonly PublicMo
   return rows.map((row) => {
     const [group, repository, revision, config, spec] = row.split("\t");
     const checkout = join(checkouts, repository.replace("/", "+"));
-    if (!execFileSync("git", ["-C", checkout, "rev-parse", "HEAD"], { encoding: "utf8" }).startsWith(revision))
+    if (!outputOf(["git", "-C", checkout, "rev-parse", "HEAD"]).startsWith(revision))
       throw new Error(`${checkout} is not at revision ${revision}`);
     const name = `${repository}/${config}`;
     return { group, name, spec: join(checkout, dirname(config), spec), config: join(checkout, config) };
