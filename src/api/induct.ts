@@ -8,7 +8,14 @@ import { checkAssumptions } from "../eval/verdict/check-assumptions.ts";
 import { sampleOf } from "../certificate/cross-check/index.ts";
 import { checkInductive, type InductReport } from "../certificate/induction/check-inductive.ts";
 import { untypedVariables } from "../certificate/induction/candidate-states.ts";
-import { leftToOthers, type Obligation, type Share } from "../certificate/induction/obligation.ts";
+import {
+  firstOpen,
+  isSpent,
+  type Obligation,
+  type Share,
+  undecided,
+  unfinished,
+} from "../certificate/induction/obligation.ts";
 import { typeConjuncts } from "../certificate/invariant/type-conjuncts.ts";
 import { noStates } from "../eval/verdict/no-states.ts";
 import { constraintsOf } from "../eval/verdict/restriction.ts";
@@ -75,7 +82,7 @@ export async function induct(given: Model, options: InductOptions): Promise<Chec
     const report = { ...bareResult(wrong), ...base, solver: "none" };
     return checked("induct", model, problem, report, diagnostics, run);
   }
-  const decided = options.decided ?? (await decide(task, options, run, firstFailure(model, task, options, run)));
+  const decided = options.decided ?? (await decide(task, options, run, drafts(model, task, options, run)));
   if ("code" in decided) return refused("induct", model, [...diagnostics, decided], run);
   const { obligations, empty, stats, solver } = decided;
   const isWhole = options.share === undefined;
@@ -126,17 +133,21 @@ function posed(given: Model, options: InductOptions): { readonly model: Model } 
   return { model, ...taskOf(model, options) };
 }
 
-type OnFailed = (obligation: Induction["obligations"][number]) => void;
+type OnDecided = (obligations: readonly Obligation[]) => void;
 
-/** Returns a listener that hands the first failure to `onDraft`, so that it survives a later limit. */
-function firstFailure(model: Model, { problem, candidate, safety }: Task, options: InductOptions, run: Run): OnFailed {
-  let { onDraft } = options;
-  return (failed) => {
-    const { candidate: parts, length = 1, solver = "auto" } = options;
-    const induction: Induction = { candidate, parts, safety, length, obligations: [failed], empty: [], missing: [] };
+/** Returns a listener that hands the obligations so far to `onDraft`, so that they survive a later limit. A draft is
+ *  never a proof. */
+function drafts(model: Model, task: Task, options: InductOptions, run: Run): OnDecided | undefined {
+  const { problem, candidate, safety } = task;
+  const { candidate: parts, length = 1, solver = "auto", onDraft } = options;
+  if (onDraft === undefined) return undefined;
+  const conjunct = { ...candidate, name: "..." };
+  const rest: Obligation = { kind: "safety", conjunct, action: null, steps: 0, ...undecided, reason: unfinished };
+  return (known) => {
+    const obligations = [...known, rest];
+    const induction: Induction = { candidate, parts, safety, length, obligations, empty: [], missing: [] };
     const report = { ...bareResult(verdictOf(induction, problem)), engine: "induction", solver };
-    onDraft?.(checked("induct", model, problem, report, [], run, { induction }), run.budget.millisecondsLeft());
-    onDraft = undefined;
+    onDraft(checked("induct", model, problem, report, [], run, { induction }), run.budget.millisecondsLeft());
   };
 }
 
@@ -145,7 +156,7 @@ async function decide(
   { problem, constantInit, candidate, safety, view }: Task,
   options: InductOptions,
   run: Run,
-  onFailed: OnFailed,
+  onDecided: OnDecided | undefined,
 ): Promise<Decided | Diagnostic> {
   const { length = 1, maxErrors = 1, solver = "auto", encoding = "auto", share } = options;
   try {
@@ -162,7 +173,8 @@ async function decide(
           complete: false,
           size: tuning.integerProofs.size,
           perAction: true,
-          onFailed,
+          onDecided,
+          triesAll: true,
           length,
           maxErrors,
           view,
@@ -208,15 +220,14 @@ async function missingTypes({ lowered }: Model, { problem, candidate }: Task, ru
 function verdictOf({ candidate, safety, obligations }: Induction, problem: Problem): Verdict {
   const failed = obligations.find((o) => o.answer === "fails")?.counterexamples[0];
   if (failed !== undefined) return failed;
-  const open = obligations.filter((o) => o.answer === "unknown");
-  if (open.length > 0) return unknown(open.find((o) => o.reason !== leftToOthers) ?? open[0]);
+  const open = firstOpen(obligations);
+  if (open !== undefined) return unknown(open);
   const properties = [candidate, ...safety].map((p) => p.name);
   return { kind: "proved", invariant: candidate.name, properties, within: constraintsOf(problem) };
 }
 
 function unknown(o: Obligation): Verdict {
-  const reason =
-    o.reason === "timeout" || o.reason === "interrupted" || o.reason === "memory" ? o.reason : "incomplete";
+  const reason = isSpent(o.reason) ? o.reason : "incomplete";
   const detail = o.reason ?? "an obligation was not decided";
   return { kind: "unknown", depth: -1, reason, detail };
 }

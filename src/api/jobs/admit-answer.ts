@@ -46,7 +46,7 @@ function errorsOf(answer: PlainAnswer): PlainAnswer {
   const { induction } = answer.details;
   if (induction === undefined) return { ...answer, details: { isShortest: false } };
   const obligations = induction.obligations.map((o) =>
-    o.answer === "holds" ? { ...o, answer: "unknown" as const, reason } : o,
+    o.answer === "holds" || o.size !== undefined ? { ...o, answer: "unknown" as const, size: undefined, reason } : o,
   );
   return { ...answer, details: { induction: { ...induction, obligations } } };
 }

@@ -1,5 +1,5 @@
 import type { Induction } from "../../answer/index.ts";
-import { leftToOthers, type Obligation } from "../../certificate/induction/obligation.ts";
+import { keyOf, leftToOthers, type Obligation } from "../../certificate/induction/obligation.ts";
 import type { PlainAnswer } from "../../portfolio/result.ts";
 
 /** Merges the results of jobs that each decided some obligations of one induction. Every job lists all obligations, so
@@ -34,7 +34,7 @@ function rank({ answer, reason }: Obligation): number {
 function named(induction: Induction | undefined): readonly (readonly [string, Obligation])[] {
   const counts = new Map<string, number>();
   return (induction?.obligations ?? []).map((o) => {
-    const words = JSON.stringify([o.kind, o.conjunct.name, o.action, o.steps]);
+    const words = keyOf(o);
     const count = (counts.get(words) ?? 0) + 1;
     counts.set(words, count);
     return [`${words} ${count}`, o];

@@ -3,7 +3,7 @@ import { remember } from "../../base/remember.ts";
 import type { Span } from "../../base/span.ts";
 import { nameSteps } from "../../analysis/explain/index.ts";
 import { describePlace, diagnosticToJson, type Sources } from "../../core/diagnostic/index.ts";
-import { describe } from "../../certificate/induction/obligation.ts";
+import { describe, statusOf, unfinished } from "../../certificate/induction/obligation.ts";
 import type { FailingConjunct } from "../../eval/replay/index.ts";
 import { restrictionText } from "../../eval/verdict/restriction.ts";
 import { type Counterexample, isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
@@ -267,16 +267,20 @@ function engineJson({ engine, verdict, depth, seconds, states, walks, failure }:
 }
 
 function obligationsJson({ candidate, obligations }: Induction): readonly unknown[] {
-  return obligations.map((o) => ({
-    obligation: describe(o, candidate.name),
-    kind: o.kind,
-    conjunct: o.conjunct.name,
-    action: o.action,
-    answer: o.answer,
-    seconds: Math.round(o.seconds * 1000) / 1000,
-    counterexamples: o.counterexamples.length,
-    reason: o.reason,
-  }));
+  return obligations
+    .filter((o) => o.reason !== unfinished)
+    .map((o) => ({
+      obligation: describe(o, candidate.name),
+      kind: o.kind,
+      conjunct: o.conjunct.name,
+      action: o.action,
+      answer: o.answer,
+      status: statusOf(o),
+      ...(o.size === undefined ? {} : { size: o.size }),
+      seconds: Math.round(o.seconds * 1000) / 1000,
+      counterexamples: o.counterexamples.length,
+      reason: o.reason,
+    }));
 }
 
 /** What the trace violates. A property that was not evaluated because of a limit does not count. */

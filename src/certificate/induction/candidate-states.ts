@@ -1,8 +1,9 @@
 import type { Expr, NamedExpr, Program, VariableId } from "../../core/ir/ir.ts";
 import { throughNames } from "../../core/ir/through-names.ts";
 import { levelOf } from "../../frontend/lower/levels.ts";
-import type { FailureKind } from "../../eval/symbolic/context.ts";
+import type { Failure, FailureKind } from "../../eval/symbolic/context.ts";
 import { type Machine, type Step, Unsupported, initialStep, predicate } from "../../eval/symbolic/index.ts";
+import { isLimit } from "../../eval/symbolic/unwinding.ts";
 import { FALSE, TRUE, type Term, not } from "../../solver/term/term-table.ts";
 import { splitConjuncts } from "../../eval/problem/split-conjuncts.ts";
 import { boundSequences, mentionsSequences } from "./bound-sequences.ts";
@@ -14,6 +15,10 @@ export interface CandidateStates {
   /** of which these conditions leave exactly those where the predicate is TRUE when it is evaluated as a state
    *  predicate. */
   readonly holds: readonly Term[];
+  /** Where the predicate enumerates an infinite set. It may be TRUE there, so `holds` admits these states. */
+  readonly doubts: readonly Failure[];
+  /** `holds` excludes the states that exceed a limit of the evaluator. Initiation must then exclude them, too. */
+  readonly assumesLimits: boolean;
 }
 
 /** The states that `candidate` allows. Its conjuncts `x \in S`, `x \subseteq S` and `x = e`, wherever they stand, say
@@ -55,12 +60,22 @@ export function candidateStates(machine: Machine, candidate: NamedExpr, size = 0
     untypedVariables(program, candidate).map((v) => v.name),
   );
   // after a failure the picked value may lie outside its set
-  const holds = [...(step.failures.length > 0 ? constant : []), ...dependent, ...others].flatMap((c) => {
-    const { holds: truth, fails } = predicate(machine, c.expr, step.state, null);
-    return [truth, not(fails)];
+  const tests = [...(step.failures.length > 0 ? constant : []), ...dependent, ...others].map((c) => {
+    const { holds, fails, failures } = predicate(machine, c.expr, step.state, null);
+    const doubts = failures.filter(isInfinite);
+    const doubt = machine.m.terms.any(doubts.map(({ guard }) => guard));
+    return { holds: [holds, not(fails)].map((t) => machine.m.terms.or(t, doubt)), doubts, failures };
   });
-  return { step, holds };
+  return {
+    step,
+    holds: tests.flatMap((t) => t.holds),
+    doubts: tests.flatMap((t) => t.doubts),
+    assumesLimits: [step, ...tests].some(({ failures }) => failures.some(isLimit)),
+  };
 }
+
+/** Whether the failure is the enumeration of an infinite set, which says nothing about the value of the expression. */
+export const isInfinite = ({ kind }: Failure): boolean => kind === "infinite";
 
 /** Returns the candidate together with the predicate that chooses the constants. */
 export function assumedBy(options: { readonly candidate: NamedExpr; readonly constantInit?: NamedExpr }): NamedExpr {

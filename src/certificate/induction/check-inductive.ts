@@ -9,7 +9,7 @@ import { type Disagreement, Probe, type Sample, testInvariant } from "../cross-c
 import type { NamedAction } from "../../eval/problem/named-actions.ts";
 import type { Reporter } from "../../eval/verdict/report.ts";
 import { Induction } from "./induction.ts";
-import { type Obligation, type Share, undecided } from "./obligation.ts";
+import { infiniteSet, type Obligation, type Share, undecided } from "./obligation.ts";
 import type { Profiler } from "../../core/profile/index.ts";
 
 export interface InductOptions {
@@ -29,8 +29,10 @@ export interface InductOptions {
   readonly length: number;
   /** Counterexamples wanted for each obligation, at least 1. */
   readonly maxErrors: number;
-  /** Takes each obligation that fails, while the others are still open. */
-  readonly onFailed?: (obligation: Obligation) => void;
+  /** Receives the obligations that are known so far. The list may be incomplete, so it proves nothing. */
+  readonly onDecided?: ((obligations: readonly Obligation[]) => void) | undefined;
+  /** Go on after an obligation without a first-order proof, so that each gets its own status. Absent: false. */
+  readonly triesAll?: boolean;
   readonly view: NamedExpr | null;
   readonly solver: string;
   /** "auto" is "mixed": bits, and integers of the solver where a range is wide. */
@@ -85,19 +87,23 @@ export async function checkInductive(
   const partsWith = async (size: number | undefined): Promise<Parts> => {
     const refused = new AbortController();
     const budget = options.budget.child({ signal: refused.signal });
-    const parts = await checkWithin(problem, { ...options, size, budget }, reporter, elapsed, Infinity, () => {
+    // the second pass starts its list again, so only its failures are news
+    const onDecided = (known: readonly Obligation[]): void => {
+      if (size !== options.size || known.some((o) => o.answer === "fails")) options.onDecided?.(known);
+    };
+    const sized = { ...options, size, onDecided };
+    const parts = await checkWithin(problem, { ...sized, budget }, reporter, elapsed, Infinity, () => {
       if (options.unfolds === true) refused.abort();
     });
-    return refused.signal.aborted
-      ? checkWithin(problem, { ...options, size }, reporter, elapsed, fewUnfoldings)
-      : parts;
+    return refused.signal.aborted ? checkWithin(problem, sized, reporter, elapsed, fewUnfoldings) : parts;
   };
   // larger values are costly, and needed only for counterexamples
   const parts = await partsWith(options.size === undefined ? undefined : 1);
   const isOpen = parts.some((part) => part.isTruncated || part.obligations.some((o) => o.answer === "unknown"));
-  if (!isOpen || options.size === undefined) return reportOf(problem, options, parts);
+  const listed = parts.flatMap((part) => part.obligations);
+  if (!isOpen || options.size === undefined) return reportOf(problem, options, parts, listed);
   const { decideUnbounded } = await import("./unbounded-induction.ts");
-  return reportOf(problem, options, await decideUnbounded(problem, options, parts, partsWith));
+  return reportOf(problem, options, parts, await decideUnbounded(problem, options, parts, partsWith));
 }
 
 /** All parts have the same limit of `unfoldings`: one of them shows for all that no state needs more. `tooDeep` is called
@@ -117,6 +123,7 @@ async function checkWithin(
   const size = options.profiler === undefined ? (options.workers ?? 1) : 1;
   const worked = workwatch();
   const probe = options.sample === undefined ? null : new Probe(problem, tuning.crossCheck.randomTicksAtOnce);
+  const finished: Obligation[] = [];
   const run = async <T>(kind: Obligation["kind"], part: (induction: Induction) => Promise<T>): Promise<Part<T>> => {
     const machine = createMachine(problem.program, encoding, { unfoldings }, options.profiler ?? null);
     const { terms } = machine.m;
@@ -127,8 +134,12 @@ async function checkWithin(
       // the witness hears nothing of the others: its models would depend on their number
       more: (isApart): Promise<Solver> => createSolver(solverName, terms, isApart ? { isApart, ...shared } : {}),
     });
-    const induction = new Induction({ problem, machine, solvers, options, reporter, probe, elapsed });
-    const { obligations } = induction;
+    const known = (): readonly Obligation[] =>
+      machine.cuts.length === 0 ? obligations : obligations.map((o) => upToSize(o, options.size));
+    const onSettled = (): void => options.onDecided?.(unlessInfinite([...finished, ...known()]));
+    const induction = new Induction({ problem, machine, solvers, options, reporter, probe, elapsed, onSettled });
+    const obligations: Obligation[] = induction.obligations;
+    const whole = { kind, conjunct: options.candidate, action: null, steps: 0 };
     let result: T | null = null;
     try {
       result = await part(induction);
@@ -136,42 +147,68 @@ async function checkWithin(
       if (!isUnsupported(error)) throw error;
       if (machine.isTooDeep) tooDeep();
       await induction.settle();
-      const question = { kind, conjunct: options.candidate, action: null, steps: 0 };
-      obligations.push({ ...question, ...undecided, reason: error.message });
+      obligations.push({ ...whole, ...undecided, reason: error.message, isPlaceholder: true });
     } finally {
       solvers.dispose();
     }
+    // at this size, no action may be enabled
+    if (kind === "consecution" && obligations.length === 0 && machine.cuts.length > 0)
+      obligations.push({ ...whole, ...undecided, answer: "holds", reason: null, isPlaceholder: true });
+    finished.push(...known());
     return {
       result,
-      obligations,
+      obligations: known(),
       disagreement: induction.disagreement,
       randomStates: induction.randomStates,
+      assumesLimits: induction.assumesLimits,
       isTruncated: machine.cuts.length > 0,
       solver: solvers.name,
       seconds: solvers.seconds,
       terms: machine.m.terms.size,
     };
   };
-  return [
-    await run("initiation", (induction) => induction.initiation()),
-    await run("consecution", (induction) => induction.consecution()),
-    await run("safety", (induction) => induction.safety()),
-  ];
+  const initiation = await run("initiation", (induction) => induction.initiation());
+  const consecution = await run("consecution", (induction) => induction.consecution());
+  const safety = await run("safety", (induction) => induction.safety());
+  const revised = <T>(part: Part<T>): Part<T> => ({ ...part, obligations: unlessInfinite(part.obligations, finished) });
+  return [revised(initiation), revised(consecution), safety];
 }
 
-function reportOf(problem: Problem, options: InductOptions, parts: Parts): InductReport {
-  const obligations = parts.flatMap((part) => part.obligations);
+function upToSize(o: Obligation, size: number | undefined): Obligation {
+  const reason = `it holds for sets and sequences of up to ${size} ${size === 1 ? "element" : "elements"}`;
+  return o.answer === "holds" ? { ...o, answer: "unknown", size, reason } : o;
+}
+
+/** Withdraws the results about Init or Next if it enumerates an infinite set: its encoding then lacks states. */
+function unlessInfinite(obligations: readonly Obligation[], all = obligations): readonly Obligation[] {
+  const lacks = (name: string): boolean =>
+    all.some((o) => o.reason === infiniteSet && o.conjunct.name === `${name} can be evaluated`);
+  const isLacking = { initiation: lacks("Init"), consecution: lacks("Next"), safety: false };
+  return obligations.map((o) =>
+    isLacking[o.kind] && (o.answer === "holds" || o.size !== undefined)
+      ? { ...o, answer: "unknown", size: undefined, reason: infiniteSet }
+      : o,
+  );
+}
+
+function reportOf(
+  problem: Problem,
+  options: InductOptions,
+  parts: Parts,
+  obligations: readonly Obligation[],
+): InductReport {
   invariant(obligations.length > 0, "an induction proof has obligations");
   const proved = obligations.every((o) => o.answer === "holds");
   if (proved && options.sample !== undefined) {
     testInvariant(problem, options.sample, options.candidate);
-    for (const { disagreement } of parts) if (disagreement !== null) throw disagreement;
+    if (parts.every((part) => part.obligations.every((o) => o.reason !== infiniteSet)))
+      for (const { disagreement } of parts) if (disagreement !== null) throw disagreement;
   }
   return {
     obligations,
     proved,
-    hasInitialState: parts[0].result ?? true,
-    impossible: parts[1].isTruncated ? [] : (parts[1].result ?? []),
+    hasInitialState: !isExact(parts[0]) || (parts[0].result ?? true),
+    impossible: parts.slice(1).every(isExact) ? (parts[1].result ?? []) : [],
     randomStates: parts.reduce((sum, { randomStates }) => sum + randomStates, 0),
     // one answer without a second one is enough
     solver: parts.map(({ solver }) => solver).find(isProgram) ?? parts[parts.length - 1].solver,
@@ -182,6 +219,9 @@ function reportOf(problem: Problem, options: InductOptions, parts: Parts): Induc
   };
 }
 
+const isExact = (part: Part<unknown>): boolean =>
+  !part.isTruncated && part.obligations.every((o) => o.reason !== infiniteSet);
+
 /** Initiation, consecution and safety. */
 export type Parts = readonly [Part<boolean>, Part<readonly NamedAction[]>, Part<void>];
 
@@ -189,6 +229,8 @@ export type Parts = readonly [Part<boolean>, Part<readonly NamedAction[]>, Part<
 export interface Part<T> {
   /** Its obligations were decided for sets and sequences of up to `size` elements only. */
   readonly isTruncated: boolean;
+  /** See `CandidateStates`. */
+  readonly assumesLimits: boolean;
   /** Null where something is not supported. */
   readonly result: T | null;
   readonly disagreement: Disagreement | null;

@@ -10,9 +10,6 @@ import {
   type Machine,
   type StateSym,
   type Step,
-  decodeChosen,
-  decodeState,
-  endless as mayBeEndless,
   initialStep,
   nextStep,
   type Target,
@@ -23,19 +20,18 @@ import {
 } from "../../eval/symbolic/index.ts";
 import { disjuncts } from "../../solver/term/disjuncts.ts";
 import { FALSE, TRUE, type Term, not } from "../../solver/term/term-table.ts";
-import type { Trace } from "../../core/trace/trace.ts";
+import type { Failure } from "../../eval/symbolic/context.ts";
+import { isLimit } from "../../eval/symbolic/unwinding.ts";
 import type { Assignment } from "../../../encodings/integer-encoding.ts";
-import { differs } from "../../eval/unrolling/differs.ts";
-import { confirm } from "../../eval/verdict/confirm.ts";
 import { coveringPaths, type Disagreement, lostPath, pathsIn, type Probe, testFormulas } from "../cross-check/index.ts";
 import { type NamedAction, namedActions } from "../../eval/problem/named-actions.ts";
 import type { Reporter } from "../../eval/verdict/report.ts";
 import { splitConjuncts } from "../../eval/problem/split-conjuncts.ts";
-import type { Verdict } from "../../eval/verdict/verdict.ts";
-import { assumedBy, candidateStates } from "./candidate-states.ts";
+import { assumedBy, candidateStates, isInfinite } from "./candidate-states.ts";
 import type { InductOptions } from "./check-inductive.ts";
 import { type Claim, decide } from "./decide.ts";
 import { type Obligation, type Question, describe, leftToOthers, noDeadlock, undecided } from "./obligation.ts";
+import { type Refutable, refute } from "./refute.ts";
 
 /** What the parts of an induction proof work with. */
 export interface InductionContext {
@@ -48,14 +44,16 @@ export interface InductionContext {
   readonly probe: Probe | null;
   /** Of the whole proof. */
   readonly elapsed: () => number;
+  /** Called after each batch of obligations, and after the first that fails. */
+  readonly onSettled: () => void;
 }
 
 /** When a conjunct does not hold: it is false, or cannot be evaluated although all conjuncts before it are true. */
 interface Broken {
   readonly conjunct: NamedExpr;
   readonly wrong: Term;
-  /** The part of `wrong` where evaluating it may not end. */
-  readonly endless: Term;
+  /** The failures that are limits of the evaluator. */
+  readonly doubts: readonly Failure[];
   readonly false: Term;
   /** Parts of that: \A x \in S : P(x) is false for one of the elements. */
   readonly cases: Split;
@@ -75,14 +73,11 @@ interface Taken {
 const excluded: Answer = { kind: "unsat", core: [FALSE] };
 
 /** An obligation that is not decided; it fails where all of `bad` hold. */
-interface Asked extends Claim {
+interface Asked extends Claim, Refutable {
   readonly question: Question;
-  readonly claimOf: (model: Assignment) => Wrong;
-  /** Where it fails because an evaluation may not end. */
-  readonly endless: Term;
-  /** The problem whose states and steps a counterexample consists of. */
-  readonly problem: Problem;
 }
+
+const isDoubt = (failure: Failure): boolean => isInfinite(failure) || isLimit(failure);
 
 /** One of the three parts of an induction proof, over the terms of one machine. Obligations are collected for as long as
  *  nothing more is asserted, and then answered side by side. NOTE(witness): which of them a solver has seen before
@@ -95,11 +90,16 @@ export class Induction {
   disagreement: Disagreement | null = null;
   /** The random states in which the formulas were cross-checked. */
   randomStates = 0;
+  /** See `CandidateStates`. */
+  assumesLimits = false;
   readonly #predicates: EncodedPredicate[] = [];
   readonly #cx: InductionContext;
   readonly #steps: Step[] = [];
+  /** Failures after which the states of `#steps` are arbitrary. */
+  readonly #doubts: Failure[] = [];
   #open: Asked[] = [];
   #asked = 0;
+  #hasFailed = false;
 
   constructor(context: InductionContext) {
     this.#cx = context;
@@ -118,7 +118,7 @@ export class Induction {
     // where Init cannot be evaluated, `initial` says nothing about the initial states
     for (const target of expansionTargets(machine, problem, initial, true)) {
       const conjunct = { ...options.candidate, name: "Init can be evaluated" };
-      this.#excludeOne({ kind: "initiation", conjunct, action: null, steps: 0 }, target, problem);
+      this.#excludeOne({ kind: "initiation", conjunct, action: null, steps: 0 }, target, problem, initial);
     }
     await this.#append(initial);
     const isPossible = !options.perAction || (await this.#check([])).kind !== "unsat";
@@ -152,9 +152,12 @@ export class Induction {
       this.#exclude(restrictions(machine, problem, before, this.#last()).targets);
       if (k === options.length) break;
       await this.#within(before, this.#last());
-      await this.#assert(
-        this.#broken(options.candidate).map(({ wrong, false: fails }) => not(machine.m.terms.or(wrong, fails))),
-      );
+      const { terms } = machine.m;
+      const conjuncts = this.#broken(options.candidate);
+      const doubts = conjuncts.flatMap((c) => c.doubts).filter(isInfinite);
+      const doubt = terms.any(doubts.map(({ guard }) => guard));
+      await this.#assert(conjuncts.map((c) => terms.or(not(terms.or(c.wrong, c.false)), doubt)));
+      this.#doubts.push(...doubts);
     }
     const before = this.#steps[this.#steps.length - 2].state;
     this.#checkStep(before, this.#fromCandidate());
@@ -199,7 +202,7 @@ export class Induction {
     await this.#within(state, null);
     const expansion = nextStep(machine, problem.next, state);
     await this.#assert(expansion.inputs);
-    this.#exclude(expansionTargets(machine, problem, expansion, !options.complete));
+    this.#exclude(expansionTargets(machine, problem, expansion, !options.complete), this.#fromCandidate(), expansion);
     await this.settle();
     this.#testFormulas([...this.#steps, expansion], options.complete && problem.checkDeadlock);
   }
@@ -268,17 +271,20 @@ export class Induction {
   }
 
   /** A target of bounded checking as an obligation: nothing that is asserted so far makes it true. */
-  #exclude(targets: readonly Target[], from: Problem = this.#fromCandidate()): void {
+  #exclude(targets: readonly Target[], from: Problem = this.#fromCandidate(), step?: Step): void {
     for (const target of targets)
       this.#excludeOne(
         { kind: "safety", conjunct: this.#conjunctOf(target.claim), action: null, steps: 0 },
         target,
         from,
+        step,
       );
   }
 
-  #excludeOne(question: Question, { claim, term, endless = FALSE }: Target, problem: Problem): void {
-    this.#open.push({ question, bad: [term], splits: [], claimOf: () => claim, endless, problem });
+  /** `step`: the one that the target expands. */
+  #excludeOne(question: Question, { claim, term, limits = [] }: Target, problem: Problem, step?: Step): void {
+    const doubts = step?.failures.filter(isDoubt) ?? limits;
+    this.#open.push({ question, bad: [term], splits: [], claimOf: () => claim, doubts, problem });
   }
 
   #conjunctOf(claim: Wrong): NamedExpr {
@@ -291,8 +297,9 @@ export class Induction {
   /** All states that the candidate allows. */
   async #appendCandidate(): Promise<void> {
     const { machine, options } = this.#cx;
-    const { step, holds } = candidateStates(machine, assumedBy(options), options.size);
-    await this.#append(step);
+    const { step, holds, doubts, assumesLimits } = candidateStates(machine, assumedBy(options), options.size);
+    this.assumesLimits = assumesLimits;
+    await this.#append(step, [...step.failures.filter(isLimit), ...doubts]);
     await this.#assert(holds);
   }
 
@@ -300,8 +307,9 @@ export class Induction {
     return { ...this.#cx.problem, init: assumedBy(this.#cx.options).expr };
   }
 
-  async #append(step: Step): Promise<void> {
+  async #append(step: Step, doubts: readonly Failure[] = step.failures): Promise<void> {
     await this.#assert([...step.inputs, step.taken]);
+    for (const doubt of doubts) this.#doubts.push(doubt);
     this.#steps.push(step);
   }
 
@@ -314,13 +322,13 @@ export class Induction {
     const { terms } = this.#cx.machine.m;
     let before: Term = TRUE;
     return splitConjuncts(this.#cx.machine.program, p).map((conjunct) => {
-      const { holds, fails, endless } = predicate(this.#cx.machine, conjunct.expr, this.#last(), null);
+      const { holds, fails, failures } = predicate(this.#cx.machine, conjunct.expr, this.#last(), null);
       const wrong = terms.and(fails, before);
       before = terms.all([before, holds, not(fails)]);
       return {
         conjunct,
         wrong,
-        endless,
+        doubts: failures.filter(isDoubt),
         false: terms.and(not(holds), not(fails)),
         cases: [[wrong], ...this.#grouped(disjuncts(terms, not(holds))).map((t) => [t, not(fails)])],
       };
@@ -356,7 +364,7 @@ export class Induction {
   }
 
   #ask(question: Question, broken: Broken, where: readonly Term[], problem: Problem, ways: Split = []): void {
-    const { conjunct, wrong, endless, cases } = broken;
+    const { conjunct, wrong, doubts, cases } = broken;
     const check: Check = { ...conjunct, role: "required", about: "state" };
     const claimOf = (model: Assignment): Wrong => ({
       kind: model.truth(wrong) ? "evaluation-error" : "violated",
@@ -364,7 +372,7 @@ export class Induction {
     });
     const bad = [...where, this.#cx.machine.m.terms.or(wrong, broken.false)];
     const splits = [cases, ways].filter((parts) => parts.length > 1);
-    this.#open.push({ question, bad, splits, claimOf, endless, problem });
+    this.#open.push({ question, bad, splits, claimOf, doubts, problem });
   }
 
   /** Decides what was asked and is not decided. */
@@ -404,52 +412,19 @@ export class Induction {
               reason: answer.kind === "unsat" ? null : (answer.detail ?? answer.reason),
             };
       this.obligations.push({ ...decided, seconds });
-      if (decided.answer === "fails") options.onFailed?.({ ...decided, seconds });
+      if (decided.answer === "fails" && !this.#hasFailed) this.#cx.onSettled();
+      this.#hasFailed ||= decided.answer === "fails";
     }
+    this.#cx.onSettled();
   }
 
-  /** An obligation that fails, with counterexamples, all of them confirmed. See NOTE(witness). */
-  async #refute({ question, bad, claimOf, endless, problem }: Asked): Promise<Omit<Obligation, "seconds">> {
+  /** Looks for the counterexamples of an obligation whose query is satisfiable. See NOTE(witness). */
+  async #refute(asked: Asked): Promise<Omit<Obligation, "seconds">> {
     const { machine, options, solvers } = this.#cx;
     const witness = await solvers.witness();
-    const counterexamples: Verdict[] = [];
-    const blocked: Term[] = [];
-    let reason: string | null = null;
-    while (counterexamples.length < options.maxErrors) {
-      const answer = await this.#check([...bad, ...blocked], witness);
-      if (answer.kind === "unknown") reason = answer.detail ?? answer.reason;
-      if (answer.kind !== "sat") break;
-      // a step in which recursion was cut leads to an arbitrary state
-      const cuts = this.#steps.flatMap(({ failures }) => failures.filter(({ kind }) => kind === "endless"));
-      if ([endless, ...cuts.map(({ guard }) => guard)].some((t) => answer.model.truth(t))) {
-        reason = mayBeEndless;
-        break;
-      }
-      const trace = this.#trace(answer.model);
-      const chosen = this.#steps.map((s) => decodeChosen(machine.m, s.chosen, answer.model));
-      const verdict = confirm(problem, trace, claimOf(answer.model), chosen);
-      if (verdict.kind === "unknown") {
-        reason = verdict.detail;
-        break;
-      }
-      counterexamples.push(verdict);
-      blocked.push(
-        differs(
-          machine,
-          options.view,
-          this.#steps.map((s) => s.state),
-          trace,
-        ),
-      );
-    }
-    invariant(counterexamples.length > 0 || reason !== null, "two solvers agree that an obligation fails");
-    return { ...question, answer: counterexamples.length > 0 ? "fails" : "unknown", counterexamples, reason };
-  }
-
-  #trace(model: Assignment): Trace {
-    const { m, program } = this.#cx.machine;
-    const states = this.#steps.map((s, i) => decodeState(m, s.state, i === 0 ? null : s.labels, model));
-    return { variables: program.variables.map((v) => v.name), states };
+    const query = { ...asked, doubts: [...asked.doubts, ...this.#doubts] };
+    const found = await refute(machine, this.#steps, query, options, (terms) => this.#check(terms, witness));
+    return { ...asked.question, ...found };
   }
 
   async #check(

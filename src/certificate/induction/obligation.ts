@@ -16,6 +16,10 @@ export interface Obligation {
   /** Counterexamples (to induction): the state, and for consecution its successor; replayed. */
   readonly counterexamples: readonly Verdict[];
   readonly reason: string | null; // of "unknown"
+  /** Of "unknown": it holds for sets and sequences of up to so many elements. */
+  readonly size?: number | undefined;
+  /** It stands for all the obligations of its kind that could not be encoded. */
+  readonly isPlaceholder?: true;
 }
 
 /** What an obligation asks. */
@@ -33,6 +37,38 @@ export const undecided = { answer: "unknown", seconds: 0, counterexamples: [] } 
 
 /** The reason of an obligation that is not in the share. */
 export const leftToOthers = "it is left to another job";
+
+/** The reason of an obligation that the quantifier-free check cannot decide. */
+export const infiniteSet = "an infinite set cannot be enumerated";
+
+/** Whether the obligation is undecided, and no other job decides it. */
+export const isOpen = (o: Obligation): boolean => o.answer === "unknown" && o.reason !== leftToOthers;
+
+/** The reason of the entry that ends the list of a partial result. It stands for the obligations that were not reached. */
+export const unfinished = "the run ended before all obligations were decided";
+
+/** Whether the reason is a spent limit of the run. */
+export const isSpent = (reason: string | null): reason is "timeout" | "interrupted" | "memory" =>
+  reason === "timeout" || reason === "interrupted" || reason === "memory";
+
+/** Returns the undecided obligation whose reason best explains the verdict `unknown`. */
+export function firstOpen(obligations: readonly Obligation[]): Obligation | undefined {
+  const open = obligations.filter(isOpen);
+  return (
+    open.find((o) => isSpent(o.reason) || o.reason === unfinished) ??
+    open.find((o) => o.reason !== null) ??
+    obligations.find((o) => o.answer === "unknown")
+  );
+}
+
+/** Returns a key that is equal for obligations with the same description. */
+export const keyOf = (o: Question): string => JSON.stringify([o.kind, o.conjunct.name, o.action, o.steps]);
+
+/** Returns the status that the report shows: "bounded" is proved up to `size`. */
+export function statusOf({ answer, size }: Obligation): "proved" | "bounded" | "failed" | "undecided" {
+  if (answer !== "unknown") return answer === "holds" ? "proved" : "failed";
+  return size === undefined ? "undecided" : "bounded";
+}
 
 /** The name of the obligation that excludes deadlock. */
 export const noDeadlock = "there is a successor";

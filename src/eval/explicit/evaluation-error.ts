@@ -39,6 +39,11 @@ export function isUnlistable({ code }: Diagnostic): boolean {
   return code === "E514" || code === "E517";
 }
 
+/** Whether an infinite set or function was enumerated. That is an error in TLC, but the expression may have a value. */
+export function isInfiniteValue({ code }: Diagnostic): boolean {
+  return code === "E514" || code === "E528";
+}
+
 /** Whether the error is that of a failed Assert, which ends a check with its own exit code. */
 export function isAssertion(error: Pick<EvaluationError, "diagnostic">): boolean {
   return error.diagnostic.code === "E516";

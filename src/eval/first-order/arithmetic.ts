@@ -6,7 +6,7 @@ import { atMost, integer, integerOf, integers, interval, isInteger } from "./int
 import { type Lifted, type LiftedSet, noCode, same, setOf, truth } from "./lifted.ts";
 import type { Lifter, Scope } from "./lifter.ts";
 import { concatenation, sequence, sequenceOf, sequences, withExactPick } from "./sequences.ts";
-import { filtered, functions, subsets, union } from "./sets.ts";
+import { filtered, functions, mapped, subsets, union } from "./sets.ts";
 import type { Vocabulary } from "./sorts.ts";
 
 /** The value of an operator, which is exact wherever `fails` is false. */
@@ -99,13 +99,18 @@ const rules: Readonly<Partial<Record<BuiltinName, Rule>>> = {
   IsFiniteSet: ([set]) => (setOf(set).cover?.() === undefined ? noCode("a set may be infinite") : total(truth("true"))),
 };
 
-/** A subset of a union is a union of subsets. With one predicate for each kind of message, Z3 finds its triggers. */
+/** A subset of a union is a union of subsets, and a subset of an image is the image of a subset.
+ *  With one predicate for each kind of message, Z3 finds its triggers. */
 function subsetsByParts(set: LiftedSet, vocabulary: Vocabulary): LiftedSet {
   const whole = subsets(set, vocabulary.declare);
-  const { parts } = set;
-  if (parts === undefined) return whole;
+  const { parts, imageOf } = set;
+  if (parts === undefined && imageOf === undefined) return whole;
   const arbitrary: LiftedSet["arbitrary"] = (parameters) => {
-    const [a, b] = parts.map((part) => subsetsByParts(part, vocabulary).arbitrary(parameters));
+    if (imageOf !== undefined) {
+      const chosen = subsetsByParts(imageOf.domain, vocabulary).arbitrary(parameters);
+      return (args) => mapped([setOf(chosen(args))], ([x]) => imageOf.at(x));
+    }
+    const [a, b] = (parts ?? []).map((part) => subsetsByParts(part, vocabulary).arbitrary(parameters));
     return (args) => union(setOf(a(args)), setOf(b(args)), vocabulary.declare);
   };
   return { ...whole, arbitrary, pick: (check) => check(arbitrary([])([])) };

@@ -6,7 +6,7 @@ import { applyArithmetic } from "./arithmetic.ts";
 import { countedQuorums, isFromCounts } from "./counted-quorums.ts";
 import { all, any, type Formula, no, not, yes } from "./formula.ts";
 import { combinations, comparedCount, operand } from "./lift-builtin.ts";
-import { groundWays, type LiftedSet, NotLifted, test } from "./lifted.ts";
+import { groundWays, type LiftedSet, nothing, NotLifted, test } from "./lifted.ts";
 import { asFunction, type Lifter, type Scope } from "./lifter.ts";
 import { truthsUntil } from "./short-circuit.ts";
 
@@ -55,9 +55,9 @@ export function failures(lifter: Lifter, e: Expr, scope: Scope, isAction = false
       requireComparable(lifter.set(e, scope));
       return any(e.elements.map((x) => of(x)));
     case "filter":
-      return lifter.isOneValue(e) || countedQuorums(lifter, e, scope) !== null
-        ? no
-        : inside(lifter, [e.binding], e.body, scope);
+      if (lifter.isOneValue(e) || countedQuorums(lifter, e, scope) !== null) return no;
+      // a failure occurs only positively in a query, so a sequence or a function can be chosen
+      return inside(lifter, [e.binding], e.body, scope, false, lifter.vocabulary.hasArithmetic ? "pick" : "some");
     case "if":
       return any([
         of(e.condition),
@@ -77,7 +77,9 @@ export function failures(lifter: Lifter, e: Expr, scope: Scope, isAction = false
     }
     case "select": {
       const key = lifter.value(e.argument, scope);
-      const outside = test(lifter.value(e.function, scope), (v) => not(asFunction(v).domain.has(key)));
+      const outside = test(lifter.value(e.function, scope), (v) =>
+        v === nothing ? yes : not(asFunction(v).domain.has(key)),
+      );
       return any([of(e.function), of(e.argument), outside]);
     }
     case "except": {
@@ -120,9 +122,16 @@ function requireComparable(set: LiftedSet, added: LiftedSet = set): void {
   added.sample((v) => set.has(v));
 }
 
-function inside(lifter: Lifter, bindings: readonly Binding[], body: Expr, scope: Scope, isAction = false): Formula {
+function inside(
+  lifter: Lifter,
+  bindings: readonly Binding[],
+  body: Expr,
+  scope: Scope,
+  isAction = false,
+  by: "some" | "pick" = "some",
+): Formula {
   const sets = bindings.map((b) => failures(lifter, b.set, scope));
-  return any([...sets, lifter.bind(bindings, scope, (inner) => failures(lifter, body, inner, isAction))]);
+  return any([...sets, lifter.bind(bindings, scope, (inner) => failures(lifter, body, inner, isAction), by)]);
 }
 
 const countsElements = reaches((e) => e.kind === "builtin" && e.operator === "Cardinality");

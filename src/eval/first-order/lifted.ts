@@ -72,6 +72,8 @@ export interface LiftedSet {
   readonly length?: Formula;
   /** The set is the union of these. */
   readonly parts?: readonly [LiftedSet, LiftedSet];
+  /** The set is `{at(x) : x \in domain}`. */
+  readonly imageOf?: { readonly domain: LiftedSet; at(x: Lifted): Lifted };
 }
 
 export interface Code {

@@ -21,6 +21,7 @@ import {
   type LiftedFunction,
   type LiftedSet,
   listed,
+  nothing,
   NotLifted,
   same,
   type Single,
@@ -28,7 +29,7 @@ import {
   truthOf,
   withKeys,
 } from "./lifted.ts";
-import { filtered, mapped, product } from "./sets.ts";
+import { filtered, image, mapped, product } from "./sets.ts";
 import { truthsUntil } from "./short-circuit.ts";
 import type { Vocabulary } from "./sorts.ts";
 import { unenumerated } from "./unenumerated.ts";
@@ -174,7 +175,7 @@ export class Lifter {
         );
       case "select": {
         const key = this.value(e.argument, scope);
-        return each(this.value(e.function, scope), (v) => asFunction(v).at(key));
+        return each(this.value(e.function, scope), (v) => (v === nothing ? v : asFunction(v).at(key)));
       }
       case "except":
         return e.updates.reduce(
@@ -194,7 +195,8 @@ export class Lifter {
         return this.#filter(e, scope);
       case "map": {
         const sets = e.bindings.map((b) => this.set(b.set, scope));
-        return mapped(sets, (values) => this.value(e.body, this.#with(e.bindings, values, scope)));
+        const make = this.vocabulary.hasArithmetic ? image : mapped;
+        return make(sets, (values) => this.value(e.body, this.#with(e.bindings, values, scope)));
       }
       case "function": {
         if (e.self !== null) throw new NotLifted("a function is recursive");
@@ -435,7 +437,9 @@ export class Lifter {
     if (this.isOneValue(e)) return this.#literal(this.constant(e));
     const quorums = countedQuorums(this, e, scope);
     if (quorums !== null) return quorums;
-    return filtered(this.set(e.binding.set, scope), (v) => this.truth(e.body, this.#with([e.binding], [v], scope)));
+    const base = this.set(e.binding.set, scope);
+    const set = filtered(base, (v) => this.truth(e.body, this.#with([e.binding], [v], scope)));
+    return this.vocabulary.hasArithmetic ? { ...set, arbitrary: base.arbitrary } : set;
   }
 }
 

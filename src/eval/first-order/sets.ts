@@ -96,6 +96,22 @@ export function mapped(sets: readonly LiftedSet[], f: (values: readonly Lifted[]
   });
 }
 
+/** Returns `mapped` as a type: its elements and subsets are chosen as the images of elements and subsets of the domain. */
+export function image(sets: readonly LiftedSet[], f: (values: readonly Lifted[]) => Lifted): LiftedSet {
+  const keys = sets.map((_, i) => i + 1);
+  const domain = sets.length === 1 ? sets[0] : product(keys, sets);
+  const at = (x: Lifted): Lifted =>
+    f(sets.length === 1 ? [x] : keys.map((key) => each(x, (v) => functionOf(v)?.at(ground(key)) ?? nothing)));
+  return {
+    ...mapped(sets, f),
+    imageOf: { domain, at },
+    arbitrary(parameters) {
+      const chosen = domain.arbitrary(parameters);
+      return (args) => at(chosen(args));
+    },
+  };
+}
+
 /** All tuples or records that have an element of each set under these keys. */
 export function product(keys: readonly Value[], sets: readonly LiftedSet[]): LiftedSet {
   const made = mapped(sets, (values) => withKeys(keys, values));

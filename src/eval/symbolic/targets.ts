@@ -34,12 +34,12 @@ export function predicate(
   e: Expr,
   state: StateSym,
   next: StateSym | null,
-): Fails & { readonly holds: Term } {
+): Fails & { readonly holds: Term; readonly failures: readonly Failure[] } {
   const cx = rootContext(machine, state, next);
   const holds = evaluateBool(cx, e);
   if (machine.program.skipsUndefined === true) undefinedSince(cx, 0);
   machine.onPredicate({ expr: e, state, next, holds, failures: cx.failures });
-  return { holds, ...failsBy(machine, cx.failures) };
+  return { holds, failures: cx.failures, ...failsBy(machine, cx.failures) };
 }
 
 interface Fails {

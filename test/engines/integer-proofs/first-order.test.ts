@@ -34,6 +34,11 @@ test.each([
     "\\A m \\in x : m.n = m.n",
   ],
   ['SUBSET ({"a", "b"} \\X Nat)', "\\A m \\in x : <<m[1], m[2]>> \\in x", '<<"a", 1>> \\in x => <<"b", 1>> \\in x'],
+  ["Seq({<<n, n + 1>> : n \\in Nat})", "\\A i \\in DOMAIN x : x[i][2] > 0", "\\A i \\in DOMAIN x : x[i][2] > 1"],
+  ["SUBSET {a + b : a \\in Nat, b \\in {1, 2}}", "0 \\notin x", "~({1, 5} \\subseteq x)"],
+  ["[{1, 2} -> {s \\in Seq(Nat) : Len(s) > 0}]", "x[1][1] >= 0", "x[1][1] = x[2][1]"],
+  ["{<<>>}", "\\A i \\in 1..Len(x) : x[i].n > 0", "\\A i \\in 0..Len(x) : x[i].n = x[i].n"],
+  ["{<<1>>}", "x \\in {s \\in Seq(Nat) : s = <<>> \\/ s[1] > 0}", "<<>> \\notin {s \\in Seq(Nat) : s[1] > 0}"],
   ["SUBSET (1..5)", "Cardinality(x \\union {1}) <= 5", "Cardinality(x) <= 4"],
 ])("x \\in %s implies %s, and not %s", async (type, valid, invalid) => {
   expect([await follows(type, valid), await follows(type, invalid)]).toEqual([true, false]);

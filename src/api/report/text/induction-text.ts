@@ -1,5 +1,11 @@
 import { type Paint, paintFor, type Sources } from "../../../core/diagnostic/index.ts";
-import { describe, type Obligation } from "../../../certificate/induction/obligation.ts";
+import {
+  describe,
+  firstOpen,
+  type Obligation,
+  statusOf,
+  unfinished,
+} from "../../../certificate/induction/obligation.ts";
 import type { NamedExpr } from "../../../core/ir/ir.ts";
 import type { Trace } from "../../../core/trace/index.ts";
 import type { Checked, Induction } from "../../../answer/answer.ts";
@@ -15,18 +21,20 @@ const mostShown = 20;
 
 /** Whether the candidate is inductive, a line for each obligation, and a counterexample for each that fails. */
 export function inductionText(answer: Checked, induction: Induction, style: Style): string {
-  const { candidate, obligations } = induction;
+  const { candidate } = induction;
+  const obligations = induction.obligations.filter((o) => o.reason !== unfinished);
   const paint = paintFor(style.color);
   const failed = obligations.filter((o) => o.answer === "fails");
   const open = obligations.filter((o) => o.answer !== "holds");
   const shown = open.length > 0 && obligations.length > mostShown ? open : obligations;
+  const stated = failed.length > 0 ? null : firstOpen(induction.obligations)?.reason;
   const others = obligations.length - shown.length;
   return [
     sentence(answer, induction, paint),
     ...(answer.verdict.kind === "proved" ? sizesLines(answer.verdict) : []),
     ...trustLines(trustedProgram(answer.verdict, answer.solver)),
     "",
-    ...shown.map((o) => obligationLine(o, candidate.name, paint)),
+    ...shown.map((o) => obligationLine(o, candidate.name, stated, paint)),
     ...(others === 0 ? [] : [`  The other ${others} hold.`]),
     ...missingLines(induction),
     ...failed.flatMap((o) => counterexampleLines(o, candidate.name, answer, style)),
@@ -55,22 +63,29 @@ function sentence({ verdict }: Checked, induction: Induction, paint: Paint): str
   } = induction;
   const kind = length === 1 ? "an inductive invariant" : `an invariant by induction over ${length} states`;
   const failed = obligations.filter((o) => o.answer === "fails").length;
-  if (failed > 0) return paint.error(`${name} is not ${kind}: ${failed} of ${obligations.length} obligations fail.`);
-  const open = obligations.find((o) => o.answer === "unknown");
+  if (failed > 0)
+    return paint.error(
+      `${name} is not ${kind}: ${failed} of ${obligations.filter((o) => o.reason !== unfinished).length} obligations fail.`,
+    );
+  const open = firstOpen(obligations);
   if (open !== undefined) return paint.warning(`Unknown: ${open.reason ?? "an obligation was not decided"}.`);
   const implied = safety.length === 0 ? "" : ` and implies ${safety.map((s) => s.name).join(", ")}`;
   const limits = verdict.kind === "proved" ? within(verdict) : "";
   return paint.good(`${name} is ${kind}${limits}${implied}: it holds in every reachable state${limits}.`);
 }
 
-function obligationLine(o: Obligation, name: string, paint: Paint): string {
-  const mark =
-    o.answer === "holds"
-      ? paint.good("holds  ")
-      : o.answer === "fails"
-        ? paint.error("FAILS  ")
-        : paint.warning("unknown");
-  return `  ${mark} ${o.seconds.toFixed(2).padStart(7)} s  ${describe(o, name)}`;
+/** `stated`: the reason in the headline, which a line does not repeat. */
+function obligationLine(o: Obligation, name: string, stated: string | null | undefined, paint: Paint): string {
+  const status = statusOf(o);
+  const mark = {
+    proved: paint.good("holds  "),
+    bounded: paint.warning("bounded"),
+    failed: paint.error("FAILS  "),
+    undecided: paint.warning("unknown"),
+  }[status];
+  const reason = status === "undecided" && o.reason !== stated ? o.reason : null;
+  const note = o.size === undefined ? reason : `up to size ${o.size}`;
+  return `  ${mark} ${o.seconds.toFixed(2).padStart(7)} s  ${describe(o, name)}${note === null ? "" : `  (${note})`}`;
 }
 
 function counterexampleLines(o: Obligation, name: string, answer: Checked, style: Style): readonly string[] {

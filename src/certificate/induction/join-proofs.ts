@@ -1,0 +1,68 @@
+import type { Parts } from "./check-inductive.ts";
+import type { ObligationGroup } from "./first-order-obligations.ts";
+import { infiniteSet, isOpen, isSpent, keyOf, noDeadlock, type Obligation, undecided } from "./obligation.ts";
+
+/** The first-order obligations of each section that was tried. The reason is null for one that was not tried. */
+export type FirstOrderResults = { readonly [S in ObligationGroup["section"]]?: readonly Obligation[] };
+
+/** Returns the obligations of the quantifier-free check with the first-order results entered. Invariant: all of them hold
+ *  only if, for each section, one of the two methods has proved all of it. The methods name actions differently, and
+ *  one obligation may assume that another holds, so a mixture is no proof. */
+export function joinProofs(parts: Parts, results: FirstOrderResults, length: number): readonly Obligation[] {
+  const [initiation, ...others] = parts;
+  const steps = others.flatMap((part) => part.obligations);
+  const isDeadlock = (o: Obligation): boolean => o.conjunct.name === noDeadlock;
+  const [deadlock, rest] = [steps.filter(isDeadlock), steps.filter((o) => !isDeadlock(o))];
+  const isPartial =
+    others.some((part) => part.isTruncated || part.result === null) || rest.some((o) => o.reason === infiniteSet);
+  const first = needsSteps(parts, length) && !isProved(results.steps) ? undefined : results.initiation;
+  const joined = [
+    ...joinSection(initiation.obligations, first, initiation.result === null),
+    ...joinSection(rest, results.steps, isPartial),
+    // a state in which Next cannot be evaluated is not counted as a deadlock
+    ...joinSection(deadlock, results.deadlock, isPartial || rest.some(isOpen)),
+  ];
+  return joined.toSorted((a, b) => order.indexOf(a.kind) - order.indexOf(b.kind));
+}
+
+/** Whether first-order initiation counts only together with the first-order proof of the steps. */
+export const needsSteps = (parts: Parts, length: number): boolean =>
+  length > 1 || parts.some((part) => part.assumesLimits);
+
+const order: readonly Obligation["kind"][] = ["initiation", "consecution", "safety"];
+
+const isProved = (results: readonly Obligation[] | undefined): boolean =>
+  results?.every((o) => o.answer === "holds") ?? false;
+
+/** `isPartial`: the list may lack obligations. */
+function joinSection(
+  listed: readonly Obligation[],
+  results: readonly Obligation[] | undefined,
+  isPartial: boolean,
+): readonly Obligation[] {
+  if (results === undefined) return listed;
+  const hasProgress = results.some((o) => o.answer === "holds");
+  const shown = hasProgress ? listed.filter((o) => o.isPlaceholder !== true) : listed;
+  const entered = shown.map((o) => (isOpen(o) ? enter(o, results) : o));
+  const keys = new Set(shown.map(keyOf));
+  const missing = isPartial && hasProgress ? results.filter((o) => !keys.has(keyOf(o))) : [];
+  const joined = [...entered, ...missing];
+  const obstacle = results.find((o) => o.answer !== "holds");
+  if (obstacle === undefined || joined.some(isOpen) || !(isPartial || listed.some(isOpen))) return joined;
+  return [...joined.filter((o) => keyOf(o) !== keyOf(obstacle) || o.answer === "fails"), { ...obstacle, ...undecided }];
+}
+
+function enter(o: Obligation, results: readonly Obligation[]): Obligation {
+  const own = results.filter((result) => keyOf(result) === keyOf(o));
+  const ofConjunct = results.filter(({ kind, conjunct }) => kind === o.kind && conjunct.name === o.conjunct.name);
+  const needed = o.isPlaceholder === true ? results : ([own, ofConjunct].find((some) => some.length > 0) ?? results);
+  const seconds = own.reduce((sum, result) => sum + result.seconds, o.seconds);
+  if (isProved(needed)) {
+    const { size, ...rest } = o;
+    return { ...rest, answer: "holds", seconds, reason: null };
+  }
+  const reason = needed.find((result) => result.reason !== null)?.reason ?? null;
+  if (reason === null || isSpent(reason)) return { ...o, seconds, reason: reason ?? o.reason };
+  if (isSpent(o.reason)) return { ...o, seconds };
+  return { ...o, seconds, reason: `${o.reason}; it was not proved for arbitrary sizes: ${reason}` };
+}

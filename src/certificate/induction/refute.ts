@@ -1,0 +1,63 @@
+import type { Assignment } from "../../../encodings/integer-encoding.ts";
+import { invariant } from "../../base/invariant.ts";
+import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
+import type { Wrong } from "../../core/ir/wrong.ts";
+import { isInfiniteValue } from "../../eval/explicit/evaluation-error.ts";
+import type { Failure } from "../../eval/symbolic/context.ts";
+import { decodeChosen, decodeState, endless, type Machine, type Step } from "../../eval/symbolic/index.ts";
+import { differs } from "../../eval/unrolling/differs.ts";
+import { confirm } from "../../eval/verdict/confirm.ts";
+import type { Verdict } from "../../eval/verdict/verdict.ts";
+import type { Answer } from "../../solver/solver.ts";
+import { FALSE, not, type Term } from "../../solver/term/term-table.ts";
+import { infiniteSet, type Obligation } from "./obligation.ts";
+
+/** A satisfiable query for a counterexample. */
+export interface Refutable {
+  readonly bad: readonly Term[];
+  readonly claimOf: (model: Assignment) => Wrong;
+  /** The problem that replays the counterexample. */
+  readonly problem: Problem;
+  /** Where one of these is met, a model of `bad` is no counterexample: a value in it is arbitrary. */
+  readonly doubts: readonly Failure[];
+}
+
+/** Returns up to `maxErrors` replayed counterexamples through `steps`, or the reason why there is none. A limit of an
+ *  evaluator, such as a set that it cannot enumerate, never refutes an obligation. */
+export async function refute(
+  machine: Machine,
+  steps: readonly Step[],
+  { bad, claimOf, problem, doubts }: Refutable,
+  { maxErrors, view }: { readonly maxErrors: number; readonly view: NamedExpr | null },
+  check: (terms: readonly Term[]) => Promise<Answer>,
+): Promise<Pick<Obligation, "answer" | "counterexamples" | "reason">> {
+  const { m, program } = machine;
+  const doubt = m.terms.any(doubts.map(({ guard }) => guard));
+  const blocked = doubt === FALSE ? [] : [not(doubt)];
+  const counterexamples: Verdict[] = [];
+  let reason: string | null = null;
+  while (counterexamples.length < maxErrors) {
+    const answer = await check([...bad, ...blocked]);
+    if (answer.kind === "unknown") reason = answer.detail ?? answer.reason;
+    if (answer.kind === "unsat" && counterexamples.length === 0 && doubt !== FALSE) reason = reasonFor(doubts);
+    if (answer.kind !== "sat") break;
+    const { model } = answer;
+    const states = steps.map((s, i) => decodeState(m, s.state, i === 0 ? null : s.labels, model));
+    const trace = { variables: program.variables.map((v) => v.name), states };
+    const chosen = steps.map((s) => decodeChosen(m, s.chosen, model));
+    const verdict = confirm(problem, trace, claimOf(model), chosen);
+    if (verdict.kind === "unknown") reason = verdict.detail;
+    else if (verdict.kind === "evaluation-error" && isInfiniteValue(verdict.diagnostic)) reason = infiniteSet;
+    else counterexamples.push(verdict);
+    if (reason !== null) break;
+    const guarded = steps.map((s) => s.state);
+    blocked.push(differs(machine, view, guarded, trace));
+  }
+  invariant(counterexamples.length > 0 || reason !== null, "two solvers agree that an obligation fails");
+  return { answer: counterexamples.length > 0 ? "fails" : "unknown", counterexamples, reason };
+}
+
+function reasonFor(doubts: readonly Failure[]): string {
+  if (doubts.some(({ kind }) => kind === "infinite")) return infiniteSet;
+  return doubts.some(({ kind }) => kind === "endless") ? endless : "it depends on a step that cannot be evaluated";
+}
