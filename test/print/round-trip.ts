@@ -1,14 +1,17 @@
+import { expect } from "vitest";
 import { noSpan as span } from "../../src/base/span.ts";
 import { literal } from "../../src/core/ir/build.ts";
 import type { Definition, Expr, LocalId, Program } from "../../src/core/ir/ir.ts";
 import { ProgramComparison } from "../../src/core/ir/program-comparison.ts";
 import type { Config } from "../../src/frontend/config/config.ts";
+import { parseConfig } from "../../src/frontend/config/parse-config.ts";
 import { lower } from "../../src/frontend/lower/index.ts";
-import type { Model } from "../../src/frontend/model/index.ts";
+import { type Model, takenNames } from "../../src/frontend/model/index.ts";
+import { withLocalOverrides } from "../../src/frontend/model/local-names.ts";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
 import { load } from "../../src/frontend/module/index.ts";
-import { printExpression, type PrintOptions } from "../../src/frontend/print/index.ts";
+import { printDefinitions, printExpression, type PrintOptions } from "../../src/frontend/print/index.ts";
 import { inlineHidden } from "../../src/frontend/print/inline-hidden.ts";
 
 export interface RoundTrip {
@@ -70,6 +73,30 @@ export function roundTrip(model: Model, exprs: readonly Expr[], options: PrintOp
       : [result.text];
   });
   return { text, program: lowered.program, parsed, unprintable, faults };
+}
+
+/** Prints the definitions under new names, with the hidden ones that they reach, and returns the errors and differences. */
+export function definitionFaults(model: Model, definitions: readonly Definition[]): readonly string[] {
+  const { program } = model.lowered ?? expect.unreachable("the model is valid");
+  const wanted = new Map(definitions.map(({ id }, i) => [`Printed${i}`, id]));
+  const printed = printDefinitions(program, wanted, new Set(takenNames(model)));
+  if (printed.kind !== "printed") return [printed.reason];
+  const text = ["---- MODULE RoundTrip ----", `EXTENDS ${program.name}`, ...printed.lines, "====", ""].join("\n");
+  const declared = printed.constants.map(({ name, value }) => `${name} = ${value.name}`);
+  const { constants } = parseConfig(`CONSTANTS ${declared.join(" ")}`, "").config;
+  const config = model.config && withLocalOverrides(model, model.config);
+  const { lowered, errors } = readBeside(
+    model,
+    text,
+    config && { ...config, constants: [...config.constants, ...constants] },
+  );
+  if (lowered === null) return errors;
+  const comparison = new ProgramComparison(program, lowered.program);
+  return definitions.flatMap(({ name, parameters, body }, i) => {
+    const again = lowered.find(`Printed${i}`) ?? expect.unreachable("it is defined");
+    const locals = new Map(parameters.map(({ id }, j) => [id, again.parameters[j].id]));
+    return comparison.difference(body, again.body, locals) === null ? [] : [`${name} differs`];
+  });
 }
 
 function readBeside({ files, host, request }: Model, text: string, config: Config | null) {

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { diskHost } from "../../src/frontend/model/disk-host.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
-import { closedBody, roundTrip, writtenDefinitions } from "./round-trip.ts";
+import { closedBody, definitionFaults, roundTrip, writtenDefinitions } from "./round-trip.ts";
 
 /** TALUS_CHECKOUT names a folder of other specs, where unreadable modules and unprintable definitions are only counted. */
 const checkout = process.env.TALUS_CHECKOUT;
@@ -23,6 +23,12 @@ test("every definition of the specs is the same after printing and parsing", () 
     const result = roundTrip(model, exprs, { width: i % 2 === 0 ? 100 : 30 });
     faults.push(...result.faults.slice(0, 2).map((fault) => `${file}: ${fault}`));
     unprintable.push(...result.unprintable);
+    // the definitions of the root module reach the hidden ones
+    const written = writtenDefinitions(model.lowered.program);
+    if (written.some(({ local, instance }) => local === true || instance !== undefined)) {
+      const own = written.filter(({ name, id }) => model.lowered?.find(name)?.id === id);
+      faults.push(...definitionFaults(model, own).map((fault) => `${file}: ${fault}`));
+    }
     modules++;
     definitions += exprs.length;
   }

@@ -39,6 +39,11 @@ test.each<Row>([
   ["d76f9f1", "merge jobs", complete],
   ["d76f9f1", "merge jobs-violated", violated],
   ["dd2316c", "test Lock.cfg Lock_Bug.cfg Table.cfg", { code: 0, models: [{ states: 9 }, {}, { states: 3 }] }],
+  [
+    "dd2316c",
+    "induct Relay_Arrives_proof.tla --inv InductiveInvariant --safety NoReturn",
+    { code: 0, verdict: "proved" },
+  ],
   ["dd2316c", "merge jobs", { verdict: "unknown", warnings: [{ code: "W753" }] }],
   ["dd2316c", "merge jobs --accept-other-builds", complete],
   ["dd2316c", "merge jobs-violated", violated],

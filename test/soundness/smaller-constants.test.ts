@@ -50,3 +50,20 @@ test("an error of a smaller instance is not announced as one of the model", asyn
   expect(notes.filter((text) => text.includes("An error is reachable"))).not.toEqual([]);
   expect(notes.filter((text) => text.startsWith("An error is reachable"))).toEqual([]);
 });
+
+const inner = String.raw`---- MODULE Inner ----
+VARIABLE x
+Node == {"a", "b", "c", "d", "e", "f"}
+Init == x = {}
+Next == \E n \in Node : x' = x \union {n}
+Inv == x \subseteq Node
+====`;
+
+test.each([
+  ["a named instance", ["M == INSTANCE Inner", "First == M!Init", "Step == M!Next", "Safe == M!Inv"], "M!Node"],
+  ["an unnamed instance", ["INSTANCE Inner", "First == Init", "Step == Next", "Safe == Inv"], "Node"],
+])("a set of strings in %s is resized", async (_, lines, set) => {
+  const model = modelOfLines(["VARIABLE x", ...lines], "INIT First NEXT Step INVARIANT Safe", { "Inner.tla": inner });
+  const report = await proveSmaller(model, pose(model).problem ?? expect.unreachable("it is valid"), {}, begin({}), 1);
+  expect(report?.verdict).toMatchObject({ kind: "proved", anySize: { sets: [set] }, restsOn: "first-order-encoding" });
+});

@@ -46,8 +46,10 @@ export async function proveSmaller(
     last = await proveModel(smallerModel(model, smaller), smaller.problem, options, own, { workers, isForAll: true });
     const proof = allVerdicts(last).find((v) => v.kind === "proved");
     if (proof === undefined) return null;
-    if (names.every((name) => proof.anySize?.sets.includes(name)))
-      return transferred(last, { anySize: proof.anySize, restsOn: "first-order-encoding" });
+    // the certificate's configuration assigns `I!S` as S; two sets of one name are not free
+    const sets = proof.anySize?.sets.map((set) => names.find((name) => name.endsWith(`!${set}`)) ?? set) ?? [];
+    if (proof.anySize !== undefined && names.every((name) => sets.includes(name)))
+      return transferred(last, { anySize: { ...proof.anySize, sets }, restsOn: "first-order-encoding" });
   }
   if (last?.details.certificate === undefined) return null;
   run.reporter.note("Checking the invariant at the configured size.");
