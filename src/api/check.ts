@@ -36,14 +36,19 @@ async function checkAsTlc(model: Model, options: CheckOptions): Promise<Checked>
     onDraft: options.onDraft && ((draft, left) => options.onDraft?.(warned(draft), left)),
   };
   const [copy, bound] = [copyOf(model), boundOf(options)];
+  const explained = async (answer: Checked): Promise<Checked> => {
+    // The bounded search explains its own counterexample.
+    if (options.explain !== true || answer.details.explanation !== undefined) return answer;
+    const { withExplanation } = await import("../portfolio/commands/bounded.ts");
+    return withExplanation(answer, problem, options, run);
+  };
   if ((names.length === 1 && options.elsewhere === undefined) || problem.init === null || copy === null)
-    return warned(reportBound({ ...(await engines[names[0]](model, { ...own, bound })), command: "check" }, bound));
+    return explained(
+      warned(reportBound({ ...(await engines[names[0]](model, { ...own, bound })), command: "check" }, bound)),
+    );
   const wrongView = await errorsOfView(model, options);
   if (wrongView.length > 0) return refused("check", model, [...posed.diagnostics, ...wrongView], run);
-  const answer = warned(await runCheck({ model, posed, problem, run, copy }, names, own));
-  if (options.explain !== true) return answer;
-  const { withExplanation } = await import("../portfolio/commands/bounded.ts");
-  return withExplanation(answer, problem, options, run);
+  return explained(warned(await runCheck({ model, posed, problem, run, copy }, names, own)));
 }
 
 /** The engine that reads the view may start too late to reject it. */

@@ -36,9 +36,13 @@ interface Obligation {
 
 const maxInstances = 200;
 
+/** Judging a formula is quadratic in the length of the lasso, and that work is not counted. */
+const maxStates = 2000;
+
 /** Narrows a temporal property that the lasso violates to one instance and one state predicate. Null if it has another
- *  form, such as a fairness condition, or if that takes more than `tuning.budgets.starvation`. */
+ *  form, such as a fairness condition, if the lasso is very long, or if that takes more than `tuning.budgets.starvation`. */
 export function starvationOf(problem: Problem, trace: Trace, property: string, sources: Sources): Starvation | null {
+  if (trace.states.length > maxStates) return null;
   const formulas = problem.liveness.filter(({ name }) => name === property).map(({ expr }) => ({ expr, frames: [] }));
   const search = (): Starvation | null => {
     const lasso = new Lasso(problem, trace, sources);

@@ -1,4 +1,6 @@
 import { expect, test } from "vitest";
+import { explain } from "../../../src/api/explain.ts";
+import { toJson } from "../../../src/api/report/index.ts";
 import { scripted, section, specs } from "./explained.ts";
 
 const staleRead = "Write Forward(1) Apply(2) Ack(1) Read(c1,1)";
@@ -27,6 +29,14 @@ test("a refinement through two instances speaks of the innermost module", () => 
       "Nearest action: L!R!Read(c1)",
     ]),
   );
+});
+
+test("the counterexample of the explicit search alone is explained, with the refinement in the JSON", async () => {
+  const { model } = scripted(specs, "Chain.tla", "");
+  const answer = await explain(model, { engines: ["explore"], workers: 1 });
+  expect(toJson(answer).explanation).toMatchObject({
+    why: { kind: "property", reason: expect.anything(), refinement: { module: "Log", action: "L!Read(c1)" } },
+  });
 });
 
 const abstract = String.raw`---- MODULE A ----
