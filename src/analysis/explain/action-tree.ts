@@ -14,6 +14,8 @@ export type ActionTree =
   | {
       readonly kind: "choice";
       readonly slot: VariableId;
+      /** The slot of the label's argument that records this choice, if there is one. */
+      readonly given: VariableId | null;
       readonly set: Expr;
       readonly member: Expr;
       readonly test: Expr;
@@ -43,6 +45,8 @@ interface Position {
   /** No other conjunct changes a variable. */
   readonly isAlone: boolean;
   readonly usedSlots: number;
+  /** The label, while the part lies openly in its definition: an action there would have been the label itself. */
+  readonly label: ActionLabel | null;
 }
 
 /** Builds the action trees of one next-state relation. */
@@ -73,9 +77,8 @@ export class ActionTrees {
     );
     const usedSlots = label.arguments.length;
     if (usedSlots > slotCount) return null;
-    const position = { isOpen: false, isAlternative: true, isAlone: true, usedSlots };
-    const fromNext = (): ActionTree | null =>
-      this.#tree({ expr: this.#next, frames: [] }, { ...position, isOpen: true });
+    const position = { isOpen: true, isAlternative: true, isAlone: true, usedSlots, label: null };
+    const fromNext = (): ActionTree | null => this.#tree({ expr: this.#next, frames: [] }, position);
     if (definition === undefined) return fromNext();
     const { parameters, body } = definition;
     const definitions = parameters.map(({ id, name }, i) =>
@@ -83,7 +86,7 @@ export class ActionTrees {
     );
     const part: Part = { expr: body, frames: [{ kind: "definitions", definitions, isLet: false }] };
     const isRoot = this.#next.kind === "apply" && this.#next.definition === definition.id;
-    const tree = this.#tree(part, { ...position, isAlternative: isRoot });
+    const tree = this.#tree(part, { ...position, isAlternative: isRoot, label });
     // A label omits the arguments that have no value, such as actions; only the caller knows those.
     if (parameters.length <= usedSlots) return tree;
     const takesAction = (e: Expr): boolean =>
@@ -107,7 +110,7 @@ export class ActionTrees {
       case "if":
       case "case": {
         const branches = subactions(expr).map((item): [Expr, Expr] => [only(expr, item), item]);
-        return this.#branches(branches, frames, { ...position, isOpen: false, isAlternative: true });
+        return this.#branches(branches, frames, { ...position, isOpen: false, label: null, isAlternative: true });
       }
       case "box-action":
       case "angle-action":
@@ -139,7 +142,7 @@ export class ActionTrees {
   #conjunction(items: readonly Expr[], frames: readonly Frame[], position: Position): ActionTree | null {
     if (items.length === 1) return this.#tree({ expr: items[0], frames }, position);
     const changing = items.filter((expr) => mayChange(assignedVariables(this.#program, { expr, frames })));
-    const inside = { ...position, isOpen: false, isAlone: position.isAlone && changing.length === 1 };
+    const inside = { ...position, isOpen: false, label: null, isAlone: position.isAlone && changing.length === 1 };
     const trees = changing.flatMap((expr) => this.#tree({ expr, frames }, inside) ?? []);
     return trees.length === 1 ? trees[0] : null;
   }
@@ -156,9 +159,11 @@ export class ActionTrees {
     if (tree === null) return null;
     const test: Expr = rest.length === 0 ? body : { kind: "exists", bindings: rest, body, span: body.span };
     const member: Expr = { kind: "builtin", operator: "\\in", arguments: [bound.body, set], span: set.span };
+    const given = position.label?.arguments.findIndex(({ name }) => name === variable.name) ?? -1;
     return {
       kind: "choice",
       slot,
+      given: given < 0 ? null : slotOf(this.#program, given),
       set: close({ expr: set, frames }),
       member: close({ expr: member, frames }),
       test: close({ expr: test, frames: inner }),
@@ -171,6 +176,7 @@ export class ActionTrees {
     frames: readonly Frame[],
     position: Position,
   ): ActionTree | null {
+    if (position.label !== null) return null;
     const definition = this.#program.definitions[expr.definition];
     const body = unfold(this.#program, { expr, frames });
     if (body === null || !(position.isOpen || this.#isAction(definition, body, position))) return null;

@@ -49,6 +49,8 @@ class StepNamer {
   readonly #known = new Map<string, Map<number, ActionTree | null>>();
   /** Tests and sets that were too large to enumerate once. */
   readonly #wide = new Set<Expr>();
+  /** Those that were cheap in one step; only the budget of the whole trace limits them afterwards. */
+  readonly #cheap = new Set<Expr>();
   #levelled: Levelled | null = null;
 
   constructor(program: Program, next: Expr) {
@@ -110,6 +112,12 @@ class StepNamer {
         return taken === undefined ? null : this.#walk(taken.tree, step);
       }
       case "choice": {
+        if (tree.given !== null) {
+          step.before[tree.slot] = step.before[tree.given];
+          step.after[tree.slot] = step.before[tree.given];
+          const holds = this.#value(tree.member, step) === true && this.#value(tree.test, step) === true;
+          return holds ? this.#walk(tree.tree, step) : null;
+        }
         const set = this.#wide.has(tree.set) ? null : this.#value(tree.set, step);
         const elements = typeof set === "object" && set?.kind === "set" ? set.elements : null;
         if (elements === null || elements.length > tuning.integers.maxNarrow) this.#wide.add(tree.set);
@@ -142,8 +150,12 @@ class StepNamer {
     const isWide = this.#wide.has(expr);
     try {
       if (isWide) return evaluator.step(expr, before, after, step.witnesses());
+      if (this.#cheap.has(expr)) return evaluator.step(expr, before, after);
       const { result } = metered(tuning.budgets.stepChoice * ticksPerSecond, () => evaluator.step(expr, before, after));
-      if (result !== undefined) return result;
+      if (result !== undefined) {
+        this.#cheap.add(expr);
+        return result;
+      }
     } catch (error) {
       if (!(error instanceof EvaluationError)) throw error;
       if (isWide || !isUnlistable(error.diagnostic)) return null;

@@ -11,7 +11,7 @@ import type {
   Starvation,
   Why,
 } from "../../analysis/explain/index.ts";
-import { actionText, changesAt, type Trace } from "../../core/trace/index.ts";
+import { actionText, changeLines, changesAt, changesOf, placeText, type Trace } from "../../core/trace/index.ts";
 import { fairnessSentences, starvationSentences } from "./fairness.ts";
 import type { RaceJson } from "./race-events.ts";
 import { printValue, type Value } from "../../core/value/index.ts";
@@ -48,6 +48,8 @@ export interface RefinementJson {
     readonly name: string;
     readonly before: string | null;
     readonly after: string | null;
+    /** The parts that change, such as `[c1]: 0 -> 1`; empty if the value changes as a whole. */
+    readonly changes: readonly string[];
   }[];
   readonly action: string;
   readonly reasons: readonly ReasonJson[];
@@ -206,6 +208,11 @@ export function starvationJson(starvation: Starvation): StarvationJson {
   return { process, goal, since, sentences: starvationSentences(starvation) };
 }
 
+function changedParts(before: Value, after: Value): readonly string[] {
+  const parts = changesOf(before, after).filter(({ kind, path }) => kind !== "becomes" || path.length > 0);
+  return parts.flatMap((change) => changeLines(placeText("", change.path), change, Infinity));
+}
+
 function refinementJson(refinement: Refinement, sources: Sources): RefinementJson {
   return {
     ...refinement,
@@ -213,6 +220,7 @@ function refinementJson(refinement: Refinement, sources: Sources): RefinementJso
       name,
       before: textOrNull(before),
       after: textOrNull(after),
+      changes: before === null || after === null ? [] : changedParts(before, after),
     })),
     reasons: refinement.reasons.map((reason) => reasonJson(reason, sources)),
   };

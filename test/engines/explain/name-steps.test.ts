@@ -38,6 +38,13 @@ Next == \E i \in 1..2 : Any(i)`;
 test.each<readonly string[]>([
   ["an action behind a wrapper, but not its helper", wrapper, "Any(2) Any(1)", "Ask(2, 1) Ask(1, 2)"],
   [
+    "a step that other actions and arguments allow too",
+    String.raw`Idle(i) == term' = 0 * i /\ UNCHANGED <<net, votes>>  Stay == term' = 0 /\ UNCHANGED <<net, votes, n>>
+Next == Stay \/ \E i \in 1..2 : Idle(i) /\ n' = n`,
+    "Next(2)",
+    "Idle(2)",
+  ],
+  [
     "a counting wrapper",
     String.raw`MCPing(i) == n < 2 /\ B!Ping(i) /\ n' = n + 1  Next == MCPing(1)`,
     "MCPing",

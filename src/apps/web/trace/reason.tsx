@@ -68,11 +68,17 @@ export function failingPlaces(why: WhyJson): readonly string[] {
   }
 }
 
-/** The abstract state around the failing step, and the abstract action that comes nearest. */
+/** The abstract action that comes nearest, and the abstract state around the failing step. */
 function Refinement({ refinement, onPlace }: { readonly refinement: RefinementJson; readonly onPlace: OnPlace }) {
   const { module, variables, action, reasons, others } = refinement;
   return (
     <>
+      <p>
+        Nearest action: <code>{action}</code>
+      </p>
+      {reasons.map((reason, i) => (
+        <Reason key={i} reason={reason} onPlace={onPlace} />
+      ))}
       <table class="abstract">
         <thead>
           <tr>
@@ -82,7 +88,7 @@ function Refinement({ refinement, onPlace }: { readonly refinement: RefinementJs
           </tr>
         </thead>
         <tbody>
-          {variables.map(({ name, before, after }) => (
+          {variables.map(({ name, before, after, changes }) => (
             <tr key={name}>
               <th scope="row">{name}</th>
               <td>
@@ -92,19 +98,26 @@ function Refinement({ refinement, onPlace }: { readonly refinement: RefinementJs
                 <td class="note">unchanged</td>
               ) : (
                 <td class="changed">
-                  <LongText text={after ?? "no value"} />
+                  {changes.length === 0 ? (
+                    <LongText text={after ?? "no value"} />
+                  ) : (
+                    <details>
+                      <summary>
+                        {changes.map((text) => (
+                          <code key={text} class="part">
+                            {keepArrows(text)}
+                          </code>
+                        ))}
+                      </summary>
+                      <code>{keepArrows(after ?? "")}</code>
+                    </details>
+                  )}
                 </td>
               )}
             </tr>
           ))}
         </tbody>
       </table>
-      <p>
-        Nearest action: <code>{action}</code>
-      </p>
-      {reasons.map((reason, i) => (
-        <Reason key={i} reason={reason} onPlace={onPlace} />
-      ))}
       {others.length > 0 && <p class="note">Further off: {others.join(", ")}</p>}
     </>
   );
