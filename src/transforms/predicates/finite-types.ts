@@ -7,8 +7,8 @@ import { levelOf } from "../../frontend/lower/levels.ts";
 import { splitConjuncts } from "../../eval/problem/split-conjuncts.ts";
 import { statedPredicates } from "./stated-predicates.ts";
 
-/** Returns a finite set for each variable, from the shortest conjunct `x \in S` of a predicate of the spec; null if some
- *  variable has none. Whether the variable stays in the set is not known. */
+/** Returns a finite set for each variable, from the shortest conjunct `x \in S` or `x \subseteq S` of a predicate of the
+ *  spec; null if some variable has none. Whether the variable stays in the set is not known. */
 export function finiteTypes(lowered: Lowered, problem: Problem, evaluator: Evaluator): readonly Expr[] | null {
   const { program } = problem;
   const found = new Map<VariableId, Expr>();
@@ -22,9 +22,11 @@ export function finiteTypes(lowered: Lowered, problem: Problem, evaluator: Evalu
     }
   };
   for (const { expr } of statedPredicates(lowered, problem).flatMap((one) => splitConjuncts(program, one))) {
-    if (expr.kind !== "builtin" || expr.operator !== "\\in") continue;
-    const [left, set] = expr.arguments;
-    if (left.kind !== "variable" || set.kind === "lambda" || levelOf(program, set) > 0 || !isFinite(set)) continue;
+    if (expr.kind !== "builtin" || (expr.operator !== "\\in" && expr.operator !== "\\subseteq")) continue;
+    const [left, right] = expr.arguments;
+    if (left.kind !== "variable" || right.kind === "lambda") continue;
+    const set = expr.operator === "\\in" ? right : call("SUBSET", right);
+    if (levelOf(program, set) > 0 || !isFinite(set)) continue;
     const known = found.get(left.variable);
     if (known === undefined || sizeOf(set) < sizeOf(known)) found.set(left.variable, set);
   }
