@@ -4,7 +4,7 @@ import { bareResult, type Result } from "../eval/verdict/result.ts";
 import { type Attempt, depthOf, ranked, isShortest, refusalIn, violationsIn } from "./attempt.ts";
 import { findingsOf } from "./findings-of.ts";
 import { hasSeenAll } from "./end-of-run.ts";
-import { onlyFindsViolations } from "./traits.ts";
+import { coversBehaviours, onlyFindsViolations } from "./traits.ts";
 
 /** Why a run ended while strategies were at work: the clock, Ctrl-C, or its counted budget. */
 type Cut = "timeout" | "interrupted" | "budget";
@@ -58,7 +58,13 @@ function undecided(states: readonly Attempt[], cut: Cut): Result<Details> {
   // all engines reject the same temporal formulas, so prefer one that has also covered every reachable state
   const complete = states.find((s) => hasSeenAll(s) && rejectsFormula(s.answer))?.answer;
   const given = rejectsFormula(first) ? (complete ?? first) : first;
-  const verdict = given?.verdict.kind === "unknown" ? given.verdict : reasonOf(states, cut);
+  // what another engine does not support, such as Gen, is not why the bounded search has no answer yet
+  const isCut =
+    cut !== "budget" &&
+    !rejectsFormula(given) &&
+    states.some((s) => coversBehaviours(s) && s.isRunning && s.answer === null);
+  const own = given?.verdict.kind === "unknown" ? given.verdict : null;
+  const verdict = own === null || (isCut && own.reason === "incomplete") ? reasonOf(states, cut) : own;
   return {
     ...(given ?? bareResult(verdict)),
     verdict: { ...verdict, depth: Math.max(verdict.depth, depth) },

@@ -4,6 +4,9 @@ import { Budget } from "../../src/runtime/index.ts";
 import { checkBounded } from "../../src/engines/bmc/index.ts";
 import { silentReporter } from "../../src/eval/verdict/report.ts";
 import { withGenerators } from "../../src/frontend/generate/index.ts";
+import { memoryHost } from "../../src/frontend/model/memory-host.ts";
+import { readModel } from "../../src/frontend/model/read-model.ts";
+import { bounded } from "../../src/portfolio/commands/bounded.ts";
 import { problemOf } from "../fuzz/problem-of.ts";
 
 const config = "INIT Init\nNEXT Next\nINVARIANT Inv\nCHECK_DEADLOCK FALSE\n";
@@ -78,6 +81,17 @@ const rows: readonly (readonly [init: string, inv: string, ...expected: string[]
   ["x = Gen(1)", 'x \\in {"a"} \\X Int => x[2] < 5', "violated 0", '{"a"} \\X Int'],
   ["LET g == Gen(2) IN x = g \\cup {0}", "x # {0, 5, 6}", "violated 0", "{x \\in SUBSET Int : Cardinality(x) <= 2}"],
   ["\\E g \\in {Gen(2)} : x = g \\cup {0}", "x # {0, 5, 6}", "violated 0", "{x \\in SUBSET Int : Cardinality(x) <= 2}"],
+  // inside a value
+  ["x = [k \\in {1, 2} |-> Gen(1)]", "x[1] + 1 # x[2]", "violated 0", "Int"],
+  ["x = [i \\in {1, 2}, j \\in {3, 4} |-> Gen(1)]", "x[1, 3] + 1 # x[1, 4]", "violated 0", "Int"],
+  ["x = [i \\in {1, 2} |-> [j \\in {3} |-> Gen(1)]]", "x[1][3] + 1 # x[2][3]", "violated 0", "Int"],
+  ["x = {k + Gen(1) : k \\in {1, 2}}", "Cardinality(x) = 2", "violated 0", "Int"],
+  ["x = [a |-> Gen(1), b |-> Gen(1)]", "x.a # 5 \\/ x.b", "violated 0", "Int", "BOOLEAN"],
+  ["x = [<<0, 0>> EXCEPT ![1] = @ + Gen(1)]", "x[2] = 0", "holds 2", "Int"],
+  ["x = LET g == Gen(1) IN <<g, g>>", "x[1] - x[2] = 0", "holds 2", "Int"],
+  ["x = <<Entry(1), Entry(2)>>", "x[1].n + 1 # x[2].n", "violated 0", "Int"],
+  ["x = [k \\in {1, 2} |-> Entry(k)]", "x[2].id = 2 /\\ x[1].n * 0 = 0", "holds 2", "Int"],
+  ["x \\in {0} \\cup Gen(2)", "x # 7", "violated 0", "{x \\in SUBSET Int : Cardinality(x) <= 2}"],
   // few elements of a large set
   ["x \\in {s \\in SUBSET ((1..20) \\X (1..20)) : Cardinality(s) <= 3}", "Cardinality(x) < 4", "holds 2"],
   [
@@ -96,9 +110,47 @@ const rows: readonly (readonly [init: string, inv: string, ...expected: string[]
 
 test.each(rows)("%s, where %s", async (init, inv, ...expected) => {
   const typed = init.includes("TypeOK") ? 'TypeOK == \\A m \\in x : m.kind \\in {"a", "b"} /\\ m.to \\in Int\n' : "";
-  expect(await check(`VARIABLE x\n${typed}Init == ${init}\nNext == UNCHANGED x\nInv == ${inv}`)).toStrictEqual(
+  const entry = init.includes("Entry") ? "Entry(id) == [id |-> id, n |-> Gen(1)]\n" : "";
+  expect(await check(`VARIABLE x\n${typed}${entry}Init == ${init}\nNext == UNCHANGED x\nInv == ${inv}`)).toStrictEqual(
     expected,
   );
+});
+
+test.each([
+  ["its set depends on a bound variable", "x = [i \\in {1, 2} |-> [j \\in 1..i |-> 1 + Gen(1)]]", "TRUE"],
+  ["it is under a quantifier", "x = \\A i \\in {1, 2} : i = Gen(1)", "TRUE"],
+  ["its set could fail outside a branch", "x = IF TRUE THEN [i \\in 1..(1 + 1) |-> 1 + Gen(1)] ELSE <<>>", "TRUE"],
+  ["it is in an invariant", "x = 1", "x = 1 + Gen(1)"],
+])("Gen is not a choice if %s", async (_, init, inv) => {
+  const [verdict] = await check(`VARIABLE x\nInit == ${init}\nNext == UNCHANGED x\nInv == ${inv}`);
+  expect(verdict).toBe("unknown -1");
+});
+
+/** The verdict of the command for a variable with an annotation. */
+async function annotated(comment: string, init: string, inv: string): Promise<string> {
+  const text = `---- MODULE Spec ----\nEXTENDS Integers, FiniteSets, Apalache\nVARIABLE\n${comment}\nx
+Init == ${init}\nNext == UNCHANGED x\nInv == ${inv}\n====`;
+  const model = readModel({ spec: "Spec.tla" }, memoryHost({ "Spec.tla": text, "Spec.cfg": config }));
+  return (await bounded(model, { length: 0 })).verdict.kind;
+}
+
+test.each([
+  "\\* @type: Set({ id: Int });",
+  "\\* @type: Set([id: Str, flag: Bool]);",
+  "\\* @type: Set({ id: PROC,  \\* who; me\n\\* n: Int });",
+  "(* @typeAlias: item = {\n  \\* in grams; at least one\n  weight: Int \\* net\n};\n@type: Set($item); *)",
+  "(*\n\\* @type: Set(\n\\*   Int);\n*)",
+])("every command takes the type of Gen from %j", async (comment) => {
+  expect(await annotated(comment, "x = Gen(2)", "Cardinality(x) < 2")).toBe("violated");
+});
+
+test("nested sets of narrow integers are chosen, not enumerated", async () => {
+  const boxes = "x = Gen(3) /\\ x \\in [1..2 -> SUBSET [row : 1..8, col : 1..8]]";
+  expect(await annotated("", boxes, "\\A c \\in x[1] : c.row <= 8")).toBe("holds");
+  expect(await annotated("", boxes, "Cardinality(x[1]) < 3")).toBe("violated");
+  const nested = "x = Gen(2) /\\ \\A a \\in x : \\A b \\in a : \\A c \\in b : c.by \\in 0..3 /\\ c.d \\in 1..3";
+  expect(await annotated("", nested, "\\A a \\in x : \\A b \\in a : Cardinality(b) <= 2")).toBe("holds");
+  expect(await annotated("", nested, "Cardinality(UNION UNION x) < 8")).toBe("violated");
 });
 
 test("a step may generate, and uses in other formulas count", async () => {

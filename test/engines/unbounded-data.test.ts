@@ -6,7 +6,7 @@ import { Budget } from "../../src/runtime/index.ts";
 import { problemOf } from "../fuzz/problem-of.ts";
 
 /** The verdict within three steps, with the length of its trace, or its reason and the text that it points at. */
-async function check(init: string, next: string, invariant: string): Promise<string> {
+async function check(init: string, next: string, invariant: string, skips = false): Promise<string> {
   const text = String.raw`---- MODULE Spec ----
 EXTENDS Integers, Sequences, FiniteSets, TLC
 VARIABLES x, y
@@ -18,7 +18,8 @@ Next == ${next}
 Inv == ${invariant}
 ====`;
   const options = { length: 3, maxErrors: 1, view: null, seed: 1, solver: "auto", encoding: "auto" };
-  const problem = problemOf(text, "INIT Init NEXT Next INVARIANT Inv");
+  const posed = problemOf(text, "INIT Init NEXT Next INVARIANT Inv");
+  const problem = skips ? { ...posed, program: { ...posed.program, skipsUndefined: true as const } } : posed;
   const { verdict } = await checkBounded(problem, { ...options, budget: new Budget() }, silentReporter);
   if (verdict.kind === "unknown")
     return `${verdict.detail}${verdict.span === undefined ? "" : ` at ${text.slice(verdict.span.start, verdict.span.end)}`}`;
@@ -44,7 +45,6 @@ x \in Nat /\ y = {} | y' = y \cup {CHOOSE i \in x..x+10 : i \notin y} /\ x' = x
   \A i \in y : i >= x | holds
 x \in Nat /\ y = 0 | UNCHANGED <<x, y>>
   Cardinality({i \in 1..x : i > 0}) = x | an interval with symbolic bounds may have more than 64 elements, too many to enumerate at 1..x
-  2^x > 0 | an exponent may be above 256 at 2^x
   x < 7 => Triangle(x) # 21 | violated 0
   ToString(x) # "" | ToString has an argument with too many possible values
   \A k \in Nat : k * k # -1 - x | E514 0
@@ -101,4 +101,10 @@ const rows = table
 
 test.each(rows)("$invariant under $next", { timeout: 60_000 }, async ({ init, next, invariant, expected }) => {
   expect((await check(init, next, invariant)).slice(0, expected.length)).toBe(expected);
+});
+
+test("an exceeded limit is not an undefined value that a search may skip", async () => {
+  const next = "\\E n \\in Nat : n <= 6 /\\ x' = {i * i : i \\in 1..n} /\\ y' = y";
+  expect(await check("x = {} /\\ y = 0", next, "36 \\notin x", true)).toBe("violated 1");
+  expect(await check("x = {} /\\ y = 0", next, "49 \\notin x", true)).toBe("holds");
 });

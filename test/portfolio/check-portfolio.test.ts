@@ -286,6 +286,13 @@ test.each<{
     seconds: 7,
   },
   {
+    what: "the time limit is the reason, not what another engine does not support",
+    script: { bounded: [[2, "step 4"]], explore: [[1, "unknown"]] },
+    limit: 7,
+    verdict: "unknown timeout 4",
+    seconds: 7,
+  },
+  {
     what: "with a time limit the others have all of it",
     script: { bounded: [[1, "bounded 10"]] },
     limit: 20,

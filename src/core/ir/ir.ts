@@ -189,7 +189,14 @@ export type Expr =
       readonly span: Span;
     }
   | { readonly kind: "set"; readonly elements: readonly Expr[]; readonly span: Span }
-  | { readonly kind: "filter"; readonly binding: Binding; readonly body: Expr; readonly span: Span }
+  /** `isGenerated`: it is the size bound of a `Gen`, whose elements are chosen and never enumerated. */
+  | {
+      readonly kind: "filter";
+      readonly binding: Binding;
+      readonly body: Expr;
+      readonly isGenerated?: true;
+      readonly span: Span;
+    }
   | { readonly kind: "map"; readonly bindings: readonly Binding[]; readonly body: Expr; readonly span: Span }
   /** With several bindings the domain is the product and keys are tuples. `self` is bound in the body for `f[x \in S]
    *  == ... f[y] ...`. */

@@ -2,15 +2,18 @@ import { invariant } from "../../base/invariant.ts";
 import type { Span } from "../../base/span.ts";
 import { FALSE, TRUE, type Term, not } from "../../solver/term/term-table.ts";
 import { alternativesOf } from "./alternatives.ts";
+import { cardinality } from "./cardinality.ts";
 import { cellsOfSet } from "./cells.ts";
 import { type Context, type Failure, Unsupported, fail, under } from "./context.ts";
 import type { LazySet } from "./lazy-set.ts";
 import { enumerateInterval } from "./enumerate-interval.ts";
 import { equal } from "./equal.ts";
 import { isInfinite, unlistedIn } from "./infinite.ts";
+import { lessOrEqual } from "./integers.ts";
 import { member } from "./member.ts";
 import { scalarsOf } from "./merge.ts";
 import { mayBeMixed, requireAlike } from "./mixed.ts";
+import { mostElements } from "./most-elements.ts";
 import { type ValueSort, comparable, isScalar, isSet, partsOf, sortOf, sortOfPart } from "./parts.ts";
 import { emptyPath } from "./path.ts";
 import type { FunctionCell, Guarded, Lazy, PlainSym, Sym } from "./sym.ts";
@@ -196,7 +199,7 @@ function expandForm(cx: Context, set: LazySet, span: Span): PlainSym {
       );
     }
     case "bounded":
-      if (!isInfinite(set.set)) throw new Unsupported("a set of sets is too large to enumerate", span);
+      if (!isInfinite(set.set)) return asSet(smallSubsets(cx, set, span));
       fail(cx, TRUE, "infinite", span);
       return asSet(m.set([]));
     case "intersection":
@@ -214,6 +217,13 @@ function expandForm(cx: Context, set: LazySet, span: Span): PlainSym {
 function asSet(s: Sym): PlainSym {
   invariant(s.kind !== "union", "an enumerated set is not a union of kinds");
   return s;
+}
+
+function smallSubsets(cx: Context, { set, most }: Extract<LazySet, { kind: "bounded" }>, span: Span): Sym {
+  if (mostElements(cx.m, set) > cx.machine.limits.enumeration)
+    throw new Unsupported("a set of sets is too large to enumerate", span);
+  const isSmall = (s: Sym): Term => lessOrEqual(cx, cardinality(cx, s, span), cx.m.ground(most), span);
+  return cx.m.set(elementsOf(cx, set, span).map((c) => ({ ...c, guard: cx.m.terms.and(c.guard, isSmall(c.value)) })));
 }
 
 function powerset(cx: Context, base: readonly Guarded<Sym>[], span: Span): Sym {

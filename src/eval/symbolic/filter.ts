@@ -13,7 +13,7 @@ type Filter = Extract<Expr, { kind: "filter" }>;
 
 /** {x \in S : P(x)}: the cells of S that satisfy P; of an infinite S what is left is not listed either. */
 export function evaluateFilter(cx: Context, e: Filter): Sym {
-  const bounded = boundedFilter(cx, e.binding, e.body);
+  const bounded = boundedFilter(cx, e.binding, e.body, e.isGenerated);
   if (bounded !== null) return bounded;
   const set = evaluate(cx, e.binding.set);
   const parts = partsOf(set);

@@ -1,6 +1,8 @@
 import { invariant } from "../../base/invariant.ts";
 import type { Span } from "../../base/span.ts";
 import { FALSE, TRUE, type Term, type TermTable, not } from "../../solver/term/term-table.ts";
+import { areFew } from "./bounded-filter.ts";
+import { cardinality } from "./cardinality.ts";
 import { type Context, Unsupported, fail, under } from "./context.ts";
 import { elementsOf, listed, setOfCells } from "./expand.ts";
 import { functionOf } from "./functions.ts";
@@ -179,6 +181,11 @@ function pickBounded(
     set.kind === "lazy" && (set.set.kind === "powerset" || set.set.kind === "sequences"),
     "what is bounded is SUBSET S or Seq(S)",
   );
+  if (!isInfinite(set) && !areFew(most, mostElements(cx.m, set.set.base))) {
+    const { guard, value } = pick(cx, inputs, set, span);
+    const isSmall = lessOrEqual(cx, cardinality(cx, value, span), cx.m.ground(most), span);
+    return { guard: cx.m.terms.and(guard, isSmall), value };
+  }
   if (most > maxSize)
     throw new Unsupported(
       `a nondeterministic choice of up to ${most} elements from an infinite set; the limit is ${maxSize}`,

@@ -13,11 +13,14 @@ export type Generator = Extract<Expr, { kind: "apply" }>;
 /** What Gen is replaced by: the set that its value is chosen from. `equal`: what is made equal to the value, if it is. */
 export type Replace = (generator: Generator, equal: Expr | null) => Expr;
 
+/** Returns `formula(value)` with the `Gen` inside `value` replaced; null if there is none. */
+export type Hoist = (value: Expr, formula: (value: Expr) => Expr) => Expr | null;
+
 /** `e` with `x = Gen(n)` and `x := Gen(n)` replaced by `x \in S`, `\E x \in {Gen(n)} : A` by `\E x \in S : A`, and `LET
- *  x == Gen(n) IN A` by `\E x \in S : A`, in the conjuncts, disjuncts and branches of a formula. An application
- *  elsewhere stays. Shares what it leaves unchanged. */
-export function replaceGenerators(program: Program, e: Expr, replace: Replace): Expr {
-  const inside = (x: Expr): Expr => replaceGenerators(program, x, replace);
+ *  x == Gen(n) IN A` by `\E x \in S : A`, in the conjuncts, disjuncts and branches of a formula. `hoist` gets the other
+ *  values that a variable is equated with or chosen from. An application elsewhere stays. Shares what it leaves unchanged. */
+export function replaceGenerators(program: Program, e: Expr, replace: Replace, hoist: Hoist): Expr {
+  const inside = (x: Expr): Expr => replaceGenerators(program, x, replace, hoist);
   switch (e.kind) {
     case "and":
     case "or": {
@@ -43,23 +46,26 @@ export function replaceGenerators(program: Program, e: Expr, replace: Replace): 
       return other === e.other && arms.every((arm, i) => arm === e.arms[i]) ? e : { ...e, arms, other };
     }
     case "let":
-      return replaceInLet(program, e, replace);
+      return replaceInLet(program, e, replace, inside);
     case "box-action":
     case "angle-action":
       return changed(e, "action", inside(e.action));
     case "builtin":
     case "apply":
-      return equation(program, e, replace);
+      return equation(program, e, replace, hoist);
     default:
       return e;
   }
 }
 
-function replaceInLet(program: Program, e: Extract<Expr, { kind: "let" }>, replace: Replace): Expr {
-  const definitions = e.definitions.map(
-    (d): LocalDefinition => changed(d, "body", replaceGenerators(program, d.body, replace)),
-  );
-  let body = replaceGenerators(program, e.body, replace);
+function replaceInLet(
+  program: Program,
+  e: Extract<Expr, { kind: "let" }>,
+  replace: Replace,
+  inside: (e: Expr) => Expr,
+): Expr {
+  const definitions = e.definitions.map((d): LocalDefinition => changed(d, "body", inside(d.body)));
+  let body = inside(e.body);
   const kept: LocalDefinition[] = [];
   for (const d of definitions.toReversed()) {
     const generator = d.parameters.length > 0 ? null : generatorOf(program, d.body);
@@ -78,15 +84,23 @@ function replaceInLet(program: Program, e: Extract<Expr, { kind: "let" }>, repla
 }
 
 /** `x = Gen(n)`, also written with the operator `:=` of Apalache. */
-function equation(program: Program, e: Extract<Expr, { kind: "builtin" | "apply" }>, replace: Replace): Expr {
+function equation(
+  program: Program,
+  e: Extract<Expr, { kind: "builtin" | "apply" }>,
+  replace: Replace,
+  hoist: Hoist,
+): Expr {
   const [left, right] = e.arguments;
   const isEquation =
     e.kind === "builtin" ? e.operator === "=" : /(?:^|!):=$/.test(program.definitions[e.definition].name);
-  if (!isEquation || e.arguments.length !== 2 || left.kind === "lambda" || right.kind === "lambda") return e;
-  const generator = generatorOf(program, right);
-  return generator === null
-    ? e
-    : { kind: "builtin", operator: "\\in", arguments: [left, replace(generator, left)], span: e.span };
+  const isChoice = e.kind === "builtin" && e.operator === "\\in";
+  if (!(isEquation || isChoice) || e.arguments.length !== 2 || left.kind === "lambda" || right.kind === "lambda")
+    return e;
+  const generator = isEquation ? generatorOf(program, right) : null;
+  if (generator !== null)
+    return { kind: "builtin", operator: "\\in", arguments: [left, replace(generator, left)], span: e.span };
+  const isAssignment = (left.kind === "prime" ? left.body : left).kind === "variable";
+  return (isAssignment ? hoist(right, (value) => ({ ...e, arguments: [left, value] })) : null) ?? e;
 }
 
 function generatorOf(program: Program, e: Expr): Generator | null {

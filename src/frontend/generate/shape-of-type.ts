@@ -1,25 +1,31 @@
 import type { Type } from "../../core/trace/type.ts";
-import { functionOf, integer, recordOf, setOf, truth, tupleOf, Unknown } from "./shape.ts";
+import { atom, functionOf, integer, recordOf, setOf, truth, tupleOf, Unknown } from "./shape.ts";
 
 /** A generated function needs a finite set of keys. Integer keys are these, and those that the spec writes. */
 const integerKeys = [-1, 0, 1, 2, 3];
 
-/** Returns the shape of the values of an annotated type. Variants and type variables stay unknown. */
-export function shapeOfType(type: Type, isKey = false): Unknown {
+/** Returns the shape of the values of an annotated type. Variants and type variables stay unknown. `invents`: each string and
+ *  uninterpreted type has two values besides those of the spec. */
+export function shapeOfType(type: Type, invents = false, isKey = false): Unknown {
+  const inner = (part: Type): Unknown => shapeOfType(part, invents);
   switch (type.kind) {
     case "name":
       if (type.name === "Int") return integer(...(isKey ? integerKeys : []));
-      return type.name === "Bool" ? truth() : new Unknown();
+      if (type.name === "Bool") return truth();
+      if (invents && type.name === "Str") return atom("s1", "s2");
+      return invents && /^[A-Z_][A-Z0-9_]*$/.test(type.name)
+        ? atom(`s1_OF_${type.name}`, `s2_OF_${type.name}`)
+        : new Unknown();
     case "Set":
-      return setOf(shapeOfType(type.element));
+      return setOf(inner(type.element));
     case "Seq":
-      return new Unknown({ kind: "sequence", element: shapeOfType(type.element) });
+      return new Unknown({ kind: "sequence", element: inner(type.element) });
     case "tuple":
-      return tupleOf(type.elements.map((one) => shapeOfType(one)));
+      return tupleOf(type.elements.map(inner));
     case "function":
-      return functionOf(shapeOfType(type.key, true), shapeOfType(type.value));
+      return functionOf(shapeOfType(type.key, invents, true), inner(type.value));
     case "record":
-      return recordOf([...type.fields].map(([name, field]) => [name, shapeOfType(field)]));
+      return recordOf([...type.fields].map(([name, field]) => [name, inner(field)]));
     case "variant":
       return new Unknown();
   }

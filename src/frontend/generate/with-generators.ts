@@ -4,7 +4,8 @@ import { localLimit } from "../../core/ir/shift-locals.ts";
 import type { Argument, Check, Expr, LocalId, Problem, Program } from "../../core/ir/ir.ts";
 import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
 import { generateDiagnostic } from "./catalogue.ts";
-import { type Generator, type Replace, isGenerator, replaceGenerators } from "./generators.ts";
+import { type Generator, type Hoist, type Replace, isGenerator, replaceGenerators } from "./generators.ts";
+import { hoistGenerators } from "./hoist-generators.ts";
 import { Inference } from "./infer.ts";
 import { type Described, describeType } from "./describe-type.ts";
 import { resolveType } from "./resolve-type.ts";
@@ -22,13 +23,15 @@ export interface Generated {
 
 /** The problem in which every `Gen(n)` that is chosen from a known shape is a choice from the set of its values of up
  *  to n elements, with a note for each that says so. Where no shape is found, evaluating `Gen` says why. `types`:
- *  annotations of variables, which count only where the uses alone give no shape. */
-export function withGenerators(problem: Problem, types?: Types): Generated {
+ *  returns the annotations of variables, which count only where the uses alone give no shape. */
+export function withGenerators(problem: Problem, types?: () => Types): Generated {
   const { program } = problem;
   if (!program.definitions.some((d) => isGenerator(program, d.id))) return { problem, near: null, diagnostics: [] };
   const checked = checkedFormulas(problem);
   const inferences = [inferFrom(program, checked), inferFrom(program, [...checked, ...otherDefinitions(program)])];
-  if (types !== undefined) inferences.push(inferFrom(program, checked, types));
+  const annotations = types?.();
+  if (annotations !== undefined && annotations.size > 0)
+    for (const invents of [false, true]) inferences.push(inferFrom(program, checked, annotations, invents));
   const fresh = freshLocals(program, checked);
   const describe = (generator: Generator, how: { readonly near: boolean; readonly any?: true }): Described | string => {
     const [size] = generator.arguments;
@@ -38,30 +41,29 @@ export function withGenerators(problem: Problem, types?: Types): Generated {
     return typeof type === "string" ? type : describeType(program, type, { maxSize, span: generator.span }, fresh);
   };
   const diagnostics = new Map<Generator, Diagnostic>();
-  const all = replaced(problem, (generator) => {
+  const all = replaced(problem, fresh, (generator) => {
     const set = describe(generator, { near: false });
     if (typeof set === "string") return refusal(generator, set);
     diagnostics.set(generator, generateDiagnostic("N341", { set: set.text }, generator.span));
     return set.expr;
   });
-  return { problem: all, near: nearProblem(problem, describe), diagnostics: [...diagnostics.values()] };
+  return { problem: all, near: nearProblem(problem, fresh, describe), diagnostics: [...diagnostics.values()] };
 }
 
 /** Only where Init makes variables equal to values of Gen, and nothing else generates: what holds of all initial states
  *  then holds of all that is generated. */
 function nearProblem(
   problem: Problem,
+  fresh: () => LocalId,
   describe: (generator: Generator, how: { readonly near: boolean; readonly any?: true }) => Described | string,
 ): Generated["near"] {
   const { program, init, next, checks, liveness } = problem;
   if (init === null || next === null) return null;
-  const within = (...list: readonly Expr[]): ReadonlySet<Argument> =>
-    new Set(list.flatMap((e) => [...reachable(e, (part) => evaluatedParts(part, program))]));
-  const ofInit = within(init);
-  const elsewhere = within(next, ...[...checks, ...liveness].map((named) => named.expr));
+  const ofInit = within(program, [init]);
+  const elsewhere = within(program, [next, ...[...checks, ...liveness].map((named) => named.expr)]);
   const ranges = new Map<string, Check>();
   let isEqual = true;
-  const near = replaced(problem, (generator, equal) => {
+  const near = replaced(problem, fresh, (generator, equal) => {
     const set = describe(generator, { near: true });
     if (typeof set === "string") return refusal(generator, set);
     if (!ofInit.has(generator) && !elsewhere.has(generator)) return set.expr;
@@ -80,9 +82,21 @@ function nearProblem(
   return isEqual && ranges.size > 0 ? { problem: near, ranges: [...ranges.values()] } : null;
 }
 
-function replaced(problem: Problem, replace: Replace): Problem {
-  const { program, init, next } = problem;
-  const inside = (e: Expr): Expr => replaceGenerators(program, e, replace);
+const within = (program: Program, formulas: readonly (Expr | null)[]): ReadonlySet<Argument> =>
+  new Set(formulas.flatMap((e) => (e === null ? [] : [...reachable(e, (part) => evaluatedParts(part, program))])));
+
+function replaced(problem: Problem, fresh: () => LocalId, replace: Replace): Problem {
+  const { program, init, next, checks } = problem;
+  const ofBehaviour = within(program, [init, next]);
+  const ofChecks = within(
+    program,
+    checks.map(({ expr }) => expr),
+  );
+  // a check has to hold for all values of Gen, so no \E may choose them there
+  const setOf = (generator: Generator): Expr | null =>
+    ofBehaviour.has(generator) && !ofChecks.has(generator) ? replace(generator, null) : null;
+  const hoist: Hoist = (value, formula) => hoistGenerators(program, value, formula, setOf, fresh);
+  const inside = (e: Expr): Expr => replaceGenerators(program, e, replace, hoist);
   const definitions = program.definitions.map((d) => (isGenerator(program, d.id) ? d : { ...d, body: inside(d.body) }));
   return {
     ...problem,
@@ -92,11 +106,11 @@ function replaced(problem: Problem, replace: Replace): Problem {
   };
 }
 
-function inferFrom(program: Program, formulas: readonly Expr[], types?: Types): Inference {
+function inferFrom(program: Program, formulas: readonly Expr[], types?: Types, invents = false): Inference {
   const inference = new Inference(program, (id) => isGenerator(program, id));
   for (const { id, name } of program.variables) {
     const type = types?.get(name);
-    if (type !== undefined) inference.declare(id, shapeOfType(type));
+    if (type !== undefined) inference.declare(id, shapeOfType(type, invents));
   }
   for (const e of formulas) inference.look(e);
   return inference;

@@ -44,11 +44,17 @@ function commentsBeforeTokens(text: string): ReadonlyMap<number, string> {
     if (match[0].startsWith('"')) continue;
     let end = match[0] === "(*" ? endOfBlock(text, opening.lastIndex) : opening.lastIndex;
     while (/\s/.test(text.charAt(end))) end++;
-    runs.set(end, (runs.get(match.index) ?? "") + text.slice(match.index, end));
+    runs.set(end, (runs.get(match.index) ?? "") + withoutRemarks(text.slice(match.index, end)));
     runs.delete(match.index);
     opening.lastIndex = end;
   }
   return runs;
+}
+
+/** Removes the line comments inside a comment, unless they hold the annotation, as in a block of commented lines. */
+function withoutRemarks(comment: string): string {
+  const rest = comment.slice(0, 2) + comment.slice(2).replaceAll(/\\\*.*/g, "");
+  return rest.includes("@type") || !comment.includes("@type") ? rest : comment;
 }
 
 function endOfBlock(text: string, from: number): number {

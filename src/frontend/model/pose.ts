@@ -5,7 +5,9 @@ import { withFreeConstants } from "../config/free-constants.ts";
 import { type Diagnostic, hasErrors } from "../../core/diagnostic/index.ts";
 import { type Generated, withChoose, withGenerators, withGuesses } from "../generate/index.ts";
 import type { Expr, NamedExpr, Problem } from "../../core/ir/ir.ts";
+import type { Types } from "../../core/trace/type.ts";
 import type { Lowered } from "../lower/lowered.ts";
+import { annotatedTypes } from "./annotated-types.ts";
 import { modelDiagnostic } from "./catalogue.ts";
 import { missingConfig } from "./find-model.ts";
 import { startingWith } from "./first-steps.ts";
@@ -60,8 +62,8 @@ export function pose(model: Model, can: Abilities = {}): Posed {
     return { ...nothing, diagnostics: [modelDiagnostic("E795", { mutant: mutation ?? "" }, noSpan)] };
   const asked = comparesSteps === true ? comparingSteps(original, mutant) : mutant;
   const { problem, constantInit } = withFreeConstants(asked, lowered, request.constantInit);
-  const generated =
-    can.generators === true ? withGenerators(problem, model.types) : { problem, near: null, diagnostics: [] };
+  const types = (): Types => model.types ?? annotatedTypes(lowered, model.sources).types;
+  const generated = can.generators === true ? withGenerators(problem, types) : { problem, near: null, diagnostics: [] };
   const { near } = generated;
   const starting = (p: Problem): Problem =>
     startingWith(

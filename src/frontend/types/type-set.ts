@@ -31,7 +31,13 @@ function variantSet(variant: Variant, options: TypeSetOptions, scope: readonly B
     if (maxSize === undefined) return all;
     const variable = options.bound("x", scope);
     const body = call("\\leq", call(measure, local(variable)), maxSize);
-    return { kind: "filter", binding: { variable, set: { ...all, span } }, body: { ...body, span }, span };
+    return {
+      kind: "filter",
+      binding: { variable, set: { ...all, span } },
+      body: { ...body, span },
+      isGenerated: true,
+      span,
+    };
   };
   switch (variant.kind) {
     case "finite":

@@ -1,0 +1,131 @@
+import { call, local, select } from "../../core/ir/build.ts";
+import { freeLocals } from "../../core/ir/free-locals.ts";
+import type { Binding, Expr, LocalDefinition, LocalId, Program } from "../../core/ir/ir.ts";
+import { mapParts } from "../../core/ir/map-parts.ts";
+import { reaches } from "../../core/ir/reaches.ts";
+import { type Generator, isGenerator } from "./generators.ts";
+
+/** What lies between the whole value and one of its parts. */
+type Scope =
+  | { readonly kind: "let"; readonly definitions: readonly LocalDefinition[] }
+  /** The part is evaluated once for each combination of elements. */
+  | { readonly kind: "each"; readonly bindings: readonly Binding[] }
+  /** The part may not be evaluated at all. `hides`: a local that it binds. */
+  | { readonly kind: "branch"; readonly hides?: LocalId };
+
+const reachesGenerator = reaches((e, program) => e.kind === "apply" && isGenerator(program, e.definition));
+
+/** Returns `formula(value)` under an \E for each `Gen` in `value`; null if there is none to replace. In a function
+ *  constructor or an image over S, the choice is a function on S, so each element gets its own value. Operators that
+ *  generate are inlined, so each application does too. A `Gen` stays, and gives `unknown`, under any other binder, in a
+ *  recursion, if `setOf` returns null, or if its set cannot be evaluated outside. */
+export function hoistGenerators(
+  program: Program,
+  value: Expr,
+  formula: (value: Expr) => Expr,
+  setOf: (generator: Generator) => Expr | null,
+  fresh: () => LocalId,
+): Expr | null {
+  const choices: Binding[] = [];
+  const hoist = (e: Expr, scopes: readonly Scope[]): Expr => {
+    if (!reachesGenerator(program, e)) return e;
+    if (e.kind === "apply" && isGenerator(program, e.definition)) {
+      const set = scopes.reduceRight((inner, _, i) => inner && outside(program, inner, scopes, i), setOf(e));
+      if (set === null) return e;
+      const variable = { id: fresh(), name: "generated", tuple: null };
+      choices.push({ variable, set: { ...set, span: e.span } });
+      return scopes.reduce(selected, local(variable));
+    }
+    if ("arguments" in e && e.arguments.some((a) => a.kind === "lambda")) return e;
+    switch (e.kind) {
+      case "function":
+      case "map":
+        if (e.kind === "function" && e.self !== null) return e;
+        return { ...e, body: hoist(e.body, [...scopes, { kind: "each", bindings: e.bindings }]) };
+      case "let": {
+        const definitions: LocalDefinition[] = [];
+        const inside = (): readonly Scope[] => [...scopes, { kind: "let", definitions: [...definitions] }];
+        for (const d of e.definitions) {
+          const isValue = d.parameters.length === 0 && !d.recursive;
+          definitions.push(isValue ? { ...d, body: hoist(d.body, [...inside(), { kind: "branch" }]) } : d);
+        }
+        return { ...e, definitions, body: hoist(e.body, inside()) };
+      }
+      case "apply": {
+        const body = inlined(program, e);
+        return body === null
+          ? mapParts(e, (part) => hoist(part, [...scopes, { kind: "branch" }]))
+          : hoist(body, scopes);
+      }
+      case "except": {
+        const updates = e.updates.map((u) => ({
+          ...u,
+          value: hoist(u.value, [...scopes, { kind: "branch", hides: u.at }]),
+        }));
+        return { ...e, base: hoist(e.base, scopes), updates };
+      }
+      case "record":
+      case "tuple":
+      case "set":
+        return mapParts(e, (part) => hoist(part, scopes));
+      case "builtin":
+      case "select":
+      case "if":
+      case "case":
+        return mapParts(e, (part) => hoist(part, [...scopes, { kind: "branch" }]));
+      default:
+        return e;
+    }
+  };
+  const body = formula(hoist(value, []));
+  if (choices.length === 0) return null;
+  return choices.reduceRight(
+    (inner, b): Expr => ({ kind: "exists", bindings: [b], body: inner, span: body.span }),
+    body,
+  );
+}
+
+/** An operator that generates, as a LET of its arguments; null for any other. */
+function inlined(program: Program, e: Extract<Expr, { kind: "apply" }>): Expr | null {
+  const { parameters, body, recursive } = program.definitions[e.definition];
+  if (recursive || !reachesGenerator(program, body)) return null;
+  const definitions = e.arguments.flatMap((a, i): LocalDefinition[] =>
+    a.kind === "lambda" ? [] : [{ ...parameters[i], parameters: [], body: a, recursive: false, span: a.span }],
+  );
+  return definitions.length === 0 ? body : { kind: "let", definitions, body, span: e.span };
+}
+
+/** The set to choose from outside `scopes[index]`, given the one inside; null if it depends on a bound variable, or if
+ *  it could fail where the spec would not evaluate it. */
+function outside(program: Program, set: Expr, scopes: readonly Scope[], index: number): Expr | null {
+  const scope = scopes[index];
+  const free = freeLocals(set);
+  if (scope.kind === "branch") return scope.hides !== undefined && free.has(scope.hides) ? null : set;
+  if (scope.kind === "let")
+    return scope.definitions.reduceRight(
+      (body, d): Expr => (freeLocals(body).has(d.id) ? { kind: "let", definitions: [d], body, span: set.span } : body),
+      set,
+    );
+  const variables = scope.bindings.flatMap(({ variable }) => [variable, ...(variable.tuple ?? [])]);
+  const factors = scope.bindings.map((b) => b.set);
+  const isConditional = scopes.slice(0, index).some(({ kind }) => kind === "branch");
+  if (variables.some(({ id }) => free.has(id)) || (isConditional && !factors.every((f) => isFixed(program, f))))
+    return null;
+  return call("->", factors.length === 1 ? factors[0] : { kind: "product", factors, span: set.span }, set);
+}
+
+/** Whether `e` is built from literals and named constants alone. */
+function isFixed(program: Program, e: Expr): boolean {
+  if (e.kind === "set") return e.elements.every((element) => isFixed(program, element));
+  if (e.kind === "builtin" && e.operator === "..")
+    return e.arguments.every((end) => end.kind !== "lambda" && isFixed(program, end));
+  if (e.kind === "apply") return e.arguments.length === 0 && program.definitions[e.definition].level === 0;
+  return e.kind === "literal";
+}
+
+/** The part of a choice that belongs to the current elements of a scope. */
+function selected(choice: Expr, scope: Scope): Expr {
+  if (scope.kind !== "each") return choice;
+  const elements = scope.bindings.map(({ variable }) => local(variable));
+  return select(choice, elements.length === 1 ? elements[0] : { kind: "tuple", elements, span: choice.span });
+}
