@@ -210,7 +210,7 @@ describe.runIf(hasBrowser)("explanations at 1366 x 768", () => {
     const files = { ...specs, "Chain.cfg": config, "Chain.tla": specs["Chain.tla"].replace("RefinesLog ==", nested) };
     await show("Chain", "", files);
     expect(await texts(".abstract th")).toEqual(["Log", "before", "after", "log", "commit", "seen"]);
-    expect(await visible(".abstract tbody th")).toBe(3);
+    expect(await visible(".why .leaf .truth, .abstract thead")).toBe(2);
     expect(await page.innerText(".why")).toContain("Nearest action: L!Read(c1)");
     for (const depth of [1, 2, 3]) await page.click(`.state td.changed ${"details ".repeat(depth)}> summary`);
     await page.waitForSelector("td.changed details details details li");
