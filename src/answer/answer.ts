@@ -210,6 +210,8 @@ export interface Induction {
   readonly empty: readonly Diagnostic[];
   /** Conjuncts that the candidate needs to say what the variables may be, as TLA+ text. */
   readonly missing: readonly string[];
+  /** The names of the assumptions that could not be decided. The induction does not use them. */
+  readonly uncheckedAssumptions?: readonly string[];
 }
 
 /** Whether a trace is a behaviour of the spec. */

@@ -4,7 +4,9 @@ import { noSpan, type Span } from "../base/span.ts";
 import { assemble } from "../frontend/config/assemble.ts";
 import { type Diagnostic, hasErrors } from "../core/diagnostic/index.ts";
 import { asOperand } from "../eval/problem/as-operand.ts";
-import { checkAssumptions } from "../eval/verdict/check-assumptions.ts";
+import { decideAssumptions } from "../certificate/induction/decide-assumptions.ts";
+import { typedCandidate } from "../certificate/induction/typed-candidate.ts";
+import { annotatedTypes } from "../frontend/model/annotated-types.ts";
 import { sampleOf } from "../certificate/cross-check/index.ts";
 import { checkInductive, type InductReport } from "../certificate/induction/check-inductive.ts";
 import { untypedVariables } from "../certificate/induction/candidate-states.ts";
@@ -65,6 +67,8 @@ interface Task {
   readonly problem: Problem;
   readonly constantInit: NamedExpr | null;
   readonly candidate: NamedExpr;
+  /** The candidate means what the user wrote. */
+  readonly isEquivalent: boolean;
   readonly safety: readonly NamedExpr[];
   readonly view: NamedExpr | null;
 }
@@ -73,26 +77,28 @@ interface Task {
  *  Safety. `details.induction` has the obligations; a counterexample to induction has two states. */
 export async function induct(given: Model, options: InductOptions): Promise<Checked> {
   const run = begin(options);
-  const { model, task, diagnostics } = posed(given, options);
-  if (task === null) return refused("induct", model, diagnostics, run);
+  const { model, task, diagnostics: found } = posed(given, options);
+  if (task === null) return refused("induct", model, found, run);
   const { problem, constantInit, candidate, safety } = task;
-  const wrong = checkAssumptions(problem);
+  const { wrong, unchecked } = await decideAssumptions(problem, run.budget);
+  const diagnostics = [...found, ...unchecked.map(({ name, span }) => runDiagnostic("W777", { name }, span))];
+  const { candidate: parts, length = 1 } = options;
+  const stated = { candidate, parts, safety, length, uncheckedAssumptions: unchecked.map(({ name }) => name) };
   const base = { depth: wrong === null ? 0 : -1, engine: "induction" };
   if (wrong !== null) {
     const report = { ...bareResult(wrong), ...base, solver: "none" };
     return checked("induct", model, problem, report, diagnostics, run);
   }
-  const decided = options.decided ?? (await decide(task, options, run, drafts(model, task, options, run)));
+  const decided = options.decided ?? (await decide(task, options, run, drafts(model, problem, stated, options, run)));
   if ("code" in decided) return refused("induct", model, [...diagnostics, decided], run);
   const { obligations, empty, stats, solver } = decided;
   const isWhole = options.share === undefined;
   const isOpen = isWhole && obligations.some((o) => o.answer === "unknown");
   const missing = isOpen ? await missingTypes(model, task, run) : [];
-  const { length = 1 } = options;
-  const induction: Induction = { candidate, parts: options.candidate, safety, length, obligations, empty, missing };
+  const induction: Induction = { ...stated, obligations, empty, missing };
   const verdict = verdictOf(induction, problem);
   const isProved = verdict.kind === "proved";
-  const isGeneral = isProved && constantInit === null && length === 1;
+  const isGeneral = isProved && constantInit === null && length === 1 && task.isEquivalent && unchecked.length === 0;
   const anySize = isGeneral ? await anySizeOf(task, run) : undefined;
   const sized = anySize === undefined ? verdict : { ...verdict, anySize };
   const theorem = anySize === undefined ? null : theoremOf(model, problem, candidate.name, safety, anySize);
@@ -137,15 +143,20 @@ type OnDecided = (obligations: readonly Obligation[]) => void;
 
 /** Returns a listener that hands the obligations so far to `onDraft`, so that they survive a later limit. A draft is
  *  never a proof. */
-function drafts(model: Model, task: Task, options: InductOptions, run: Run): OnDecided | undefined {
-  const { problem, candidate, safety } = task;
-  const { candidate: parts, length = 1, solver = "auto", onDraft } = options;
+function drafts(
+  model: Model,
+  problem: Problem,
+  stated: Omit<Induction, "obligations" | "empty" | "missing">,
+  options: InductOptions,
+  run: Run,
+): OnDecided | undefined {
+  const { solver = "auto", onDraft } = options;
   if (onDraft === undefined) return undefined;
-  const conjunct = { ...candidate, name: "..." };
+  const conjunct = { ...stated.candidate, name: "..." };
   const rest: Obligation = { kind: "safety", conjunct, action: null, steps: 0, ...undecided, reason: unfinished };
   return (known) => {
     const obligations = [...known, rest];
-    const induction: Induction = { candidate, parts, safety, length, obligations, empty: [], missing: [] };
+    const induction: Induction = { ...stated, obligations, empty: [], missing: [] };
     const report = { ...bareResult(verdictOf(induction, problem)), engine: "induction", solver };
     onDraft(checked("induct", model, problem, report, [], run, { induction }), run.budget.millisecondsLeft());
   };
@@ -259,7 +270,7 @@ function taskOf(
   const wanted = candidates.problem === null ? [] : namedIn(candidates.problem, options.candidate);
   if (wanted.length === 0 || hasErrors(diagnostics)) return { task: null, diagnostics };
   const [first, ...others] = wanted;
-  const candidate: NamedExpr =
+  const written: NamedExpr =
     others.length === 0
       ? first
       : {
@@ -271,7 +282,18 @@ function taskOf(
     safety?.problem == null
       ? checksOf(problem, "required", "state").filter((p) => !options.candidate.includes(p.name))
       : namedIn(safety.problem, options.safety ?? []);
-  const task = { problem, constantInit, candidate, safety: goals, view: view.expr ?? problem.view };
+  const { program, ...typed } = typedCandidate(
+    problem.program,
+    written,
+    () => annotatedTypes(lowered, model.sources).types,
+  );
+  const task = {
+    ...typed,
+    problem: program === problem.program ? problem : { ...problem, program },
+    constantInit,
+    safety: goals,
+    view: view.expr ?? problem.view,
+  };
   return { task, diagnostics };
 }
 

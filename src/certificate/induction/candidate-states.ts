@@ -7,6 +7,7 @@ import { isLimit } from "../../eval/symbolic/unwinding.ts";
 import { FALSE, TRUE, type Term, not } from "../../solver/term/term-table.ts";
 import { splitConjuncts } from "../../eval/problem/split-conjuncts.ts";
 import { boundSequences, mentionsSequences } from "./bound-sequences.ts";
+import { withGreatestWitness } from "./greatest-witness.ts";
 
 /** All states that a predicate allows, as a guarded state. */
 export interface CandidateStates {
@@ -34,10 +35,7 @@ export interface CandidateStates {
 export function candidateStates(machine: Machine, candidate: NamedExpr, size = 0): CandidateStates {
   const { program } = machine;
   const picking = size === 0 ? machine : { ...machine, limits: { ...machine.limits, size } };
-  const conjuncts = splitConjuncts(program, candidate).map((c) => ({
-    expr: c.expr,
-    assignment: assignmentOf(program, c.expr),
-  }));
+  const conjuncts = classified(program, candidate);
   const constant = conjuncts.filter((c) => c.assignment?.constant === true);
   const dependent = conjuncts.filter((c) => c.assignment?.constant === false);
   const others = conjuncts.filter((c) => c.assignment === null);
@@ -61,7 +59,7 @@ export function candidateStates(machine: Machine, candidate: NamedExpr, size = 0
   );
   // after a failure the picked value may lie outside its set
   const tests = [...(step.failures.length > 0 ? constant : []), ...dependent, ...others].map((c) => {
-    const { holds, fails, failures } = predicate(machine, c.expr, step.state, null);
+    const { holds, fails, failures } = predicate(machine, withGreatestWitness(program, c.expr), step.state, null);
     const doubts = failures.filter(isInfinite);
     const doubt = machine.m.terms.any(doubts.map(({ guard }) => guard));
     return { holds: [holds, not(fails)].map((t) => machine.m.terms.or(t, doubt)), doubts, failures };
@@ -109,8 +107,7 @@ const losesStates: Readonly<Record<FailureKind, boolean>> = {
 
 /** Variables that no conjunct of the candidate gives a set of values. */
 export function untypedVariables(program: Program, candidate: NamedExpr): Program["variables"] {
-  const conjuncts = splitConjuncts(program, candidate);
-  const typed = new Set(conjuncts.map((c) => assignmentOf(program, c.expr)?.variable ?? null));
+  const typed = new Set(classified(program, candidate).map((c) => c.assignment?.variable ?? null));
   return program.variables.filter((v) => !typed.has(v.id));
 }
 
@@ -119,11 +116,11 @@ export function assignmentsAndTests(
   program: Program,
   candidate: NamedExpr,
 ): { readonly assignments: readonly Expr[]; readonly tests: readonly Expr[] } {
-  const conjuncts = splitConjuncts(program, candidate).map(({ expr }) => expr);
-  const found = conjuncts.flatMap((e) => assignmentOf(program, e) ?? []);
+  const conjuncts = classified(program, candidate);
+  const found = conjuncts.flatMap((c) => c.assignment ?? []);
   return {
     assignments: found.toSorted((a, b) => Number(b.constant) - Number(a.constant)).map(({ expr }) => expr),
-    tests: conjuncts.filter((e) => assignmentOf(program, e) === null),
+    tests: conjuncts.filter((c) => c.assignment === null).map((c) => withGreatestWitness(program, c.expr)),
   };
 }
 
@@ -131,6 +128,32 @@ interface AssignmentConjunct {
   readonly variable: VariableId;
   readonly expr: Expr; // in the form that initial states are explored by
   readonly constant: boolean; // the right side mentions no variable
+}
+
+/** The conjuncts, each with its assignment. A quantified one assigns only a variable that nothing else does. */
+function classified(
+  program: Program,
+  candidate: NamedExpr,
+): readonly { readonly expr: Expr; readonly assignment: AssignmentConjunct | null }[] {
+  const conjuncts = splitConjuncts(program, candidate).map(({ expr }) => ({
+    expr,
+    assignment: assignmentOf(program, expr),
+  }));
+  const assigned = new Set(conjuncts.map((c) => c.assignment?.variable));
+  return conjuncts.map((conjunct) => {
+    const assignment = quantifiedAssignment(program, conjunct.expr);
+    if (assignment === null || assigned.has(assignment.variable)) return conjunct;
+    assigned.add(assignment.variable);
+    return { ...conjunct, assignment };
+  });
+}
+
+/** `\E A \in S : x = e` and `\E A \in S : x \in e`, where no variable occurs in S or e. */
+function quantifiedAssignment(program: Program, e: Expr): AssignmentConjunct | null {
+  if (e.kind !== "exists" || e.bindings.some(({ set }) => levelOf(program, set) > 0)) return null;
+  const body = e.body.kind === "and" && e.body.items.length === 1 ? e.body.items[0] : e.body;
+  const inner = assignmentOf(program, body) ?? quantifiedAssignment(program, body);
+  return inner?.constant === true ? { ...inner, expr: { ...e, body: inner.expr } } : null;
 }
 
 function assignmentOf(program: Program, e: Expr): AssignmentConjunct | null {

@@ -13,6 +13,7 @@ import { stopwatch, tuning } from "../../runtime/index.ts";
 import { coveringPaths, Disagreement, pathsIn } from "../cross-check/index.ts";
 import { assignmentsAndTests, assumedBy, untypedVariables } from "./candidate-states.ts";
 import type { InductOptions } from "./check-inductive.ts";
+import { withGreatestWitness } from "./greatest-witness.ts";
 import { describe, noDeadlock, type Obligation, type Question } from "./obligation.ts";
 
 /** Obligations that one first-order query can prove together. */
@@ -57,7 +58,10 @@ export function firstOrderObligations(
   const listed = (kind: Question["kind"], claims: readonly NamedExpr[], action: string | null, primed = false) =>
     claims.map((conjunct) => ({ question: { kind, conjunct, action, steps: 0 }, claim: { ...conjunct, primed } }));
   const joined = (claims: readonly Claimed[]): NamedExpr => ({ ...candidate, expr: and(claims.map((c) => c.expr)) });
-  const conjuncts = splitConjuncts(program, candidate);
+  const conjuncts = splitConjuncts(program, candidate).map((c) => ({
+    ...c,
+    expr: withGreatestWitness(program, c.expr),
+  }));
   const ofSteps = [
     ...checksOf(problem, "restriction", "step").map(evaluable),
     ...(complete ? checksOf(problem, "required", "step") : []),

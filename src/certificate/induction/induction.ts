@@ -30,6 +30,7 @@ import { splitConjuncts } from "../../eval/problem/split-conjuncts.ts";
 import { assumedBy, candidateStates, isInfinite } from "./candidate-states.ts";
 import type { InductOptions } from "./check-inductive.ts";
 import { type Claim, decide } from "./decide.ts";
+import { withGreatestWitness } from "./greatest-witness.ts";
 import { type Obligation, type Question, describe, leftToOthers, noDeadlock, undecided } from "./obligation.ts";
 import { type Refutable, refute } from "./refute.ts";
 
@@ -321,7 +322,8 @@ export class Induction {
   #broken(p: NamedExpr): readonly Broken[] {
     const { terms } = this.#cx.machine.m;
     let before: Term = TRUE;
-    return splitConjuncts(this.#cx.machine.program, p).map((conjunct) => {
+    return splitConjuncts(this.#cx.machine.program, p).map((written) => {
+      const conjunct = { ...written, expr: withGreatestWitness(this.#cx.machine.program, written.expr) };
       const { holds, fails, failures } = predicate(this.#cx.machine, conjunct.expr, this.#last(), null);
       const wrong = terms.and(fails, before);
       before = terms.all([before, holds, not(fails)]);

@@ -25,7 +25,8 @@ export function checkAssumptions(
   return null;
 }
 
-function wrongWith(assumption: NamedExpr, evaluator: Evaluator): Diagnostic | null {
+/** Returns why the assumption is not TRUE; null if it is. */
+export function wrongWith(assumption: NamedExpr, evaluator: Evaluator): Diagnostic | null {
   try {
     const value = evaluator.constant(assumption.expr);
     if (value === true) return null;

@@ -61,7 +61,7 @@ function ofInduction(
   induction: Induction,
   verdict: Verdict,
 ): ObligationResult | null {
-  if (kind === "assumption") return proved;
+  if (kind === "assumption") return required ? proved : null;
   const { obligations, parts } = induction;
   const steps = obligations.filter((one) => one.kind !== "safety");
   if (kind === "inductive" && steps.some((one) => one.answer === "fails")) return { status: "violated" };

@@ -8,6 +8,8 @@ import type { Model } from "../../frontend/model/index.ts";
 export interface InductionGoals {
   readonly candidate: string;
   readonly safety: readonly string[];
+  /** Assumptions that could not be decided. */
+  readonly unchecked?: readonly string[] | undefined;
 }
 
 /** Everything that a command is asked to check, all of it still unchecked. Precondition: `problem` is the one that the
@@ -40,7 +42,12 @@ export function listObligations(command: CommandName, model: Model, problem: Pro
 /** The obligations of an induction: its goals and the assumptions. The model's others stay listed, as not required. */
 export function forInduction(ofModel: readonly Obligation[], goals: InductionGoals): readonly Obligation[] {
   const own = [open("inductive", goals.candidate), ...goals.safety.map((name) => open("invariant", name))];
-  const others = ofModel.map((one) => (one.kind === "assumption" ? one : notAsked(one, "not part of the induction")));
+  const others = ofModel.map((one) => {
+    if (one.kind !== "assumption") return notAsked(one, "not part of the induction");
+    return goals.unchecked?.includes(one.name) === true
+      ? notAsked(one, "undecided, and not used by the induction")
+      : one;
+  });
   return mergeObligations([own, others], "weakest");
 }
 

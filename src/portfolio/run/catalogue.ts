@@ -97,6 +97,12 @@ export const runCatalogue = {
     text: (p: { field: string }) => `FromLog computes with '${p.field}', so it was truncated to an integer`,
     hint: "TLA+ has only integers: log the value in a smaller unit",
   },
+  W777: {
+    severity: "warning",
+    text: (p: { name: string }) =>
+      `the assumption ${p.name} was not checked: it cannot be enumerated, and Z3 did not decide it`,
+    hint: "the induction does not use it; check by hand that the configured constants satisfy it",
+  },
   E718: {
     text: (p: { path: string }) => `there is no PlusCal algorithm in '${p.path}'`,
     hint: "an algorithm is written in a comment and begins with --algorithm Name",

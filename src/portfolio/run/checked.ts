@@ -59,6 +59,7 @@ function askedOf({ command, model, details: { induction } }: Checked, problem: P
   return forInduction(listed, {
     candidate: induction.candidate.name,
     safety: induction.safety.map(({ name }) => name),
+    unchecked: induction.uncheckedAssumptions,
   });
 }
 

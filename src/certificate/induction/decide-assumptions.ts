@@ -1,0 +1,66 @@
+import { call } from "../../core/ir/build.ts";
+import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
+import { isInfiniteValue } from "../../eval/explicit/evaluation-error.ts";
+import { createLevelled, evaluationDiagnostic, isUnlistable } from "../../eval/explicit/index.ts";
+import { NotLifted } from "../../eval/first-order/lifted.ts";
+import { SizeQuestions } from "../../eval/first-order/size-questions.ts";
+import { splitConjuncts } from "../../eval/problem/split-conjuncts.ts";
+import { createModelValues } from "../../eval/verdict/create-model-values.ts";
+import { wrongWith } from "../../eval/verdict/check-assumptions.ts";
+import { limitVerdict } from "../../eval/verdict/limit-verdict.ts";
+import type { Verdict } from "../../eval/verdict/verdict.ts";
+import type { Diagnostic } from "../../core/diagnostic/index.ts";
+import type { Budget } from "../../runtime/index.ts";
+import { quantifiedSolver } from "../../solver/index.ts";
+
+/** The first ASSUME that is false or erroneous, and those that were not decided. */
+export interface Assumptions {
+  readonly wrong: Verdict | null;
+  readonly unchecked: readonly NamedExpr[];
+}
+
+const needsSolver = (d: Diagnostic): boolean => isUnlistable(d) || isInfiniteValue(d) || d.code === "E522";
+
+/** Like `checkAssumptions`, but Z3 decides the conjuncts that cannot be enumerated. An induction does not depend on the
+ *  unchecked ones: assumptions about configured constants are never its hypotheses. */
+export async function decideAssumptions(problem: Problem, budget: Budget): Promise<Assumptions> {
+  const { program, checkDeadlock } = problem;
+  const { evaluator } = createLevelled(program, { deadlock: checkDeadlock });
+  createModelValues(program);
+  const unchecked = new Set<NamedExpr>();
+  for (const assumption of program.assumptions) {
+    const { name, span } = assumption;
+    const whole = wrongWith(assumption, evaluator);
+    if (whole === null) continue;
+    const conjuncts = needsSolver(whole) ? splitConjuncts(program, assumption) : [assumption];
+    for (const { expr } of conjuncts) {
+      const conjunct = { name, expr, span };
+      let diagnostic = conjuncts.length === 1 ? whole : wrongWith(conjunct, evaluator);
+      if (diagnostic !== null && needsSolver(diagnostic)) {
+        const truth = await truthOf(conjunct, problem, budget);
+        if (truth === null) unchecked.add(assumption);
+        diagnostic = truth === false ? evaluationDiagnostic("E534", { name }, span) : null;
+      }
+      // an undecided conjunct may guard a later one against an evaluation error
+      if (diagnostic === null || (unchecked.has(assumption) && diagnostic.code !== "E534")) continue;
+      return { wrong: limitVerdict(diagnostic, -1) ?? { kind: "assumption", name, diagnostic }, unchecked: [] };
+    }
+  }
+  return { wrong: null, unchecked: [...unchecked] };
+}
+
+/** Null if Z3 proves neither the formula nor its negation. */
+async function truthOf(formula: NamedExpr, problem: Problem, budget: Budget): Promise<boolean | null> {
+  const solver = await quantifiedSolver(budget.signal);
+  const { evaluator } = createLevelled(problem.program);
+  const queries = new SizeQuestions(problem, "arithmetic", evaluator, solver.refutes, () => budget.spent() !== null);
+  try {
+    if (await queries.holds(formula)) return true;
+    return (await queries.holds({ ...formula, expr: call("~", formula.expr) })) ? false : null;
+  } catch (error) {
+    if (error instanceof NotLifted) return null;
+    throw error;
+  } finally {
+    solver.dispose();
+  }
+}

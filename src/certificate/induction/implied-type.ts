@@ -1,0 +1,101 @@
+import { call, field, local, select } from "../../core/ir/build.ts";
+import { freeLocals } from "../../core/ir/free-locals.ts";
+import type { Expr, Program } from "../../core/ir/ir.ts";
+import { sameExpression } from "../../core/ir/same-expression.ts";
+import { substitute } from "../../core/ir/substitute.ts";
+import { throughNames } from "../../core/ir/through-names.ts";
+import { mapParts } from "../../core/ir/map-parts.ts";
+
+/** Returns the conjuncts of a formula, through LET and through definitions with parameters. */
+export function factsIn(program: Program, e: Expr): readonly Expr[] {
+  if (e.kind === "and") return e.items.flatMap((item) => factsIn(program, item));
+  if (e.kind === "let" && e.definitions.every((d) => d.parameters.length === 0 && !d.recursive))
+    return factsIn(
+      program,
+      e.definitions.reduceRight((body, d) => substitute(body, new Map([[d.id, d.body]])), e.body),
+    );
+  const inner = expanded(program, e);
+  return inner === e ? [e] : factsIn(program, inner);
+}
+
+/** The body of an applied definition, with the arguments in place; any other expression unchanged. */
+function expanded(program: Program, e: Expr): Expr {
+  if (e.kind !== "apply") return e;
+  const { parameters, body, recursive } = program.definitions[e.definition];
+  const values = e.arguments.filter((argument) => argument.kind !== "lambda");
+  if (recursive || values.length < parameters.length || parameters.some(({ arity }) => arity > 0)) return e;
+  return substitute(body, new Map(parameters.map(({ id }, i) => [id, values[i]])));
+}
+
+/** Returns a set that contains `subject` wherever all facts hold; null if their forms show none. The forms are
+ *  `\in`, `\subseteq`, a test of all elements, and `DOMAIN` with tests of all values. */
+export function impliedType(program: Program, subject: Expr, facts: readonly Expr[]): Expr | null {
+  const { span } = subject;
+  const isClosed = (e: Expr): boolean => freeLocals(e).size === 0;
+  const [set] = rightSides(program, "\\in", subject, facts).filter(isClosed);
+  if (set !== undefined) return set;
+  const [superset] = rightSides(program, "\\subseteq", subject, facts).filter(isClosed);
+  const elements = superset ?? typeOfAll(program, [subject], facts, (element) => element);
+  if (elements !== null) return { ...call("SUBSET", elements), span };
+  const domain = domainOf(program, subject, facts);
+  if (domain === null) return null;
+  const range = typeOfAll(program, [domain, call("DOMAIN", subject)], facts, (key) => select(subject, key));
+  if (range !== null) return { ...call("->", domain, range), span };
+  const keys = throughNames(program, domain);
+  if (keys.kind !== "set") return null;
+  const fields = keys.elements.flatMap((key) => {
+    if (key.kind !== "literal" || typeof key.value !== "string") return [];
+    const value = impliedType(program, field(subject, key.value), facts);
+    return value === null ? [] : [{ name: key.value, value }];
+  });
+  const count = new Set(fields.map(({ name }) => name)).size;
+  return count > 0 && count === keys.elements.length ? { kind: "record-set", fields, span } : null;
+}
+
+/** Returns S from a fact `DOMAIN subject = S`, if S has no free locals. */
+export function domainOf(program: Program, subject: Expr, facts: readonly Expr[]): Expr | null {
+  return rightSides(program, "=", call("DOMAIN", subject), facts).find((e) => freeLocals(e).size === 0) ?? null;
+}
+
+/** The type of `part(k)` by a fact `\A k \in S : ...`, where S is one of `sets`. */
+function typeOfAll(
+  program: Program,
+  sets: readonly Expr[],
+  facts: readonly Expr[],
+  part: (key: Expr) => Expr,
+): Expr | null {
+  const quantified = facts.flatMap((fact) => {
+    if (fact.kind !== "forall") return [];
+    const [{ variable, set }, ...others] = fact.bindings;
+    if (!sets.some((one) => isSame(program, one, set))) return [];
+    const body = others.length === 0 ? factsIn(program, fact.body) : [{ ...fact, bindings: others }];
+    return [{ variable, body }];
+  });
+  if (quantified.length === 0) return null;
+  const key = local(quantified[0].variable);
+  const aboutKey = quantified.flatMap(({ variable, body }) =>
+    body.map((fact) => substitute(fact, new Map([[variable.id, key]]))),
+  );
+  return impliedType(program, part(key), aboutKey);
+}
+
+function rightSides(program: Program, operator: string, left: Expr, facts: readonly Expr[]): readonly Expr[] {
+  return facts.flatMap((fact) => {
+    if (fact.kind !== "builtin" || fact.operator !== operator) return [];
+    const [a, b] = fact.arguments;
+    if (a.kind === "lambda" || b.kind === "lambda") return [];
+    if (isSame(program, a, left)) return [b];
+    return operator === "=" && isSame(program, b, left) ? [a] : [];
+  });
+}
+
+/** Equality up to the names that stand for variables, as those of an INSTANCE do. */
+function isSame(program: Program, a: Expr, b: Expr): boolean {
+  const plain = (e: Expr): Expr => {
+    const named = throughNames(program, e);
+    if (named.kind === "variable") return named;
+    const mapped = mapParts(e, plain);
+    return mapped.kind === "select" ? select(mapped.function, mapped.argument) : mapped;
+  };
+  return sameExpression(plain(a), plain(b), new Map([...freeLocals(a).keys()].map((id) => [id, id])));
+}

@@ -1,0 +1,125 @@
+import { call, literal, reference } from "../../core/ir/build.ts";
+import type { Definition, DefId, Expr, NamedExpr, Program, Variable } from "../../core/ir/ir.ts";
+import { reachable } from "../../core/ir/reachable.ts";
+import type { Type, Types } from "../../core/trace/type.ts";
+import { domainList, makeSet, modelValue, rangeList, type Value } from "../../core/value/index.ts";
+import { asOperand } from "../../eval/problem/as-operand.ts";
+import { splitConjuncts } from "../../eval/problem/split-conjuncts.ts";
+import { isGenerator } from "../../frontend/generate/generators.ts";
+import { levelOf } from "../../frontend/lower/levels.ts";
+import { untypedVariables } from "./candidate-states.ts";
+import { domainOf, factsIn, impliedType } from "./implied-type.ts";
+
+/** A candidate with a conjunct `x \in S` for more of the variables, in a program that defines its conjuncts. */
+export interface TypedCandidate {
+  readonly program: Program;
+  readonly candidate: NamedExpr;
+  /** It has the meaning of the given candidate. Otherwise its name shows the difference. */
+  readonly isEquivalent: boolean;
+}
+
+/** Adds a type for each variable that the candidate leaves open: one that it implies, or else that of a `@type`
+ *  annotation. A conjunct `x = Gen(n)` is dropped, since a proof has no size bound. Nothing here is trusted: the added
+ *  conjuncts are proved like the others. */
+export function typedCandidate(program: Program, given: NamedExpr, annotations: () => Types): TypedCandidate {
+  const all = splitConjuncts(program, given);
+  const kept = all.filter(({ expr }) => !isGenerated(program, expr));
+  const rest = { ...given, expr: conjunction([literal(true), ...kept.map(({ expr }) => expr)], given) };
+  const open = untypedVariables(program, rest);
+  const facts = open.length === 0 ? [] : factsIn(program, rest.expr);
+  const types = open.length === 0 ? new Map<string, Type>() : annotations();
+  const added = open.flatMap((variable) => typeConjunct(program, variable, facts, types.get(variable.name)) ?? []);
+  const conjuncts = [...kept, ...added];
+  if (conjuncts.length === 0 || (added.length === 0 && kept.length === all.length))
+    return { program, candidate: given, isEquivalent: true };
+  const definitions = conjuncts.map(
+    ({ name, expr, span }, i): Definition => ({
+      id: (program.definitions.length + i) as DefId, // the next free numbers
+      name,
+      parameters: [],
+      captured: 0,
+      body: expr,
+      recursive: false,
+      level: levelOf(program, expr),
+      span,
+    }),
+  );
+  const annotated = added.filter(({ isImplied }) => !isImplied).map(({ name }) => name);
+  const base = kept.length === all.length ? given.name : `${asOperand(given.name)} without Gen`;
+  const name = annotated.length === 0 ? base : [asOperand(base), ...annotated].join(" /\\ ");
+  return {
+    program: { ...program, definitions: [...program.definitions, ...definitions] },
+    candidate: { ...given, name, expr: conjunction(definitions.map(reference), given) },
+    isEquivalent: name === given.name,
+  };
+}
+
+const conjunction = (items: readonly Expr[], { span }: NamedExpr): Expr => ({ kind: "and", items, span });
+
+/** `x = Gen(n)`, also written with Apalache's `:=`. */
+function isGenerated(program: Program, e: Expr): boolean {
+  if (e.kind !== "builtin" && e.kind !== "apply") return false;
+  const name = e.kind === "builtin" ? e.operator : program.definitions[e.definition].name;
+  const right = e.arguments.at(1);
+  return /(?:^|!):?=$/.test(name) && right?.kind === "apply" && isGenerator(program, right.definition);
+}
+
+function typeConjunct(
+  program: Program,
+  { id, name, span }: Variable,
+  facts: readonly Expr[],
+  annotation: Type | undefined,
+): (NamedExpr & { readonly isImplied: boolean }) | null {
+  const variable: Expr = { kind: "variable", variable: id, span };
+  const implied = impliedType(program, variable, facts);
+  const set = implied ?? (annotation && setOfType(program, annotation, domainOf(program, variable, facts))) ?? null;
+  if (set === null) return null;
+  const expr = { ...call("\\in", variable, set), span };
+  return { name: `${implied === null ? "@" : ""}type(${name})`, expr, span, isImplied: implied !== null };
+}
+
+/** Returns the values of a type; null for a variant, and for a function without a known `domain`. */
+function setOfType(program: Program, type: Type, domain: Expr | null = null): Expr | null {
+  const of = (part: Type): Expr | null => setOfType(program, part);
+  const { span } = literal(true);
+  switch (type.kind) {
+    case "name":
+      if (type.name === "Int") return call("Int");
+      return literal(makeSet(type.name === "Bool" ? [false, true] : atomsOf(program, type.name)));
+    case "Set":
+    case "Seq": {
+      const element = of(type.element);
+      return element && call(type.kind === "Set" ? "SUBSET" : "Seq", element);
+    }
+    case "tuple": {
+      const factors = type.elements.flatMap((part) => of(part) ?? []);
+      return factors.length === type.elements.length ? { kind: "product", factors, span } : null;
+    }
+    case "record": {
+      const fields = [...type.fields].flatMap(([name, part]) =>
+        [of(part) ?? []].flat().map((value) => ({ name, value })),
+      );
+      return fields.length === type.fields.size ? { kind: "record-set", fields, span } : null;
+    }
+    case "function": {
+      const range = of(type.value);
+      return domain && range && call("->", domain, range);
+    }
+    case "variant":
+      return null;
+  }
+}
+
+/** The values of Str or of an uninterpreted type: the model values, and the spec's strings of that type. */
+function atomsOf(program: Program, type: string): readonly Value[] {
+  const stringsIn = (value: Value): readonly string[] => {
+    if (typeof value !== "object" || value.kind === "model") return typeof value === "string" ? [value] : [];
+    return (value.kind === "set" ? value.elements : [...domainList(value), ...rangeList(value)]).flatMap(stringsIn);
+  };
+  const strings = program.definitions
+    .filter(({ span }) => !span.file.startsWith("<"))
+    .flatMap(({ body }) => [...reachable(body)])
+    .flatMap((e) => (e.kind === "literal" ? stringsIn(e.value) : []))
+    .filter((text) => (/_OF_([A-Z_][A-Z0-9_]*)$/.exec(text)?.[1] ?? "Str") === type);
+  return [...strings, ...program.modelValues.map((name) => modelValue(name))];
+}

@@ -1,0 +1,90 @@
+import { expect, test } from "vitest";
+import { induct } from "../../../src/api/induct.ts";
+import { withGreatestWitness } from "../../../src/certificate/induction/greatest-witness.ts";
+import { createEvaluator } from "../../../src/eval/explicit/index.ts";
+import { pose } from "../../../src/frontend/model/index.ts";
+import { modelOfLines } from "../../soundness/model-of-lines.ts";
+
+const files = {
+  "Inner.tla": [
+    "---- MODULE Inner ----",
+    "VARIABLE v",
+    "CONSTANT S",
+    "LOCAL Own == S",
+    "Ok == v \\in Own",
+    "====",
+  ].join("\n"),
+};
+
+/** `Next` sets x to `value`. */
+async function check(declarations: readonly string[], inv: string, init: string, value: string): Promise<string> {
+  const lines = [...declarations, `Init == x = ${init}`, `Next == x' = ${value}`, `Inv == ${inv}`];
+  const answer = await induct(modelOfLines(lines, "INIT Init NEXT Next", files), { candidate: ["Inv"], workers: 1 });
+  return `${answer.details.induction?.candidate.name}: ${answer.verdict.kind}`;
+}
+
+const rounds = "[r \\in 1..3 |-> {m \\in A : m[1] = r}]";
+
+// a type, an initial value, a value within the type, and one outside it
+test.each([
+  ["DOMAIN x = 1..2 /\\ \\A k \\in 1..2 : x[k] \\in 0..3", "<<0, 0>>", "<<x[2], 3>>", "<<x[2], x[1] + 1>>"],
+  ["DOMAIN x = {1} /\\ \\A k \\in DOMAIN x : \\A m \\in x[k] : m \\in 0..3", "<<{}>>", "<<{3}>>", "<<x[1] \\cup {4}>>"],
+  ['DOMAIN x = {"a"} /\\ x.a \\in 0..3', "[a |-> 0]", "[a |-> 3 - x.a]", "[a |-> 1 + x.a]"],
+  ["Small(x)", "0", "3 - x", "x + 1"],
+  ["LET y == x IN y \\in 0..3", "0", "3 - x", "x + 1"],
+  ["I!Ok", "0", "3 - x", "x + 1"],
+  ["J(x)!Ok", "0", "3 - x", "x + 1"],
+  ["\\E n \\in 0..3 : x = 2 * n", "0", "6 - x", "x + 2"],
+  [
+    `\\E A \\in SUBSET ((1..3) \\X (1..12)) : x = ${rounds}`,
+    "<<{}, {}, {}>>",
+    "[x EXCEPT ![2] = @ \\cup {<<2, 7>>}]",
+    "[x EXCEPT ![2] = @ \\cup x[1]]",
+  ],
+])("%s is a type", async (type, init, inside, outside) => {
+  const declarations = [
+    "VARIABLE x",
+    "Small(n) == n \\in 0..3",
+    "I == INSTANCE Inner WITH v <- x, S <- 0..3",
+    "J(w) == INSTANCE Inner WITH v <- w, S <- 0..3",
+  ];
+  expect(await check(declarations, type, init, inside)).toBe("Inv: proved");
+  expect(await check(declarations, type, init, outside)).toBe("Inv: violated");
+});
+
+test.each([
+  ["Bool", "x => x", "TRUE", "~x", "Inv /\\ @type(x): proved"],
+  ["{ on: Bool, mode: Str }", 'x.mode # "b"', '[on |-> TRUE, mode |-> "a"]', "x", "Inv /\\ @type(x): proved"],
+  ["Str", 'x # "b"', '"a"', 'IF x = "c" THEN "b" ELSE x', "Inv /\\ @type(x): violated"],
+  ["Int -> Bool", "DOMAIN x = 1..2 /\\ x[1]", "<<TRUE, TRUE>>", "<<x[2], TRUE>>", "Inv /\\ @type(x): violated"],
+  ["Int -> Bool", "x[1]", "<<TRUE, TRUE>>", "x", "Inv: unknown"],
+  ["Bool", "x = Gen(1) /\\ x", "TRUE", "x", "(Inv without Gen) /\\ @type(x): proved"],
+])("the annotation %s completes %s", async (type, inv, init, value, expected) => {
+  const declarations = ["INSTANCE Apalache", "VARIABLE", `  \\* @type: ${type};`, "  x"];
+  expect(await check(declarations, inv, init, value)).toBe(expected);
+});
+
+test.each([
+  ["A \\cup {1}", "SUBSET (0..3)", true],
+  ["{m % 2 : m \\in A \\ {1}} \\cup {m \\in B : m > 1}", "SUBSET (0..3)", true],
+  ["[r \\in 0..1 |-> {m + r : m \\in A \\cap {0, 2}} \\cup B]", "[0..1 -> SUBSET (0..3)] \\cup {<<{}>>}", true],
+  ["[a |-> A, b |-> {m \\in A : m > 0}, c |-> 1]", "[a : SUBSET (0..2), b : SUBSET (0..2), c : 0..1]", true],
+  ["(0..2) \\ A", "SUBSET (0..3)", false],
+  ["A \\cap B", "SUBSET (0..3)", false],
+  ["{a + b : a, b \\in A}", "SUBSET (0..4)", false],
+  ["{m \\in A : m + 1 \\in A}", "SUBSET (0..3)", false],
+])("the greatest witness decides x = %s", (made, values, isRewritten) => {
+  const lines = ["VARIABLE x", `Init == x \\in ${values}`, "Next == x' = x"];
+  const inv = `Inv == \\E A, B \\in SUBSET (0..2) : x = ${made}`;
+  const { problem } = pose(modelOfLines([...lines, inv], "INIT Init NEXT Next"));
+  const written = problem?.program.definitions.find(({ name }) => name === "Inv")?.body;
+  if (problem?.init == null || written === undefined) throw new Error("the row is a spec");
+  const rewritten = withGreatestWitness(problem.program, written);
+  const evaluator = createEvaluator(problem.program);
+  const truths = new Set<string>();
+  evaluator.visitInitial(problem.init, (state) => {
+    const copy = [...state];
+    truths.add(`${evaluator.state(written, copy)} ${evaluator.state(rewritten, copy)}`);
+  });
+  expect([rewritten !== written, truths]).toEqual([isRewritten, new Set(["true true", "false false"])]);
+});
