@@ -1,20 +1,13 @@
 import { invariant } from "../../base/invariant.ts";
 import { remember } from "../../base/remember.ts";
 import { EvaluationError } from "../../eval/explicit/index.ts";
-import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Expr, Problem } from "../../core/ir/ir.ts";
 import { splitNext } from "../../core/ir/split-next.ts";
-import type { Trace, TraceState } from "../../core/trace/trace.ts";
+import type { TraceState } from "../../core/trace/trace.ts";
 import { StateMap } from "../../core/value/state-map.ts";
 import { tuning } from "../../runtime/index.ts";
 import { Probe } from "./probe.ts";
-
-/** A behaviour from an initial state. As in TLC, only its last state and step may be outside the constraints. */
-export interface Walk extends Trace {
-  /** "open": it could go on, or that is not known. "outside": the last state or step is not known to satisfy the
-   *  constraints. An error: evaluating Next in the last state fails, or Init where there are no states. */
-  readonly end: "open" | "outside" | "deadlock" | EvaluationError;
-}
+import { isWithin, probeWalk, type Walk } from "./probe-walk.ts";
 
 /** Real behaviours of a problem. */
 export interface Sample {
@@ -61,22 +54,13 @@ class Walker {
   }
 
   walk(length: number): Walk {
-    const variables = this.#problem.program.variables.map((v) => v.name);
-    const states: TraceState[] = [];
-    const ended = (end: Walk["end"]): Walk => ({ variables, states, end });
     const seen = new StateMap<true>();
-    let found = this.#probe.successor(this.#init, 0, null);
-    for (;;) {
-      if (found === undefined) return ended("open");
-      if (found === null) return ended("deadlock");
-      if (found instanceof EvaluationError) return ended(found);
-      const isWithin = this.#isWithin(states, found);
-      states.push(found);
-      seen.set(found.values, true);
-      if (!isWithin) return ended("outside");
-      if (states.length > length || states.length - seen.size >= maxRevisits) return ended("open");
-      found = this.#step(states, seen);
-    }
+    return probeWalk(this.#problem, this.#probe, (states) => {
+      const last = states.at(-1);
+      if (last === undefined) return this.#probe.successor(this.#init, 0, null);
+      seen.set(last.values, true);
+      return states.length > length || states.length - seen.size >= maxRevisits ? undefined : this.#step(states, seen);
+    });
   }
 
   /** Tries the actions, rarely taken ones first, until one leads to a new state from which the walk can go on. */
@@ -91,18 +75,10 @@ class Walker {
       fallback ??= found;
       if (found === undefined) continue;
       const isFirst = action.taken++ === 0;
-      if (isFirst || (seen.get(found.values) === undefined && this.#isWithin(states, found))) return found;
+      const isNew = seen.get(found.values) === undefined;
+      if (isFirst || (isNew && isWithin(this.#problem, this.#probe, states, found))) return found;
     }
     return fallback;
-  }
-
-  #isWithin(states: readonly TraceState[], { values }: TraceState): boolean {
-    const before = states.at(-1);
-    return checksOf(this.#problem, "restriction").every((check) =>
-      check.about === "step"
-        ? before === undefined || this.#probe.truth(check, states.length, before.values, values) === true
-        : this.#probe.truth(check, states.length + 1, values) === true,
-    );
   }
 }
 

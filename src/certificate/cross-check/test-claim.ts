@@ -6,7 +6,8 @@ import { keyOf } from "../../eval/problem/named-actions.ts";
 import type { Untaken } from "../../eval/verdict/untaken.ts";
 import { Disagreement } from "./disagreement.ts";
 import { Probe } from "./probe.ts";
-import { type Sample, statesWithin, type Walk } from "./sample.ts";
+import type { Walk } from "./probe-walk.ts";
+import { type Sample, statesWithin } from "./sample.ts";
 import { testLassos } from "./test-lassos.ts";
 
 /** The parts of a "no error" beyond the safety checks of its problem. */

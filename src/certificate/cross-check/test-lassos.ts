@@ -5,7 +5,8 @@ import { hashOf, sameState } from "../../core/value/state-map.ts";
 import { tuning } from "../../runtime/index.ts";
 import { Disagreement } from "./disagreement.ts";
 import { Probe } from "./probe.ts";
-import { type Sample, statesWithin, type Walk } from "./sample.ts";
+import type { Walk } from "./probe-walk.ts";
+import { type Sample, statesWithin } from "./sample.ts";
 
 type Lasso = Trace & { readonly loop: number };
 

@@ -1,5 +1,6 @@
 import { remember } from "../../../base/remember.ts";
 import { Probe } from "../../../certificate/cross-check/probe.ts";
+import { type NextState, probeWalk } from "../../../certificate/cross-check/probe-walk.ts";
 import { checksOf } from "../../../core/ir/checks-of.ts";
 import { holdCounters } from "../../../core/ir/hold-counters.ts";
 import type { Problem } from "../../../core/ir/ir.ts";
@@ -40,11 +41,9 @@ function walk(given: Problem, length: number): "wide" | "growing" | "narrow" {
   for (const root of [init, next])
     spend([...reachable(root, (e) => evaluatedParts(e, program))].length * ticks.lowering);
   const probe = new Probe(problem);
-  const constraints = checksOf(problem, "restriction", "state");
   const ofSteps = checksOf(problem, "restriction", "step");
   const seen = new Set<Value>();
-  let state: readonly Value[] | null = null;
-  let [level, max, grownAt, restarts, large, weight] = [0, 0, 0, 0, 0, 0];
+  let [level, max, grownAt, large, weight, stepsLeft, isWide] = [0, 0, 0, 0, 0, length, false];
   const visit = (v: Value): void => {
     if (typeof v === "object") (v.kind === "set" ? v.elements : isFunction(v) ? rangeList(v) : []).forEach(visit);
     if (!isInteger(v)) return;
@@ -53,28 +52,27 @@ function walk(given: Problem, length: number): "wide" | "growing" | "narrow" {
     weight += Math.abs(Number(v));
     if (Math.abs(Number(v)) > max) [max, grownAt] = [Math.abs(Number(v)), level];
   };
-  for (let steps = 0; steps < length; steps++) {
-    const { sampledSets } = probe.sampler;
-    const found = probe.successor(state === null ? init : next, level, state);
-    const values: readonly Value[] | null = found != null && "values" in found ? found.values : null;
-    const from = state;
-    if (from !== null && values !== null && ofSteps.some((c) => probe.truth(c, level, from, values) === false))
-      continue;
-    const before = weight;
-    weight = 0;
-    values?.forEach(visit);
-    const hasChosen = probe.sampler.sampledSets > sampledSets;
-    if (hasChosen && (state === null ? mentionsInfinite(program, init) : isInfinite && seen.size >= minDistinct))
-      return "wide";
-    if (large >= minDistinct) return "wide";
-    if (values === null && (state === null || (found === undefined && !hasChosen))) break;
-    // most steps down are rejected, so that a counter that moves both ways drifts up
-    if (state !== null && values !== null && weight < before && probe.sampler.below(4) > 0) {
+  const nextState: NextState = (states) => {
+    const from = states.at(-1)?.values ?? null;
+    for (level = states.length; stepsLeft-- > 0; ) {
+      const [{ sampledSets }, before] = [probe.sampler, weight];
+      const found = probe.successor(from === null ? init : next, level, from);
+      const values = found != null && "values" in found ? found.values : null;
+      if (from && values && ofSteps.some((c) => probe.truth(c, level, from, values) === false)) continue;
+      weight = 0;
+      values?.forEach(visit);
+      const hasChosen = probe.sampler.sampledSets > sampledSets;
+      const isUnbounded = from === null ? mentionsInfinite(program, init) : isInfinite && seen.size >= minDistinct;
+      isWide = (hasChosen && isUnbounded) || large >= minDistinct;
+      if (isWide || (values === null && (from === null || (found === undefined && !hasChosen)))) break;
+      // most steps down are rejected, so that a counter that moves both ways drifts up
+      if (from === null || values === null || weight >= before || probe.sampler.below(4) === 0) return found ?? null;
       weight = before;
-      continue;
     }
-    const goesOn: boolean = values !== null && constraints.every((c) => probe.truth(c, level + 1, values) === true);
-    [state, level, restarts] = goesOn ? [values, level + 1, restarts] : [null, 0, restarts + 1];
-  }
+    return undefined;
+  };
+  let restarts = 0;
+  while (probeWalk(problem, probe, nextState).end !== "open") restarts++;
+  if (isWide) return "wide";
   return restarts === 0 && seen.size >= minDistinct && 4 * grownAt > 3 * level ? "growing" : "narrow";
 }
