@@ -32,8 +32,10 @@ export async function simulateRuns(
     caveat: "",
     examples: [],
   });
-  const isUndecided = !isMiss(solved) && verdict.kind === "unknown" && verdict.reason === "incomplete";
-  if (!isMiss(solved) && !isUndecided) return verdict.kind === "holds" ? null : failed(solved);
+  if (verdict.kind !== "unknown") return verdict.kind === "holds" ? null : failed(solved);
+  const isUndecided = !isMiss(solved);
+  // a limit that only a later run meets is a set too large for concrete walks as well
+  if (isUndecided && (verdict.reason !== "incomplete" || stats.runs > 1)) return failed(solved);
   const examples: Trace[] = [];
   const isWalked = (outputTraces || isUndecided) && pose(model).problem !== null;
   const walked = isWalked ? await walk(model, request, options, examples) : null;
@@ -47,8 +49,7 @@ export async function simulateRuns(
   // the walks stop at an undefined value, which the symbolic runs have judged already
   const isFound = walked !== null && !isMiss(walked) && !isUnsupportedByWalks(walked);
   if (isFound && (isUndecided || walked.verdict.kind !== "evaluation-error")) return failed(walked);
-  const areAll = stats.runs < maxRuns ? ", since there are no more sequences of actions" : "";
-  if (!isUndecided) return passed(`${plural(stats.runs, "random run")}${areAll}`, stats.longest);
+  if (!isUndecided) return passed(verdict.detail, stats.longest);
   if (walked === null || !isMiss(walked)) return failed(solved);
   return passed(
     `${plural(maxRuns, "random run")} with random data, because ${verdict.detail}`,

@@ -46,7 +46,8 @@ export async function checkBounded(problem: Problem, options: CheckOptions, repo
   );
 }
 
-/** Searches one run after the other. Finding no error in them is `unknown`, with the cause "walks". */
+/** Searches one run after the other. Finding no error in them is `unknown`, with the cause "walks" and a `detail` that
+ *  says what was searched. */
 async function searchRuns(
   problem: Problem,
   options: CheckOptions,
@@ -55,15 +56,18 @@ async function searchRuns(
 ): Promise<Searched> {
   const own = { ...options, crossCheck: false, findVacuous: false };
   let [skipped, longest]: [Searched["skipped"], number] = [null, -1];
+  const cuts = new Set<string>();
   for (let runs = 1; ; runs++) {
     const found = await searchAll(problem, own, reporter, scope);
     const { verdict } = found;
     skipped ??= found.skipped;
     if (verdict.kind !== "holds" && (verdict.kind !== "unknown" || verdict.otherwise === undefined))
-      return { ...found, skipped, depth: -1 };
+      return { ...found, skipped, depth: -1, stats: { ...found.stats, runs } };
+    if (verdict.kind === "unknown") cuts.add(verdict.detail);
     longest = Math.max(longest, verdict.depth);
     if (scope.runs.advance() && runs < (options.runs ?? 1)) continue;
-    const detail = `no error in ${plural(runs, "random run")}`;
+    const areAll = runs < (options.runs ?? 1) ? ["there are no more sequences of actions"] : [];
+    const detail = [plural(runs, "random run"), ...areAll, ...cuts].join("; ");
     const missed: Verdict = { kind: "unknown", depth: -1, reason: "incomplete", cause: "walks", detail };
     return { ...found, skipped, verdict: missed, others: [], depth: -1, stats: { ...found.stats, runs, longest } };
   }

@@ -67,7 +67,7 @@ function pickLazy(cx: Context, inputs: Inputs, set: LazySet, span: Span): Guarde
   const { m, machine } = cx;
   switch (set.kind) {
     case "powerset": {
-      if (machine.limits.size > 0 && isCut(cx, set.base))
+      if (machine.limits.size > 0 && (isCut(cx, set.base) || hasTooManyRecords(cx, set.base, span)))
         return cut(cx, inputs, "set", (most) => pickFewElements(cx, inputs, set.base, most, span), span);
       const cells = elementsOf(cx, set.base, span);
       return {
@@ -138,6 +138,19 @@ function isCut(cx: Context, base: Sym): boolean {
   if (isInfinite(base)) return true;
   if (!hasUnlistableInterval(cx, base)) return false;
   return mostElements(cx.m, base) > cx.machine.limits.enumeration || unwindingLimit(cx) === 0;
+}
+
+/** Whether `s` is a set of records or tuples that cannot be enumerated, though each field can be picked. */
+function hasTooManyRecords(cx: Context, s: Sym, span: Span): boolean {
+  const isProduct = s.kind === "lazy" && (s.set.kind === "records" || s.set.kind === "product");
+  if (!isProduct || mostElements(cx.m, s) <= cx.machine.limits.enumeration) return false;
+  try {
+    elementsOf({ ...cx, failures: [] }, s, span);
+    return false;
+  } catch (error) {
+    if (!(error instanceof Unsupported)) throw error;
+    return true;
+  }
 }
 
 /** Whether a set of scalars, records or tuples is built from an interval that is too long to enumerate. */
