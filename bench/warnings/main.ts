@@ -9,7 +9,7 @@ import { type PublicModel, publicModels, read, warningsOf } from "./models.ts";
 import { hashOf, plantTypo } from "./plant-typo.ts";
 
 const usage = `usage: npm run bench -- warnings alarms|typos|cost --checkouts DIR [--count N]
-DIR holds each repository as OWNER+NAME. --count: the number of typos (27), or of timed models (12).`;
+DIR holds each repository as OWNER+NAME. --count: the number of typos (27), or of timed models (10).`;
 
 /** The command line. Returns the exit code. */
 export async function main(args: readonly string[], root: string): Promise<number> {
@@ -26,10 +26,12 @@ export async function main(args: readonly string[], root: string): Promise<numbe
     return 64;
   }
   const models = publicModels(root, values.checkouts);
-  const shuffled = models.filter(({ group }) => group !== "known").sort((a, b) => hashOf(a.name) - hashOf(b.name));
+  const shuffled = models
+    .filter(({ group }) => group !== "known")
+    .sort((a, b) => a.group.localeCompare(b.group) || hashOf(a.name) - hashOf(b.name));
   if (part === "alarms") printAlarms(models);
   else if (part === "typos") printTypos(shuffled, Number(values.count ?? 27));
-  else await printCost(shuffled.slice(0, Number(values.count ?? 12)), root);
+  else await printCost(shuffled.slice(0, Number(values.count ?? 10)), root);
   return 0;
 }
 
@@ -77,7 +79,8 @@ async function printCost(models: readonly PublicModel[], root: string): Promise<
     const cold = ["-e", launcher, "cold", spec, config];
     const analysis = Number(outputOf([process.execPath, ...cold]));
     const command = [join(root, "bin/talus.js"), "check", spec, "--config", config, "--length", "2", "--workers", "1"];
-    const run = (await runProcess([process.execPath, ...command, "--timeout", "5"])).cpuSeconds ?? Number.NaN;
+    const { cpuSeconds: run, stdout, stderr } = await runProcess([process.execPath, ...command, "--timeout", "5"]);
+    if (run === null || stdout === "") throw new Error(`${name} was not measured: ${stderr}`);
     total.analysis += analysis;
     total.run += run;
     console.log(

@@ -12,6 +12,7 @@ import type { Lowered } from "../frontend/lower/lowered.ts";
 import { memoryHost } from "../frontend/model/memory-host.ts";
 import type { Model } from "../frontend/model/index.ts";
 import { readModel } from "../frontend/model/read-model.ts";
+import { valueWarningsOfSpec } from "../frontend/model/value-warnings.ts";
 import { parse } from "../frontend/syntax/parse.ts";
 import { printValue } from "../core/value/index.ts";
 import { runDiagnostic } from "../portfolio/run/catalogue.ts";
@@ -56,6 +57,7 @@ export async function configure(given: Model, options: ConfigureOptions = {}): P
   const missing = constants.filter((c) => c.value === null).map((c) => c.name);
   return answer(model, draftConfig(draft), [
     ...model.diagnostics,
+    ...valueWarningsOfSpec(lowered, model.sources),
     ...(missing.length === 0 ? [] : [runDiagnostic("W714", { names: missing }, noSpan)]),
     ...(unfit === null ? [] : [runDiagnostic("W720", {}, unfit)]),
   ]);

@@ -19,6 +19,7 @@ const message = 'at[q] is never "critcal", only "critical" or "idle"';
 test.each([
   [["check", "Turn.tla", "--workers", "2"], "stderr"],
   [["parse", "Turn.tla"], "stderr"],
+  [["init", "Turn.tla", "--force"], "stderr"],
   [["test"], "stderr"],
   [["tlc", "-tool", "Turn.tla"], "stdout"],
   [["apalache", "check", "--length=2", "--config=Turn.cfg", "Turn.tla"], "stdout"],

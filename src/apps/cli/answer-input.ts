@@ -4,6 +4,7 @@ import { hasErrors, renderDiagnostics } from "../../core/diagnostic/index.ts";
 import { diskHost } from "../../frontend/model/disk-host.ts";
 import { pose } from "../../frontend/model/index.ts";
 import { readModel } from "../../frontend/model/read-model.ts";
+import { valueFlowCatalogue } from "../../frontend/value-flow/catalogue.ts";
 import { answerLines } from "../../api/answer-lines.ts";
 import { startLiveRun } from "../../api/logs/live-run.ts";
 import { nothingChecked } from "../../api/logs/log-pass.ts";
@@ -21,6 +22,9 @@ export async function answerInput(settings: Settings, terminal: Terminal, signal
     terminal.tell(`${renderDiagnostics(diagnostics, model.sources, { color: terminal.errorColor })}\n`);
     return exitCodeOfErrors(diagnostics);
   }
+  const impossible = diagnostics.filter(({ code }) => code in valueFlowCatalogue);
+  if (impossible.length > 0)
+    terminal.tell(`${renderDiagnostics(impossible, model.sources, { color: terminal.errorColor })}\n`);
   const run = startLiveRun(model, settings.options);
   if ("error" in run) {
     terminal.tell(`talus: ${run.error}\n`);

@@ -25,7 +25,7 @@ export const valueFlowCatalogue = {
     severity: "warning",
     text: (p: { left: string; right: string; isMembership: boolean }) =>
       p.isMembership
-        ? `${p.left} is never a member of this set, whose elements are ${p.right}`
+        ? `${p.left} is never a member of this set, where each element is ${p.right}`
         : `${p.left} is compared with ${p.right}, and never equals it`,
     hint: "look for a missing or misspelled field, or for swapped arguments",
   },
