@@ -1,9 +1,11 @@
 // Everyday idioms over unbounded data in the bounded search; see NOTE(unwinding).
 import { expect, test } from "vitest";
+import { prove } from "../../src/api/index.ts";
 import { checkBounded } from "../../src/engines/bmc/index.ts";
 import { silentReporter } from "../../src/eval/verdict/report.ts";
 import { Budget } from "../../src/runtime/index.ts";
 import { problemOf } from "../fuzz/problem-of.ts";
+import { modelOfLines } from "../soundness/model-of-lines.ts";
 
 /** The verdict within three steps, with the length of its trace, or its reason and the text that it points at. */
 async function check(init: string, next: string, invariant: string, skips = false): Promise<string> {
@@ -107,4 +109,10 @@ test("an exceeded limit is not an undefined value that a search may skip", async
   const next = "\\E n \\in Nat : n <= 6 /\\ x' = {i * i : i \\in 1..n} /\\ y' = y";
   expect(await check("x = {} /\\ y = 0", next, "36 \\notin x", true)).toBe("violated 1");
   expect(await check("x = {} /\\ y = 0", next, "49 \\notin x", true)).toBe("holds");
+});
+
+test("a prover, which enumerates Nat, gets the trace to that error from the bounded search", async () => {
+  const lines = ["VARIABLE x", "Init == x = 0", "Next == (\\E d \\in Nat : d > x) /\\ x' = x + 1", "Inv == x >= 0"];
+  const { verdict } = await prove(modelOfLines(lines, "INIT Init NEXT Next INVARIANT Inv"), { workers: 1 });
+  expect(verdict).toMatchObject({ kind: "evaluation-error", diagnostic: { code: "E514" } });
 });

@@ -132,7 +132,7 @@ async function searchWith(
     solver.dispose();
   }
   if (search.verdicts.every((v) => v.kind === "unknown" && v.reason === "incomplete")) {
-    const raised = raiseLimits(machine);
+    const raised = raiseLimits(machine, options);
     if (raised !== null || search.open.hasPostponed) return raised;
   }
   const { seconds = 0, ...counts } = solver.statistics();

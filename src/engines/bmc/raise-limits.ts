@@ -1,4 +1,5 @@
 import type { Limits, Machine } from "../../eval/symbolic/index.ts";
+import type { CheckOptions } from "../../eval/verdict/report.ts";
 import { tuning } from "../../runtime/index.ts";
 
 /** The limits of NOTE(unwinding). */
@@ -8,7 +9,11 @@ export type UnwindingLimits = Pick<Limits, "unwinding" | "unfoldings">;
 export const noUnwinding: UnwindingLimits = { unwinding: 0, unfoldings: Infinity };
 
 /** Returns the limits for another search, with those doubled that `machine` has exceeded; null if none can grow. */
-export function raiseLimits({ limits, exceeded, isTooDeep, m }: Machine): UnwindingLimits | null {
+export function raiseLimits(
+  { limits, exceeded, isTooDeep, m }: Machine,
+  { unwinds }: CheckOptions,
+): UnwindingLimits | null {
+  if (unwinds === false) return null;
   const { first, last } = tuning.bounded.unwinding;
   const raised = (limit: number): number => (limit === 0 || limit === Infinity ? first : Math.min(last, 2 * limit));
   // feasibility queries end every recursion that ends, unless it takes arithmetic to see that

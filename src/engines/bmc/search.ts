@@ -103,6 +103,7 @@ export class Search {
       assertions: this.#assertions,
       open: this.open,
       length: options.length,
+      mayStartUnwinding: options.unwinds !== false && machine.limits.unwinding === 0,
       check: withLemmas((...query) => this.#check(...query), machine, this.#steps, solver, options),
       onPhase: (phase) => this.#progress(Math.max(0, this.#steps.length - 1), phase),
     };
@@ -255,7 +256,8 @@ export class Search {
 
   /** Whether `OpenChecks` ends the search, or a search with higher limits may decide a check that is open. */
   get #ends(): boolean {
-    const restarts = !this.open.isEmpty && this.verdicts.length === 0 && raiseLimits(this.#machine) !== null;
+    const restarts =
+      !this.open.isEmpty && this.verdicts.length === 0 && raiseLimits(this.#machine, this.#options) !== null;
     return restarts || this.open.endsSearch;
   }
 

@@ -34,6 +34,8 @@ export interface Unrolling {
   readonly open: OpenChecks;
   /** The bound, in steps. */
   readonly length: number;
+  /** Whether this search is without NOTE(unwinding), and one with it may follow. */
+  readonly mayStartUnwinding: boolean;
   readonly check: (assumptions: readonly Term[], subject: Subject, workSeconds?: number) => Promise<Answer>;
   readonly onPhase: (phase: "solve" | "replay") => void;
 }
@@ -179,7 +181,7 @@ export class TargetSearch {
       return null;
     }
     // a search with unwinding may not have to enumerate an infinite set
-    if (verdict.kind !== "evaluation-error" || verdict.diagnostic.code !== "E514" || machine.limits.unwinding > 0)
+    if (verdict.kind !== "evaluation-error" || verdict.diagnostic.code !== "E514" || !this.#unrolling.mayStartUnwinding)
       return { kind: "counterexample", verdict, trace, isShortest: open.isShortest(target.claim) };
     machine.exceeded.add("unwinding");
     return this.#omit(target, { detail: verdict.diagnostic.message, span: verdict.diagnostic.span });

@@ -373,7 +373,7 @@ class Proof {
     this.#step(depth, "looking for a trace", { isErrorReachable });
     const report = await checkBounded(
       this.#given,
-      { ...this.#options, length: depth + 1, maxErrors: 1, crossCheck: false },
+      { ...this.#options, length: depth + 1, maxErrors: 1, crossCheck: false, unwinds: false },
       this.#reporter,
     );
     if (report.verdict.kind !== "holds") return report;

@@ -12,7 +12,11 @@ export async function settledAtFirst(
   reporter: Reporter,
 ): Promise<Result | null> {
   const limits = { length: 0, maxErrors: 1, findVacuous: true, crossCheck: false };
-  const report = await checkBounded(problem, { ...options, ...limits }, { ...silentReporter, note: reporter.note });
+  const report = await checkBounded(
+    problem,
+    { ...options, ...limits, unwinds: false },
+    { ...silentReporter, note: reporter.note },
+  );
   const first = report.verdict;
   const noStates = first.kind === "holds" && first.complete; // nothing is reachable
   if (noStates && options.crossCheck !== false) testClaim(problem, sampleOf(problem), { maxSteps: first.depth });

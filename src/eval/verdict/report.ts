@@ -27,6 +27,8 @@ export interface CheckOptions {
   readonly crossCheck?: boolean;
   /** Gives the search for validated invariants a turn. Undefined: it needs more turns; null: it has found none. */
   readonly findLemmas?: () => Promise<Lemmas | null | undefined>;
+  /** False: no search uses NOTE(unwinding), so it meets the same errors as the encodings of the provers; absent: yes. */
+  readonly unwinds?: boolean;
   /** The number of earlier searches that postponed a query; absent: 0. */
   readonly attempt?: number;
   /** The program skips undefined values and is typed: succeed if the checks hold for each choice of them; absent: no. */

@@ -121,7 +121,7 @@ class IntegerProof {
   async #search({ length, seconds }: { readonly length: number; readonly seconds: number }): Promise<ProofResult> {
     const budget = this.#options.budget.child({ workSeconds: seconds });
     const limits = { length, maxErrors: 1, crossCheck: false, encoding: "integers", budget };
-    return checkBounded(this.#module.problem, { ...this.#options, ...limits }, silentReporter);
+    return checkBounded(this.#module.problem, { ...this.#options, ...limits, unwinds: false }, silentReporter);
   }
 }
 
