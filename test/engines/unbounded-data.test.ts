@@ -70,6 +70,8 @@ x = 0 /\ y = 0 | (\A d \in Nat : d + 1 > y) /\ x' = x + 1 /\ y' = y
   x < 2 | there is a counterexample that the explicit evaluator cannot confirm
 x = 0 /\ y = 0 | ~(\E d \in Nat : d < y) /\ x' = x + 1 /\ y' = y
   x < 2 | there is a counterexample that the explicit evaluator cannot confirm
+x = 0 /\ y = 0 | LET Do(A) == A /\ y' = y IN Do(\E d \in Nat : x' = d) \/ Do(x' = -1)
+  x >= 0 | violated 1
 x = {} /\ y = <<>> | (\E t \in Nat : x' = x \cup {t} /\ y' = y) \/ (y' \in [x -> {"a", "b"}] /\ x' = x)
   DOMAIN y \subseteq x | holds
   Cardinality({y[k] : k \in DOMAIN y}) <= Cardinality(x) | holds

@@ -157,13 +157,10 @@ class CompiledEvaluator implements Evaluator {
       this.#over(next === null ? "state" : "next", values, next, () => this.#value(expr, "value", "traced-value"));
     if (witnesses === undefined) return run();
     this.#machine.witnesses = witnesses;
-    this.#machine.positive = positiveBinders(this.program, expr);
+    const positive = positiveBinders(this.program, expr);
+    this.#machine.positive = expr.kind === "builtin" && expr.operator === "~" ? null : positive;
     try {
-      const pins = new Pins(
-        this.#machine.positive,
-        (id) => (typeof id === "string" ? undefined : witnesses),
-        maxWithoutWitnesses,
-      );
+      const pins = new Pins(positive, (id) => (typeof id === "string" ? undefined : witnesses), maxWithoutWitnesses);
       const value = this.pinned(pins, run);
       if (value === true || !pins.hasSkipped) return value;
       const { result } = metered(this.#enumerationSeconds * ticksPerSecond, run);

@@ -1,4 +1,5 @@
 import type { Expr } from "../../../core/ir/ir.ts";
+import { mentionsPrime } from "../../../core/ir/mentions-prime.ts";
 import { call, type CompileContext, type Piece, type PieceType, within } from "./context.ts";
 import { compile, condition, fail } from "./expr.ts";
 import { compileWatchedChoose } from "./choice.ts";
@@ -90,10 +91,11 @@ export function compileQuantifier(e: Extract<Expr, { kind: "forall" | "exists" }
   const test = condition(e.body, inner, operator);
   inner.block.line(`if (${isForall ? `!${test}` : test}) { ${result} = ${!isForall}; break ${label}; }`);
   // witnesses can decide a quantifier over an infinite set, but cannot exhaust it
-  for (const { set, variable, span } of bounds.filter(({ listed }) => !listed))
-    outer.line(
-      `if (R.witnesses !== null && !R.positive.has(${variable.id})) requireFinite(${set}, ${context.unit.base.site(span)});`,
-    );
+  const isAction = !isForall && mentionsPrime(context.unit.analysis.program, e.body);
+  for (const { set, variable, span } of bounds.filter(({ listed }) => !listed)) {
+    const isExact = isAction ? "R.positive === null" : `R.positive?.has(${variable.id}) !== true`;
+    outer.line(`if (R.witnesses !== null && ${isExact}) requireFinite(${set}, ${context.unit.base.site(span)});`);
+  }
   operands.undecided(outer);
   return { code: result, type: "bool" };
 }

@@ -65,8 +65,9 @@ export class Machine {
   /** Candidates that stand for the elements of an infinite set when a witness is searched; null: none, that is an
    *  error. */
   witnesses: readonly Value[] | null = null;
-  /** With `witnesses`: the variables of the \E that occur only positively, which may miss a witness. */
-  positive: ReadonlySet<LocalId> = new Set();
+  /** With `witnesses`: the variables of the \E that occur only positively, which may miss a witness. So may an \E
+   *  with primes, whose polarity as an argument is not known. Null, for a negation: none may. */
+  positive: ReadonlySet<LocalId> | null = null;
   pins: Pins | null = null;
   /** What measures, and the expressions that generated code names to it by their index. */
   profiler: Profiler | null = null;
