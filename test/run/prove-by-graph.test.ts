@@ -31,6 +31,11 @@ test("a property without a certificate is reported as checked on the state graph
   expect(text).toContain("Checked on the complete state graph, without a certificate: Zero.");
 });
 
+test("a property with a safety part and a liveness part is listed once", async () => {
+  const text = toText(await proofOf("PROPERTY Spec"), { color: false, width: 100 });
+  expect(text).toContain("Proved: Spec, no deadlock, no evaluation error.\n");
+});
+
 test.each(["", "VIEW Parity"])("the state graph gives a lasso of whole states %s", async (view) => {
   const { verdict } = await proofOf(`PROPERTIES Zero Settles ${constrained} ${view}`);
   expect(verdict).toMatchObject({ kind: "violated", of: "liveness", property: "Settles", trace: { loop: 0 } });

@@ -147,7 +147,7 @@ function proofText(
     return options.files === true ? [] : [`${what} has ${lines.length} lines: --out DIR writes it.`];
   };
   return [
-    `Proved: ${[...proof.properties, ...(proof.temporal ?? [])].join(", ")}.`,
+    `Proved: ${[...new Set([...proof.properties, ...(proof.temporal ?? [])])].join(", ")}.`,
     liveness.length === 0
       ? "The certificate was validated: it was parsed again and is inductive."
       : "All certificates were validated: they were parsed again and are inductive.",
