@@ -79,3 +79,8 @@ Whole == x = 0 /\\ [][Next]_x /\\ WF_x(x = 0 /\\ Next)
 Goal == ${goal}`;
   expect(await check(root)).toBe(expected);
 });
+
+test("a model value may have a name that a monitor would use", async () => {
+  const root = "CONSTANT S\nVARIABLES asked, served\nINSTANCE Queue\nWhole == Spec\nGoal == Live";
+  expect(await check(root, "CONSTANTS Since = Since mark = mark S = {Since, mark}")).toBe("proved");
+});

@@ -35,7 +35,8 @@ export class ProgramExtension {
     this.#base = program;
     this.#variables = [...program.variables];
     this.#definitions = [...program.definitions];
-    this.#supply = new NameSupply(new Set([...taken, ...program.namespace.taken]));
+    // an entry `v = v` of the configuration would override a definition v
+    this.#supply = new NameSupply(new Set([...taken, ...program.namespace.taken, ...program.modelValues]));
     this.#span = span;
     this.#limit = localLimit(program, formulas);
     this.#nextLocal = this.#limit;
