@@ -41,6 +41,11 @@ test.each([
   // nested quantifiers that bind the same name
   ["TRUE", "\\A n \\in Node : Follows(n)", "violated"],
   ["TRUE", "All(LAMBDA p : All(LAMBDA q : p \\in sent ~> q \\in sent))", "violated"],
+  // a quantified value stays the same in the next state of ENABLED, and in the middle of a composition
+  ["TRUE", "\\A n \\in Node : []<>ENABLED (n' = First)", "violated"],
+  ["WF_vars(Send(First))", "\\A n \\in Node : WF_(n \\in sent)(Send(n))", "violated"],
+  ["\\A n \\in Node : WF_vars(Send(n))", "\\A n \\in Node : WF_(n \\in sent)(Send(n))", "proved"],
+  ["\\A n \\in Node : WF_vars(Send(n))", "\\A n \\in Node : <><<Send(n) \\cdot Send(n)>>_vars", "proved"],
 ])("under %s, %s is %s", async (fairness, property, expected) => {
   const spec = `Spec == Init /\\ [][Next]_vars /\\ (${fairness})`;
   const model = modelOfLines([...network, spec, `Live == ${property}`], config);

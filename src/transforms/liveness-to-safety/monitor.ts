@@ -2,6 +2,7 @@ import { bind, call, junction, local, variable } from "../../core/ir/build.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
 import { freeLocals } from "../../core/ir/free-locals.ts";
 import type { Binding, Expr, LocalId, NamedExpr, Problem } from "../../core/ir/ir.ts";
+import { reaches } from "../../core/ir/reaches.ts";
 import type { Evaluator } from "../../eval/explicit/index.ts";
 import { alternativesOf, conditionsOf, type Strong } from "../../eval/temporal/conditions.ts";
 import type { Formula } from "../../eval/temporal/formula.ts";
@@ -63,6 +64,9 @@ export function monitorsOf(
 
 /** The expressions that stand for the free variables of a formula. */
 type Arguments = ReadonlyMap<LocalId, Expr>;
+
+/** Whether an expression is evaluated in a state that is not one of the behaviour. */
+const hasOtherState = reaches((e) => e.kind === "enabled" || (e.kind === "builtin" && e.operator === "\\cdot"));
 
 class MonitorBuilder {
   readonly #problem: Problem;
@@ -170,8 +174,21 @@ class MonitorBuilder {
     return { variable: this.#extension.variable(name), event: this.#predicate(wish, f, given) };
   }
 
+  /** A variable of the monitor stands for a constant only in states of the behaviour: under ENABLED, its next value is
+   *  arbitrary. Such a predicate is given the current value, as in `\E i \in {some_i} : P(i)`. */
   #predicate(wish: string, f: Formula, given: Arguments): Expr {
-    return this.#named(wish, this.#expression(f), given);
+    const body = this.#expression(f);
+    if (!hasOtherState(this.#problem.program, body)) return this.#named(wish, body, given);
+    const rigid = new Map(given);
+    const bindings: Binding[] = [];
+    for (const [id, { name }] of freeLocals(body)) {
+      const argument = given.get(id);
+      if (argument?.kind !== "variable") continue;
+      const value = this.#extension.bound(name);
+      bindings.push({ variable: value, set: { kind: "set", elements: [argument], span: argument.span } });
+      rigid.set(id, local(value));
+    }
+    return bind("exists", bindings, this.#named(wish, body, rigid));
   }
 
   /** Returns the application of a new definition for the expression, or the expression if it is a name. */
