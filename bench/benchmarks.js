@@ -11,6 +11,7 @@ export const benchmarks = {
   prove: { about: "proofs of the TLA+ Examples" },
   protocols: { about: "proofs of the protocols of Endive or Recomp-Verify" },
   "integer-proofs": { about: "proofs over unbounded integers" },
+  invariants: { about: "induct on published inductive invariants, and on mutants" },
   load: { about: "the portfolio's answers and times, idle and under load" },
   engines: { about: "plain check beside the best of its engines" },
   workers: { about: "speed-up from threads" },

@@ -1,0 +1,77 @@
+// invariants: `induct` on public specs with the inductive invariants of their authors, and on a mutant of each that lacks
+// a guard. Input: a folder of checkouts, named OWNER+NAME. Output: Markdown. The JSON reports are kept in
+// bench/results/invariants, so a run can be resumed.
+import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { parseArgs } from "node:util";
+import { runProcess } from "../run-process.ts";
+import { type Edit, revisions, type Row, rows } from "./rows.ts";
+
+/** The fields of the report that are read here, and the measurement. */
+interface Measured {
+  readonly verdict?: string;
+  readonly obligations?: readonly { readonly status?: string }[];
+  readonly exit: number | null;
+  readonly seconds: number;
+}
+
+/** The command line. `--only` matches cells such as "Voting mutant". Returns 1 for a wrong verdict, a proved mutant or an
+ *  error, and 64 for wrong usage. */
+export async function main(args: readonly string[], root: string): Promise<number> {
+  const text = { type: "string" } as const;
+  const options = { checkouts: text, only: text, talus: text, timeout: text, fresh: { type: "boolean" } } as const;
+  const { values } = parseArgs({ args: [...args], options });
+  const { checkouts, only = "", talus = join(root, "bin/talus.js"), timeout = "120", fresh = false } = values;
+  if (checkouts === undefined) {
+    const folders = Object.entries(revisions).map(([name, revision]) => `${name} at ${revision}`);
+    console.log(`--checkouts DIR is required; DIR holds ${folders.join(", ")}`);
+    return 64;
+  }
+  let isRight = true;
+  console.log("| spec | published invariant | without a guard |\n|---|---|---|");
+  for (const row of rows) {
+    const cells: string[] = [];
+    for (const column of ["published", "mutant"] as const) {
+      const mutants = column === "mutant" && row.mutant !== undefined ? [row.mutant] : [];
+      if (!new RegExp(only).test(`${row.name} ${column}`) || (column === "mutant" && mutants.length === 0)) {
+        cells.push("");
+        continue;
+      }
+      const out = join(root, "bench/results/invariants", `${row.name}-${column}`.replaceAll(/\W+/g, "-"));
+      const file = join(out, "report.json");
+      if (fresh || !existsSync(file)) {
+        prepare(row, join(checkouts, row.folder), out, [...(row.edit === undefined ? [] : [row.edit]), ...mutants]);
+        const input = [`${row.module}.tla`, "--config", "Induct.cfg", ...row.options];
+        const command = [process.execPath, resolve(talus), "induct", ...input, "--timeout", timeout, "--json"];
+        const { stdout, exit, seconds, cpuSeconds } = await runProcess(command, { cwd: out });
+        writeFileSync(file, JSON.stringify({ ...JSON.parse(stdout || "{}"), exit, seconds, cpuSeconds }));
+      }
+      const measured: Measured = JSON.parse(readFileSync(file, "utf8"));
+      const right = column === "mutant" || row.isRefuted === true ? "violated" : "proved";
+      isRight &&= measured.verdict === right || measured.verdict === "unknown";
+      cells.push(cellOf(measured));
+    }
+    if (cells.some((cell) => cell !== "")) console.log(`| ${[row.name, ...cells].join(" | ")} |`);
+  }
+  return isRight ? 0 : 1;
+}
+
+/** Copies the modules of a folder, with the edits, and writes the configuration. */
+function prepare({ constants }: Row, from: string, to: string, edits: readonly Edit[]): void {
+  mkdirSync(to, { recursive: true });
+  for (const name of readdirSync(from)) if (name.endsWith(".tla")) copyFileSync(join(from, name), join(to, name));
+  for (const [module, before, after] of edits) {
+    const file = join(to, `${module}.tla`);
+    const text = readFileSync(file, "utf8");
+    if (text.replace(before, after) === text) throw new Error(`${module} does not contain ${before}`);
+    writeFileSync(file, text.replace(before, after));
+  }
+  writeFileSync(join(to, "Induct.cfg"), `INIT Init NEXT Next\n${constants === "" ? "" : `CONSTANTS ${constants}\n`}`);
+}
+
+function cellOf({ verdict, obligations = [], exit, seconds }: Measured): string {
+  const proved = obligations.filter(({ status }) => status === "proved").length;
+  const detail = verdict === "unknown" ? ` (${proved} of ${obligations.length} obligations proved)` : "";
+  const word = verdict === "violated" ? "not inductive" : (verdict ?? `exit code ${exit}`);
+  return `${word}${detail}, ${seconds.toFixed(1)} s`;
+}

@@ -1,0 +1,151 @@
+/** Replaces the first match in a module of the row's folder. */
+export type Edit = readonly [module: string, from: string | RegExp, to: string];
+
+/** A public spec with the inductive invariant of its authors. */
+export interface Row {
+  readonly name: string;
+  /** OWNER+NAME/FOLDER, under the folder of checkouts. */
+  readonly folder: string;
+  readonly module: string;
+  readonly options: readonly string[];
+  /** The CONSTANTS section. */
+  readonly constants: string;
+  /** The invariant is known not to be inductive. */
+  readonly isRefuted?: true;
+  /** Removes an ASSUME that excludes the configuration. */
+  readonly edit?: Edit;
+  /** Drops a guard that the invariant needs. */
+  readonly mutant?: Edit;
+}
+
+/** The revisions that the edits were written for. */
+export const revisions = {
+  "tlaplus+Examples": "32a32c7",
+  "will62794+scimitar": "f1b902d",
+  "konnov+apalache-examples": "af36037",
+  "nano-o+tetrabft-tla": "4ab459f",
+};
+
+const examples = "tlaplus+Examples/specifications";
+const scimitar = { folder: "will62794+scimitar/benchmarks", options: ["--inv", "IndGlobal"] };
+const acceptors = "Acceptor = {a1, a2, a3} Value = {v1, v2}";
+const quorums = `${acceptors} Quorum = {{a1, a2}, {a1, a3}, {a2, a3}}`;
+const modelValues = (names: string): string => names.replaceAll(/\w+/g, "$& = $&");
+
+const voting = {
+  folder: `${examples}/PaxosHowToWinATuringAward`,
+  module: "Voting",
+  options: ["--inv", "Inv"],
+  mutant: ["Voting", "/\\ \\E Q \\in Quorum : ShowsSafeAt(Q, b, v)", "/\\ TRUE"],
+} as const;
+
+export const rows: readonly Row[] = [
+  { ...voting, name: "Voting, 3 ballots", constants: `${quorums} Ballot = {0, 1, 2}` },
+  { ...voting, name: "Voting", constants: quorums },
+  {
+    name: "Paxos",
+    folder: `${examples}/Paxos`,
+    module: "Paxos",
+    options: ["--inv", "Inv"],
+    constants: `${quorums} None = None Ballot = {0, 1, 2}`,
+    isRefuted: true,
+  },
+  {
+    name: "BPConProof",
+    folder: `${examples}/byzpaxos`,
+    module: "BPConProof",
+    options: ["--inv", "Inv"],
+    constants: `${acceptors} FakeAcceptor = {f} None = None Ballot = {0, 1, 2}
+      ByzQuorum = {{a1, a2, f}, {a1, a3, f}, {a2, a3, f}, {a1, a2, a3}}
+      WeakQuorum = {{a1, f}, {a2, f}, {a3, f}, {a1, a2}, {a1, a3}, {a2, a3}}`,
+    mutant: ["BPConProof", /(\nPhase2b\(self, b\) ==\s+\/\\) maxBal\[self\] =< b/, "$1 TRUE"],
+  },
+  {
+    name: "EWD840",
+    folder: `${examples}/ewd840`,
+    module: "EWD840_proof",
+    options: ["--inv", "TypeOK,Inv"],
+    constants: "N = 5",
+    mutant: ["EWD840", /\/\\ ~ active\[i\] \\\/.*/, "/\\ TRUE"],
+  },
+  {
+    name: "Boulanger",
+    folder: `${examples}/Bakery-Boulangerie`,
+    module: "Boulanger",
+    options: ["--inv", "Inv"],
+    constants: "N = 3",
+    mutant: ["Boulanger", /await ~ flag\[nxt\]([\s\S]*)~ flag\[nxt'\[self\]\]/, "await TRUE$1TRUE"],
+  },
+  {
+    name: "LamportMutex",
+    folder: `${examples}/lamport_mutex`,
+    module: "LamportMutex_proofs",
+    options: ["--inv", "TypeOK,BasicInv,ClockInv"],
+    constants: "N = 2 maxClock = 6",
+    mutant: ["LamportMutex", "/\\ ack[p] = Proc", "/\\ TRUE"],
+  },
+  {
+    name: "tcp",
+    folder: `${examples}/tcp`,
+    module: "tcp_proof",
+    options: ["--inv", "IndInv"],
+    constants: "Peers = {A, B}",
+    mutant: ["tcp", 'IsPrefix(<<"SYN,ACK">>, network[local])', "network[local] # <<>>"],
+  },
+  {
+    name: "BinarySearch",
+    folder: `${examples}/LoopInvariance`,
+    module: "BinarySearch",
+    options: ["--inv", "Inv"],
+    constants: "Values = {1, 2, 3}",
+    mutant: ["BinarySearch", /if \(\s*val < mval\s*\)([\s\S]*)IF val < mval/, "if (TRUE)$1IF TRUE"],
+  },
+  {
+    ...scimitar,
+    name: "AsyncRaft",
+    module: "AsyncRaft_IndProofs_nfm",
+    constants: `Server = {1, 2, 3} n1 = 1 n2 = 2 n3 = 3 MaxTerm = 3 MaxLogLen = 3 MaxMsgCount = 1000
+      ${modelValues("Follower Candidate Leader Nil RequestVoteRequest RequestVoteResponse")}
+      ${modelValues("AppendEntriesRequest AppendEntriesResponse")}`,
+    mutant: ["AsyncRaft", /(\nBecomeLeader\(i\) ==[\s\S]*?)votesGranted\[i\] \\in Quorum/, "$1TRUE"],
+  },
+  {
+    ...scimitar,
+    name: "GermanCache",
+    module: "GermanCache_IndProofs",
+    constants: "NODE_NUM = 3 DATA_NUM = 2",
+    mutant: ["GermanCache", "/\\ \\A j \\in NODE : ShrSet[j] = FALSE", "/\\ TRUE"],
+  },
+  {
+    ...scimitar,
+    name: "Hermes",
+    module: "Hermes_IndProofs",
+    constants: "H_NODES = {0, 1, 2} H_MAX_VERSION = 3",
+    edit: ["Hermes_IndProofs", /ASSUME A0 ==.*/, "ASSUME A0 == TRUE"], // it requires H_NODES = {0}
+    mutant: ["Hermes", /(\nHSendVals\(n\) ==[\s\S]*?)receivedAllAcks\(n\)/, "$1TRUE"],
+  },
+  {
+    ...scimitar,
+    name: "AbstractRaft",
+    module: "AbstractRaft_IndProofs_nfm",
+    constants: `Server = {n1, n2, n3} MaxLogLen = 3 MaxTerm = 3 InitTerm = 0 Terms <- Nat LogIndices <- Nat
+      ${modelValues("Nil Primary Secondary")}`,
+    mutant: ["AbstractRaft", "/\\ currentTerm[i] < term", "/\\ TRUE"],
+  },
+  {
+    name: "Ben-Or",
+    folder: "konnov+apalache-examples/ben-or83",
+    module: "MC_n6t1f1_inductive",
+    options: ["--inv", "IndInit", "--safety", "AgreementInv"],
+    constants: "",
+    mutant: ["Ben_or83", "/\\ 2 * Weights[v] > N + T", "/\\ TRUE"],
+  },
+  {
+    name: "TetraBFT",
+    folder: "nano-o+tetrabft-tla",
+    module: "ApaTetraBFT",
+    options: ["--inv", "ConsistencyInvariant", "--safety", "Consistency"],
+    constants: "",
+    mutant: ["TetraBFT", "\\A vt \\in votes[p] : vt.round # r \\/ vt.phase # phase", "TRUE"],
+  },
+];
