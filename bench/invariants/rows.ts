@@ -138,7 +138,7 @@ export const rows: readonly Row[] = [
     module: "MC_n6t1f1_inductive",
     options: ["--inv", "IndInit", "--safety", "AgreementInv"],
     constants: "",
-    mutant: ["Ben_or83", "/\\ 2 * Weights[v] > N + T", "/\\ TRUE"],
+    isRefuted: true, // Lemma5 applies VariantGetUnsafe to the other tag: an arbitrary value in Apalache, an error in TLC
   },
   {
     name: "TetraBFT",

@@ -382,6 +382,12 @@ export const tuning = {
     searchSize: 2,
     /** Sampled steps that the first-order encoding must admit: each is a satisfiable quantified query. */
     admittedSteps: 3,
+    /** A first-order obligation that assumes only the types and its own conjunct: most are easy, or need more. */
+    ownQuery: 0.3,
+    /** The last attempt at a first-order obligation of `induct`. Quorum arguments take a few million steps of Z3. */
+    longQuery: 20,
+    /** The search for larger counterexamples before those attempts. It is completed after them. */
+    earlySearch: 5,
     /** The walk that tells growing integers from bounded ones: long enough for a small counter to reach its bound. */
     walk: 1200,
     /** Wide choices show within so many steps. IC3 rarely succeeds then, so the other strategies start this much sooner. */

@@ -42,8 +42,8 @@ export async function quantifiedSolver(signal: AbortSignal, options: Z3Options =
   };
   const twoSlices = new Slices(Infinity);
   return {
-    refutes: async (lines) =>
-      (await solve([...lines, "(check-sat)"], twoSlices, tuning.z3.quantifiedQuery)) === "unsat",
+    refutes: async (lines, maxSeconds = tuning.z3.quantifiedQuery) =>
+      (await solve([...lines, "(check-sat)"], twoSlices, maxSeconds)) === "unsat",
     async solveHorn(lines, maxSeconds) {
       const answer = await solve([...lines, "(check-sat)", "(get-model)"], new Slices(), maxSeconds);
       return answer.startsWith("sat") ? answer.slice("sat".length) : null;

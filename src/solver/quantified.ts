@@ -1,8 +1,8 @@
 /** A solver for first-order logic over any number of elements. */
 export interface QuantifiedSolver {
   /** Whether no model satisfies these lines of SMT-LIB; false also where that is not found out. One question at a
-   *  time. */
-  refutes(lines: readonly string[]): Promise<boolean>;
+   *  time, for `maxSeconds` of work or else `tuning.z3.quantifiedQuery`. */
+  refutes(lines: readonly string[], maxSeconds?: number): Promise<boolean>;
   /** Returns the model of Horn clauses as text; null if they have none, or Spacer finds none in so many work seconds. */
   solveHorn(lines: readonly string[], maxSeconds: number): Promise<string | null>;
   dispose(): void;

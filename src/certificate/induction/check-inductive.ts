@@ -29,7 +29,7 @@ export interface InductOptions {
   readonly length: number;
   /** Counterexamples wanted for each obligation, at least 1. */
   readonly maxErrors: number;
-  /** Receives the obligations that are known so far. The list may be incomplete, so it proves nothing. */
+  /** Receives the obligations that are known so far. The list may be incomplete, so it is not a proof. */
   readonly onDecided?: ((obligations: readonly Obligation[]) => void) | undefined;
   /** Go on after an obligation without a first-order proof, so that each gets its own status. Absent: false. */
   readonly triesAll?: boolean;
@@ -84,14 +84,14 @@ export async function checkInductive(
     "k-induction assumes at least one state, and an obligation has at least one counterexample",
   );
   const elapsed = stopwatch();
-  const partsWith = async (size: number | undefined): Promise<Parts> => {
+  const partsWith = async (size: number | undefined, share = options.budget): Promise<Parts> => {
     const refused = new AbortController();
-    const budget = options.budget.child({ signal: refused.signal });
+    const budget = share.child({ signal: refused.signal });
     // the second pass starts its list again, so only its failures are news
     const onDecided = (known: readonly Obligation[]): void => {
       if (size !== options.size || known.some((o) => o.answer === "fails")) options.onDecided?.(known);
     };
-    const sized = { ...options, size, onDecided };
+    const sized = { ...options, size, onDecided, budget: share };
     const parts = await checkWithin(problem, { ...sized, budget }, reporter, elapsed, Infinity, () => {
       if (options.unfolds === true) refused.abort();
     });

@@ -3,10 +3,11 @@ import { createEvaluator } from "../../eval/explicit/index.ts";
 import { NotLifted } from "../../eval/first-order/lifted.ts";
 import { SizeQuestions } from "../../eval/first-order/size-questions.ts";
 import { mentionsWideSet } from "../../eval/first-order/unenumerated.ts";
+import { type Budget, tuning } from "../../runtime/index.ts";
 import { quantifiedSolver } from "../../solver/index.ts";
 import { assumedBy, untypedVariables } from "./candidate-states.ts";
 import type { InductOptions, Part, Parts } from "./check-inductive.ts";
-import { firstOrderObligations, type ObligationGroup, proveGroup } from "./first-order-obligations.ts";
+import { firstOrderObligations, type ObligationGroup, proveGroup, proveTogether } from "./first-order-obligations.ts";
 import { type FirstOrderResults, joinProofs, needsSteps } from "./join-proofs.ts";
 import { isOpen, keyOf, noDeadlock, type Obligation, undecided } from "./obligation.ts";
 
@@ -18,7 +19,7 @@ export async function decideUnbounded(
   problem: Problem,
   options: InductOptions,
   smallest: Parts,
-  partsWith: (size: number | undefined) => Promise<Parts>,
+  partsWith: (size: number | undefined, budget: Budget) => Promise<Parts>,
 ): Promise<readonly Obligation[]> {
   const { program, init, next } = problem;
   const { budget, length, onDecided } = options;
@@ -32,10 +33,14 @@ export async function decideUnbounded(
   const listed = (): readonly Obligation[] => parts.flatMap((part) => part.obligations);
   const isRefuted = (): boolean => listed().some((o) => o.answer === "fails");
   const isOver = (): boolean => budget.spent() !== null;
-  const enlarge = async (): Promise<void> => {
-    if (!isTruncated || isOver()) return;
-    const larger = await partsWith(options.size);
-    parts = [best(parts[0], larger[0]), best(parts[1], larger[1]), best(parts[2], larger[2])];
+  let isEnlarged = !isTruncated;
+  const enlarge = async (workSeconds?: number): Promise<void> => {
+    if (isEnlarged || isOver()) return;
+    const share = workSeconds === undefined ? budget : budget.child({ workSeconds });
+    const larger = await partsWith(options.size, share);
+    isEnlarged =
+      share.spent() === null || isOver() || larger.some((p) => p.obligations.some((o) => o.answer === "fails"));
+    if (isEnlarged) parts = [best(parts[0], larger[0]), best(parts[1], larger[1]), best(parts[2], larger[2])];
   };
   if (!isTruncated && !isEncodable()) return listed();
   if (isRefuted()) await enlarge();
@@ -43,7 +48,10 @@ export async function decideUnbounded(
   if (isOver()) return listed().map((o) => (isOpen(o) ? { ...o, reason: budget.spent() } : o));
   const solver = await quantifiedSolver(budget.signal);
   try {
-    const queries = new SizeQuestions(problem, "arithmetic", evaluator, solver.refutes, isOver);
+    const within = (seconds?: number): SizeQuestions =>
+      new SizeQuestions(problem, "arithmetic", evaluator, (lines) => solver.refutes(lines, seconds), isOver);
+    const { ownQuery, longQuery, earlySearch } = tuning.integerProofs;
+    const queries = { own: within(ownQuery), usual: within(), long: within(longQuery) };
     const proof = firstOrderObligations(problem, options, evaluator, queries);
     const groups = proof.groups.filter(({ section }) => isNeeded(section, parts, length));
     const found = new Map<ObligationGroup, Obligation[]>(groups.map((group) => [group, []]));
@@ -55,11 +63,19 @@ export async function decideUnbounded(
         results.push(result);
         if (result.answer === "holds" || !isComplete) continue;
         isComplete = false;
-        await enlarge();
+        await enlarge(options.triesAll === true ? earlySearch : undefined);
         if (isRefuted() || options.triesAll !== true) return joined();
       }
     }
-    if (isComplete && groups.some(({ section }) => section === "steps")) await proof.crossCheck();
+    for (const [group, results] of found)
+      for (const [i, result] of results.entries()) {
+        if (result.answer === "holds" || isOver()) continue;
+        onDecided?.(joined());
+        results[i] = { ...result, ...(await proveTogether(group, [group.obligations[i]], ["long"], options)) };
+      }
+    const steps = [...found].flatMap(([{ section }, results]) => (section === "steps" ? results : []));
+    if (steps.length > 0 && steps.every((o) => o.answer === "holds")) await proof.crossCheck();
+    else await enlarge();
     return joined();
   } catch (error) {
     if (!(error instanceof NotLifted)) throw error;

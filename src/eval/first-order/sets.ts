@@ -1,4 +1,4 @@
-import type { Value } from "../../core/value/index.ts";
+import { equalValues, type Value } from "../../core/value/index.ts";
 import { all, any, type Formula, not } from "./formula.ts";
 import {
   cases,
@@ -13,6 +13,7 @@ import {
   listed,
   noCode,
   nothing,
+  NotLifted,
   same,
   setOf,
   test,
@@ -102,14 +103,40 @@ export function image(sets: readonly LiftedSet[], f: (values: readonly Lifted[])
   const domain = sets.length === 1 ? sets[0] : product(keys, sets);
   const at = (x: Lifted): Lifted =>
     f(sets.length === 1 ? [x] : keys.map((key) => each(x, (v) => functionOf(v)?.at(ground(key)) ?? nothing)));
+  const set = mapped(sets, f);
+  let key: Value | null | undefined;
   return {
-    ...mapped(sets, f),
+    ...set,
+    // if a field holds the argument, as in most messages, membership needs no quantifier
+    has: (value) =>
+      test(value, (v) => {
+        if (key === undefined) key = fieldOfArgument(domain, at);
+        const record = functionOf(v);
+        const own = key;
+        if (own === null || record?.keys?.some((k) => equalValues(k, own)) !== true) return set.has(v);
+        const x = record.at(ground(own));
+        const isInDomain = domain.has(x);
+        return isInDomain === "false" ? isInDomain : all([isInDomain, same(at(x), v)]);
+      }),
     imageOf: { domain, at },
     arbitrary(parameters) {
       const chosen = domain.arbitrary(parameters);
       return (args) => at(chosen(args));
     },
   };
+}
+
+/** Returns a key with `at(x)[key] = x` for each x in the domain; null if none is found. */
+function fieldOfArgument(domain: LiftedSet, at: (x: Lifted) => Lifted): Value | null {
+  try {
+    const x = domain.arbitrary([])([]);
+    const made = x.kind === "integer" ? at(x) : x;
+    if (x.kind !== "integer" || made.kind !== "function") return null;
+    return made.keys?.find((key) => made.at(ground(key)) === x) ?? null;
+  } catch (error) {
+    if (error instanceof NotLifted) return null;
+    throw error;
+  }
 }
 
 /** All tuples or records that have an element of each set under these keys. */

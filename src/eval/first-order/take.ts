@@ -56,6 +56,11 @@ export function take(lifter: Lifter, e: Expr, scope: Scope, taking: Taking, then
         under(not(condition), () => go(e.else, scope)),
       ]);
     }
+    case "case": {
+      const [arm, ...arms] = e.arms;
+      if (e.arms.length === 0) return e.other === null ? String(taking.orFails) : go(e.other, scope);
+      return go({ kind: "if", condition: arm.guard, then: arm.value, else: { ...e, arms }, span: e.span }, scope);
+    }
     case "let":
       return go(e.body, lifter.defined(e.definitions, scope));
     case "apply":

@@ -58,7 +58,7 @@ test.each([
   ["Str", 'x # "b"', '"a"', 'IF x = "c" THEN "b" ELSE x', "Inv /\\ @type(x): violated"],
   ["Int -> Bool", "DOMAIN x = 1..2 /\\ x[1]", "<<TRUE, TRUE>>", "<<x[2], TRUE>>", "Inv /\\ @type(x): violated"],
   ["Int -> Bool", "x[1]", "<<TRUE, TRUE>>", "x", "Inv: unknown"],
-  ["Bool", "x = Gen(1) /\\ x", "TRUE", "x", "(Inv without Gen) /\\ @type(x): proved"],
+  ["Bool", "x = Gen(1) /\\ x", "TRUE", "x", "Inv without Gen /\\ @type(x): proved"],
 ])("the annotation %s completes %s", async (type, inv, init, value, expected) => {
   const declarations = ["INSTANCE Apalache", "VARIABLE", `  \\* @type: ${type};`, "  x"];
   expect(await check(declarations, inv, init, value)).toBe(expected);

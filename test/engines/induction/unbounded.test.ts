@@ -12,7 +12,7 @@ function check(lines: readonly string[], options: Partial<InductOptions> = {}): 
 const statuses = ({ details }: Checked): Record<string, string> =>
   Object.fromEntries((details.induction?.obligations ?? []).map((o) => [describe(o, "Inv"), statusOf(o)]));
 
-const nightly = process.env["TALUS_NIGHTLY"] !== undefined;
+const nightly = process.env.TALUS_NIGHTLY !== undefined;
 
 // in each spec, "guard" is needed for the invariant
 const specs = [
@@ -74,6 +74,17 @@ const specs = [
       "Init == x \\in Rising /\\ y = 1",
       "Next == y < Len(x) /\\ y' = y + 1 /\\ UNCHANGED x",
       "Inv == x \\in Rising /\\ y \\in Nat /\\ y >= 1 /\\ (y > 1 => y <= Len(x) /\\ x[1] <= x[y])",
+    ],
+  },
+  {
+    name: "CASE in an action",
+    guard: '[] y = "get" ->',
+    mutant: '[] y = "get" /\\ Len(x) < 9 ->',
+    lines: [
+      'Init == x = <<>> /\\ y = "put"',
+      `Next == CASE y = "put" -> x' = Append(x, 1) /\\ y' \\in {"put", "get"}`,
+      `          [] y = "get" -> x' = Tail(x) /\\ y' = "put"`,
+      'Inv == x \\in Seq(Nat) /\\ y \\in {"put", "get"} /\\ (y = "get" => x # <<>>)',
     ],
   },
   {
