@@ -89,6 +89,9 @@ describe("a property that tests a missing string", () => {
     ["INVARIANT", 'x \\in {"idle", "busy", "lost"}', 0],
     ["INVARIANT", 'x = "idle" \\/ x = "busy" \\/ x = "lost"', 0],
     ["INVARIANT", 'Mode = "lost" => x = "idle"', 0],
+    ["INVARIANT", '<<x, 1>> \\notin {<<"lost", 1>>}', 1],
+    ["INVARIANT", '<<x, 1>> \\in {<<"idle", 1>>, <<"busy", 1>>, <<"lost", 1>>}', 0],
+    ["INVARIANT", '[s |-> x] \\in {[s |-> "idle"], [s |-> "busy"], [s |-> "lost"]}', 0],
     ["CONSTRAINT", 'x # "lost"', 0],
   ])("%s %s", (section, formula, count) =>
     expect(check(`${machine}P == ${formula}`, `${section} P`)).toEqual(Array(count).fill('W362 "lost"')),
@@ -132,6 +135,8 @@ describe("silence", () => {
     `LET Set(v) == v = "idel" IN Set(x')`,
     `CASE x = "idle" -> x' = "idel" [] OTHER -> UNCHANGED x`,
     `TRUE => x' = "idel"`,
+    `(x = "idel")'`,
+    `LET v == x RECURSIVE R(_) R(n) == IF n = 0 THEN v' = "idel" ELSE R(n - 1) IN R(1)`,
     `[p \\in Proc |-> x' = "idel"][CHOOSE p \\in Proc : TRUE]`,
   ])("the assignment %s counts", (action) => {
     expect(check(`Init == x = "idle"\nNext == ${action}\nP == x # "idel"`, "INVARIANT P")).toEqual([]);
@@ -140,6 +145,23 @@ describe("silence", () => {
   test("an assignment by a recursive operator counts", () => {
     const set = 'RECURSIVE Set(_, _)\nSet(v, n) == IF n = 0 THEN v = "idel" ELSE Set(v, n - 1)';
     expect(check(`${set}\nInit == Set(x, 1)\nNext == x = "idel" /\\ x' = "idle"`)).toEqual([]);
+  });
+
+  test.each([
+    ["INVARIANT", `ENABLED (x' = <<"idel">>)`],
+    ["INVARIANT", `ENABLED (x' = <<"idle", 1>>)`],
+    ["PROPERTY", `WF_x(x' = <<"idel">>)`],
+  ])("the assignment in %s %s is no test", (section, formula) => {
+    expect(check(`Init == x = <<"idle">>\nNext == UNCHANGED x\nP == ${formula}`, `${section} P`)).toEqual([]);
+  });
+
+  test.each([
+    ["x \\in [a : Nat] \\/ x \\in [b : Nat]", []],
+    ["x = [a |-> 1] \\/ x = [b |-> 1]", []],
+    ["x.a = x \\/ x.a = 1", ["W361 x.a = x"]],
+    ["x \\in [b : Nat] => FALSE", ["W361 x \\in [b : Nat]"]],
+  ])("a type invariant may list shapes that do not occur: %s", (formula, warnings) => {
+    expect(check(`Init == x = [a |-> 1]\nNext == UNCHANGED x\nP == ${formula}`, "INVARIANT P")).toEqual(warnings);
   });
 
   test("two words that the spec uses", () => {

@@ -15,6 +15,14 @@ export function actorOf(trace: Trace, index: number): string | null {
   return actor === undefined ? null : printValue(actor);
 }
 
+/** Whether the step to state `index` changes a `pc` that is no function, and so belongs to the spec's one program. */
+export function movesSingleCounter({ variables, states }: Trace, index: number): boolean {
+  const pc = variables.indexOf("pc");
+  if (pc < 0) return false;
+  const [before, after] = [states[index - 1].values[pc], states[index].values[pc]];
+  return !isFunction(before) && !equalValues(before, after);
+}
+
 /** The domain of `pc`; empty if the spec has no such function. */
 export function processIds({ variables, states }: Trace): readonly Value[] {
   const pc: Value | undefined = states[0].values[variables.indexOf("pc")];

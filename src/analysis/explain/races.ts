@@ -1,6 +1,6 @@
 import { placeText, type Trace } from "../../core/trace/index.ts";
 import { equalValues, printValue, type Value, valueAt } from "../../core/value/index.ts";
-import { actorOf } from "./actor.ts";
+import { actorOf, movesSingleCounter } from "./actor.ts";
 import { overlap } from "./assignment.ts";
 import { placeOf, type TracePlace } from "./flow.ts";
 import type { Slice, SliceStep } from "./follow-guards.ts";
@@ -58,6 +58,7 @@ function raceOf(trace: Trace, reader: SliceStep, place: TracePlace, later: reado
   let write = reader.state;
   while (write < states.length && isOld(write)) write++;
   if (write === reader.state || write === states.length) return null;
+  if (movesSingleCounter(trace, reader.state) && movesSingleCounter(trace, write)) return null;
   const actor = actorOf(trace, reader.state);
   let carriers = dependents(reader, [place]);
   const isOwn = (state: number): boolean => actorOf(trace, state) === actor;

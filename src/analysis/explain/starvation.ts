@@ -140,15 +140,16 @@ class Lasso {
     };
   }
 
-  /** The process is a bound value, or else the only key that the goal reads, if that is in the domain of `pc`, takes a
-   *  step, or has a fairness condition. */
+  /** The process is a bound value, or else the only key that the goal reads. It must be in the domain of `pc`, or have a
+   *  fairness condition, or be a key that takes a step: the argument of an action alone may be mere data. */
   #processOf(goal: Part, bound: readonly Value[]): Pick<Starvation, "process" | "actions"> {
     const named = nameSteps(this.#problem, this.#trace);
     const labels = [...named.states.map(({ action }) => action), named.back ?? null];
     const actors = labels.map((_, i) => (i === 0 ? null : actorOf(named, i)));
     const fair = this.#problem.fairness.flatMap((expr) => this.#boundIn({ expr, frames: [] }));
-    const known = new Set([...actors, ...[...processIds(named), ...fair].map(printValue)]);
     const keys = new Set(readsOf(this.#scene, goal).flatMap(({ path }) => path.slice(0, 1).map(printValue)));
+    const indexed = [...keys].filter((key) => actors.includes(key));
+    const known = new Set([...indexed, ...[...processIds(named), ...fair].map(printValue)]);
     const process = [...bound.map(printValue), ...(keys.size === 1 ? keys : [])].find((one) => known.has(one)) ?? null;
     const own = labels.filter((_, i) => i > this.#loop && process !== null && actors[i] === process);
     return { process, actions: [...new Set(own.flatMap((label) => label?.name ?? []))] };

@@ -36,6 +36,9 @@ export interface Context {
 const comparing: ReadonlySet<string> = new Set(["=", "#", "\\in", "\\notin", "\\subseteq"]);
 const negated = { positive: "negative", alternative: "negative", negative: "positive", operand: "operand" } as const;
 
+/** An action under ENABLED, WF or SF assigns its primed variables, even if Next never takes it. */
+const hypothetical: Context = { assigns: "primed", property: null, polarity: "positive" };
+
 /** Walks formulas once, with operators inlined, and lists their assignments and comparisons. The body of a recursive
  *  operator is walked with unknown arguments. */
 export class SiteCollector {
@@ -90,15 +93,19 @@ export class SiteCollector {
           this.walk(value, scope, context);
         }
         return this.#all(e.other === null ? [] : [e.other], scope, context);
-      case "let":
-        for (const { recursive, body } of e.definitions) if (recursive) this.walk(body, scope, context);
-        return this.walk(e.body, withDefinitions(e.definitions, scope), context);
+      case "let": {
+        const inside = withDefinitions(e.definitions, scope);
+        for (const { recursive, body } of e.definitions) if (recursive) this.walk(body, inside, context);
+        return this.walk(e.body, inside, context);
+      }
+      case "prime":
+        return this.walk(e.body, scope, context.assigns === "primed" ? { ...context, assigns: "unprimed" } : context);
       case "except":
         return this.#except(e, scope, operand(context));
       case "enabled":
-        return this.walk(e.body, scope, { assigns: null, property: null, polarity: "operand" });
+        return this.walk(e.body, scope, hypothetical);
       case "temporal":
-        if (e.operator.endsWith("fairness")) return this.walk(e.arguments[1], scope, { ...context, property: null });
+        if (e.operator.endsWith("fairness")) return this.walk(e.arguments[1], scope, hypothetical);
         if (e.operator !== "leads-to") return this.#all(e.arguments, scope, context);
         this.walk(e.arguments[0], scope, as(negated[context.polarity], context));
         return this.walk(e.arguments[1], scope, context);
@@ -171,13 +178,14 @@ export class SiteCollector {
     const assigned = (): Flow => (operator === "\\in" ? elementsOf(flowOf(right)) : flowOf(right));
     if (isPositive && this.#assign(left.expr, left.scope, context, assigned)) return;
     if (operator === "=" && this.#assign(right.expr, right.scope, context, () => flowOf(left))) return;
-    const isAlternative = isPositive && context.polarity === "alternative";
+    const isAlternative = isPositive && context.polarity === "alternative" && context.assigns === null;
     this.comparisons.push({ expr, left, right, property: context.property, isAlternative });
   }
 
   /** Lists the assignment if `target` is a variable or a tuple of variables that can be assigned here. */
   #assign(target: Argument, scope: Scope | null, context: Context, flow: () => Flow): boolean {
     if (context.assigns === null || target.kind === "lambda") return false;
+    this.#interpreter.step(0);
     if (target.kind === "variable" && context.assigns === "unprimed") {
       this.assignments.push({ variable: target.variable, flow });
       return true;

@@ -5,11 +5,12 @@ import { describeFlow } from "./describe-flow.ts";
 import { anyValue, elementsOf, type Fields, type Flow, isModelValue, mayBeString, noValue } from "./flow.ts";
 import type { Interpreter } from "./interpreter.ts";
 import { readsState } from "./reads-state.ts";
+import type { Closure } from "./scope.ts";
 
 /** Reports comparisons of records or tuples whose shapes differ in every calling context (W361). */
 export function mismatchedShapes(interpreter: Interpreter, comparisons: readonly Comparison[]): readonly Diagnostic[] {
   const sites = new Map<string, Diagnostic | null>();
-  for (const { expr, left, right } of comparisons) {
+  for (const { expr, left, right, isAlternative } of comparisons) {
     const key = `${expr.span.start}:${expr.span.end}:${expr.span.file}`;
     if (sites.get(key) === null || expr.span.file.startsWith("<")) continue;
     const isMembership = expr.operator !== "=" && expr.operator !== "#";
@@ -18,7 +19,9 @@ export function mismatchedShapes(interpreter: Interpreter, comparisons: readonly
     const b = isMembership ? elementsOf(other) : other;
     if (a === noValue || b === noValue) continue;
     const differ = isComparable(a) && isComparable(b) && a.records.size + b.records.size > 0 && !mayMatch(a, b);
-    if (!differ || !readsState(interpreter, expr, left.scope)) sites.set(key, null);
+    const isState = (side: Closure): boolean => readsState(interpreter, side.expr, side.scope);
+    // a type invariant lists constant shapes, and a configuration need not use them all
+    if (!differ || [left, right].filter(isState).length < (isAlternative ? 2 : 1)) sites.set(key, null);
     else if (!sites.has(key))
       sites.set(
         key,

@@ -15,7 +15,7 @@ export interface TestedString {
   readonly flow: Flow;
   /** That position, in words around the text of the subject. */
   readonly position: (subject: string) => string;
-  /** The other elements of its set. */
+  /** The elements of the set that lists it, or that lists its record or tuple among others. */
   readonly siblings: readonly Expr[];
 }
 
@@ -75,11 +75,11 @@ class Finder {
   }
 }
 
-function field({ flow, position }: Opposite, name: string | number): Opposite {
+function field({ flow, position, siblings }: Opposite, name: string | number): Opposite {
   return {
     flow: () => valuesOf(flow(), typeof name === "string" ? stringAtom(name) : indexAtom(name)),
     position: (text) => `${typeof name === "string" ? "field" : "component"} ${name} of ${position(text)}`,
-    siblings: [],
+    siblings: siblings.length > 1 ? siblings : [],
   };
 }
 

@@ -81,3 +81,22 @@ test.each([
     );
   }
 });
+
+test.each([
+  ["Read(1) Write(7) Use(1)", 0],
+  ["Read(1) Interrupt(7) Use(1)", 1],
+])("the steps that move a single program counter are one process: %s", (script, count) => {
+  const text = String.raw`---- MODULE M ----
+EXTENDS Naturals
+VARIABLES pc, a, b
+Init == pc = 0 /\ a = 1 /\ b = <<0>>
+Read(i) == pc = 0 /\ pc' = 1 /\ b' = [b EXCEPT ![i] = a] /\ UNCHANGED a
+Write(v) == pc = 1 /\ pc' = 2 /\ a' = v /\ UNCHANGED b
+Interrupt(v) == a' = v /\ UNCHANGED <<pc, b>>
+Use(i) == pc > 0 /\ pc' = 3 /\ b' = [b EXCEPT ![i] = @ + 1] /\ UNCHANGED a
+Next == Read(1) \/ Write(7) \/ Interrupt(7) \/ Use(1)
+Fine == b[1] < 2
+====`;
+  const files = { "M.tla": text, "M.cfg": "INIT Init\nNEXT Next\nINVARIANT Fine" };
+  expect(explained(scripted(files, "M.tla", script)).guards.races).toHaveLength(count);
+});

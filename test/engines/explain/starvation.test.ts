@@ -47,6 +47,21 @@ test.each([
   expect(section(lasso(property), "Failure")).toEqual(lines);
 });
 
+test.each([
+  ["\\A n \\in {1} : <>(y = n)", ["y = 1 never holds."]],
+  ["\\A n \\in {1} : <>(f[n] = 1)", ["Process 1 starves: f[1] = 1 never holds.", "In the loop, 1 keeps taking Set."]],
+])("the argument of an action is a process only if the goal is indexed by it: %s", (property, lines) => {
+  const text = String.raw`---- MODULE M ----
+VARIABLES x, y, f
+Init == x = 0 /\ y = 0 /\ f = [n \in {0, 1} |-> 0]
+Set(n) == x' = n /\ UNCHANGED <<y, f>>
+Spec == Init /\ [][\E n \in {0, 1} : Set(n)]_<<x, y, f>>
+Live == ${property}
+====`;
+  const files = { "M.tla": text, "M.cfg": "SPECIFICATION Spec\nPROPERTY Live" };
+  expect(section(scripted(files, "M.tla", "Set(1)", 0), "Failure")).toEqual(lines);
+});
+
 test("the fairness conditions of the starving process come first", () => {
   const conditions = section(lasso("\\A p \\in P : Served(p)"), "Why").filter((line) => line.startsWith("WF_"));
   expect(conditions.map((line) => line.split(" ")[0])).toEqual(['WF_vars(Leave("b"))', "WF_vars(Never)"]);
