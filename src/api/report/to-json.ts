@@ -70,7 +70,7 @@ function checkedFields(answer: Checked): Partial<Report> {
   const proof = [verdict, ...others].find((v) => v.kind === "proved");
   return {
     verdict: verdict.kind === "assert" ? "violated" : verdict.kind,
-    depth: trace === null ? Math.max(0, depth) : Math.max(0, trace.states.length - 1),
+    depth: Math.max(0, found === null ? depth : found.states.length - 1),
     property: propertyOf(verdict),
     engine,
     solver,
