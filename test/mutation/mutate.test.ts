@@ -104,7 +104,7 @@ describe("a mutant", () => {
       "SPECIFICATION Spec PROPERTY Done CHECK_DEADLOCK FALSE",
     );
     expect(await results(model)).toEqual({
-      "drop the guard: x = 0": "survived",
+      "drop the guard: x = 0": "equivalent",
       "leave x unchanged: x' = i": "killed Done",
       "drop the fairness condition: WF_x(Go(i))": "killed Done",
     });
@@ -252,4 +252,31 @@ test.each([1, Infinity])("a run that decides only the mutants after the first %d
   expect(text).toContain(`not decided:\n  ${open.length}: ${detail}`);
   expect(text).not.toMatch(/Mutation score|killed nothing/);
   expect(exitCodeOf(answer)).toBe(count === 1 ? 21 : 20);
+});
+
+describe("equivalence under a temporal property", () => {
+  const config = "SPECIFICATION Spec PROPERTY Live CHECK_DEADLOCK FALSE";
+  const specOf = (actions: string, fairness: string): string =>
+    `${actions}\nFair(A) == WF_x(A)\nSpec == Init /\\ [][Next]_x /\\ ${fairness}\nLive == <>(x >= 0)`;
+  const forms = ["WF_x(Set(1))", "Fair(Set(1))", "\\A <<n, m>> \\in {<<1, 2>>} : Fair(Set(n)) /\\ SF_x(Set(m - 1))"];
+
+  async function isEquivalent(body: string): Promise<boolean | undefined> {
+    const model = modelOf(body, config);
+    const [dropped] = mutantsOf(model).filter(({ operator }) => operator === "drop-guard");
+    return (await checkMutant(mutantModel(model, dropped), { lead: "explore", workSeconds: 1 })).details.isEquivalent;
+  }
+
+  test.each(forms)("stuttering steps do not change %s", async (fairness) => {
+    expect(await isEquivalent(specOf("Set(n) == x # n /\\ x' = n\nNext == Set(1)", fairness))).toBe(true);
+  });
+
+  test.each(forms)("the same Next may have other fair steps: %s", async (fairness) => {
+    const actions = "Set(n) == x = 0 /\\ x' = n\nNext == Set(1) \\/ x' \\in 0..2";
+    expect(await isEquivalent(specOf(actions, fairness))).toBe(false);
+  });
+
+  test("a fair action that Next never takes may be enabled in other states", async () => {
+    const actions = "Jump == x = 5 /\\ x' = 7\nNext == IF x > 9 THEN Jump ELSE x' \\in 0..1";
+    expect(await isEquivalent(specOf(actions, "WF_x(Jump)"))).toBe(false);
+  });
 });

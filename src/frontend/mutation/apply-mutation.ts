@@ -5,6 +5,7 @@ import { localLimit, shiftLocals } from "../../core/ir/shift-locals.ts";
 import { levelOf } from "../lower/levels.ts";
 import { isAssertion, keyOf, mutableParts, replacementsOf } from "./operators.ts";
 import { hasEnabled, readsEnabled } from "./reads-enabled.ts";
+import { sameFairness } from "./same-fairness.ts";
 
 /** Returns the problem with the mutation `key` in Next, in fairness, and under each ENABLED of a property; null if Next
  *  and fairness do not contain its place. Each definition on the way to that place is copied, so Init, the constraints
@@ -74,7 +75,7 @@ function copier(definitions: Definition[], offset: number, change: (body: Expr) 
 
 /** Returns a problem that has no error only if both relations allow the same steps from every reachable state.
  *  Stuttering steps are exempt unless a check reads ENABLED. Those of the mutant are then not taken, so a deadlock of
- *  the original that they hide is still an error. */
+ *  the original that they hide is still an error. With temporal properties, so is a change to the fairness. */
 export function comparingSteps(original: Problem, mutant: Problem): Problem {
   if (original.next === null || mutant.next === null) return mutant;
   const { span } = original.next;
@@ -87,5 +88,6 @@ export function comparingSteps(original: Problem, mutant: Problem): Problem {
   const added: Expr = isExact ? mutant.next : { kind: "and", items: [mutant.next, moves], span };
   const same: Check = { name: "SameSteps", expr, span, role: "required", about: "step" };
   const next: Expr = { kind: "or", items: [original.next, added], span };
-  return { ...mutant, next, checks: [...mutant.checks, same], liveness: [], fairness: [], view: null };
+  const fair = original.liveness.length === 0 ? [] : sameFairness(original, mutant);
+  return { ...mutant, next, checks: [...mutant.checks, same, ...fair], liveness: [], fairness: [], view: null };
 }

@@ -23,7 +23,9 @@ export function listObligations(command: CommandName, model: Model, problem: Pro
     ...(request.invariants ?? config?.invariants.map(({ text }) => text) ?? []),
     ...(request.properties ?? config?.properties.map(({ text }) => text) ?? []),
   ];
-  const lost = named.filter((name) => ![...checks, ...liveness].some((one) => one.name === name));
+  // comparing the steps of a mutant asks nothing of the temporal properties
+  const asked = request.comparesSteps === true ? [] : named;
+  const lost = asked.filter((name) => ![...checks, ...liveness].some((one) => one.name === name));
   const skipsLiveness = command === "prove" && request.invariants !== undefined && request.properties === undefined;
   const temporal = liveness.map(({ name }) => open("temporal", name));
   const all = [
