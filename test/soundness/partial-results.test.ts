@@ -27,8 +27,8 @@ test("a search for several errors emits the first one", async () => {
   expect(await draftsOf((options) => check(model, { ...options, maxErrors: 3 }))).toContain(12);
 });
 
-test("an induction emits its first failure", async () => {
-  expect(await draftsOf((options) => induct(model, { ...options, candidate: ["Safe"] }))).toEqual([12]);
+test("an induction emits its obligations so far, and keeps its first failure", async () => {
+  expect(await draftsOf((options) => induct(model, { ...options, candidate: ["Safe"] }))).toEqual([20, 12, 12]);
 });
 
 test("a partial sweep never holds, and a later combination's draft does not hide a violation", async () => {
