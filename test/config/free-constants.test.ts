@@ -134,3 +134,27 @@ test.each([
   const answer = await induct(model, { candidate: [candidate], safety: ["Safe"] });
   expect(answer.verdict.kind).toBe(expected);
 });
+
+test.each([
+  ["INVARIANT Goal", "ENABLED (N' = 1)", "violated"],
+  ["INVARIANT Goal", "Can(N)", "violated"],
+  ["INVARIANT Goal", "ENABLED <<Flip(1)>>_(x[N]) <=> N = 1", "holds"],
+  ["PROPERTY Goal", "WF_(x[N])(Flip(N))", "violated"],
+  ["PROPERTY Goal", "WF_(x[N])(Flip(1))", "holds"],
+  ["PROPERTY Goal", "[][(x' = x /\\ N' = N) \\cdot Flip(N)]_x", "violated"],
+  ["PROPERTY Goal", "[][(Flip(N) \\cdot Flip(N)) \\cdot Flip(1)]_x", "holds"],
+])("a free constant does not change under ENABLED or in a composition: %s == %s", async (config, goal, expected) => {
+  const text = String.raw`---- MODULE Spec ----
+CONSTANT N
+VARIABLE x
+CInit == N \in {1, 2}
+Flip(i) == x' = [x EXCEPT ![i] = ~@]
+Can(n) == ENABLED (n' = 1)
+Spec == x = <<FALSE, FALSE>> /\ [][Flip(1)]_x /\ WF_x(Flip(1))
+Goal == ${goal}
+====`;
+  const host = memoryHost({ "Spec.tla": text, "Spec.cfg": `SPECIFICATION Spec ${config}` });
+  const model = readModel({ spec: "Spec.tla", constantInit: "CInit" }, host);
+  expect((await explore(model, { workers: 1 })).verdict.kind).toBe(expected);
+  expect((await bounded(model, { length: 3 })).verdict.kind).toBe(expected);
+});

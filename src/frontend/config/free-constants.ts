@@ -3,6 +3,7 @@ import { mapParts } from "../../core/ir/map-parts.ts";
 import { levelOf } from "../lower/levels.ts";
 import { reachableDefinitions } from "../lower/missing-constants.ts";
 import type { Lowered } from "../lower/lowered.ts";
+import { keepingConstants } from "./keep-constants.ts";
 import type {
   Argument,
   Definition,
@@ -60,22 +61,23 @@ export function withFreeConstants(
     body: { kind: "tuple", elements: own, span: next?.span ?? span },
     span: next?.span ?? span,
   };
+  const chosen: Problem = {
+    ...problem,
+    program: {
+      ...program,
+      variables: [...program.variables, ...variables],
+      definitions,
+      assumptions: program.assumptions.filter((a) => !open.includes(a)),
+    },
+    init: { kind: "and", items: [...known, ...(init === null ? [] : [init])], span: init?.span ?? span },
+    next: { kind: "and", items: [kept, ...(next === null ? [] : [next])], span: next?.span ?? span },
+  };
   return {
     constantInit:
       levelOf({ definitions: predicate.definitions }, predicate.expr) === 0
         ? { name, expr: { kind: "and", items: known, span }, span }
         : null,
-    problem: {
-      ...problem,
-      program: {
-        ...program,
-        variables: [...program.variables, ...variables],
-        definitions,
-        assumptions: program.assumptions.filter((a) => !open.includes(a)),
-      },
-      init: { kind: "and", items: [...known, ...(init === null ? [] : [init])], span: init?.span ?? span },
-      next: { kind: "and", items: [kept, ...(next === null ? [] : [next])], span: next?.span ?? span },
-    },
+    problem: free.length === 0 ? chosen : keepingConstants(chosen, kept, depends),
   };
 }
 
