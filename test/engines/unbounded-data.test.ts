@@ -113,6 +113,21 @@ test("an exceeded limit is not an undefined value that a search may skip", async
   expect(await check("x = {} /\\ y = 0", next, "49 \\notin x", true)).toBe("holds");
 });
 
+test("a lasso closes between states that exceed the first limit", { timeout: 60_000 }, async () => {
+  const text = String.raw`---- MODULE Spec ----
+EXTENDS Integers
+VARIABLES x, y
+Has == [a |-> 1] \in y
+Init == x \in Nat /\ x = 7 /\ y = [a : 1..x]
+Next == x' = x /\ y' = IF Has THEN {} ELSE {[a |-> i] : i \in 1..7}
+Settles == <>[]Has \/ <>[]~Has
+====`;
+  const options = { length: 2, maxErrors: 1, view: null, seed: 1, solver: "auto", encoding: "auto", crossCheck: false };
+  const problem = problemOf(text, "INIT Init NEXT Next PROPERTY Settles");
+  const { verdict } = await checkBounded(problem, { ...options, budget: new Budget() }, silentReporter);
+  expect(verdict.kind).toBe("violated");
+});
+
 test("a prover, which enumerates Nat, gets the trace to that error from the bounded search", async () => {
   const lines = ["VARIABLE x", "Init == x = 0", "Next == (\\E d \\in Nat : d > x) /\\ x' = x + 1", "Inv == x >= 0"];
   const { verdict } = await prove(modelOfLines(lines, "INIT Init NEXT Next INVARIANT Inv"), { workers: 1 });

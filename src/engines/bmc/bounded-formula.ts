@@ -1,6 +1,8 @@
 import { noSpan } from "../../base/span.ts";
 import { type Machine, type StateSym, evaluateBool, rootContext } from "../../eval/symbolic/index.ts";
+import type { Failure } from "../../eval/symbolic/context.ts";
 import { equal } from "../../eval/symbolic/equal.ts";
+import { isLimit } from "../../eval/symbolic/unwinding.ts";
 import { FALSE, TRUE, type Term, not } from "../../solver/term/term-table.ts";
 import { type Formula, isTail } from "../../eval/temporal/formula.ts";
 import type { Atom } from "../../eval/temporal/translate.ts";
@@ -46,6 +48,8 @@ export interface Closing {
   readonly valid: Term;
   /** The place is one of those that are repeated. */
   readonly repeated: readonly Term[];
+  /** Where comparing the states exceeds a limit, so that loops may be missing; see NOTE(unwinding). */
+  readonly limits: readonly Failure[];
 }
 
 /** Unless it `stutters`, the last state stays only by a loop. A loop that no behaviour closes is FALSE.
@@ -56,6 +60,7 @@ export function closingOf(machine: Machine, states: readonly StateSym[], stutter
   const last = states.length - 1;
   const loops: Term[] = [];
   const repeated: Term[] = [];
+  const limits: Failure[] = [];
   let valid: Term = TRUE;
   let begun: Term = FALSE;
   for (let l = 0; l < last; l++) {
@@ -64,13 +69,14 @@ export function closingOf(machine: Machine, states: readonly StateSym[], stutter
     const same = terms.all(
       states[l].map((value, v) => equal(cx, value ?? m.ground(false), states[last][v] ?? m.ground(false), noSpan)),
     );
+    limits.push(...cx.failures.filter(isLimit));
     const loop = machine.feasible([same], true) ? terms.fresh(`back to ${l}`) : FALSE;
     valid = terms.and(valid, terms.and(terms.implies(loop, same), not(terms.and(loop, begun))));
     begun = terms.or(begun, loop);
     loops.push(loop);
   }
   repeated.push(TRUE);
-  return { loops, valid: stutters ? valid : terms.and(valid, begun), repeated };
+  return { loops, valid: stutters ? valid : terms.and(valid, begun), repeated, limits };
 }
 
 /** When the behaviour that goes on as `closing` says satisfies the formula (Latvala, Biere, Heljanko, Junttila,

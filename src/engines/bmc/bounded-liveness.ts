@@ -4,7 +4,7 @@ import { createEvaluator, EvaluationError } from "../../eval/explicit/index.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
 import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
 import type { Answer } from "../../solver/solver.ts";
-import { type Machine, type StateSym, Unsupported, isUnsupported } from "../../eval/symbolic/index.ts";
+import { exceededBy, type Machine, type StateSym, Unsupported, isUnsupported } from "../../eval/symbolic/index.ts";
 import { FALSE, type Term, not } from "../../solver/term/term-table.ts";
 import type { TraceState } from "../../core/trace/trace.ts";
 import { confirmLasso } from "../../eval/lasso/index.ts";
@@ -73,6 +73,8 @@ export class BoundedLiveness {
   async look(unrolled: Unrolled): Promise<Verdict | Extract<Answer, { kind: "unknown" }> | null> {
     if (this.#open.length === 0 || unrolled.allowed === FALSE) return null;
     const closing = closingOf(this.#machine, unrolled.states, this.#stutters);
+    const undecided = await this.#excludeLimits(closing, unrolled);
+    if (undecided !== null) return undecided;
     if (this.#fairness !== null && (await this.#isPossible(this.#fairness, closing, unrolled))) this.#fairness = null;
     for (const open of this.#open) {
       const answer = await this.#ask(open, closing, unrolled);
@@ -87,6 +89,22 @@ export class BoundedLiveness {
   /** What is worth saying when no behaviour within the constraints is left to look at. */
   findings(): readonly Diagnostic[] {
     return this.#fairness === null || this.names.length === 0 ? [] : [nothingFair(this.#problem, this.names)];
+  }
+
+  /** Throws `Unsupported` if a behaviour exceeds a limit of `closing`, which the next search then raises. Returns the
+   *  solver's answer if that is not known, else null. */
+  async #excludeLimits(
+    { limits }: Closing,
+    { allowed, check }: Unrolled,
+  ): Promise<Extract<Answer, { kind: "unknown" }> | null> {
+    if (limits.length === 0) return null;
+    const { terms } = this.#machine.m;
+    const answer = await check(terms.and(allowed, terms.any(limits.map((f) => f.guard))));
+    if (answer.kind !== "sat") return answer.kind === "unknown" ? answer : null;
+    const beyond = limits.find((f) => answer.model.truth(f.guard)) ?? limits[0];
+    const { limit, detail } = exceededBy(beyond, this.#machine.limits);
+    this.#machine.exceeded.add(limit);
+    throw new Unsupported(detail, beyond.span);
   }
 
   /** Whether a behaviour that repeats itself satisfies the formula; true where that is not known. */
