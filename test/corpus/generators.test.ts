@@ -126,6 +126,38 @@ test.each([
   expect(verdict).toBe("unknown -1");
 });
 
+const uses = (next: string, inv: string): string => String.raw`VARIABLE x
+Is == x = Gen(1)
+IsInside == x = 1 + Gen(1)
+Coin == LET g == Gen(1) IN g > 0
+Jump == x' = Gen(1)
+Do(A) == x > 0 /\ A
+Not(A) == ~A
+Init == x = 1
+Next == ${next}
+Inv == ${inv}`;
+
+test.each([
+  ["UNCHANGED x", "x = Gen(1)"],
+  ["UNCHANGED x", "LET g == Gen(1) IN g > x"],
+  ["UNCHANGED x", "\\E g \\in {Gen(1)} : g > x"],
+  ["UNCHANGED x", "Do(Is)"],
+  ["~Is /\\ x' = 2", "x = 1"],
+  ["Not(IsInside) /\\ x' = 2", "x = 1"],
+  ["LET P == x = 1 + Gen(1) IN (P => FALSE) /\\ x' = 2", "x = 1"],
+  ["IF Coin THEN UNCHANGED x ELSE x' = 2", "x = 1"],
+])("no \\E chooses a Gen that has to hold for all values: %s, where %s", async (next, inv) => {
+  expect((await check(uses(next, inv)))[0]).toMatch(/^unknown/);
+});
+
+test.each([
+  ["Do(Jump)", "x = 1", "violated 1"],
+  ["x' = IF Coin THEN 1 ELSE 2", "x = 1", "violated 1"],
+  ["Jump /\\ x' > 0", "ENABLED Jump", "holds 2"],
+])("Gen is a choice in %s, where %s", async (next, inv, expected) => {
+  expect((await check(uses(next, inv)))[0]).toBe(expected);
+});
+
 /** The verdict of the command for a variable with an annotation. */
 async function annotated(comment: string, init: string, inv: string): Promise<string> {
   const text = `---- MODULE Spec ----\nEXTENDS Integers, FiniteSets, Apalache\nVARIABLE\n${comment}\nx

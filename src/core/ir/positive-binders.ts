@@ -38,7 +38,7 @@ const bindersOf = (e: Argument): readonly LocalId[] =>
   e.kind === "exists" ? e.bindings.map(({ variable }) => variable.id) : [];
 
 /** The parts in which `e` is monotone, and the others. A LET definition takes the polarity of its uses. */
-function partsByPolarity(e: Argument): readonly [readonly Argument[], readonly Argument[]] {
+export function partsByPolarity(e: Argument): readonly [readonly Argument[], readonly Argument[]] {
   switch (e.kind) {
     case "and":
     case "or":

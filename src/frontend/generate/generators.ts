@@ -1,4 +1,4 @@
-import type { DefId, Expr, LocalDefinition, Program } from "../../core/ir/ir.ts";
+import type { Argument, DefId, Expr, LocalDefinition, Program } from "../../core/ir/ir.ts";
 
 /** Is this definition `Gen` of the built-in module Apalache? A `Gen` of the user's own, or one that the configuration
  *  replaces, is not. */
@@ -18,9 +18,17 @@ export type Hoist = (value: Expr, formula: (value: Expr) => Expr) => Expr | null
 
 /** `e` with `x = Gen(n)` and `x := Gen(n)` replaced by `x \in S`, `\E x \in {Gen(n)} : A` by `\E x \in S : A`, and `LET
  *  x == Gen(n) IN A` by `\E x \in S : A`, in the conjuncts, disjuncts and branches of a formula. `hoist` gets the other
- *  values that a variable is equated with or chosen from. An application elsewhere stays. Shares what it leaves unchanged. */
-export function replaceGenerators(program: Program, e: Expr, replace: Replace, hoist: Hoist): Expr {
-  const inside = (x: Expr): Expr => replaceGenerators(program, x, replace, hoist);
+ *  values that a variable is equated with or chosen from. An application elsewhere stays, as does one in a `negative` formula.
+ *  Shares what it leaves unchanged. */
+export function replaceGenerators(
+  program: Program,
+  e: Expr,
+  replace: Replace,
+  hoist: Hoist,
+  negative: ReadonlySet<Argument>,
+): Expr {
+  if (negative.has(e)) return e;
+  const inside = (x: Expr): Expr => replaceGenerators(program, x, replace, hoist, negative);
   switch (e.kind) {
     case "and":
     case "or": {

@@ -7,6 +7,7 @@ import { generateDiagnostic } from "./catalogue.ts";
 import { type Generator, type Hoist, type Replace, isGenerator, replaceGenerators } from "./generators.ts";
 import { hoistGenerators } from "./hoist-generators.ts";
 import { Inference } from "./infer.ts";
+import { negativeParts } from "./negative-parts.ts";
 import { type Described, describeType } from "./describe-type.ts";
 import { resolveType } from "./resolve-type.ts";
 import { shapeOfType } from "./shape-of-type.ts";
@@ -86,17 +87,12 @@ const within = (program: Program, formulas: readonly (Expr | null)[]): ReadonlyS
   new Set(formulas.flatMap((e) => (e === null ? [] : [...reachable(e, (part) => evaluatedParts(part, program))])));
 
 function replaced(problem: Problem, fresh: () => LocalId, replace: Replace): Problem {
-  const { program, init, next, checks } = problem;
+  const { program, init, next } = problem;
   const ofBehaviour = within(program, [init, next]);
-  const ofChecks = within(
-    program,
-    checks.map(({ expr }) => expr),
-  );
-  // a check has to hold for all values of Gen, so no \E may choose them there
-  const setOf = (generator: Generator): Expr | null =>
-    ofBehaviour.has(generator) && !ofChecks.has(generator) ? replace(generator, null) : null;
+  const negative = negativeParts(problem);
+  const setOf = (generator: Generator): Expr | null => (ofBehaviour.has(generator) ? replace(generator, null) : null);
   const hoist: Hoist = (value, formula) => hoistGenerators(program, value, formula, setOf, fresh);
-  const inside = (e: Expr): Expr => replaceGenerators(program, e, replace, hoist);
+  const inside = (e: Expr): Expr => replaceGenerators(program, e, replace, hoist, negative);
   const definitions = program.definitions.map((d) => (isGenerator(program, d.id) ? d : { ...d, body: inside(d.body) }));
   return {
     ...problem,

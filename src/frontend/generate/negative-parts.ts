@@ -1,0 +1,47 @@
+import { remember } from "../../base/remember.ts";
+import { children } from "../../core/ir/children.ts";
+import type { Argument, LocalId, Problem, Program } from "../../core/ir/ir.ts";
+import { partsByPolarity } from "../../core/ir/positive-binders.ts";
+import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
+
+/** Returns the expressions in which no \E may choose a value of `Gen`, because a counterexample may need them to be false:
+ *  those in a property, under a negation, in a condition or in a value. One such use of a definition is enough. ENABLED
+ *  chooses for itself, so its action is positive wherever it stands. */
+export function negativeParts({ program, init, next, fairness, checks, liveness }: Problem): ReadonlySet<Argument> {
+  const properties = [...checks.filter(({ role }) => role === "required"), ...liveness].map(({ expr }) => expr);
+  const assumed = [
+    init,
+    next,
+    ...fairness,
+    ...checks.filter(({ role }) => role !== "required").map(({ expr }) => expr),
+  ];
+  const roots = assumed.filter((e) => e !== null);
+  const all = new Set([...roots, ...properties].flatMap((e) => [...reachable(e, (p) => evaluatedParts(p, program))]));
+  const meanings = meaningsOfLocals(program, all);
+  const split = (e: Argument): readonly [readonly Argument[], readonly Argument[]] => {
+    if (e.kind === "apply") return [[program.definitions[e.definition].body], []];
+    if (e.kind === "local") return [meanings.get(e.id) ?? [], []];
+    if (e.kind === "apply-local") return [meanings.get(e.id) ?? [], e.arguments];
+    if (e.kind === "enabled") return [[], []];
+    const isMonotone =
+      e.kind === "lambda" ||
+      (e.kind === "builtin" && e.operator === "\\cdot") ||
+      (e.kind === "temporal" && e.operator.endsWith("fairness"));
+    return isMonotone ? [children(e), []] : partsByPolarity(e);
+  };
+  const negative = new Set<Argument>([...properties, ...[...all].flatMap((e) => split(e)[1])]);
+  for (const e of negative) for (const part of split(e).flat()) negative.add(part);
+  return negative;
+}
+
+/** The bodies of LET definitions, and all the arguments that each parameter of an operator is given. */
+function meaningsOfLocals(program: Program, all: Iterable<Argument>): ReadonlyMap<LocalId, readonly Argument[]> {
+  const meanings = new Map<LocalId, Argument[]>();
+  const listOf = remember((_: LocalId): Argument[] => [], meanings);
+  for (const e of all) {
+    if (e.kind === "let") for (const { id, body } of e.definitions) listOf(id).push(body);
+    if (e.kind === "apply")
+      for (const [i, { id }] of program.definitions[e.definition].parameters.entries()) listOf(id).push(e.arguments[i]);
+  }
+  return meanings;
+}
