@@ -71,7 +71,7 @@ function prepare({ constants }: Row, from: string, to: string, edits: readonly E
 
 function cellOf({ verdict, obligations = [], exit, seconds }: Measured): string {
   const proved = obligations.filter(({ status }) => status === "proved").length;
-  const detail = verdict === "unknown" ? ` (${proved} of ${obligations.length} obligations proved)` : "";
+  const detail = verdict === "unknown" ? ` (${proved} of ${obligations.length} listed obligations proved)` : "";
   const word = verdict === "violated" ? "not inductive" : (verdict ?? `exit code ${exit}`);
   return `${word}${detail}, ${seconds.toFixed(1)} s`;
 }
