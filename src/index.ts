@@ -96,5 +96,6 @@ export type { Value } from "./core/value/value.ts";
 /** Reads a spec with its configuration: from the disk, or from a `host` that has other texts (see `memoryHost`). A model
  *  with errors is returned like any other: `diagnostics` says what is wrong, and so does every answer about it. */
 export async function readModel(request: ModelRequest, host: FileHost = diskHost()): Promise<Model> {
-  return readIndependentModel(request, host);
+  const { readSpec } = await import("./api/read-spec.ts");
+  return (await readSpec(request, host, { read: readIndependentModel })).model;
 }

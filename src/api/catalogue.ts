@@ -9,6 +9,7 @@ import { levelCatalogue } from "../frontend/lower/level-catalogue.ts";
 import { modelCatalogue } from "../frontend/model/catalogue.ts";
 import { moduleCatalogue } from "../frontend/module/catalogue.ts";
 import { plusCalCatalogue } from "../frontend/pluscal/catalogue.ts";
+import { quintCatalogue } from "../frontend/quint/catalogue.ts";
 import { runCatalogue } from "../portfolio/run/catalogue.ts";
 import { syntaxCatalogue } from "../frontend/syntax/catalogue.ts";
 import { valueFlowCatalogue } from "../frontend/value-flow/catalogue.ts";
@@ -27,6 +28,7 @@ export const apiCatalogue: Catalogue = {
   ...evaluationCatalogue,
   ...engineCatalogue,
   ...modelCatalogue,
+  ...quintCatalogue,
   ...runCatalogue,
   ...suiteCatalogue,
   ...jobCatalogue,

@@ -4,6 +4,7 @@ import { withValueOrderOf } from "../frontend/model/value-order.ts";
 import { withExplanation } from "../portfolio/commands/bounded.ts";
 import { begin } from "../portfolio/run/options.ts";
 import { explainCounterexample } from "../analysis/explain/index.ts";
+import { inLanguageOf } from "../core/trace/quint-notation.ts";
 import type { Options } from "./options.ts";
 import { problemOfObligation } from "./report/problem-of-obligation.ts";
 
@@ -23,7 +24,9 @@ async function addExplanation(answer: Checked, options: Options): Promise<Checke
   const failed = induction.obligations.find((one) => one.answer === "fails");
   if (failed === undefined || verdict.kind !== "violated") return answer;
   const explanation: Details["explanation"] = {
-    explained: explainCounterexample(problemOfObligation(problem, failed, verdict), verdict, answer.model.sources),
+    explained: inLanguageOf(answer.model, () =>
+      explainCounterexample(problemOfObligation(problem, failed, verdict), verdict, answer.model.sources),
+    ),
     choices: { kind: "unknown", reason: "a counterexample to induction need not start in an initial state" },
     from: { length: induction.length },
   };

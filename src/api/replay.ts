@@ -57,7 +57,7 @@ export function readFittingTrace(
   return { trace: fitted.trace, found: [...extra, ...missing] };
 }
 
-function readTrace(path: string, { host, lowered, sources }: Model, problem: Problem): Trace | Diagnostic {
+function readTrace(path: string, { host, lowered, sources, quint }: Model, problem: Problem): Trace | Diagnostic {
   const text = host.read(path);
   if (text === null)
     return runDiagnostic("E707", { path, reason: host.why?.(path) ?? "there is no such file" }, noSpan);
@@ -71,8 +71,11 @@ function readTrace(path: string, { host, lowered, sources }: Model, problem: Pro
   if (isJsonObject(json) && "counterexample" in json) return readTlcTrace(path, json, problem);
   const unaliased = isJsonObject(json) && isJsonObject(json["#meta"]) ? json["#meta"]["unaliased"] : undefined;
   const { modelValues, variables } = problem.program;
-  const types = lowered === null ? new Map() : annotatedTypes(lowered, sources).types;
+  const annotated = lowered === null || quint !== undefined ? [] : annotatedTypes(lowered, sources).types;
+  const types = new Map([...(quint?.types ?? annotated)].map(([name, type]) => [quint?.names.get(name) ?? name, type]));
   const scope = { types, modelValues, variables: variables.map(({ name }) => name) };
   const read = fromItf(withoutTypes(unaliased ?? json, scope), modelValues, host.environment);
-  return read.kind === "malformed" ? runDiagnostic("E708", { path, problem: read.problem }, noSpan) : read.trace;
+  if (read.kind === "malformed") return runDiagnostic("E708", { path, problem: read.problem }, noSpan);
+  const own = new Map([...(quint?.names ?? [])].map(([name, original]) => [original, name]));
+  return { ...read.trace, variables: read.trace.variables.map((name) => own.get(name) ?? name) };
 }

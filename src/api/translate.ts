@@ -9,7 +9,7 @@ import type { OptionsOf } from "./options.ts";
 
 export interface TranslateOptions extends OptionsOf<"force"> {}
 
-/** Translates the PlusCal algorithm of the root module. `filesOf` returns the updated file. */
+/** Translates the PlusCal algorithm of the root module, or a Quint spec. `filesOf` returns the files. */
 export async function translate(model: Model, options: TranslateOptions = {}): Promise<Written> {
   const run = begin(options);
   const path = model.files.spec;
@@ -25,6 +25,7 @@ export async function translate(model: Model, options: TranslateOptions = {}): P
   });
   const text = model.sources.get(path);
   if (text === undefined) return answer(null, model.diagnostics);
+  if (model.quint !== undefined) return answer(text, []);
   const found = findAlgorithm(text);
   if (found === null) return answer(null, [runDiagnostic("E718", { path }, noSpan)]);
   const byHand = model.diagnostics.find(({ code, span }) => code === "W208" && span.file === path);

@@ -27,6 +27,7 @@ const layers: readonly (string | readonly string[])[] = [
   "src/frontend/mutation",
   "src/frontend/value-flow",
   "src/frontend/model",
+  "src/frontend/quint",
   ["src/solver/term", "encodings/integer-encoding.ts"], // the port of the encodings, which terms mention for ranges and models
   "encodings",
   "src/solver/sat",

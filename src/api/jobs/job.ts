@@ -79,6 +79,9 @@ type Kind = "string" | "number" | "boolean" | "strings";
 const requestFields: Readonly<Record<keyof ModelRequest, Kind>> = {
   spec: "string",
   config: "string",
+  main: "string",
+  translation: "string",
+  translatedOptions: "strings",
   libraries: "strings",
   constants: "strings",
   init: "string",

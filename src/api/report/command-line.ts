@@ -23,12 +23,14 @@ export function optionsOfRequest(request: ModelRequest): readonly GivenOption[] 
     ...named("config", config),
     ...libraries.flatMap((library) => named("library", library)),
     ...constants.flatMap((constant) => named("const", constant)),
+    ...(request.translatedOptions ?? []).flatMap((one) => named(one.split("=")[0], one.slice(one.indexOf("=") + 1))),
     ...named("init", init),
     ...named("next", next),
     ...named("inv", invariants?.join(",")),
     ...named("temporal", properties?.join(",")),
     ...named("cinit", constantInit),
     ...(deadlock === false ? [["no-deadlock", null] as const] : []),
+    ...(deadlock === true && request.translation !== undefined ? [["check-deadlock", null] as const] : []),
   ];
 }
 

@@ -3,6 +3,7 @@ import { fileName } from "../../base/path.ts";
 import { cpuProfile, type Profile } from "../../analysis/profile/index.ts";
 import type { Expr } from "../../core/ir/ir.ts";
 import { logOfTrace } from "../../core/log/index.ts";
+import { inLanguageOf } from "../../core/trace/quint-notation.ts";
 import { type Model, textInScope, writtenExpressions } from "../../frontend/model/index.ts";
 import { printTrace, toItf } from "../../core/trace/index.ts";
 import type { Answer, Checked, Compared, Covered, Details, Induction, Written } from "../../answer/answer.ts";
@@ -28,14 +29,20 @@ export interface OutFile {
 export function filesOf(answer: Answer, started: Date, finished: Date): readonly OutFile[] {
   const own = resultFiles(answer, started, finished);
   const { request, files, sources } = answer.model;
-  // written modules extend the root module, which for a Toolbox model exists in memory only
+  // written modules extend the root module, which for a Toolbox model or a Quint spec exists in memory only
   const root = { name: fileName(files.spec), text: sources.get(files.spec) ?? "" };
-  const needsRoot = request.config?.endsWith(".launch") === true && own.some(({ name }) => name.endsWith(".tla"));
+  const isInMemory = request.config?.endsWith(".launch") === true || answer.model.quint !== undefined;
+  const needsRoot = isInMemory && own.some(({ name }) => name.endsWith(".tla"));
   return needsRoot ? [...own.filter(({ name }) => name !== root.name), root] : own;
 }
 
 function resultFiles(answer: Answer, started: Date, finished: Date): readonly OutFile[] {
   if (answer.kind === "compared") return comparisonFiles(answer);
+  if (answer.kind === "written" && answer.model.quint !== undefined)
+    return Object.values(answer.model.files).map((path) => ({
+      name: fileName(path),
+      text: answer.model.sources.get(path) ?? "",
+    }));
   if (answer.kind === "written")
     return isNew(answer) ? [{ name: fileName(answer.path), text: answer.text ?? "", isUserFile: true }] : [];
   if (answer.kind === "covered") return testFiles(answer);
@@ -56,7 +63,9 @@ function resultFiles(answer: Answer, started: Date, finished: Date): readonly Ou
     ...(induction === undefined ? counterexamples(answer, times) : inductionFiles(answer, induction, times)),
     ...(explanation === undefined || "refused" in explanation || induction !== undefined
       ? []
-      : [{ name: `${model.name}_Record1.md`, text: recordOf(answer, explanation, started) }]),
+      : [
+          { name: `${model.name}_Record1.md`, text: inLanguageOf(model, () => recordOf(answer, explanation, started)) },
+        ]),
     ...(exported === undefined ? [] : exportFiles(model.name, exported)),
     ...(details.horn === undefined ? [] : [{ name: `${model.name}.smt2`, text: details.horn.text }]),
     ...(profile === undefined ? [] : profileFiles(profile, model)),
@@ -105,6 +114,7 @@ function contextOf({ model, problem }: Checked, init: Expr | null, times: Times)
     sources: model.sources,
     algorithms: model.algorithms,
     types: model.types,
+    quint: model.quint,
     files: filesOfModules(model),
     init: problem && textInScope(model, problem, init),
     next: problem && textInScope(model, problem, problem.next),

@@ -20,6 +20,7 @@ import { traceConfig } from "../../frontend/config/trace-config.ts";
 import { freshNames } from "../../core/trace/fresh-names.ts";
 import { builtinsOf } from "../../core/ir/builtins.ts";
 import { equalValues } from "../../core/value/compare.ts";
+import type { QuintSpec } from "../../core/trace/quint-notation.ts";
 import type { Types } from "../../core/trace/type.ts";
 
 export interface TraceFileContext {
@@ -28,6 +29,7 @@ export interface TraceFileContext {
   readonly sources: Sources;
   readonly algorithms: readonly Algorithm[];
   readonly types?: Types | undefined;
+  readonly quint?: QuintSpec | undefined;
   readonly files: readonly string[]; // full paths of the modules
   /** Init and Next as the spec's scope names them, null where they have no such text. */
   readonly init: string | null;

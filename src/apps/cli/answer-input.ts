@@ -3,8 +3,8 @@ import { exitCodeOfErrors, exitCodes } from "../../answer/exit-code.ts";
 import { hasErrors, renderDiagnostics } from "../../core/diagnostic/index.ts";
 import { diskHost } from "../../frontend/model/disk-host.ts";
 import { pose } from "../../frontend/model/index.ts";
-import { readModel } from "../../frontend/model/read-model.ts";
 import { valueFlowCatalogue } from "../../frontend/value-flow/catalogue.ts";
+import { readSpec } from "../../api/read-spec.ts";
 import { answerLines } from "../../api/answer-lines.ts";
 import { startLiveRun } from "../../api/logs/live-run.ts";
 import { nothingChecked } from "../../api/logs/log-pass.ts";
@@ -16,7 +16,7 @@ import { deadlineIn } from "../../runtime/clock.ts";
 /** `talus trace SPEC.tla --stdin`: a line of JSON for each line of the log, before the next one is read. Comes back with the
  *  exit code when the input ends, or at the time limit: that of a log that does not fit if one line was refused. */
 export async function answerInput(settings: Settings, terminal: Terminal, signals: Signals): Promise<number> {
-  const model = readModel(settings.request, diskHost());
+  const { model } = await readSpec(settings.request, diskHost());
   const { diagnostics } = pose(model);
   if (hasErrors(diagnostics)) {
     terminal.tell(`${renderDiagnostics(diagnostics, model.sources, { color: terminal.errorColor })}\n`);

@@ -99,7 +99,7 @@ function jobs(command: CommandName, files: readonly string[], given: GivenOption
 
 /** `talus trace SPEC.tla LOG...`, in any order. */
 function logs(files: readonly string[], given: GivenOptions): Request {
-  const spec = files.find((file) => file.endsWith(".tla")) ?? files[0];
+  const spec = files.find((file) => /\.(?:tla|qnt)$/.test(file)) ?? files[0];
   const others = files.filter((file) => file !== spec);
   if (spec === undefined || (others.length === 0) !== (given.stdin !== undefined))
     throw new UsageError(
@@ -125,7 +125,8 @@ function takeTrace(files: readonly string[]): string {
   const [first, second] = files;
   if (second === undefined)
     throw new UsageError("talus replay needs a trace and a spec", "talus replay TRACE.itf.json SPEC.tla");
-  return first.endsWith(".tla") && !second.endsWith(".tla") ? second : first;
+  const isSpec = (file: string): boolean => /\.(?:tla|qnt)$/.test(file);
+  return (isSpec(first) && !isSpec(second)) || second.endsWith(".itf.json") ? second : first;
 }
 
 type Parsed = { readonly _: readonly (string | number)[] } & { readonly [name: string]: unknown };

@@ -2,6 +2,7 @@ import { type Answer, exitCodeOf } from "../../answer/index.ts";
 import { filesOf, type OutFile, pageFiles, type Report, toJson, toText, verdictsText } from "../../api/report/index.ts";
 import { directoryOf } from "../../base/path.ts";
 import { renderDiagnostics } from "../../core/diagnostic/index.ts";
+import { inLanguageOf } from "../../core/trace/quint-notation.ts";
 import { nextCommand } from "./next-command.ts";
 import type { RunOrder } from "./run-messages.ts";
 import { formatCount } from "../../base/format-count.ts";
@@ -52,7 +53,9 @@ export function outcomeOf(answer: Answer, order: RunOrder, now: number): Outcome
       ...(settings.markdown ? { markdown: { date: new Date(startedAt) } } : {}),
     }),
     ...(answer.kind === "checked" && answer.details.isShortest !== undefined && answer.details.sweep === undefined
-      ? { counterexample: verdictsText(answer, { color, width, full: settings.full }) }
+      ? {
+          counterexample: inLanguageOf(answer.model, () => verdictsText(answer, { color, width, full: settings.full })),
+        }
       : {}),
     json: toJson(settings.json ? timed : withoutStates(timed)),
     files:

@@ -8,6 +8,8 @@ import { UsageError } from "./usage-error.ts";
 /** Reads the given options of a command by their rows in the table. Throws `UsageError` for a wrong value or
  *  combination. */
 export function readOptions(command: CommandName, operands: Changes, given: GivenOptions): Settings {
+  if (given["check-deadlock"] !== undefined && given["no-deadlock"] !== undefined)
+    throw new UsageError("--check-deadlock cannot be used with --no-deadlock");
   if (command === "explore") checkCombinations(given);
   const settings = optionsOf(command).reduce(
     (known, [name, { read }]) => {

@@ -1,11 +1,11 @@
 import type { Answer } from "../../answer/index.ts";
 import type { Options } from "../../api/options.ts";
+import { readSpec } from "../../api/read-spec.ts";
 import { scopeOf } from "../../api/scope.ts";
 import { invariant } from "../../base/invariant.ts";
 import { restrictDataAccess } from "../../frontend/model/data-access.ts";
 import { diskHost } from "../../frontend/model/disk-host.ts";
 import { memoryHost } from "../../frontend/model/memory-host.ts";
-import { readModel } from "../../frontend/model/read-model.ts";
 import { writingHost } from "../../frontend/model/writing-host.ts";
 import { epochMilliseconds } from "../../runtime/clock.ts";
 import { commands } from "./commands.ts";
@@ -24,12 +24,15 @@ export async function runOrder(order: RunOrder, { emit, signal, poll }: Supervis
   const row = commands[command];
   invariant("ask" in row, "only a command that asks something of a model is supervised");
   const disk = settings.writable.length === 0 ? diskHost() : writingHost(diskHost(), settings.writable);
-  const model =
-    (await row.read?.(settings)) ?? readModel(settings.request, texts === undefined ? disk : memoryHost(texts, disk));
-  emit({ kind: "scope", scope: scopeOf(command, model, settings.options) });
+  const host = texts === undefined ? disk : memoryHost(texts, disk);
+  const { model, options: given } =
+    row.read === undefined
+      ? await readSpec(settings.request, host, { command, options: { ...settings.options, signal } })
+      : { model: await row.read(settings), options: settings.options };
+  emit({ kind: "scope", scope: scopeOf(command, model, given) });
   const shown = (answer: Answer): Outcome => outcomeOf(answer, order, epochMilliseconds());
   const options = (): Options => ({
-    ...settings.options,
+    ...given,
     timeoutSeconds: secondsLeft(order),
     signal,
     poll,

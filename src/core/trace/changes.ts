@@ -1,4 +1,5 @@
 import { compareValues, equalValues, makeFunction, printValue, shownRecord } from "../value/index.ts";
+import { notation } from "../value/notation.ts";
 import type { TupleValue, Value } from "../value/value.ts";
 import { isIdentifier } from "./identifier.ts";
 
@@ -156,7 +157,7 @@ function entryChanges(path: Path, left: Mapping, right: Mapping): readonly Chang
 
 /** `log[s2].offset`: a variable with the keys of a path into its value. */
 export function placeText(variable: string, path: readonly Value[]): string {
-  return variable + path.map(selectorText).join("");
+  return notation()?.place(variable, path) ?? variable + path.map(selectorText).join("");
 }
 
 /** How a key is selected: `.field`, `[key]`. */

@@ -1,23 +1,14 @@
 import { printValue, shownRecord } from "../value/index.ts";
+import { notation, type Parts, type ValuePart } from "../value/notation.ts";
 import type { Value } from "../value/value.ts";
 import { isIdentifier } from "./identifier.ts";
 
-/** How a composite value is written: its parts with labels, and what stands around and between them. */
-export interface Parts {
-  readonly open: string;
-  readonly close: string;
-  readonly separator: string;
-  readonly parts: readonly ValuePart[];
-}
-
-export interface ValuePart {
-  readonly label: string; // `field |-> `, `key :> `, or empty
-  readonly key: Value | null; // of `key :> `
-  readonly value: Value;
-}
+export type { Parts, ValuePart };
 
 /** The parts of a value; none of a name or a number. */
 export function partsOf(value: Value): Parts {
+  const other = notation();
+  if (other !== undefined) return other.partsOf(value);
   const none: Parts = { open: "", close: "", separator: "", parts: [] };
   if (typeof value !== "object") return none;
   switch (value.kind) {

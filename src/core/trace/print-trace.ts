@@ -1,5 +1,6 @@
 import { type Paint, paintFor, positionOf, type Sources } from "../diagnostic/index.ts";
 import { equalValues, printValue } from "../value/index.ts";
+import { notation } from "../value/notation.ts";
 import type { Value } from "../value/value.ts";
 import { changeLines } from "./change-lines.ts";
 import { changesOf, placeText } from "./changes.ts";
@@ -114,16 +115,19 @@ function stateLines(
   paint: Paint,
 ): readonly string[] {
   const marks = options.marks ?? true;
-  const bullet = names.length === 1 ? "" : "/\\ ";
+  const other = notation();
+  const bullet = names.length === 1 || other !== undefined ? "" : "/\\ ";
   return names.flatMap((name, i) => {
     const head = `${bullet}${name} = `;
     if (!marks) return [head + printValue(values[i])];
     const changed = before !== null && !equalValues(before[i], values[i]);
     const margin = changed ? "* " : "  ";
-    const lines = layoutBehind(head, (room) => layoutValue(values[i], room), (options.width ?? 100) - margin.length);
+    const value = other?.typed(name, values[i]) ?? values[i];
+    const lines = layoutBehind(head, (room) => layoutValue(value, room), (options.width ?? 100) - margin.length);
     const shown = lines.map((line, j) => (j === 0 ? margin : "  ") + line);
     if (!changed) return shown.map((line) => (before === null ? line : paint.faint(line)));
-    return withNotes(shown, changeNotes(before[i], values[i], options.width ?? 100), options.width ?? 100, paint);
+    const notes = other === undefined ? changeNotes(before[i], value, options.width ?? 100) : [];
+    return withNotes(shown, notes, options.width ?? 100, paint);
   });
 }
 

@@ -1,4 +1,5 @@
 import { equalValues, shownRecord } from "../value/index.ts";
+import { notation } from "../value/notation.ts";
 import type { RecordValue, Value } from "../value/value.ts";
 
 /** The value with the fields of its records in the order in which people tell records apart: the type first, then names,
@@ -9,7 +10,7 @@ export function inReadingOrder(value: Value): Value {
 
 /** The same, with the fields of `telling` right behind the type. */
 export function withFirst(value: Value, telling: ReadonlySet<string>): Value {
-  if (typeof value !== "object") return value;
+  if (typeof value !== "object" || notation() !== undefined) return value;
   const all = (values: readonly Value[]): readonly Value[] => values.map((v) => withFirst(v, telling));
   switch (value.kind) {
     case "model":

@@ -5,6 +5,7 @@ import { type Algorithm, placesOf } from "./algorithm.ts";
 import { actionText } from "./print-trace.ts";
 import type { ActionLabel, Trace } from "./trace.ts";
 import { printType, type Types } from "./type.ts";
+import type { QuintSpec } from "./quint-notation.ts";
 import { typedItf } from "./typed-itf.ts";
 
 /** An expression of the Informal Trace Format (Apalache ADR-015). */
@@ -35,6 +36,8 @@ export interface ItfTexts {
   readonly algorithms: readonly Algorithm[];
   /** Present: variables are written by these types. */
   readonly types?: Types | undefined;
+  /** Present: the trace is for Quint's tools, with their types and names. */
+  readonly quint?: QuintSpec | undefined;
 }
 
 const noTexts: ItfTexts = { sources: new Map(), algorithms: [] };
@@ -48,6 +51,16 @@ const noTexts: ItfTexts = { sources: new Map(), algorithms: [] };
  *  list and is written `{"#unserializable": "name"}` wherever it stands. So is what comes from the environment as a
  *  whole: `{"#unserializable": "IOEnv"}`. */
 export function toItf(trace: Trace, meta: ItfMeta, texts: ItfTexts = noTexts): ItfTrace {
+  if (texts.quint !== undefined) {
+    const { source, names, types } = texts.quint;
+    const nameOf = (name: string): string => names.get(name) ?? name;
+    const renamed = {
+      ...texts,
+      quint: undefined,
+      types: new Map([...types].map(([name, type]) => [nameOf(name), type])),
+    };
+    return toItf({ ...trace, variables: trace.variables.map(nameOf) }, { ...meta, source }, renamed);
+  }
   const names = collectNames(trace);
   const plain = new Set([...names.models].filter((name) => !names.strings.has(name)));
   const untyped = (value: Value): ItfExpr => valueToItf(value, plain);

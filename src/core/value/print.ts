@@ -1,3 +1,4 @@
+import { notation } from "./notation.ts";
 import { anyUnlisted, Unlisted } from "./unlisted.ts";
 import type { Value } from "./value.ts";
 import { shownRecord } from "./withheld.ts";
@@ -5,7 +6,7 @@ import { shownRecord } from "./withheld.ts";
 /** The value as TLC prints it on one line: a TLA+ expression that denotes it. Records with a field that is not an
  *  identifier are printed as functions. For people and files: what is withheld (see `withhold`) is named only. */
 export function printValue(value: Value): string {
-  return print(value, shownRecord);
+  return notation()?.print(value) ?? print(value, shownRecord);
 }
 
 /** The same with everything in it, for what a spec computes of it. */

@@ -18,6 +18,7 @@ export const modelCatalogue = {
     text: (p: { mutant: string }) => `the model has no mutant ${p.mutant}`,
     hint: "talus mutate lists the mutants; their numbers change with the spec",
   },
+  E796: { text: () => "--main selects a module of a Quint spec, and this spec is TLA+" },
   W711: {
     severity: "warning",
     text: (p: { names: readonly string[] }) => `${p.names.join(", ")}: evaluated as TRUE; no file is written`,

@@ -4,6 +4,7 @@ import type { Lowered } from "../lower/lowered.ts";
 import type { FileHost } from "../module/loaded.ts";
 import type { Algorithm } from "../../core/trace/index.ts";
 import type { ModelFiles } from "./find-model.ts";
+import type { QuintSpec } from "../../core/trace/quint-notation.ts";
 import type { Types } from "../../core/trace/type.ts";
 
 /** What a model is read from. Everything but `spec` may be left out; then the configuration decides. */
@@ -15,6 +16,12 @@ export interface ModelRequest {
    *  Absent: `X.cfg` beside `X.tla`, else `MCX.tla` with `MCX.cfg`, else a CONFIG section
    *  of the spec, else none. */
   readonly config?: string;
+  /** The main module of a Quint spec. Absent: Quint's default. */
+  readonly main?: string;
+  /** Set for a Quint spec once it is translated: the host's file with its `Translation`. */
+  readonly translation?: string;
+  /** With `translation`: the options that it has consumed, as `name=value`, for commands that repeat the run. */
+  readonly translatedOptions?: readonly string[];
   /** Directories with more modules, searched after that of the spec. */
   readonly libraries?: readonly string[];
   /** Constants in place of those of the configuration: `N = 3`, `Node = {n1, n2}`, `N <- Three`. A value is one that a
@@ -67,6 +74,8 @@ export interface Model {
   readonly algorithms: readonly Algorithm[];
   /** The annotated types, if the request has `typedItf`. */
   readonly types?: Types;
+  /** Set if the spec is written in Quint. */
+  readonly quint?: QuintSpec;
   /** Errors, warnings and notes about the spec and the configuration. */
   readonly diagnostics: readonly Diagnostic[];
   /** Where more files are read from, such as the data that a spec names. */

@@ -62,7 +62,7 @@ export function pose(model: Model, can: Abilities = {}): Posed {
     return { ...nothing, diagnostics: [modelDiagnostic("E795", { mutant: mutation ?? "" }, noSpan)] };
   const asked = comparesSteps === true ? comparingSteps(original, mutant) : mutant;
   const { problem, constantInit } = withFreeConstants(asked, lowered, request.constantInit);
-  const types = (): Types => model.types ?? annotatedTypes(lowered, model.sources).types;
+  const types = (): Types => model.quint?.types ?? model.types ?? annotatedTypes(lowered, model.sources).types;
   const generated = can.generators === true ? withGenerators(problem, types) : { problem, near: null, diagnostics: [] };
   const { near } = generated;
   const starting = (p: Problem): Problem =>

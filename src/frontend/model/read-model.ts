@@ -12,6 +12,7 @@ import type { Model, ModelRequest } from "./model.ts";
 import { ofMissingConfig, overridesOf } from "./overrides-of.ts";
 import { readConfigFile } from "./read-config.ts";
 import { memoryHost } from "./memory-host.ts";
+import { readTranslation } from "./translation.ts";
 import { toolboxModel } from "./toolbox-model.ts";
 import { skippedEffects } from "./skipped-effects.ts";
 import { annotatedTypes } from "./annotated-types.ts";
@@ -37,11 +38,9 @@ export function readModel(
 ): Model {
   const texts = new Map<string, string | null>();
   const original = recording(request.spec === "" ? memoryHost({ [noSpec.file]: noSpec.text }, from) : from, texts);
-  const found =
-    request.spec === ""
-      ? { spec: noSpec.file, config: null }
-      : findModel(request.spec, request.config ?? null, original);
-  const options = { libraryPaths: request.libraries ?? [], parse };
+  const translation = request.translation === undefined ? null : readTranslation(request.translation, original);
+  const found = translation?.source === request.spec ? translation.files : filesOf(request, original);
+  const options = { libraryPaths: request.libraries ?? [], parse: translation?.parse ?? parse };
   const spec = load(found.spec, original, options);
   const toolbox = toolboxModel(found, spec.loaded, original);
   const host = toolbox === null ? original : memoryHost(toolbox.generated, original);
@@ -54,7 +53,7 @@ export function readModel(
   const given = [constants.given, ...givenIn(request), ...more].filter(({ entries }) => entries.length > 0);
   const sources: Sources = new Map([
     ...loading.sources,
-    ...(toolbox?.sources ?? []),
+    ...(toolbox?.sources ?? translation?.sources ?? []),
     ...reading.sources,
     ...given.map((one) => [one.file, sourceOf(one)] as const),
   ]);
@@ -85,10 +84,15 @@ export function readModel(
     expressions: extended?.expressions ?? [],
     sources,
     algorithms: loading.algorithms,
+    ...(translation === null ? {} : { quint: translation.quint }),
     ...(typed === null ? { diagnostics } : { ...typed, diagnostics: [...diagnostics, ...typed.diagnostics] }),
     host,
     texts,
   };
+}
+
+function filesOf({ spec, config }: ModelRequest, host: FileHost): Model["files"] {
+  return spec === "" ? { spec: noSpec.file, config: null } : findModel(spec, config ?? null, host);
 }
 
 /** Reads a model as a new process would: the order of its model values, which CHOOSE follows, does not depend on the

@@ -3,6 +3,7 @@ export type Doc =
   | string
   | { readonly kind: "concat"; readonly parts: readonly Doc[]; readonly width: number }
   | { readonly kind: "line"; readonly indent: number; readonly width: number }
+  | { readonly kind: "mark"; readonly note: (offset: number) => void; readonly width: number }
   | { readonly kind: "group"; readonly flat: Doc; readonly broken: Doc; readonly width: number };
 
 const widthOf = (doc: Doc): number => (typeof doc === "string" ? doc.length : doc.width);
@@ -21,6 +22,9 @@ export const line = (indent = 0): Doc => ({ kind: "line", indent, width: 1 });
 
 /** A line that breaks every group around it. */
 export const hardLine = (indent = 0): Doc => ({ kind: "line", indent, width: Infinity });
+
+/** No text; `render` tells `note` its offset in the result. */
+export const mark = (note: (offset: number) => void): Doc => ({ kind: "mark", note, width: 0 });
 
 /** `flat` on one line if it fits; otherwise `broken`, with all of its own lines broken. */
 export const group = (flat: Doc, broken: Doc = flat): Doc => ({ kind: "group", flat, broken, width: widthOf(flat) });
@@ -43,7 +47,8 @@ export function render(doc: Doc, prefix: string, maxWidth: number): string {
         const closing = typeof next === "string" ? next.length : 0;
         write(inner, margin, closing + (i + (closing > 0 ? 2 : 1) === part.parts.length ? trailing : 0));
       }
-    } else if (margin === null) write(" ", null, 0);
+    } else if (part.kind === "mark") part.note(text.length);
+    else if (margin === null) write(" ", null, 0);
     else {
       column = margin + part.indent;
       text += `\n${" ".repeat(column)}`;

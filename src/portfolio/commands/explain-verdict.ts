@@ -4,6 +4,7 @@ import type { Checked, Details } from "../../answer/index.ts";
 import { type ChoicesResult, explainCounterexample } from "../../analysis/explain/index.ts";
 import { choicesOf } from "../../analysis/explain/choices.ts";
 import type { Counterexample } from "../../eval/verdict/verdict.ts";
+import { inLanguageOf } from "../../core/trace/quint-notation.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import { isSolverName, SolverUnavailable } from "../../solver/index.ts";
@@ -20,7 +21,7 @@ export async function explainVerdict(
   run: Run,
   answer: (explanation: NonNullable<Details["explanation"]>) => Checked,
 ): Promise<Checked> {
-  const explained = explainCounterexample(problem, verdict, model.sources);
+  const explained = inLanguageOf(model, () => explainCounterexample(problem, verdict, model.sources));
   const from = options.trace === undefined ? { length: options.length ?? 10 } : { trace: options.trace };
   const unknown = (reason: string): Checked => answer({ explained, choices: { kind: "unknown", reason }, from });
   if (explained.why.kind === "fair") return unknown("they are not computed for liveness violations");
@@ -30,11 +31,13 @@ export async function explainVerdict(
   const { solver = "auto", encoding = "mixed" } = options;
   let choices: ChoicesResult;
   try {
-    choices = await choicesOf(problem, verdict, explained.flow, {
-      solver: isSolverName(solver) ? solver : "auto",
-      encoding: chooseEncoding(encoding, solver),
-      limits: () => ({ budget: run.budget, workSeconds: maxWork - worked() }),
-    });
+    choices = await inLanguageOf(model, () =>
+      choicesOf(problem, verdict, explained.flow, {
+        solver: isSolverName(solver) ? solver : "auto",
+        encoding: chooseEncoding(encoding, solver),
+        limits: () => ({ budget: run.budget, workSeconds: maxWork - worked() }),
+      }),
+    );
   } catch (error) {
     if (error instanceof SolverUnavailable) return unknown(error.message);
     throw error;

@@ -6,6 +6,7 @@ import type { Answer, Checked, Written } from "../../../answer/answer.ts";
 import { exportFiles, isNew } from "../files.ts";
 import { headline } from "../../../answer/headline.ts";
 import { layoutValue } from "../../../core/trace/index.ts";
+import { inLanguageOf } from "../../../core/trace/quint-notation.ts";
 import { recordOf } from "../record.ts";
 import { comparisonText } from "./comparison-text.ts";
 import { coverText } from "./cover-text.ts";
@@ -39,6 +40,10 @@ export interface TextOptions extends Style {
 
 /** The answer for people; ends with a line break. Findings about the model are not in it. */
 export function toText(answer: Answer, options: TextOptions): string {
+  return inLanguageOf(answer.model, () => answerText(answer, options));
+}
+
+function answerText(answer: Answer, options: TextOptions): string {
   const errors = countErrors(answer.warnings);
   if (
     answer.kind === "parsed"
@@ -69,6 +74,7 @@ export function toText(answer: Answer, options: TextOptions): string {
 }
 
 function translationText(answer: Written): string {
+  if (answer.model.quint !== undefined) return `Translated ${answer.model.quint.source} to TLA+.\n`;
   return isNew(answer)
     ? `The translation is in ${answer.path}.\n`
     : `The translation in ${answer.path} is up to date.\n`;

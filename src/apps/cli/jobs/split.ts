@@ -6,7 +6,7 @@ import type { OutFile } from "../../../api/report/index.ts";
 import { continueRun } from "../../../api/jobs/continue-run.ts";
 import { diagnoseSplit, splitRun } from "../../../api/jobs/split-run.ts";
 import { diskHost } from "../../../frontend/model/disk-host.ts";
-import { readModel } from "../../../frontend/model/read-model.ts";
+import { readSpec } from "../../../api/read-spec.ts";
 import { folderReader } from "./folder-reader.ts";
 import type { Settings } from "../settings.ts";
 import type { Terminal } from "../terminal.ts";
@@ -16,9 +16,9 @@ import { obsoleteFiles } from "../../../api/jobs/job-files.ts";
 
 /** `talus split`: writes the jobs of a check, and comes back with the exit code. */
 export async function split(settings: Settings, terminal: Terminal): Promise<number> {
-  const { request, options, sweep } = settings;
-  if (options.continue === true) return splitFurther(settings, terminal);
-  const model = readModel(request, diskHost());
+  const { request, sweep } = settings;
+  if (settings.options.continue === true) return splitFurther(settings, terminal);
+  const { model, options } = await readSpec(request, diskHost(), { options: settings.options });
   const diagnostics = diagnoseSplit(model, options);
   tell(terminal, diagnostics, model.sources);
   if (hasErrors(diagnostics)) return exitCodeOfErrors(diagnostics);

@@ -10,6 +10,13 @@ export const modelOptions = {
     commands: ofModels,
     read: (value) => ({ request: { config: value.text } }),
   },
+  main: {
+    value: "MODULE",
+    text: "the main module of a Quint spec (default: the only one, or the one named after the file)",
+    default: null,
+    commands: [...ofBehaviours, "parse", "translate"],
+    read: (value) => ({ request: { main: value.text } }),
+  },
   library: {
     value: "DIR,...",
     text: "add directories to the module search path",
@@ -103,6 +110,13 @@ export const modelOptions = {
       "split",
     ],
     read: () => ({ request: { deadlock: false } }),
+  },
+  "check-deadlock": {
+    value: null,
+    text: "check for deadlock, also in a Quint spec or after CHECK_DEADLOCK FALSE",
+    default: null,
+    commands: ["check", "mutate", "prove", "explore", "compare", "explain", "simulate", "dfs", "split"],
+    read: () => ({ request: { deadlock: true } }),
   },
   mutant: {
     value: "N",

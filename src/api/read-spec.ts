@@ -1,0 +1,49 @@
+import { noSpan } from "../base/span.ts";
+import type { CommandName } from "../answer/index.ts";
+import { type Model, type ModelRequest, unreadModel } from "../frontend/model/index.ts";
+import { modelDiagnostic } from "../frontend/model/catalogue.ts";
+import { readModel } from "../frontend/model/read-model.ts";
+import type { FileHost } from "../frontend/module/loaded.ts";
+import type { Options } from "./options.ts";
+
+/** A model, with the options in its own terms. */
+export interface ReadSpec {
+  readonly model: Model;
+  readonly options: Options;
+}
+
+interface Purpose {
+  readonly command?: CommandName;
+  readonly options?: Options;
+  /** Default: `readModel`. */
+  readonly read?: (request: ModelRequest, host: FileHost) => Model;
+}
+
+/** Commands whose operands or results are TLA+ text about the spec. */
+const onlyForTla: readonly (CommandName | undefined)[] = ["init", "eval"];
+
+/** Reads a spec in TLA+ or Quint. For a `.qnt` file it runs Quint's compiler, and a `.json` file is that compiler's output.
+ *  The formulas of `options` are then in Quint, and are returned as names of the model. */
+export async function readSpec(request: ModelRequest, host: FileHost, purpose: Purpose = {}): Promise<ReadSpec> {
+  const { command, options = {}, read = readModel } = purpose;
+  const rejected = (...diagnostics: Model["diagnostics"]): ReadSpec => ({
+    model: unreadModel(request, diagnostics),
+    options,
+  });
+  if (!/\.(?:qnt|json)$/.test(request.spec) || request.translation !== undefined)
+    return request.main === undefined
+      ? { model: read(request, host), options }
+      : rejected(modelDiagnostic("E796", undefined, noSpan));
+  const { quintDiagnostic, translateSpec } = await import("../frontend/quint/index.ts");
+  if (onlyForTla.includes(command)) return rejected(quintDiagnostic("E793", { feature: `talus ${command}` }, noSpan));
+  const { candidate, safety, view, signal } = options;
+  const formulas = [...(candidate ?? []), ...(safety ?? []), ...(view === undefined ? [] : [view])];
+  const translated = await translateSpec(request, host, formulas, signal);
+  if ("code" in translated) return rejected(translated);
+  if (command === "translate" && options.force !== true && translated.conflicts.length > 0)
+    return rejected(...translated.conflicts);
+  const nameOf = (text: string): string => translated.names.get(text) ?? text;
+  const renamed = { candidate: candidate?.map(nameOf), safety: safety?.map(nameOf), view: view && nameOf(view) };
+  const given = Object.entries(renamed).filter(([, value]) => value !== undefined);
+  return { model: read(translated.request, translated.host), options: { ...options, ...Object.fromEntries(given) } };
+}

@@ -1,0 +1,138 @@
+import { domainList, isFunction, rangeList, type Value } from "../value/index.ts";
+import { type Notation, type Parts, withNotation } from "../value/notation.ts";
+import type { Type, Types } from "./type.ts";
+import { elementType } from "./typed-itf.ts";
+
+/** The facts about a Quint spec that its traces are printed and read by. */
+export interface QuintSpec {
+  readonly source: string;
+  readonly types: Types;
+  /** The name that Quint's tools use for each variable. */
+  readonly names: ReadonlyMap<string, string>;
+}
+
+/** Runs `work` so that it prints values in the language of the model. */
+export const inLanguageOf = <T>({ quint }: { readonly quint?: QuintSpec }, work: () => T): T =>
+  withNotation(quint && quintNotation(quint.types), work);
+
+/** In TLA+, lists, tuples and maps over 1..n are the same values, and so are records, variants and maps over strings. The
+ *  value of a variable is printed by its type; any other value by the first type within those that it has. */
+function quintNotation(types: Types): Notation {
+  const known = [...types.values()].flatMap(typesWithin);
+  const typeOfCopy = new WeakMap<object, Type>();
+  const typed = (value: Value, type: Type | undefined): Value => {
+    if (typeof value !== "object" || type === undefined || type.kind === "name" || !hasForm(value, type)) return value;
+    const copy = copyOf(value, type, typed);
+    typeOfCopy.set(copy, type);
+    return copy;
+  };
+  const partsOf = (given: Value): Parts => {
+    if (typeof given !== "object" || given.kind === "model") return written("", [], "");
+    const value = typeOfCopy.has(given)
+      ? given
+      : typed(
+          given,
+          known.find((type) => type.kind !== "name" && hasType(given, type)),
+        );
+    return partsByType(value, typeof value === "object" ? typeOfCopy.get(value) : undefined, print);
+  };
+  const print = (value: Value): string => {
+    if (typeof value !== "object") return typeof value === "string" ? `"${value}"` : `${value}`;
+    if (value.kind === "model") return value.name;
+    const { open, parts, close } = partsOf(value);
+    return open + parts.map((part) => part.label + print(part.value)).join(", ") + close;
+  };
+  const select = (type: Type | undefined, [key, ...rest]: readonly Value[]): string => {
+    if (key === undefined) return "";
+    if (type?.kind === "record" || type?.kind === "variant") return `.${key}${select(type.fields.get(`${key}`), rest)}`;
+    if (type?.kind === "Seq") return `[${Number(key) - 1}]${select(type.element, rest)}`;
+    if (type?.kind === "tuple") return `._${key}${select(type.elements[Number(key) - 1], rest)}`;
+    const map = type?.kind === "function" ? type : undefined;
+    return `.get(${print(typed(key, map?.key))})${select(map?.value, rest)}`;
+  };
+  return {
+    print,
+    partsOf,
+    place: (variable, path) => variable + select(types.get(variable), path),
+    typed: (variable, value) => typed(value, types.get(variable)),
+  };
+}
+
+type Composite = Extract<Value, object>;
+
+function typesWithin(type: Type): readonly Type[] {
+  if (type.kind === "name") return [];
+  if (type.kind === "function") return [type, ...typesWithin(type.key), ...typesWithin(type.value)];
+  const inner = "fields" in type ? [...type.fields.values()] : "elements" in type ? type.elements : [type.element];
+  return [type, ...inner.flatMap(typesWithin)];
+}
+
+/** Whether the value has the outermost constructor of the type. */
+function hasForm(value: Composite, type: Type): boolean {
+  if (type.kind === "function") return isFunction(value);
+  if (type.kind === "tuple") return value.kind === "tuple" && value.elements.length === type.elements.length;
+  if (!("fields" in type)) return value.kind === (type.kind === "Set" ? "set" : "tuple");
+  const size = type.kind === "variant" ? 1 : type.fields.size;
+  return value.kind === "record" && value.fields.length === size && value.fields.every((name) => type.fields.has(name));
+}
+
+const scalars: Readonly<Record<string, string>> = { number: "Int", bigint: "Int", boolean: "Bool", string: "Str" };
+
+function hasType(value: Value, type: Type | undefined): boolean {
+  if (type === undefined || type.kind === "name") return type?.name === "a" || type?.name === scalars[typeof value];
+  if (typeof value !== "object" || !hasForm(value, type)) return false;
+  let fits = true;
+  copyOf(value, type, (part, expected) => {
+    fits &&= hasType(part, expected);
+    return part;
+  });
+  return fits;
+}
+
+/** Precondition: `hasForm(value, type)`. */
+function copyOf(value: Composite, type: Type, part: (value: Value, type: Type | undefined) => Value): Composite {
+  if (type.kind === "function" && isFunction(value)) {
+    const keys = domainList(value).map((key) => part(key, type.key));
+    return { kind: "function", keys, values: rangeList(value).map((one) => part(one, type.value)) };
+  }
+  if (value.kind === "record" && "fields" in type)
+    return { ...value, values: value.values.map((one, i) => part(one, type.fields.get(value.fields[i]))) };
+  return "elements" in value
+    ? { ...value, elements: value.elements.map((one, i) => part(one, elementType(type, i))) }
+    : value;
+}
+
+function written(open: string, values: readonly Value[], close: string, labels: readonly string[] = []): Parts {
+  return {
+    open,
+    close,
+    separator: ", ",
+    parts: values.map((value, i) => ({ label: labels[i] ?? "", key: null, value })),
+  };
+}
+
+function partsByType(value: Value, type: Type | undefined, print: (value: Value) => string): Parts {
+  if (typeof value !== "object" || value.kind === "model") return written("", [], "");
+  if (value.kind === "set") return written("Set(", value.elements, ")");
+  if (value.kind === "tuple")
+    return type?.kind === "tuple" ? written("(", value.elements, ")") : written("[", value.elements, "]");
+  if (value.kind === "function")
+    return written(
+      "Map(",
+      value.values,
+      ")",
+      value.keys.map((key) => `${print(key)} -> `),
+    );
+  if (type?.kind !== "variant")
+    return written(
+      "{ ",
+      value.values,
+      " }",
+      value.fields.map((name) => `${name}: `),
+    );
+  const [tag] = value.fields;
+  const content = type.fields.get(tag);
+  return content?.kind === "tuple" && content.elements.length === 0
+    ? written(tag, [], "")
+    : written(`${tag}(`, value.values, ")");
+}

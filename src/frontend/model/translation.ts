@@ -1,0 +1,71 @@
+import type { Span } from "../../base/span.ts";
+import type { Sources } from "../../core/diagnostic/index.ts";
+import type { QuintSpec } from "../../core/trace/quint-notation.ts";
+import type { Type } from "../../core/trace/type.ts";
+import type { FileHost, ParseFile } from "../module/loaded.ts";
+import { parseFile } from "../module/parse-file.ts";
+import { relocate } from "../module/relocate.ts";
+
+/** A range of a generated module, and the source text that it translates. */
+export type SourceMark = readonly [start: number, end: number, source: Span];
+
+/** Relates a generated module to the Quint spec that it translates. It is a file of the host, so jobs carry it. */
+export interface Translation {
+  /** The path of the Quint spec. */
+  readonly source: string;
+  readonly files: { readonly spec: string; readonly config: string };
+  /** Inner ranges precede those around them. */
+  readonly marks: readonly SourceMark[];
+  /** Each with its name in the module and in Quint's flat module. */
+  readonly variables: readonly { readonly name: string; readonly original: string; readonly type: Type }[];
+}
+
+export const translationText = (translation: Translation): string =>
+  JSON.stringify(translation, (_, value) => (value instanceof Map ? [...value] : value));
+
+export interface ReadTranslation extends Translation {
+  readonly sources: Sources;
+  readonly quint: QuintSpec;
+  /** Parses the generated module with the locations of its source, and other files as usual. */
+  readonly parse: ParseFile;
+}
+
+/** Reads what `translationText` has written; null if the host has no such file. */
+export function readTranslation(path: string, host: FileHost): ReadTranslation | null {
+  const text = host.read(path);
+  if (text === null) return null;
+  const translation: Translation = JSON.parse(text, (key, value) => (key === "fields" ? new Map(value) : value));
+  const { source, files, marks, variables } = translation;
+  const paths = new Set(marks.map(([, , { file }]) => file));
+  return {
+    ...translation,
+    quint: {
+      source,
+      types: new Map(variables.map(({ name, type }) => [name, type])),
+      names: new Map(variables.map(({ name, original }) => [name, original])),
+    },
+    sources: new Map([...paths].map((file) => [file, host.read(file) ?? ""])),
+    parse: (module, file) =>
+      file === files.spec ? relocate(parseFile(module, file), locator(module, file, marks)) : parseFile(module, file),
+  };
+}
+
+/** A node that translates a source expression gets its span. A part of such a node, like the `i + 1` of a list index, gets
+ *  an empty span there, so that no explanation shows it under a text with another value. */
+function locator(text: string, file: string, marks: readonly SourceMark[]): (start: number, end: number) => Span {
+  const keyOf = (start: number, end: number): string => {
+    let [from, to] = [start, end];
+    while (text[from] === "(") from++;
+    while (text[to - 1] === ")") to--;
+    return `${from} ${to}`;
+  };
+  const exact = new Map(marks.map(([start, end, source]) => [keyOf(start, end), source]));
+  const innermost = new Int32Array(text.length).fill(-1);
+  for (let i = marks.length - 1; i >= 0; i--) innermost.fill(i, marks[i][0], marks[i][1]);
+  return (start, end) => {
+    const around = marks[innermost[start]]?.[2];
+    return (
+      exact.get(keyOf(start, end)) ?? (around === undefined ? { file, start, end } : { ...around, end: around.start })
+    );
+  };
+}

@@ -1,0 +1,37 @@
+import { type Catalogue, type Diagnostic, diagnosticsOf } from "../../core/diagnostic/diagnostic.ts";
+
+/** Diagnostics about Quint specs. */
+export const quintCatalogue = {
+  E290: { text: (p: { output: string }) => `Quint rejects the spec:\n${p.output}` },
+  E690: {
+    text: (p: { construct: string }) => `the Quint spec uses ${p.construct}, which Talus does not translate`,
+  },
+  E790: {
+    text: (p: { reason: string }) => `cannot run Quint's compiler: ${p.reason}`,
+    hint: "install it with `npm install -g @informalsystems/quint`, or give the output of `quint compile` as the spec",
+  },
+  E791: {
+    text: (p: { path: string; problem: string }) => `cannot read the Quint spec '${p.path}': ${p.problem}`,
+  },
+  E792: {
+    text: (p: { name: string }) => `the compiled Quint spec has no definition '${p.name}' without parameters`,
+    hint: "give the name or expression to `quint compile`, or give the .qnt file as the spec",
+  },
+  E793: { text: (p: { feature: string }) => `${p.feature} cannot be used with a Quint spec` },
+  E794: {
+    text: (p: { path: string }) => `'${p.path}' exists, and is not a translation of a Quint spec`,
+    hint: "--force overwrites it",
+  },
+} as const satisfies Catalogue;
+
+export const quintDiagnostic = diagnosticsOf(quintCatalogue);
+
+/** Ends a translation; `translateSpec` returns the diagnostic. */
+export class Rejection extends Error {
+  readonly diagnostic: Diagnostic;
+
+  constructor(diagnostic: Diagnostic) {
+    super(diagnostic.message);
+    this.diagnostic = diagnostic;
+  }
+}

@@ -1,0 +1,123 @@
+import { noSpan } from "../../base/span.ts";
+import { parseJson } from "../../core/outside/parse-json.ts";
+import { isJsonObject } from "../../core/trace/from-tlc-json.ts";
+import { quintDiagnostic, Rejection } from "./catalogue.ts";
+
+/** The parts of Quint's IR that the translation reads. */
+export interface QuintOutput {
+  readonly modules: readonly QuintModule[];
+  /** Inferred types by id; read them through `quint-types.ts`. */
+  readonly types?: Readonly<Record<number, { readonly type?: unknown } | undefined>>;
+}
+
+export interface QuintModule {
+  readonly name: string;
+  readonly declarations: readonly (Declaration | { readonly kind: "typedef" | "import" | "export" | "instance" })[];
+}
+
+export interface Named {
+  readonly id: number;
+  readonly name: string;
+}
+
+export type Definition = Named & { readonly kind: "def"; readonly qualifier: string; readonly expr: QuintExpr };
+
+export type Declaration =
+  | Definition
+  | (Named & { readonly kind: "var" | "const" })
+  | (Named & { readonly kind: "assume"; readonly assumption: QuintExpr });
+
+export type Lambda = {
+  readonly id: number;
+  readonly kind: "lambda";
+  readonly params: readonly Named[];
+  readonly expr: QuintExpr;
+};
+
+export type Application = {
+  readonly id: number;
+  readonly kind: "app";
+  readonly opcode: string;
+  readonly args: readonly QuintExpr[];
+};
+
+export type QuintExpr =
+  | { readonly id: number; readonly kind: "bool"; readonly value: boolean }
+  | { readonly id: number; readonly kind: "int"; readonly value: number | bigint }
+  | { readonly id: number; readonly kind: "str"; readonly value: string }
+  | { readonly id: number; readonly kind: "name"; readonly name: string }
+  | { readonly id: number; readonly kind: "let"; readonly opdef: Definition; readonly expr: QuintExpr }
+  | Application
+  | Lambda;
+
+/** The id of the nodes that the translation makes up, which have no location and no type. */
+export const noId = -1;
+
+/** Returns the declarations that have a value or state a fact. */
+export function declarationsOf({ declarations }: QuintModule): readonly Declaration[] {
+  return declarations.filter((one): one is Declaration => ["def", "var", "const", "assume"].includes(one.kind));
+}
+
+export function bodyOf(declaration: Declaration): QuintExpr | null {
+  return declaration.kind === "def" ? declaration.expr : declaration.kind === "assume" ? declaration.assumption : null;
+}
+
+export function childrenOf(e: QuintExpr): readonly QuintExpr[] {
+  return e.kind === "app" ? e.args : e.kind === "lambda" ? [e.expr] : e.kind === "let" ? [e.opdef.expr, e.expr] : [];
+}
+
+/** Returns a name without the instances and modules that flattening puts before it. */
+export const lastSegment = (name: string): string => name.split("::").at(-1) ?? name;
+
+/** Parses the output of `quint compile` or `quint parse`. Rejects anything else with E791. */
+export function parseOutput(text: string, path: string): QuintOutput {
+  let json: unknown = null;
+  let problem = "it is not the output of `quint compile --target json`";
+  try {
+    json = parseJson(text, BigInt);
+  } catch (error) {
+    problem = `it is not JSON: ${error instanceof Error ? error.message : error}`;
+  }
+  if (isOutput(json)) return json;
+  throw new Rejection(quintDiagnostic("E791", { path, problem }, noSpan));
+}
+
+const isList = (json: unknown, test: (item: unknown) => boolean): boolean => Array.isArray(json) && json.every(test);
+const hasName = (json: unknown): boolean => isJsonObject(json) && typeof json.name === "string";
+
+function isOutput(json: unknown): json is QuintOutput {
+  const isModule = (one: unknown): boolean =>
+    isJsonObject(one) && hasName(one) && isList(one.declarations, isDeclaration);
+  return isJsonObject(json) && isList(json.modules, isModule) && (json.types === undefined || isJsonObject(json.types));
+}
+
+function isDeclaration(json: unknown): boolean {
+  if (!isJsonObject(json)) return false;
+  if (["typedef", "import", "export", "instance"].includes(`${json.kind}`)) return true;
+  if (json.kind === "var" || json.kind === "const") return hasName(json);
+  return hasName(json) && isExpression(json.kind === "def" ? json.expr : json.kind === "assume" && json.assumption);
+}
+
+function isExpression(json: unknown): boolean {
+  if (!isJsonObject(json)) return false;
+  switch (json.kind) {
+    case "bool":
+      return typeof json.value === "boolean";
+    case "int":
+      return typeof json.value === "bigint" || Number.isSafeInteger(json.value);
+    case "str":
+      return typeof json.value === "string";
+    case "name":
+      return hasName(json);
+    case "app":
+      return typeof json.opcode === "string" && isList(json.args, isExpression);
+    case "lambda":
+      return isList(json.params, hasName) && isExpression(json.expr);
+    case "let":
+      return (
+        isJsonObject(json.opdef) && json.opdef.kind === "def" && isDeclaration(json.opdef) && isExpression(json.expr)
+      );
+    default:
+      return false;
+  }
+}

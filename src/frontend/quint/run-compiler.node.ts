@@ -1,0 +1,62 @@
+import { spawn } from "node:child_process";
+import { closeSync, mkdtempSync, openSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join, resolve } from "node:path";
+import { commandLine } from "../../base/platform.node.ts";
+import { noSpan } from "../../base/span.ts";
+import { quintDiagnostic, Rejection } from "./catalogue.ts";
+
+/** The texts that Quint writes. Its compiled form has no locations, so its parser is asked for them. */
+export interface CompilerOutput {
+  readonly compiled: string;
+  readonly parsed: string;
+  readonly sourceMap: string;
+}
+
+/** Runs the `quint` of the PATH on a file. Rejects with E790 if it cannot run, and with E290 if it reports errors. */
+export async function runCompiler(
+  path: string,
+  flags: readonly string[],
+  signal?: AbortSignal,
+): Promise<CompilerOutput> {
+  const folder = mkdtempSync(join(tmpdir(), "talus-quint-"));
+  const [compiled, parsed, sourceMap, unused] = ["compiled", "parsed", "map", "unused"].map((name) =>
+    join(folder, name),
+  );
+  try {
+    const results = await Promise.allSettled([
+      run(["compile", resolve(path), "--target=json", ...flags], compiled, signal),
+      run(["parse", resolve(path), `--out=${parsed}`, `--source-map=${sourceMap}`], unused, signal),
+    ]);
+    for (const result of results) if (result.status === "rejected") throw result.reason;
+    const read = (file: string): string => readFileSync(file, "utf8");
+    return { compiled: read(compiled), parsed: read(parsed), sourceMap: read(sourceMap) };
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+/** Standard output goes to a file: Quint exits without draining a pipe. */
+function run(words: readonly string[], output: string, signal?: AbortSignal): Promise<void> {
+  const { program, args, shell } = commandLine("quint", words);
+  const file = openSync(output, "w");
+  const child = spawn(program, args, { shell, signal, windowsHide: true, stdio: ["ignore", file, "pipe"] });
+  closeSync(file);
+  let errors = "";
+  child.stderr?.setEncoding("utf8").on("data", (text) => {
+    errors += text;
+  });
+  return new Promise((succeed, fail) => {
+    const cannotRun = (reason: string): void => fail(new Rejection(quintDiagnostic("E790", { reason }, noSpan)));
+    child.on("error", (error) =>
+      cannotRun("code" in error && error.code === "ENOENT" ? "`quint` is not on the PATH" : error.message),
+    );
+    child.on("close", (code, killedBy) => {
+      if (code === 0) succeed();
+      else if (code === null) cannotRun(`it was ended by ${killedBy}`);
+      // a shell reports a missing program as an ordinary failure
+      else if (shell && !/error/i.test(errors)) cannotRun(errors.trim());
+      else fail(new Rejection(quintDiagnostic("E290", { output: errors.trim() || `exit code ${code}` }, noSpan)));
+    });
+  });
+}

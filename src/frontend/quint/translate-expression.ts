@@ -1,0 +1,271 @@
+import { noSpan } from "../../base/span.ts";
+import { printString } from "../../core/value/print.ts";
+import { concat, type Doc, group, line } from "../print/doc.ts";
+import { quintDiagnostic, Rejection } from "./catalogue.ts";
+import { builtInValues, operators, type Template } from "./operators.ts";
+import { chain, closed, junction, listed, mapping, open, operand, type Piece, record, selector } from "./pieces.ts";
+import { type Application, type Declaration, type Definition, type Lambda, type Named, noId } from "./quint-ir.ts";
+import type { QuintExpr, QuintOutput } from "./quint-ir.ts";
+import { arityOf } from "./quint-types.ts";
+import type { Reached } from "./reach.ts";
+import type { Places } from "./source-places.ts";
+
+/** The module that an expression is translated into. */
+export interface Target {
+  readonly output: QuintOutput;
+  readonly places: Places;
+  readonly reached: Reached;
+  readonly globals: ReadonlyMap<string, Declaration>;
+  /** Returns the TLA+ name of a declaration, which is translated on first use. */
+  nameOf(declaration: Declaration, isInitial: boolean): string;
+  /** Returns a name to bind that is not among `bound`. */
+  localName(binder: Named, bound: ReadonlySet<string>): string;
+  /** Returns `doc` with the location of a node, or of the name that it declares. */
+  located(doc: Doc, id: number, name?: string): Doc;
+}
+
+export interface Scope {
+  readonly target: Target;
+  /** Below Init, `x' = e` is `x = e`. */
+  readonly isInitial: boolean;
+  /** TLA+ names by the Quint names that are bound here. */
+  readonly locals: ReadonlyMap<string, string>;
+  /** All TLA+ names that are bound here; TLA+ has no shadowing. */
+  readonly bound: ReadonlySet<string>;
+}
+
+/** Returns `name(parameters) == body`. */
+export function translateDefinition({ id, name: original, expr }: Definition, name: string, outer: Scope): Doc {
+  const { target } = outer;
+  const isOperator = expr.kind === "lambda" || (expr.kind === "name" && arityOf(target.output, expr.id) > 0);
+  const { params, expr: body } = isOperator
+    ? asLambda(expr, arityOf(target.output, expr.id), outer)
+    : { params: [], expr };
+  const [names, scope] = bind(params, outer);
+  const heads = params.map((one, i) => {
+    const arity = arityOf(target.output, one.id);
+    return arity === 0 ? names[i] : `${names[i]}(${Array(arity).fill("_").join(", ")})`;
+  });
+  const head = concat(target.located(name, id, original), heads.length === 0 ? "" : `(${heads.join(", ")})`);
+  return target.located(group(concat(head, " ==", line(2), translate(body, scope).doc)), id);
+}
+
+/** Returns the TLA+ expression with the same value. Rejects an unknown operator with E690. */
+export function translate(e: QuintExpr, scope: Scope): Piece {
+  const piece = unlocated(e, scope);
+  return { ...piece, doc: scope.target.located(piece.doc, e.id) };
+}
+
+function unlocated(e: QuintExpr, scope: Scope): Piece {
+  switch (e.kind) {
+    case "bool":
+      return closed(e.value ? "TRUE" : "FALSE");
+    case "int":
+      return { doc: `${e.value}`, closed: e.value >= 0 };
+    case "str":
+      return closed(printString(e.value));
+    case "name":
+      return closed(userName(e.name, scope) ?? builtInValues.get(e.name) ?? reject(`the name '${e.name}'`, e, scope));
+    case "lambda":
+      return reject("an operator as a value", e, scope);
+    case "let":
+      return translateLet(e.opdef, e.expr, scope);
+    case "app": {
+      const name = userName(e.opcode, scope);
+      if (name === null) return translateBuiltIn(e, scope);
+      return e.args.length === 0
+        ? closed(name)
+        : listed(
+            `${name}(`,
+            e.args.map((one) => argument(one, scope)),
+            ")",
+          );
+    }
+  }
+}
+
+function reject(construct: string, { id }: QuintExpr, { target }: Scope): never {
+  throw new Rejection(quintDiagnostic("E690", { construct }, target.places.spans.get(id) ?? noSpan));
+}
+
+function userName(name: string, { locals, target, isInitial }: Scope): string | null {
+  const declaration = target.globals.get(name);
+  return locals.get(name) ?? (declaration === undefined ? null : target.nameOf(declaration, isInitial));
+}
+
+function bind(binders: readonly Named[], scope: Scope): readonly [readonly string[], Scope] {
+  const [locals, bound] = [new Map(scope.locals), new Set(scope.bound)];
+  const names = binders.map((binder) => {
+    const name = scope.target.localName(binder, bound);
+    locals.set(binder.name, name);
+    bound.add(name);
+    return name;
+  });
+  return [names, { ...scope, locals, bound }];
+}
+
+/** Returns fresh names that no Quint name refers to. */
+function reserve(wishes: readonly string[], scope: Scope): readonly [readonly string[], Scope] {
+  const [names, { bound }] = bind(
+    wishes.map((name) => ({ id: noId, name })),
+    scope,
+  );
+  return [names, { ...scope, bound }];
+}
+
+/** Returns an operator as a lambda. The parameters that it makes up cannot be written in Quint, so they capture nothing. */
+function asLambda(e: QuintExpr, arity: number, scope: Scope): Lambda {
+  if (e.kind === "lambda") return e;
+  if (e.kind !== "name") return reject("an operator that is neither a name nor a lambda", e, scope);
+  const params = Array.from({ length: arity }, (_, i) => ({ id: noId, name: `#${i}::x` }));
+  const args = params.map((one) => ({ ...one, kind: "name" as const }));
+  return { id: noId, kind: "lambda", params, expr: { id: noId, kind: "app", opcode: e.name, args } };
+}
+
+function argument(e: QuintExpr, outer: Scope): Piece {
+  const arity = e.kind === "lambda" ? e.params.length : arityOf(outer.target.output, e.id);
+  if (arity === 0) return translate(e.kind === "lambda" ? e.expr : e, outer);
+  const { params, expr } = asLambda(e, arity, outer);
+  const [names, scope] = bind(params, outer);
+  return open(`LAMBDA ${names.join(", ")} :`, line(2), translate(expr, scope).doc);
+}
+
+const letIn = (definition: Doc, body: Piece): Piece => open("LET ", definition, line(), "IN ", body.doc);
+
+function translateLet(definition: Definition, body: QuintExpr, outer: Scope): Piece {
+  const { expr } = definition;
+  const [[name], scope] = bind([definition], outer);
+  if (definition.qualifier === "nondet" && expr.kind === "app" && expr.opcode === "oneOf" && expr.args.length === 1)
+    return open(
+      `\\E ${name} \\in `,
+      operand(translate(expr.args[0], outer)),
+      " :",
+      line(2),
+      translate(body, scope).doc,
+    );
+  const inner = { ...outer, bound: scope.bound };
+  if (expr.kind === "app" && expr.opcode === "apalache::generate")
+    return open(`\\E ${name} \\in {`, translate(expr, inner).doc, "} :", line(2), translate(body, scope).doc);
+  return letIn(translateDefinition(definition, name, inner), translate(body, scope));
+}
+
+function translateBuiltIn(e: Application, scope: Scope): Piece {
+  const { opcode, args } = e;
+  const all = (): readonly Piece[] => args.map((one) => translate(one, scope));
+  const at = (i: number): Piece => translate(args[i] ?? reject(`'${opcode}' with too few arguments`, e, scope), scope);
+  switch (opcode) {
+    case "and":
+    case "actionAll":
+      return junction("/\\", all());
+    case "actionAny":
+      return junction("\\/", all());
+    case "or":
+      return disjunction(e, all(), scope);
+    case "Set":
+      return listed("{", all(), "}");
+    case "List":
+    case "Tup":
+      return listed("<<", all(), ">>");
+    case "tuples": {
+      if (args.length > 1) return chain("\\X", all());
+      return args.length === 0 ? closed("{<<>>}") : fill({ text: "{<<%x>> : %x \\in $0}", closed: true }, e, scope);
+    }
+    case "Map":
+      return mapping(args.map((pair) => [component(pair, 1, scope), component(pair, 2, scope)]));
+    case "Rec":
+    case "variant":
+      return record(args.flatMap((_, i) => (i % 2 === 0 ? [[label(e, i, scope), at(i + 1)] as const] : [])));
+    case "field":
+      return closed(operand(at(0)), selector(label(e, 1, scope)));
+    case "with":
+      return closed("[", operand(at(0)), ` EXCEPT !${selector(label(e, 1, scope))} =`, line(2), at(2).doc, "]");
+    case "matchVariant":
+      return translateMatch(e, scope);
+    case "orKeep":
+    case "mustChange":
+    case "weakFair":
+    case "strongFair":
+      return fromTable({ ...e, args: args.map((one, i) => (i === 1 ? subscript(one, scope) : one)) }, scope);
+    default:
+      return opcode === "assign" && scope.isInitial ? fill({ text: "$0 =\n  $1" }, e, scope) : fromTable(e, scope);
+  }
+}
+
+const fromTable = (e: Application, scope: Scope): Piece =>
+  fill(operators.get(e.opcode) ?? reject(`the operator '${e.opcode}'`, e, scope), e, scope);
+
+function fill(template: Template, e: Application, outer: Scope): Piece {
+  const { text, arity } = template;
+  const count = Math.max(...[...text.matchAll(/[$#](\d)/g)].map(([, digit]) => Number(digit))) + 1;
+  if (e.args.length !== count) reject(`'${e.opcode}' with ${e.args.length} arguments`, e, outer);
+  const wishes = [...new Set(text.match(/(?<=%)[a-zA-Z]/g))];
+  const [fresh, scope] = reserve(wishes, outer);
+  const lambda = arity === undefined ? null : asLambda(e.args[count - 1], arity, scope);
+  const [params, inner] = bind(lambda?.params ?? [], scope);
+  if (params.length !== (arity ?? 0)) reject(`'${e.opcode}' with an operator of ${params.length} parameters`, e, outer);
+  const args = e.args.map((one, i) =>
+    lambda && i === count - 1 ? translate(lambda.expr, inner) : translate(one, scope),
+  );
+  const parts = text.split(/([$#]\d|%\w|\n *)/).map((part, i): Doc => {
+    if (i % 2 === 0) return part;
+    if (part[0] === "\n") return line(part.length - 1);
+    if (part[0] === "%") return params[Number(part[1])] ?? fresh[wishes.indexOf(part[1])];
+    return part[0] === "$" ? operand(args[Number(part[1])]) : args[Number(part[1])].doc;
+  });
+  return template.closed === true ? closed(...parts) : open(...parts);
+}
+
+/** Quint's `or` stops at the first true operand, but in an action TLC evaluates every disjunct. Where a later one may be
+ *  undefined, the equivalent implication keeps the order. */
+function disjunction(e: Application, items: readonly Piece[], { target }: Scope): Piece {
+  const { uses } = target.reached;
+  if (uses.get(e)?.temporal === true || !e.args.slice(1).some((one) => uses.get(one)?.partial === true))
+    return junction("\\/", items);
+  return open("~", operand(junction("\\/", items.slice(0, -1))), line(2), "=> ", operand(items[items.length - 1]));
+}
+
+function label(e: Application, index: number, scope: Scope): string {
+  const name = e.args.at(index);
+  return name?.kind === "str"
+    ? name.value
+    : reject(`'${e.opcode}' with a label that is not a string literal`, e, scope);
+}
+
+function component(pair: QuintExpr, index: 1 | 2, scope: Scope): Piece {
+  if (pair.kind === "app" && pair.opcode === "Tup" && pair.args.length === 2)
+    return translate(pair.args[index - 1], scope);
+  return closed(operand(translate(pair, scope)), `[${index}]`);
+}
+
+/** Quint writes the variables of a subscript as a set, and means that each of them is unchanged: that is their tuple. */
+function subscript(e: QuintExpr, scope: Scope): QuintExpr {
+  if (e.kind === "app" && e.opcode === "Set") return { ...e, opcode: "Tup" };
+  const named = e.kind === "name" && !scope.locals.has(e.name) ? scope.target.globals.get(e.name) : undefined;
+  const tuple = named?.kind === "def" && subscript(named.expr, scope);
+  // the names in the definition are global ones, which the compiler lets no bound name shadow
+  return named?.kind === "def" && tuple && tuple !== named.expr ? tuple : e;
+}
+
+/** A variant is a record whose only field is its tag. Quint checks that the cases are exhaustive, so the last needs no test. */
+function translateMatch(e: Application, outer: Scope): Piece {
+  if (e.args.length < 3 || e.args.length % 2 === 0) reject(`'matchVariant' with ${e.args.length} arguments`, e, outer);
+  const isName = e.args[0].kind === "name";
+  const [[fresh], scope] = isName ? [[""], outer] : reserve(["variant"], outer);
+  const matched = translate(e.args[0], scope).doc;
+  const variant = isName ? matched : fresh;
+  const from = (index: number): Piece => {
+    const tag = label(e, index, scope);
+    const { params, expr } = asLambda(e.args[index + 1], 1, scope);
+    const isUsed = params.some((one) => one.id === noId || scope.target.reached.locals.has(one));
+    const [[name], inner] = bind(isUsed ? params : [], scope);
+    const [[any]] = reserve(["tag"], inner);
+    const select = tag === "_" ? concat(`[CHOOSE ${any} \\in DOMAIN `, variant, " : TRUE]") : selector(tag);
+    const body = isUsed
+      ? letIn(concat(`${name} == `, variant, select), translate(expr, inner))
+      : translate(expr, inner);
+    if (tag === "_" || index + 2 === e.args.length) return body;
+    const test = concat(`IF ${printString(tag)} \\in DOMAIN `, variant);
+    return open(test, line(), "THEN ", body.doc, line(), "ELSE ", from(index + 2).doc);
+  };
+  return isName ? from(1) : letIn(concat(`${fresh} == `, matched), from(1));
+}

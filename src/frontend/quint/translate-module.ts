@@ -1,0 +1,174 @@
+import { noSpan } from "../../base/span.ts";
+import { printType, type Type } from "../../core/trace/type.ts";
+import type { SourceMark, Translation } from "../model/translation.ts";
+import { libraryModules } from "../module/library/index.ts";
+import { standardModules } from "../module/standard-modules.ts";
+import { concat, type Doc, group, line, mark, render } from "../print/doc.ts";
+import { quintDiagnostic, Rejection } from "./catalogue.ts";
+import { freshName, globalNames } from "./names.ts";
+import { instances } from "./operators.ts";
+import { bodyOf, type Declaration, declarationsOf, lastSegment, type Named, noId } from "./quint-ir.ts";
+import type { QuintExpr, QuintModule, QuintOutput } from "./quint-ir.ts";
+import { typeOf } from "./quint-types.ts";
+import { reach, type Reached } from "./reach.ts";
+import type { Places } from "./source-places.ts";
+import { type Scope, type Target, translate, translateDefinition } from "./translate-expression.ts";
+
+/** The first line of every generated file. */
+export const header = "\\* Translated from Quint by Talus.";
+
+/** A formula that a run needs a name for. `wish` names it unless it is the name of a definition. */
+export interface Entry {
+  readonly expr: QuintExpr;
+  readonly wish: string;
+  readonly isInitial?: true;
+}
+
+export interface TranslatedModule extends Pick<Translation, "marks" | "variables"> {
+  readonly name: string;
+  readonly text: string;
+  /** The TLA+ name of each entry. */
+  readonly entries: ReadonlyMap<Entry, string>;
+}
+
+/** Translates the entries and the assumptions of a flat module, with the declarations that they reach. */
+export function translateModule(output: QuintOutput, entries: readonly Entry[], places: Places): TranslatedModule {
+  const [module] = output.modules;
+  const assumptions = declarationsOf(module).filter(({ kind }) => kind === "assume");
+  const writer = new ModuleWriter(output, module, places, [
+    ...entries.map(({ expr }) => expr),
+    ...assumptions.flatMap((one) => bodyOf(one) ?? []),
+  ]);
+  // Init comes last, so that an action that Next shares with it has its own name in the steps of a trace
+  const ordered = entries.toSorted((a, b) => Number(a.isInitial ?? false) - Number(b.isInitial ?? false));
+  const names = new Map(ordered.map((entry) => [entry, writer.entry(entry)]));
+  for (const assumption of assumptions) writer.assume(assumption);
+  const name = freshName(module.name, (one) => standardModules.has(one) || libraryModules.has(one));
+  return { ...writer.finish(name), name, entries: names };
+}
+
+/** Collects the definitions of the TLA+ module, each after those that it uses. */
+class ModuleWriter implements Target {
+  readonly output: QuintOutput;
+  readonly places: Places;
+  readonly globals: ReadonlyMap<string, Declaration>;
+  readonly reached: Reached;
+  readonly #names: ReadonlyMap<string, string>;
+  readonly #taken: Set<string>;
+  readonly #everBound = new Set<string>();
+  /** The names of the translated definitions, by Quint name and variant; null while one is being translated. */
+  readonly #defined = new Map<string, string | null>();
+  readonly #units: Doc[] = [];
+  readonly #marks: SourceMark[] = [];
+
+  constructor(output: QuintOutput, module: QuintModule, places: Places, roots: readonly QuintExpr[]) {
+    this.output = output;
+    this.places = places;
+    this.globals = new Map(declarationsOf(module).flatMap((one) => (one.kind === "assume" ? [] : [[one.name, one]])));
+    this.reached = reach(roots, this.globals);
+    this.#names = globalNames([...this.reached.declarations].map(({ name }) => name));
+    this.#taken = new Set(this.#names.values());
+  }
+
+  nameOf(declaration: Declaration, isInitial: boolean): string {
+    const own = this.#names.get(declaration.name) ?? declaration.name;
+    if (declaration.kind !== "def") return own;
+    const isCopy = isInitial && this.reached.uses.get(declaration.expr)?.assignment === true;
+    const key = `${declaration.name} ${isCopy}`;
+    const known = this.#defined.get(key);
+    if (known === null) throw new Rejection(quintDiagnostic("E690", { construct: `recursion in '${own}'` }, noSpan));
+    if (known !== undefined) return known;
+    const name = this.#defined.has(`${declaration.name} ${!isCopy}`) ? this.#newGlobal(`${own}_init`) : own;
+    this.#defined.set(key, null);
+    this.#units.push(translateDefinition(declaration, name, this.#scope(isCopy)));
+    this.#defined.set(key, name);
+    return name;
+  }
+
+  localName({ id, name }: Named, bound: ReadonlySet<string>): string {
+    const short = lastSegment(name);
+    // the compiler appends a number to a name that shadows another
+    const wish = id === noId || this.#offsetOf(short, id) >= 0 ? short : short.replace(/(?<=.)_\d+$/, "");
+    const fresh = freshName(wish, (one) => bound.has(one) || this.#taken.has(one));
+    this.#everBound.add(fresh);
+    return fresh;
+  }
+
+  located(doc: Doc, id: number, name?: string): Doc {
+    const whole = this.places.spans.get(id);
+    if (whole === undefined) return doc;
+    const short = lastSegment(name ?? "");
+    const at = name === undefined ? -1 : this.#offsetOf(short, id);
+    const span = at < 0 ? whole : { ...whole, start: at, end: at + short.length };
+    const starts: number[] = [];
+    const close = (end: number): void => void this.#marks.push([starts.pop() ?? end, end, span]);
+    return concat(
+      mark((start) => starts.push(start)),
+      doc,
+      mark(close),
+    );
+  }
+
+  entry({ expr, wish, isInitial }: Entry): string {
+    const named = expr.kind === "name" ? this.globals.get(expr.name) : undefined;
+    if (named?.kind === "def") return this.nameOf(named, isInitial === true);
+    const name = this.#newGlobal(wish);
+    const definition = { kind: "def", id: noId, name, qualifier: "val", expr } as const;
+    this.#units.push(translateDefinition(definition, name, this.#scope(isInitial === true)));
+    return name;
+  }
+
+  assume(declaration: Declaration): void {
+    if (declaration.kind !== "assume") return;
+    const { doc } = translate(declaration.assumption, this.#scope(false));
+    const wish = lastSegment(declaration.name);
+    const head = wish === "_" ? "ASSUME" : `ASSUME ${this.#newGlobal(wish)} ==`;
+    this.#units.push(this.located(group(concat(head, line(2), doc)), declaration.id));
+  }
+
+  finish(name: string): Pick<TranslatedModule, "text" | "marks" | "variables"> {
+    const declared = [...this.globals.values()].filter(
+      (one) => one.kind !== "def" && this.reached.declarations.has(one),
+    );
+    const typed = declared.map((one) => ({ ...one, own: this.nameOf(one, false), type: typeOf(this.output, one.id) }));
+    const heads = typed.map(({ kind, id, name, own, type }) =>
+      concat(kind === "var" ? "VARIABLE" : "CONSTANT", annotation(type), this.located(own, id, name)),
+    );
+    const body = this.#units.map((unit) => render(unit, "", Infinity)).join("\n");
+    const used = [...instances].filter(([one]) => body.includes(`${one}!`));
+    let text = `${header}\n---- MODULE ${name} ----\nEXTENDS Integers, Sequences, FiniteSets, TLC\n`;
+    for (const [one, module] of used) text += `\n${one} == INSTANCE ${module}\n`;
+    const marks: SourceMark[] = [];
+    for (const unit of [...heads, ...this.#units]) {
+      this.#marks.length = 0;
+      const rendered = render(unit, "", 100);
+      const offset = text.length + 1;
+      for (const [start, end, span] of this.#marks) marks.push([offset + start, offset + end, span]);
+      text += `\n${rendered}\n`;
+    }
+    const variables = typed.flatMap(({ kind, own, name, type }) =>
+      kind === "var" ? [{ name: own, original: name, type }] : [],
+    );
+    return { text: `${text}====\n`, marks, variables };
+  }
+
+  #scope(isInitial: boolean): Scope {
+    return { target: this, isInitial, locals: new Map(), bound: new Set() };
+  }
+
+  #newGlobal(wish: string): string {
+    const name = freshName(wish, (one) => this.#taken.has(one) || this.#everBound.has(one));
+    this.#taken.add(name);
+    return name;
+  }
+
+  /** Returns the offset of a word in the source of a node, or -1. */
+  #offsetOf(word: string, id: number): number {
+    const { file, start, end } = this.places.spans.get(id) ?? noSpan;
+    const text = this.places.sources.get(file)?.slice(start, end) ?? "";
+    const found = [...text.matchAll(/\/\/.*|\w+/g)].find(([one]) => one === word);
+    return found === undefined ? -1 : start + found.index;
+  }
+}
+
+const annotation = (type: Type): string => `\n  \\* @type: ${printType(type)};\n  `;

@@ -1,0 +1,196 @@
+import { directoryOf, inDirectory } from "../../base/path.ts";
+import { noSpan } from "../../base/span.ts";
+import type { Diagnostic } from "../../core/diagnostic/index.ts";
+import { memoryHost } from "../model/memory-host.ts";
+import type { ModelRequest } from "../model/model.ts";
+import { translationText } from "../model/translation.ts";
+import type { FileHost } from "../module/loaded.ts";
+import { quintDiagnostic, Rejection } from "./catalogue.ts";
+import { declarationsOf, noId, parseOutput, type QuintExpr, type QuintOutput } from "./quint-ir.ts";
+import { runCompiler } from "./run-compiler.node.ts";
+import { noPlaces, type Places, sourcePlaces } from "./source-places.ts";
+import { type Entry, header, translateModule } from "./translate-module.ts";
+
+/** The arguments with which `readModel` reads a Quint spec. */
+export interface TranslatedSpec {
+  readonly request: ModelRequest;
+  readonly host: FileHost;
+  /** The TLA+ name of each of the further formulas. */
+  readonly names: ReadonlyMap<string, string>;
+  /** E794 for each file on the disk that the translation would replace, unless it is an earlier one. */
+  readonly conflicts: readonly Diagnostic[];
+}
+
+interface Compiled {
+  readonly output: QuintOutput;
+  readonly places: Places;
+  readonly init: QuintExpr;
+  readonly next: QuintExpr;
+  readonly invariants: readonly QuintExpr[];
+  readonly properties: readonly QuintExpr[];
+  readonly further: readonly QuintExpr[];
+}
+
+/** Translates the Quint spec of a request. Its formulas, and the `further` ones that a command needs, are Quint expressions
+ *  in the scope of the main module; for a compiled spec they are names. Returns E290, E690, or E790 to E793 on failure. */
+export async function translateSpec(
+  request: ModelRequest,
+  host: FileHost,
+  further: readonly string[] = [],
+  signal?: AbortSignal,
+): Promise<TranslatedSpec | Diagnostic> {
+  try {
+    const { spec: path, config, constantInit } = request;
+    if (config !== undefined || constantInit !== undefined)
+      return quintDiagnostic("E793", { feature: config === undefined ? "--cinit" : "--config" }, noSpan);
+    const text = host.read(path);
+    if (text === null)
+      return quintDiagnostic("E791", { path, problem: host.why?.(path) ?? "there is no such file" }, noSpan);
+    const compiled = path.endsWith(".qnt")
+      ? await compile(request, host, further, signal)
+      : readCompiled(request, text, further);
+    return translated(compiled, request, host, further);
+  } catch (error) {
+    if (error instanceof Rejection) return error.diagnostic;
+    throw error;
+  }
+}
+
+async function compile(
+  request: ModelRequest,
+  host: FileHost,
+  further: readonly string[],
+  signal?: AbortSignal,
+): Promise<Compiled> {
+  const { spec, main, init, next, invariants = [], properties = [] } = request;
+  // the compiler reads the disk, whatever the host holds or forbids
+  if (host.shared?.disk !== true || host.shared.texts.has(spec) || host.restriction !== undefined)
+    throw new Rejection(
+      quintDiagnostic("E790", { reason: "it reads the disk, and this client restricts or replaces that" }, noSpan),
+    );
+  const list = (texts: readonly string[]): string | undefined =>
+    texts.map((text) => `(${text})`).join(",") || undefined;
+  // the further formulas go with the temporal ones: --invariant would replace the invariants that the spec declares
+  const given = { main, init, step: next, invariant: list(invariants), temporal: list([...properties, ...further]) };
+  const flags = Object.entries(given).flatMap(([flag, value]) => (value === undefined ? [] : [`--${flag}=${value}`]));
+  const texts = await runCompiler(spec, flags, signal);
+  const output = flatOutput(texts.compiled, spec);
+  const places = sourcePlaces(output.modules[0], parseOutput(texts.parsed, spec), texts.sourceMap, spec, host);
+  const entries = entriesOf(output, spec);
+  if (entries.properties.length !== properties.length + further.length)
+    throw new Rejection(
+      quintDiagnostic("E791", { path: spec, problem: "each given formula must be one expression" }, noSpan),
+    );
+  const [temporal, rest] = [
+    entries.properties.slice(0, properties.length),
+    entries.properties.slice(properties.length),
+  ];
+  return { ...entries, output, places, properties: temporal, further: rest };
+}
+
+function readCompiled(
+  { spec, main, init, next, invariants, properties }: ModelRequest,
+  text: string,
+  further: readonly string[],
+): Compiled {
+  const output = flatOutput(text, spec);
+  const [module] = output.modules;
+  if (main !== undefined && main !== module.name)
+    throw new Rejection(
+      quintDiagnostic("E791", { path: spec, problem: `its main module is '${module.name}'` }, noSpan),
+    );
+  const definitions = declarationsOf(module).filter((one) => one.kind === "def" && one.expr.kind !== "lambda");
+  const named = (name: string): QuintExpr => {
+    const exact = definitions.filter((one) => one.name === name);
+    const found =
+      exact.length > 0
+        ? exact
+        : definitions.filter((one) => one.name.endsWith(`::${name}`) && !one.name.startsWith("q::"));
+    if (found.length !== 1) throw new Rejection(quintDiagnostic("E792", { name }, noSpan));
+    return { id: noId, kind: "name", name: found[0].name };
+  };
+  const entries = entriesOf(output, spec);
+  return {
+    output,
+    places: noPlaces,
+    init: init === undefined ? entries.init : named(init),
+    next: next === undefined ? entries.next : named(next),
+    invariants: invariants?.map(named) ?? entries.invariants,
+    properties: properties?.map(named) ?? entries.properties,
+    further: further.map(named),
+  };
+}
+
+function flatOutput(text: string, path: string): QuintOutput {
+  const output = parseOutput(text, path);
+  const isFlat = output.modules[0]?.declarations.every(({ kind }) => !["import", "export", "instance"].includes(kind));
+  if (output.modules.length === 1 && isFlat && output.types !== undefined) return output;
+  throw new Rejection(
+    quintDiagnostic(
+      "E791",
+      { path, problem: "it is not one flat module with types, as `quint compile` writes it" },
+      noSpan,
+    ),
+  );
+}
+
+/** Returns the formulas that the compiler has defined for its own flags. */
+function entriesOf(
+  { modules }: QuintOutput,
+  path: string,
+): Pick<Compiled, "init" | "next" | "invariants" | "properties"> {
+  const [init, next, invariant, temporal] = ["q::init", "q::step", "q::inv", "q::temporalProps"].map((name) => {
+    const found = declarationsOf(modules[0]).find((one) => one.name === name);
+    return found?.kind === "def" ? found.expr : null;
+  });
+  if (init === null || next === null)
+    throw new Rejection(quintDiagnostic("E791", { path, problem: "it names no init and step actions" }, noSpan));
+  const operands = (e: QuintExpr | null): readonly QuintExpr[] => (e === null ? [] : isConjunction(e) ? e.args : [e]);
+  const conjuncts = (e: QuintExpr): readonly QuintExpr[] => (isConjunction(e) ? e.args.flatMap(conjuncts) : [e]);
+  return { init, next, invariants: operands(invariant).flatMap(conjuncts), properties: operands(temporal) };
+}
+
+const isConjunction = (e: QuintExpr): e is QuintExpr & { kind: "app" } => e.kind === "app" && e.opcode === "and";
+
+function translated(
+  compiled: Compiled,
+  request: ModelRequest,
+  host: FileHost,
+  texts: readonly string[],
+): TranslatedSpec {
+  const numbered = (all: readonly QuintExpr[], wish: string): readonly Entry[] =>
+    all.map((expr, i) => ({ expr, wish: `${wish}${i + 1}` }));
+  const sections: Readonly<Record<string, readonly Entry[]>> = {
+    INIT: [{ expr: compiled.init, wish: "Init", isInitial: true }],
+    NEXT: [{ expr: compiled.next, wish: "Next" }],
+    INVARIANTS: numbered(compiled.invariants, "invariant"),
+    PROPERTIES: numbered(compiled.properties, "property"),
+  };
+  const further = numbered(compiled.further, "formula");
+  const { name, text, entries, marks, variables } = translateModule(
+    compiled.output,
+    [...Object.values(sections).flat(), ...further],
+    compiled.places,
+  );
+  const lines = Object.entries(sections)
+    .filter(([, own]) => own.length > 0)
+    .map(([keyword, own]) => [keyword, ...new Set(own.map((entry) => entries.get(entry)))].join(" "));
+  const [spec, config] = [".tla", ".cfg"].map((suffix) => inDirectory(directoryOf(request.spec), name + suffix));
+  const translation = `<translation of ${request.spec}>`;
+  const files = {
+    [spec]: text,
+    [config]: [header, ...lines, "CHECK_DEADLOCK FALSE", ""].join("\n"),
+    [translation]: translationText({ source: request.spec, files: { spec, config }, marks, variables }),
+  };
+  const { main, init, next, invariants, properties, ...rest } = request;
+  const consumed = Object.entries({ main, init, next, inv: invariants?.join(","), temporal: properties?.join(",") });
+  const translatedOptions = consumed.flatMap(([option, value]) => (value === undefined ? [] : [`${option}=${value}`]));
+  return {
+    request: { ...rest, translation, translatedOptions },
+    host: memoryHost(files, host),
+    names: new Map(further.map((entry, i) => [texts[i], entries.get(entry) ?? entry.wish])),
+    conflicts: [spec, config]
+      .filter((path) => host.read(path)?.startsWith(header) === false)
+      .map((path) => quintDiagnostic("E794", { path }, noSpan)),
+  };
+}
