@@ -4,7 +4,7 @@ import { fileURLToPath } from "node:url";
 
 /** Tests that start processes, browsers or servers, or that search for long. */
 const integration = [
-  "test/{api,cli,drop-in,editors,fuzz,jobs,lsp,mcp,page,specs,suite}/**/*.test.ts",
+  "test/{api,cli,drop-in,editors,fuzz,jobs,lsp,mcp,page,quint,specs,suite}/**/*.test.ts",
   "test/engines/*/{command,random,random-liveness,growing-graph,our-specs,claims,mutated-traces}.test.ts",
   "test/run/prove-{sizes,by-progress}.test.ts",
   "test/released/formats.test.ts",

@@ -36,9 +36,9 @@ export async function readSpec(request: ModelRequest, host: FileHost, purpose: P
       : rejected(modelDiagnostic("E796", undefined, noSpan));
   const { quintDiagnostic, translateSpec } = await import("../frontend/quint/index.ts");
   if (onlyForTla.includes(command)) return rejected(quintDiagnostic("E793", { feature: `talus ${command}` }, noSpan));
-  const { candidate, safety, view, signal } = options;
+  const { candidate, safety, view } = options;
   const formulas = [...(candidate ?? []), ...(safety ?? []), ...(view === undefined ? [] : [view])];
-  const translated = await translateSpec(request, host, formulas, signal);
+  const translated = await translateSpec(request, host, formulas);
   if ("code" in translated) return rejected(translated);
   if (command === "translate" && options.force !== true && translated.conflicts.length > 0)
     return rejected(...translated.conflicts);

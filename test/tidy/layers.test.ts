@@ -164,3 +164,9 @@ test("the thread of the terminal starts without the checker", () => {
     ),
   ).toEqual([]);
 });
+
+test("the translation of Quint is loaded on demand", () => {
+  const loads = /from "[^"]*\/quint\/(?!catalogue\.ts)/;
+  expect(files.filter(({ text }) => loads.test(text)).map(({ path }) => path)).toEqual([]);
+  expect(imports.filter(({ to }) => to === "src/frontend/quint/index.ts")).toHaveLength(1);
+});

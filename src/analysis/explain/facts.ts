@@ -12,6 +12,7 @@ import {
   type SetValue,
   type Value,
 } from "../../core/value/index.ts";
+import { typedAs } from "../../core/value/notation.ts";
 
 /** One thing that a state of a trace says of one place in it. All facts of a variable together say what its value
  *  is. */
@@ -94,7 +95,7 @@ function isSequence(relation: Fact["relation"], domain: Value): boolean {
 function factText(place: string, relation: Fact["relation"], value: Value, sequence: boolean): string {
   switch (relation) {
     case "=":
-      return `${place} = ${printValue(value)}`;
+      return `${place} = ${printValue(typedAs(place, value))}`;
     case "domain":
       return sequence && typeof value === "object" && value.kind === "set"
         ? `Len(${place}) = ${value.elements.length}`

@@ -2,6 +2,7 @@ import type { Part } from "../../frontend/config/part.ts";
 import type { Problem, VariableId } from "../../core/ir/ir.ts";
 import { placeText, type Trace } from "../../core/trace/index.ts";
 import { equalValues, printValue, type Value } from "../../core/value/index.ts";
+import { typedAs } from "../../core/value/notation.ts";
 import { type Assigned, assignmentOf } from "./assignment.ts";
 import { guardsOf } from "./guards.ts";
 import type { Read } from "./reads.ts";
@@ -97,11 +98,12 @@ function placesAt(
 /** The location that a read names, with its text. */
 export function placeOf(read: Read, trace: Trace, chosen: boolean): TracePlace {
   const { variable, path, value } = read;
+  const place = placeText(trace.variables[variable], path);
   return {
     variable,
     path,
     value,
-    text: `${placeText(trace.variables[variable], path)} = ${printValue(value)}`,
+    text: `${place} = ${printValue(typedAs(place, value))}`,
     chosen,
   };
 }

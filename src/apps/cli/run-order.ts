@@ -27,7 +27,7 @@ export async function runOrder(order: RunOrder, { emit, signal, poll }: Supervis
   const host = texts === undefined ? disk : memoryHost(texts, disk);
   const { model, options: given } =
     row.read === undefined
-      ? await readSpec(settings.request, host, { command, options: { ...settings.options, signal } })
+      ? await readSpec(settings.request, host, { command, options: settings.options })
       : { model: await row.read(settings), options: settings.options };
   emit({ kind: "scope", scope: scopeOf(command, model, given) });
   const shown = (answer: Answer): Outcome => outcomeOf(answer, order, epochMilliseconds());

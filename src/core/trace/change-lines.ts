@@ -1,5 +1,5 @@
 import { equalValues, printValue } from "../value/index.ts";
-import { notation } from "../value/notation.ts";
+import { typedAs } from "../value/notation.ts";
 import type { Value } from "../value/value.ts";
 import { type Change, changesOf, placeText } from "./changes.ts";
 import { layoutBehind, layoutList, layoutValue } from "./layout.ts";
@@ -19,9 +19,8 @@ type Loss = Extract<Change, { readonly kind: "loses" }>;
  *  whole. What was there before is shortened where it takes more than a line and still cannot be mistaken. */
 export function changesAt(trace: Trace, index: number, width: number): readonly PlaceChange[] {
   const [before, after] = [trace.states[index - 1].values, trace.states[index].values];
-  const typed = (name: string, value: Value): Value => notation()?.typed(name, value) ?? value;
   const changes = trace.variables.flatMap((name, v) =>
-    changesOf(typed(name, before[v]), typed(name, after[v])).map((change) => ({ name, change })),
+    changesOf(typedAs(name, before[v]), typedAs(name, after[v])).map((change) => ({ name, change })),
   );
   const losses = changes.flatMap(({ change }) => (change.kind === "loses" ? [change] : []));
   return changes.map(({ name, change }) => ({

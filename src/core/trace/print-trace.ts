@@ -1,6 +1,6 @@
 import { type Paint, paintFor, positionOf, type Sources } from "../diagnostic/index.ts";
 import { equalValues, printValue } from "../value/index.ts";
-import { notation } from "../value/notation.ts";
+import { notation, typedAs } from "../value/notation.ts";
 import type { Value } from "../value/value.ts";
 import { changeLines } from "./change-lines.ts";
 import { changesOf, placeText } from "./changes.ts";
@@ -122,7 +122,7 @@ function stateLines(
     if (!marks) return [head + printValue(values[i])];
     const changed = before !== null && !equalValues(before[i], values[i]);
     const margin = changed ? "* " : "  ";
-    const value = other?.typed(name, values[i]) ?? values[i];
+    const value = typedAs(name, values[i]);
     const lines = layoutBehind(head, (room) => layoutValue(value, room), (options.width ?? 100) - margin.length);
     const shown = lines.map((line, j) => (j === 0 ? margin : "  ") + line);
     if (!changed) return shown.map((line) => (before === null ? line : paint.faint(line)));

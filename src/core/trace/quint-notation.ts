@@ -16,7 +16,7 @@ export const inLanguageOf = <T>({ quint }: { readonly quint?: QuintSpec }, work:
   withNotation(quint && quintNotation(quint.types), work);
 
 /** In TLA+, lists, tuples and maps over 1..n are the same values, and so are records, variants and maps over strings. The
- *  value of a variable is printed by its type; any other value by the first type within those that it has. */
+ *  value of a variable, or of a part of one, is printed by its type; any other value by the first type within those that it has. */
 function quintNotation(types: Types): Notation {
   const known = [...types.values()].flatMap(typesWithin);
   const typeOfCopy = new WeakMap<object, Type>();
@@ -53,12 +53,27 @@ function quintNotation(types: Types): Notation {
   return {
     print,
     partsOf,
-    place: (variable, path) => variable + select(types.get(variable), path),
-    typed: (variable, value) => typed(value, types.get(variable)),
+    place: (outer, path) => outer + select(typeOfPlace(outer, types), path),
+    typed: (place, value) => typed(value, typeOfPlace(place, types)),
   };
 }
 
 type Composite = Extract<Value, object>;
+
+/** Returns the type of a text such as `log[1].votes.get("a")`; undefined unless it selects a part of a variable. */
+function typeOfPlace(text: string, types: Types): Type | undefined {
+  let depth = 0;
+  const outside = [...text.replaceAll(/"[^"]*"|'/g, "")].filter((c) =>
+    "([".includes(c) ? depth++ === 0 : ")]".includes(c) ? --depth === 0 : depth === 0,
+  );
+  const [variable, ...steps] = outside.join("").split(/(?=[.[])/);
+  return steps.reduce((type: Type | undefined, step) => {
+    if (type?.kind === "function") return step === ".get()" ? type.value : undefined;
+    if (type?.kind === "Seq") return step === "[]" ? type.element : undefined;
+    if (type?.kind === "tuple") return type.elements[Number(step.slice("._".length)) - 1];
+    return type !== undefined && "fields" in type ? type.fields.get(step.slice(1)) : undefined;
+  }, types.get(variable));
+}
 
 function typesWithin(type: Type): readonly Type[] {
   if (type.kind === "name") return [];

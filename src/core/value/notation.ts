@@ -19,16 +19,18 @@ export interface ValuePart {
 export interface Notation {
   print(value: Value): string;
   partsOf(value: Value): Parts;
-  /** Returns a variable with the keys of a path into its value. */
-  place(variable: string, path: readonly Value[]): string;
-  /** Returns a copy of a variable's value that is printed by the variable's type. It is not in normal form. */
-  typed(variable: string, value: Value): Value;
+  /** Returns a place, such as a variable, with the keys of a path into its value. */
+  place(outer: string, path: readonly Value[]): string;
+  typed(place: string, value: Value): Value;
 }
 
 const current = asyncVariable<Notation>();
 
 /** Returns the notation in force; undefined for TLA+. */
 export const notation = (): Notation | undefined => current.getStore();
+
+/** Returns a value that is printed by the type of a place, if the text names one. It is not in normal form. */
+export const typedAs = (place: string, value: Value): Value => notation()?.typed(place, value) ?? value;
 
 /** Runs `work`, in which `printValue` and traces use a notation. `work` must generate no TLA+ text from values. */
 export const withNotation = <T>(chosen: Notation | undefined, work: () => T): T =>

@@ -2,7 +2,8 @@ import { spawn } from "node:child_process";
 import { closeSync, mkdtempSync, openSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
-import { commandLine } from "../../base/platform.node.ts";
+import { type Leftover, noteLeftover } from "../../base/leftover.ts";
+import { commandLine, treeOptions } from "../../base/platform.node.ts";
 import { noSpan } from "../../base/span.ts";
 import { quintDiagnostic, Rejection } from "./catalogue.ts";
 
@@ -14,33 +15,34 @@ export interface CompilerOutput {
 }
 
 /** Runs the `quint` of the PATH on a file. Rejects with E790 if it cannot run, and with E290 if it reports errors. */
-export async function runCompiler(
-  path: string,
-  flags: readonly string[],
-  signal?: AbortSignal,
-): Promise<CompilerOutput> {
+export async function runCompiler(path: string, flags: readonly string[]): Promise<CompilerOutput> {
   const folder = mkdtempSync(join(tmpdir(), "talus-quint-"));
   const [compiled, parsed, sourceMap, unused] = ["compiled", "parsed", "map", "unused"].map((name) =>
     join(folder, name),
   );
+  const leftover: Leftover = { kind: "directory", path: folder };
+  noteLeftover(leftover, true);
   try {
     const results = await Promise.allSettled([
-      run(["compile", resolve(path), "--target=json", ...flags], compiled, signal),
-      run(["parse", resolve(path), `--out=${parsed}`, `--source-map=${sourceMap}`], unused, signal),
+      run(["compile", resolve(path), "--target=json", ...flags], compiled),
+      run(["parse", resolve(path), `--out=${parsed}`, `--source-map=${sourceMap}`], unused),
     ]);
     for (const result of results) if (result.status === "rejected") throw result.reason;
     const read = (file: string): string => readFileSync(file, "utf8");
     return { compiled: read(compiled), parsed: read(parsed), sourceMap: read(sourceMap) };
   } finally {
     rmSync(folder, { recursive: true, force: true });
+    noteLeftover(leftover, false);
   }
 }
 
 /** Standard output goes to a file: Quint exits without draining a pipe. */
-function run(words: readonly string[], output: string, signal?: AbortSignal): Promise<void> {
+function run(words: readonly string[], output: string): Promise<void> {
   const { program, args, shell } = commandLine("quint", words);
   const file = openSync(output, "w");
-  const child = spawn(program, args, { shell, signal, windowsHide: true, stdio: ["ignore", file, "pipe"] });
+  const child = spawn(program, args, { shell, stdio: ["ignore", file, "pipe"], ...treeOptions() });
+  const leftover: Leftover | null = child.pid === undefined ? null : { kind: "processes", group: child.pid };
+  if (leftover !== null) noteLeftover(leftover, true);
   closeSync(file);
   let errors = "";
   child.stderr?.setEncoding("utf8").on("data", (text) => {
@@ -52,6 +54,7 @@ function run(words: readonly string[], output: string, signal?: AbortSignal): Pr
       cannotRun("code" in error && error.code === "ENOENT" ? "`quint` is not on the PATH" : error.message),
     );
     child.on("close", (code, killedBy) => {
+      if (leftover !== null) noteLeftover(leftover, false);
       if (code === 0) succeed();
       else if (code === null) cannotRun(`it was ended by ${killedBy}`);
       // a shell reports a missing program as an ordinary failure

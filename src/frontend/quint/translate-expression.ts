@@ -1,4 +1,5 @@
 import { noSpan } from "../../base/span.ts";
+import { isIdentifier } from "../../core/trace/identifier.ts";
 import { printString } from "../../core/value/print.ts";
 import { concat, type Doc, group, line } from "../print/doc.ts";
 import { quintDiagnostic, Rejection } from "./catalogue.ts";
@@ -8,6 +9,7 @@ import { type Application, type Declaration, type Definition, type Lambda, type 
 import type { QuintExpr, QuintOutput } from "./quint-ir.ts";
 import { arityOf } from "./quint-types.ts";
 import type { Reached } from "./reach.ts";
+import { recordSet } from "./record-set.ts";
 import type { Places } from "./source-places.ts";
 
 /** The module that an expression is translated into. */
@@ -166,9 +168,17 @@ function translateBuiltIn(e: Application, scope: Scope): Piece {
     case "List":
     case "Tup":
       return listed("<<", all(), ">>");
-    case "tuples": {
-      if (args.length > 1) return chain("\\X", all());
-      return args.length === 0 ? closed("{<<>>}") : fill({ text: "{<<%x>> : %x \\in $0}", closed: true }, e, scope);
+    case "tuples":
+      // for one set, Quint's type checker and its simulator disagree
+      return args.length > 1 ? chain("\\X", all()) : reject("'tuples' with fewer than two sets", e, scope);
+    case "map": {
+      const fields = [...(recordSet(e) ?? [])];
+      if (fields.length === 0 || !fields.every(([name]) => isIdentifier(name))) return fromTable(e, scope);
+      return listed(
+        "[",
+        fields.map(([name, set]) => open(`${name} : `, translate(set, scope).doc)),
+        "]",
+      );
     }
     case "Map":
       return mapping(args.map((pair) => [component(pair, 1, scope), component(pair, 2, scope)]));

@@ -37,7 +37,6 @@ export async function translateSpec(
   request: ModelRequest,
   host: FileHost,
   further: readonly string[] = [],
-  signal?: AbortSignal,
 ): Promise<TranslatedSpec | Diagnostic> {
   try {
     const { spec: path, config, constantInit } = request;
@@ -47,7 +46,7 @@ export async function translateSpec(
     if (text === null)
       return quintDiagnostic("E791", { path, problem: host.why?.(path) ?? "there is no such file" }, noSpan);
     const compiled = path.endsWith(".qnt")
-      ? await compile(request, host, further, signal)
+      ? await compile(request, host, further)
       : readCompiled(request, text, further);
     return translated(compiled, request, host, further);
   } catch (error) {
@@ -56,12 +55,7 @@ export async function translateSpec(
   }
 }
 
-async function compile(
-  request: ModelRequest,
-  host: FileHost,
-  further: readonly string[],
-  signal?: AbortSignal,
-): Promise<Compiled> {
+async function compile(request: ModelRequest, host: FileHost, further: readonly string[]): Promise<Compiled> {
   const { spec, main, init, next, invariants = [], properties = [] } = request;
   // the compiler reads the disk, whatever the host holds or forbids
   if (host.shared?.disk !== true || host.shared.texts.has(spec) || host.restriction !== undefined)
@@ -73,7 +67,7 @@ async function compile(
   // the further formulas go with the temporal ones: --invariant would replace the invariants that the spec declares
   const given = { main, init, step: next, invariant: list(invariants), temporal: list([...properties, ...further]) };
   const flags = Object.entries(given).flatMap(([flag, value]) => (value === undefined ? [] : [`--${flag}=${value}`]));
-  const texts = await runCompiler(spec, flags, signal);
+  const texts = await runCompiler(spec, flags);
   const output = flatOutput(texts.compiled, spec);
   const places = sourcePlaces(output.modules[0], parseOutput(texts.parsed, spec), texts.sourceMap, spec, host);
   const entries = entriesOf(output, spec);

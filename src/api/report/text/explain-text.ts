@@ -33,6 +33,7 @@ import {
   type Trace,
 } from "../../../core/trace/index.ts";
 import { printValue, type Value, valueAt } from "../../../core/value/index.ts";
+import { typedAs } from "../../../core/value/notation.ts";
 
 /** How an explanation is laid out: the same lines for a terminal and for a record. */
 export interface Layout {
@@ -58,7 +59,7 @@ export function pathLines({ named: trace, flow, guards }: Explained, layout: Lay
   return trace.states.flatMap((state, i) => {
     const changes = i === 0 ? initialParts(trace, layout) : changesAt(trace, i, layout.width - inset.length);
     const shown = changes.flatMap(({ place, lines }) => {
-      const marked = i > 0 && (decided.get(i) ?? flow[i].fresh).some((p) => touches(place, placeName(p)));
+      const marked = i > 0 && (decided.get(i) ?? flow[i].fresh).some((p) => touches(place, placeName(p, trace)));
       if (!marked) return lines.map((line) => `${inset}${line}`);
       return lines.map((line, j) => layout.paint.changed(`${j === 0 ? mark : inset}${line}`));
     });
@@ -90,7 +91,7 @@ function initialParts(trace: Trace, layout: Layout): readonly PlaceChange[] {
 /** `place = value`, shortened to one line behind an inset. */
 function valueLine(place: string, value: Value, { width }: Layout): string {
   const head = `${place} = `;
-  return head + shorten(inReadingOrder(value), width - inset.length - head.length);
+  return head + shorten(inReadingOrder(typedAs(place, value)), width - inset.length - head.length);
 }
 
 /** One of two places is inside the other. */
@@ -99,8 +100,8 @@ function touches(a: string, b: string): boolean {
   return long.startsWith(short) && (long.length === short.length || /^[.[]/.test(long.slice(short.length)));
 }
 
-function placeName(p: TracePlace): string {
-  return p.text.slice(0, p.text.length - printValue(p.value).length - " = ".length);
+function placeName(p: TracePlace, { variables }: Trace): string {
+  return placeText(variables[p.variable], p.path);
 }
 
 /** `Accept(a1, 2)`, or what the first state is. */
@@ -232,7 +233,9 @@ function valueLines(
   layout: Layout,
   told: Set<string>,
 ): readonly string[] {
-  const lines = values.map(({ text, value }) => `${text} = ${printValue(value)}`).filter((line) => !told.has(line));
+  const lines = values
+    .map(({ text, value }) => `${text} = ${printValue(typedAs(text, value))}`)
+    .filter((line) => !told.has(line));
   lines.forEach((line) => told.add(line));
   return lines.map((line) => cut(`${"  ".repeat(depth)}${inset}${line}`, layout));
 }
@@ -306,9 +309,9 @@ function raceLines({ guards, named: { states } }: Explained, layout: Layout): re
 
 /** The place with its value; where that is long, what changed in it. */
 function placeLines(p: TracePlace, trace: Trace, k: number, layout: Layout): readonly string[] {
-  const name = placeName(p);
+  const name = placeName(p, trace);
   const before = k === 0 || p.text.length <= 70 ? undefined : valueAt(trace.states[k - 1].values[p.variable], p.path);
-  const changes = before === undefined ? [] : changesOf(before, p.value);
+  const changes = before === undefined ? [] : changesOf(typedAs(name, before), typedAs(name, p.value));
   if (changes.length === 0 || changes.length > 3) return [valueLine(name, p.value, layout)];
   return changes.flatMap((c) => changeLines(placeText(name, c.path), c, layout.width - inset.length));
 }
