@@ -75,7 +75,7 @@ test.runIf(hasQuint).each(seeds)("random expressions have the values of Quint's 
 
   theirs.states[7].out0[3]["#bigint"] += "1";
   writeFileSync(join(folder, "wrong.itf.json"), JSON.stringify(theirs));
-  expect(exitCodeOf(await replay(model, { trace: join(folder, "wrong.itf.json") }))).toBe(20);
+  expect(exitCodeOf(await replay(model, { trace: join(folder, "wrong.itf.json") }))).toBe(21);
 });
 
 test("the random expressions use every operator that the simulator evaluates", () => {

@@ -9,12 +9,12 @@ const entries = sourceFiles(["src"], [".ts"]).flatMap((file) =>
 /** Where the codes of a range may be defined, see `diagnosticsOf`. */
 const homes: Readonly<Record<string, RegExp>> = {
   1: /^src\/frontend\/(syntax|pluscal)\//,
-  2: /^src\/frontend\/(module|lower)\//,
+  2: /^src\/frontend\/(module|lower|quint)\//,
   3: /^src\/frontend\/(config|lower|generate|value-flow)\//,
   4: /^src\/frontend\/lower\//,
   5: /^src\/eval\/(explicit|verdict|symbolic)\//,
-  6: /^src\/(frontend\/lower|api(?!\/report)|portfolio|eval\/(verdict|symbolic))\//,
-  7: /^src\/(frontend\/model|api(?!\/report)|portfolio|apps\/(suite|cluster|cli|lsp|mcp))\//,
+  6: /^src\/(frontend\/(lower|quint)|api(?!\/report)|portfolio|eval\/(verdict|symbolic))\//,
+  7: /^src\/(frontend\/(model|quint)|api(?!\/report)|portfolio|apps\/(suite|cluster|cli|lsp|mcp))\//,
 };
 
 test("no code stands for two findings", () => {
