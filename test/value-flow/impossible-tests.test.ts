@@ -164,6 +164,11 @@ describe("silence", () => {
     expect(check(`Init == x = [a |-> 1]\nNext == UNCHANGED x\nP == ${formula}`, "INVARIANT P")).toEqual(warnings);
   });
 
+  test("a tuple of variables whose size is exponential in the text", () => {
+    const levels = Array.from({ length: 40 }, (_, i) => `T${i + 1} == <<T${i}, T${i}>>`);
+    expect(check(`T0 == x\n${levels.join("\n")}\nInit == x = 0\nNext == x' = x /\\ T40' = 1`)).toEqual([]);
+  });
+
   test("two words that the spec uses", () => {
     const unused = `Refuse == x' = "nack"\nAgain == x' = "ack"`;
     expect(guarded('"ack"', 'x = "nack"', unused)).toEqual([]);

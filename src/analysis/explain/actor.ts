@@ -15,7 +15,7 @@ export function actorOf(trace: Trace, index: number): string | null {
   return actor === undefined ? null : printValue(actor);
 }
 
-/** Whether the step to state `index` changes a `pc` that is no function, and so belongs to the spec's one program. */
+/** Whether the step to state `index` changes a scalar `pc`, and so belongs to the only sequential process. */
 export function movesSingleCounter({ variables, states }: Trace, index: number): boolean {
   const pc = variables.indexOf("pc");
   if (pc < 0) return false;
