@@ -4,9 +4,10 @@ import type { AnySize } from "../../eval/verdict/verdict.ts";
 import { createEvaluator } from "../../eval/explicit/index.ts";
 import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
 import { quantifiedSolver } from "../../solver/index.ts";
+import type { Budget } from "../../runtime/index.ts";
 import { printValue } from "../../core/value/index.ts";
 import type { Run } from "../run/options.ts";
-import { shareOfRun } from "../run/share-of-run.ts";
+import { shareOfRun, workOf } from "../run/share-of-run.ts";
 
 /** What a proof says of other constants. */
 export interface ProvedSizes {
@@ -22,7 +23,7 @@ interface Known {
   readonly types?: NamedExpr;
   /** Elements that the invariant names, though the spec does not: they need not be there. */
   readonly named?: readonly string[];
-  /** Seconds for this question, see `shareOfRun`. Default 10. */
+  /** Seconds for all sets together, and again for single ones; see `shareOfRun`. Default 10. */
   readonly patience?: number;
 }
 
@@ -35,8 +36,11 @@ export async function provedSizes(
 ): Promise<ProvedSizes> {
   const { program, next } = problem;
   const evaluator = createEvaluator(program);
-  const budget = shareOfRun(run.budget, patience);
-  const isOver = (): boolean => budget.spent() !== null;
+  const budget = shareOfRun(run.budget, 2 * patience);
+  // a failed attempt at all sets must not use up the work for single ones
+  const newAttempt = (): Budget => budget.child({ workSeconds: workOf(patience) });
+  let attempt = newAttempt();
+  const isOver = (): boolean => attempt.spent() !== null;
   const askable = await askableSets(problem, types, freeSets(program), evaluator, isOver);
   const sizes = (sets: readonly FreeSet[], quorums: readonly string[]): ProvedSizes => ({
     anySize: { sets: sets.map((s) => s.name), quorums },
@@ -51,6 +55,7 @@ export async function provedSizes(
   try {
     const whole = await ask(free);
     if (whole.kind === "holds") return sizes(free, whole.quorums);
+    attempt = newAttempt();
     let known: readonly FreeSet[] = [];
     let quorums: readonly string[] = [];
     for (const set of free.length === 1 ? [] : free) {
