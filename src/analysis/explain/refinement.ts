@@ -1,3 +1,4 @@
+import type { Span } from "../../base/span.ts";
 import { type Part, unfold, unfoldFully } from "../../frontend/config/part.ts";
 import type { Expr } from "../../core/ir/ir.ts";
 import { equalValues, type Value } from "../../core/value/index.ts";
@@ -31,7 +32,7 @@ export function refinementOf(scene: Scene, property: Part, concrete: string): Re
   if (box === null) return null;
   const { expr, frames } = box;
   const next: Part = { expr: expr.action, frames };
-  const module = instanceOf(scene, next);
+  const module = instanceOf(scene, next) ?? instanceAround(scene, expr);
   if (module === null) return null;
   const found: (Distance & { readonly name: string; readonly action: string })[] = [];
   visitActions(scene, next, { name: "Next", arguments: [], sets: [] }, (part, label) =>
@@ -81,6 +82,13 @@ function instanceOf(scene: Scene, part: Part): string | null {
   const inner = expr.kind === "or" ? expr.items[0] : expr.kind === "exists" ? expr.body : undefined;
   const unfolded = inner === undefined ? unfold(scene.program, part) : { expr: inner, frames };
   return unfolded && instanceOf(scene, unfolded);
+}
+
+/** The instantiated module in whose text an expression stands. */
+function instanceAround({ program }: Scene, { span }: Expr): string | null {
+  const contains = ({ file, start, end }: Span): boolean =>
+    file === span.file && start <= span.start && span.end <= end;
+  return program.definitions.find(({ instance, body }) => instance && contains(body.span))?.instance?.module ?? null;
 }
 
 /** The variables in a subscript such as `vars`. It stops at a substituted variable, even if that is a tuple. */

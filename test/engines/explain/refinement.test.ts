@@ -45,6 +45,7 @@ VARIABLES u, v
 Up == u < 0 /\ u' = u + 1 /\ UNCHANGED v
 Set(k) == v' = k /\ UNCHANGED u
 Spec == [][Up \/ \E k \in 1..2 : Set(k)]_<<u, v>>
+Inline == [][\E k \in 1..2 : k > 1 /\ Set(k)]_<<u, v>>
 ====`;
 
 test.each([
@@ -57,6 +58,7 @@ test.each([
   ],
   ["one of several instances", "x' = 1 /\\ y' = 0", "\\A i \\in {3} : J(i)!Spec", ["u = 3 (before)", "u = 4 (after)"]],
   ["a mapping to a tuple", "x' = 0 /\\ y' = 9", "K!Spec", ["v = <<0, 0>> (before)", "v = <<0, 9>> (after)"]],
+  ["an action without a name", "x' = 0 /\\ y' = 1", "I!Inline", ["v = 0 (before)", "v = 1 (after)"]],
   ["no instance", "x' = 1 /\\ y' = 0", "[][x' = 5]_x", ["fails x' = 5 M.tla:9"]],
 ])("%s", (_, next, property, lines) => {
   const text = `---- MODULE M ----
