@@ -51,7 +51,11 @@ test("a missing compiler is an error that says how to install it", async () => {
 test.runIf(hasQuint && isNightly)("translate writes a module for TLC, and keeps a module of the user", async () => {
   const directory = temporaryFolder({ ...lease, "unfenced.tla": "mine" });
   const run = (...words: string[]) => talus.run(words, {}, { directory });
-  expect((await run("translate", ...unfenced)).stderr).toContain("E794");
+  expect(await run("translate", ...unfenced)).toMatchObject({
+    code: 64,
+    stdout: "",
+    stderr: expect.stringContaining("E794"),
+  });
   expect(existsSync(join(directory, "unfenced.cfg"))).toBe(false);
   expect((await run("translate", ...unfenced, "--force")).code).toBe(0);
   expect((await run("check", "unfenced.tla")).code).toBe(12);

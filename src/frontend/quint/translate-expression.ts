@@ -191,6 +191,8 @@ function translateBuiltIn(e: Application, scope: Scope): Piece {
       return closed("[", operand(at(0)), ` EXCEPT !${selector(label(e, 1, scope))} =`, line(2), at(2).doc, "]");
     case "matchVariant":
       return translateMatch(e, scope);
+    case "enabled":
+      return fromTable(e, { ...scope, isInitial: false });
     case "orKeep":
     case "mustChange":
     case "weakFair":

@@ -74,6 +74,7 @@ function answerText(answer: Answer, options: TextOptions): string {
 }
 
 function translationText(answer: Written): string {
+  if (answer.text === null) return "";
   if (answer.model.quint !== undefined) return `Translated ${answer.model.quint.source} to TLA+.\n`;
   return isNew(answer)
     ? `The translation is in ${answer.path}.\n`
