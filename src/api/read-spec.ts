@@ -1,3 +1,4 @@
+import { isQuintSpec } from "../base/path.ts";
 import { noSpan } from "../base/span.ts";
 import type { CommandName } from "../answer/index.ts";
 import { type Model, type ModelRequest, unreadModel } from "../frontend/model/index.ts";
@@ -20,7 +21,7 @@ interface Purpose {
 }
 
 /** Commands whose operands or results are TLA+ text about the spec. */
-const onlyForTla: readonly (CommandName | undefined)[] = ["init", "eval"];
+const onlyForTla: readonly (CommandName | undefined)[] = ["init", "eval", "parse"];
 
 /** Reads a spec in TLA+ or Quint. For a `.qnt` file it runs Quint's compiler, and a `.json` file is that compiler's output.
  *  The formulas of `options` are then in Quint, and are returned as names of the model. */
@@ -30,7 +31,7 @@ export async function readSpec(request: ModelRequest, host: FileHost, purpose: P
     model: unreadModel(request, diagnostics),
     options,
   });
-  if (!/\.(?:qnt|json)$/.test(request.spec) || request.translation !== undefined)
+  if (!isQuintSpec(request.spec) || request.translation !== undefined)
     return request.main === undefined
       ? { model: read(request, host), options }
       : rejected(modelDiagnostic("E796", undefined, noSpan));

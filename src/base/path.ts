@@ -22,3 +22,6 @@ export function isRelative(path: string): boolean {
 }
 
 const lastSlash = (path: string): number => Math.max(path.lastIndexOf("/"), path.lastIndexOf("\\"));
+
+/** Whether a spec is written in Quint, or is the output of its compiler. */
+export const isQuintSpec = (path: string): boolean => /\.(?:qnt|json)$/.test(path);

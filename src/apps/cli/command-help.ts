@@ -214,10 +214,11 @@ export const commandHelp: Readonly<Record<CommandName, CommandHelp>> = {
   },
   translate: {
     group: "write",
-    summary: "translate a PlusCal algorithm to TLA+ in place",
+    summary: "translate a PlusCal algorithm or a Quint spec to TLA+",
     about: [
       "Writes the translation and its checksums between BEGIN TRANSLATION and END TRANSLATION, and leaves the rest",
       "of the file unchanged. Only other tools need it: Talus reads PlusCal directly.",
+      "For a Quint spec, writes a module and its configuration beside it.",
     ],
     examples: ["talus translate Spec.tla"],
   },

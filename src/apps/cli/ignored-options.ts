@@ -1,4 +1,5 @@
 import type { CommandName } from "../../answer/index.ts";
+import { isQuintSpec } from "../../base/path.ts";
 import { noSpan } from "../../base/span.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { cliDiagnostic } from "./catalogue.ts";
@@ -24,6 +25,12 @@ const rules: readonly Rule[] = [
   { commands: ["merge", "run-job", "worker"], ignores: ["library"], reason: "on jobs, which contain their modules" },
   { commands: ["init"], ignores: ["const"], reason: "on a generated configuration: edit the values in the file" },
   { commands: ["translate"], ignores: ["config", "const"], reason: "on a translation" },
+  {
+    commands: ["translate"],
+    when: ({ request }) => !isQuintSpec(request.spec),
+    ignores: ["init", "next", "inv", "temporal"],
+    reason: "on a translation of PlusCal",
+  },
   { commands: ["replay"], ignores: ["no-deadlock"], reason: "on a replay, which does not check for deadlock" },
   { commands: ["worker", "mcp", "lsp"], ignores: ["json"], reason: "on a server" },
   {
@@ -69,7 +76,7 @@ const rules: readonly Rule[] = [
   {
     commands: ["split"],
     when: ({ options }) => options.candidate !== undefined,
-    ignores: ["engine", "beyond-length", "seed", "temporal", "no-deadlock"],
+    ignores: ["engine", "beyond-length", "seed", "temporal", "no-deadlock", "check-deadlock"],
     reason: "with --induct",
   },
 ];

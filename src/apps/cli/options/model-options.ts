@@ -14,7 +14,7 @@ export const modelOptions = {
     value: "MODULE",
     text: "the main module of a Quint spec (default: the only one, or the one named after the file)",
     default: null,
-    commands: [...ofBehaviours, "parse", "translate"],
+    commands: [...ofBehaviours, "translate"],
     read: (value) => ({ request: { main: value.text } }),
   },
   library: {
@@ -44,14 +44,14 @@ export const modelOptions = {
     value: "EXPR",
     text: "initial predicate; overrides INIT",
     default: null,
-    commands: ofBehaviours,
+    commands: [...ofBehaviours, "translate"],
     read: (value) => ({ request: { init: value.text } }),
   },
   next: {
     value: "EXPR",
     text: "next-state relation; overrides NEXT",
     default: null,
-    commands: ofBehaviours,
+    commands: [...ofBehaviours, "translate"],
     read: (value) => ({ request: { next: value.text } }),
   },
   inv: {
@@ -59,7 +59,7 @@ export const modelOptions = {
     text: 'invariants, as names or expressions such as "x <= 10"; overrides INVARIANTS',
     default: null,
     repeatable: true,
-    commands: ofBehaviours.filter((command) => command !== "tests"),
+    commands: [...ofBehaviours.filter((command) => command !== "tests"), "translate"],
     byCommand: {
       check: {
         text: 'invariants, as names or expressions such as "x <= 10"; overrides INVARIANTS. A unary operator is a trace invariant',
@@ -74,7 +74,7 @@ export const modelOptions = {
     text: "temporal properties; overrides PROPERTIES",
     default: null,
     repeatable: true,
-    commands: ["check", "mutate", "prove", "explore", "compare", "simulate", "replay", "explain", "split"],
+    commands: ["check", "mutate", "prove", "explore", "compare", "simulate", "replay", "explain", "split", "translate"],
     read: (value) => ({ request: { properties: value.list() } }),
   },
   safety: {
