@@ -29,7 +29,7 @@ test.runIf(hasQuint)("the example of the guide is checked and explained in Quint
   expect(readdirSync(directory).sort()).toEqual(["lease.qnt", "out"]);
 });
 
-test.runIf(hasQuint)("jobs carry the translation, and prove the example without Quint", async () => {
+test.runIf(hasQuint && isNightly)("jobs carry the translation, and prove the example without Quint", async () => {
   const { code, stderr, directory } = await talus.run(["split", ...fenced, "jobs", "--engine", "proof"], lease);
   expect(code, stderr).toBe(0);
   const withoutQuint = { directory, environment: { PATH: "" } };
@@ -38,7 +38,7 @@ test.runIf(hasQuint)("jobs carry the translation, and prove the example without 
   expect([merged.code, merged.stdout]).toEqual([0, expect.stringContaining("proved")]);
 });
 
-test.runIf(hasQuint)("Quint's errors are shown as they are", async () => {
+test.runIf(hasQuint && isNightly)("Quint's errors are shown as they are", async () => {
   const { code, stderr } = await talus.run(["check", "m.qnt"], { "m.qnt": "module m { val a = b }" });
   expect([code, stderr]).toEqual([150, expect.stringMatching(/E290[^]*QNT404[^]*m\.qnt:1:20/)]);
 });

@@ -83,7 +83,7 @@ describe.runIf(hasQuint)("a spec with instances", () => {
   });
 
   test("a trace has Quint's values, paths and locations", async () => {
-    const answer = await check(await modelOf({ inv: "unmarked" }), { engines: ["bounded"] });
+    const answer = await explore(await modelOf({ inv: "unmarked" }), { workers: 1 });
     expect(toText(answer, style).split("\n").slice(2, 16).join("\n")).toMatchInlineSnapshot(`
       "State 1: <Initial predicate>
         pair = (false, Map())
