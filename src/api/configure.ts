@@ -5,7 +5,10 @@ import type { Written } from "../answer/index.ts";
 import { customaryNames } from "../frontend/config/customary-names.ts";
 import { type Diagnostic, hasErrors } from "../core/diagnostic/index.ts";
 import { propertyCandidates } from "../frontend/config/property-candidates.ts";
-import type { Expr } from "../core/ir/ir.ts";
+import { Probe } from "../certificate/cross-check/probe.ts";
+import { checksOf } from "../core/ir/checks-of.ts";
+import { isUnlistable, truthOf } from "../eval/explicit/index.ts";
+import type { Check, Expr, Problem } from "../core/ir/ir.ts";
 import { modelValueEntry } from "../core/ir/model-value-entry.ts";
 import { sampleConstants } from "../frontend/generate/index.ts";
 import type { Lowered } from "../frontend/lower/lowered.ts";
@@ -98,7 +101,8 @@ interface Tried {
  *  there: those usually describe a goal. */
 async function evaluable(draft: Draft, model: Model, run: Run): Promise<Tried> {
   const invariants = draft.candidates.filter(({ kind, doubt }) => kind === "invariant" && doubt === null);
-  const { verdict } = await bounded(withConfig(model, draftConfig({ ...draft, candidates: invariants })), {
+  const drafted = withConfig(model, draftConfig({ ...draft, candidates: invariants }));
+  const { verdict, problem } = await bounded(drafted, {
     length: 0,
     findVacuous: false,
     signal: run.budget.child({ workSeconds: tuning.budgets.configure }).signal,
@@ -106,10 +110,24 @@ async function evaluable(draft: Draft, model: Model, run: Run): Promise<Tried> {
   });
   if (verdict.kind === "assumption") return { draft, unfit: verdict.diagnostic.span };
   const isFalse = verdict.kind === "violated";
-  const property = isFalse || verdict.kind === "evaluation-error" ? verdict.property : null;
+  const property = isFalse || verdict.kind === "evaluation-error" ? verdict.property : enumeratingInvariant(problem);
   const failed = invariants.find(({ name }) => name === property);
   if (failed === undefined || (isFalse && failed.isDeclared)) return { draft, unfit: null };
   const doubt = isFalse ? "is false in an initial state" : "cannot be evaluated";
   const candidates = draft.candidates.map((one) => (one === failed ? { ...one, doubt } : one));
   return evaluable({ ...draft, candidates }, model, run);
+}
+
+/** Returns an invariant that enumerates an infinite set in an initial state, which stops `explore` and TLC. */
+function enumeratingInvariant(problem: Problem | null): string | null {
+  if (problem?.init == null) return null;
+  const probe = new Probe(problem);
+  const state = probe.successor(problem.init, 0, null);
+  if (state == null || !("values" in state)) return null;
+  const enumerates = (check: Check): boolean => {
+    const truth = truthOf(probe.levelled.evaluator, check, state.values, null);
+    return typeof truth !== "boolean" && isUnlistable(truth.diagnostic);
+  };
+  const invariants = checksOf(problem, "required", "state");
+  return invariants.find((check) => probe.attempt(check.expr, () => enumerates(check)) === true)?.name ?? null;
 }
