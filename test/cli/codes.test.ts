@@ -75,7 +75,7 @@ test.each([
 });
 
 test("no page shows a number in place of a parameter", () => {
-  const fixedNumbers = /UTF-8|format 1|assumed to be 0/g;
+  const fixedNumbers = /UTF-8|Z3|format 1|assumed to be 0/g;
   expect(codes.filter((code) => /\d/.test(codePage(code)?.message.replace(fixedNumbers, "") ?? ""))).toEqual([]);
 });
 

@@ -25,7 +25,7 @@ const messages = makeSet([message, makeRecord([["from", s2]])]);
 test.each<[Value, string, readonly string[]]>([
   [3, "3", []],
   [3, "4", ["v: 3, 4"]],
-  [3, '"3"', ["v: 3, 3"]],
+  [3, '"3"', ['v: 3, the string "3", not a number']],
   [2n ** 60n, '{"#bigint": "1152921504606846976"}', []],
   [true, "null", []],
   ["a", '"a"', []],

@@ -78,8 +78,12 @@ test("types in several invariants still give a proof for any size", async () => 
 });
 
 test("an inferred invariant for any size replaces a written one for the configured size", async () => {
-  const written = await alone(sets("\\subseteq"), twoNodes);
+  const lines = [
+    ...sets("\\subseteq").map((line) => line.replace("Safe == ", "Safe == x = {} \\/ ")),
+    "TypeOK == x \\in UNION {SUBSET Node}",
+  ];
+  const written = await alone(lines, twoNodes);
   expect(written.verdict).toMatchObject({ kind: "proved", anySize: { sets: [] } });
-  const { verdict } = await proofOf(sets("\\subseteq"), twoNodes, ["guards", "inductive"]);
+  const { verdict } = await proofOf(lines, twoNodes, ["guards", "inductive"]);
   expect(verdict).toMatchObject({ kind: "proved", anySize: { sets: ["Node"] } });
 });

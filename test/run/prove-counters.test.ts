@@ -40,6 +40,6 @@ test("a step that gives a counter two values is never taken", async () => {
 });
 
 test("a step that asks how a counter changes can be taken", async () => {
-  const { verdict, warnings } = await proofOf("n' = n + 1 /\\ ~(n' = n + 2)", 'light # "green"');
+  const { verdict, warnings } = await proofOf("n' = n + 1 /\\ ~(n' = n + 2)", 'light = "off" => light # "on"');
   expect([verdict.kind, warnings.map(({ code }) => code)]).toEqual(["proved", []]);
 });
