@@ -46,5 +46,7 @@ export async function readSpec(request: ModelRequest, host: FileHost, purpose: P
   const nameOf = (text: string): string => translated.names.get(text) ?? text;
   const renamed = { candidate: candidate?.map(nameOf), safety: safety?.map(nameOf), view: view && nameOf(view) };
   const given = Object.entries(renamed).filter(([, value]) => value !== undefined);
-  return { model: read(translated.request, translated.host), options: { ...options, ...Object.fromEntries(given) } };
+  const model = read(translated.request, translated.host);
+  const diagnostics = [...translated.warnings, ...model.diagnostics];
+  return { model: Object.assign(model, { diagnostics }), options: { ...options, ...Object.fromEntries(given) } };
 }

@@ -48,6 +48,8 @@ const rows: readonly (readonly [Row, number])[] = [
   [{ temporal: "fill.weakFair(pair) implies eventually(fill.mustChange(pair))" }, 0],
   // a swap changes both variables, and not the set of their values
   [{ temporal: "always(false.orKeep(counters))", next: "swap", init: "unequal" }, 13],
+  [{ temporal: "always(false.orKeep((counters, pair)))", next: "swap", init: "unequal" }, 13],
+  [{ temporal: "always(false.orKeep(Set(A::n).union(Set(B::n))))", next: "swap", init: "unequal" }, 13],
 ];
 
 describe.runIf(hasQuint)("a spec with instances", () => {
@@ -147,4 +149,25 @@ test.each<[string, Partial<ModelRequest>, string]>([
     memoryHost({ "m.json": text, "m.qnt": text }),
   );
   expect(diagnostics.map((one) => `${one.code} ${one.message}`)).toEqual([expect.stringContaining(message)]);
+});
+
+test("a set of variables that reaches a subscript through a local definition, and a generated variant, are rejected", async () => {
+  const name = (text: string) => ({ id: 4, kind: "name", name: text });
+  const bound = (expr: object, body: object) => ({
+    id: 5,
+    kind: "let",
+    opdef: { id: 6, kind: "def", name: "v", expr },
+    expr: body,
+  });
+  const variables = ["x", "y"].map((one) => ({ id: 7, kind: "var", name: one }));
+  const sum = { kind: "sum", fields: { fields: [{ fieldName: "U" }, { fieldName: "V" }] } };
+  const generated = { ...call("apalache::generate", { id: 9, kind: "int", value: 1 }), id: 8 };
+  for (const [step, message] of [
+    [bound(call("Set", name("x"), name("y")), call("orKeep", yes, name("v"))), "a computed subscript"],
+    [bound(generated, call("assign", name("x"), name("v"))), "for a value with a sum type"],
+  ] as const) {
+    const text = JSON.stringify({ ...JSON.parse(compiled(step, ...variables)), types: { 8: { type: sum } } });
+    const { diagnostics } = await readModel({ spec: "m.json" }, memoryHost({ "m.json": text }));
+    expect(diagnostics.map((one) => one.message)).toEqual([expect.stringContaining(message)]);
+  }
 });

@@ -3,6 +3,15 @@ import { type Catalogue, type Diagnostic, diagnosticsOf } from "../../core/diagn
 /** Diagnostics about Quint specs. */
 export const quintCatalogue = {
   E290: { text: (p: { output: string }) => `Quint rejects the spec:\n${p.output}` },
+  E291: {
+    text: (p: { name: string }) =>
+      `Quint's compiler replaces '${p.name}' by a declaration of another module with that name`,
+    hint: "rename one of them, or import the modules with `as`",
+  },
+  W290: {
+    text: (p: { name: string }) => `the assumption '${p.name}' is not checked: Quint's compiler drops it`,
+    hint: "state it in the main module, with a name of its own",
+  },
   E690: {
     text: (p: { construct: string }) => `the Quint spec uses ${p.construct}, which Talus does not translate`,
   },

@@ -8,11 +8,19 @@ export interface QuintOutput {
   readonly modules: readonly QuintModule[];
   /** Inferred types by id; read them through `quint-types.ts`. */
   readonly types?: Readonly<Record<number, { readonly type?: unknown } | undefined>>;
+  /** The id of the declaration that each name refers to, by the id of the name. */
+  readonly table?: Readonly<Record<number, { readonly id: number } | undefined>>;
 }
 
 export interface QuintModule {
   readonly name: string;
-  readonly declarations: readonly (Declaration | { readonly kind: "typedef" | "import" | "export" | "instance" })[];
+  readonly declarations: readonly (Declaration | Import | { readonly kind: "typedef" })[];
+}
+
+interface Import {
+  readonly kind: "import" | "export" | "instance";
+  readonly protoName: string;
+  readonly defName?: string;
 }
 
 export interface Named {

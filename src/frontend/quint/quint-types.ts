@@ -13,6 +13,21 @@ export function typeOf({ types }: QuintOutput, id: number): Type {
   return converted(types?.[id]?.type);
 }
 
+/** Returns a type and all types within it. */
+export function partsOfType(type: Type): readonly Type[] {
+  const inner =
+    "element" in type
+      ? [type.element]
+      : "elements" in type
+        ? type.elements
+        : "fields" in type
+          ? [...type.fields.values()]
+          : "key" in type
+            ? [type.key, type.value]
+            : [];
+  return [type, ...inner.flatMap(partsOfType)];
+}
+
 const scalars = new Map([
   ["int", "Int"],
   ["bool", "Bool"],

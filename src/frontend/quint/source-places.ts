@@ -74,7 +74,7 @@ function parsedPlaces(
 }
 
 /** Returns a key that flattening does not change, and the ids of all nodes in preorder. */
-function structureOf(declaration: Declaration): { readonly key: string; readonly ids: readonly number[] } {
+export function structureOf(declaration: Declaration): { readonly key: string; readonly ids: readonly number[] } {
   const words = [declaration.kind, lastSegment(declaration.name)];
   const ids = [declaration.id];
   const visit = (e: QuintExpr): void => {

@@ -5,9 +5,17 @@ import { concat, type Doc, group, line } from "../print/doc.ts";
 import { quintDiagnostic, Rejection } from "./catalogue.ts";
 import { builtInValues, operators, type Template } from "./operators.ts";
 import { chain, closed, junction, listed, mapping, open, operand, type Piece, record, selector } from "./pieces.ts";
-import { type Application, type Declaration, type Definition, type Lambda, type Named, noId } from "./quint-ir.ts";
+import {
+  type Application,
+  childrenOf,
+  type Declaration,
+  type Definition,
+  type Lambda,
+  type Named,
+  noId,
+} from "./quint-ir.ts";
 import type { QuintExpr, QuintOutput } from "./quint-ir.ts";
-import { arityOf } from "./quint-types.ts";
+import { arityOf, partsOfType, typeOf } from "./quint-types.ts";
 import type { Reached } from "./reach.ts";
 import { recordSet } from "./record-set.ts";
 import type { Places } from "./source-places.ts";
@@ -146,8 +154,12 @@ function translateLet(definition: Definition, body: QuintExpr, outer: Scope): Pi
       translate(body, scope).doc,
     );
   const inner = { ...outer, bound: scope.bound };
-  if (expr.kind === "app" && expr.opcode === "apalache::generate")
+  if (expr.kind === "app" && expr.opcode === "apalache::generate") {
+    // Gen takes the shape of a record from its uses, which would leave out tags
+    if (partsOfType(typeOf(outer.target.output, expr.id)).some((one) => one.kind === "variant" && one.fields.size > 1))
+      reject("'apalache::generate' for a value with a sum type", expr, outer);
     return open(`\\E ${name} \\in {`, translate(expr, inner).doc, "} :", line(2), translate(body, scope).doc);
+  }
   return letIn(translateDefinition(definition, name, inner), translate(body, scope));
 }
 
@@ -249,13 +261,34 @@ function component(pair: QuintExpr, index: 1 | 2, scope: Scope): Piece {
   return closed(operand(translate(pair, scope)), `[${index}]`);
 }
 
-/** Quint writes the variables of a subscript as a set, and means that each of them is unchanged: that is their tuple. */
+/** Quint writes the variables of a subscript as a set, and means that each of them is unchanged: that is their tuple.
+ *  Rejects a subscript that may get such a set in another way, as through a parameter. */
 function subscript(e: QuintExpr, scope: Scope): QuintExpr {
-  if (e.kind === "app" && e.opcode === "Set") return { ...e, opcode: "Tup" };
-  const named = e.kind === "name" && !scope.locals.has(e.name) ? scope.target.globals.get(e.name) : undefined;
-  const tuple = named?.kind === "def" && subscript(named.expr, scope);
-  // the names in the definition are global ones, which the compiler lets no bound name shadow
-  return named?.kind === "def" && tuple && tuple !== named.expr ? tuple : e;
+  const { globals, output, reached } = scope.target;
+  const globalOf = (one: QuintExpr, locals: Scope["locals"]): Declaration | undefined =>
+    one.kind === "name" && !locals.has(one.name) ? globals.get(one.name) : undefined;
+  if (e.kind === "app" && ["Set", "Tup", "union"].includes(e.opcode)) {
+    const args = e.args.map((one) => subscript(one, scope));
+    return e.opcode === "Set" || args.some((one, i) => one !== e.args[i]) ? { ...e, opcode: "Tup", args } : e;
+  }
+  const named = globalOf(e, scope.locals);
+  if (named?.kind === "def") {
+    const tuple = subscript(named.expr, { ...scope, locals: new Map() });
+    if (tuple === named.expr) return e;
+    const captures = (one: QuintExpr): boolean =>
+      (one.kind === "name" && scope.locals.has(one.name)) || childrenOf(one).some(captures);
+    return captures(tuple) ? reject("a subscript whose variables a bound name hides", e, scope) : tuple;
+  }
+  const mayBeSet = partsOfType(typeOf(output, e.id)).some(
+    (one) => one.kind === "Set" || (one.kind === "name" && one.name === "a"),
+  );
+  const isSetOfVariables = (one: QuintExpr): boolean =>
+    one.kind === "app" &&
+    one.opcode === "Set" &&
+    one.args.filter((arg) => globalOf(arg, new Map())?.kind === "var").length > 1;
+  return named === undefined && mayBeSet && [...reached.uses.keys()].some(isSetOfVariables)
+    ? reject("a computed subscript that may be a set of variables instead of their tuple", e, scope)
+    : e;
 }
 
 /** A variant is a record whose only field is its tag. Quint checks that the cases are exhaustive, so the last needs no test. */

@@ -6,6 +6,7 @@ import type { ModelRequest } from "../model/model.ts";
 import { translationText } from "../model/translation.ts";
 import type { FileHost } from "../module/loaded.ts";
 import { quintDiagnostic, Rejection } from "./catalogue.ts";
+import { droppedAssumptions, mergedName } from "./flattening-losses.ts";
 import { declarationsOf, noId, parseOutput, type QuintExpr, type QuintOutput } from "./quint-ir.ts";
 import { runCompiler } from "./run-compiler.node.ts";
 import { noPlaces, type Places, sourcePlaces } from "./source-places.ts";
@@ -19,6 +20,7 @@ export interface TranslatedSpec {
   readonly names: ReadonlyMap<string, string>;
   /** E794 for each file on the disk that the translation would replace, unless it is an earlier one. */
   readonly conflicts: readonly Diagnostic[];
+  readonly warnings: readonly Diagnostic[];
 }
 
 interface Compiled {
@@ -29,10 +31,11 @@ interface Compiled {
   readonly invariants: readonly QuintExpr[];
   readonly properties: readonly QuintExpr[];
   readonly further: readonly QuintExpr[];
+  readonly warnings: readonly Diagnostic[];
 }
 
 /** Translates the Quint spec of a request. Its formulas, and the `further` ones that a command needs, are Quint expressions
- *  in the scope of the main module; for a compiled spec they are names. Returns E290, E690, or E790 to E793 on failure. */
+ *  in the scope of the main module; for a compiled spec they are names. Returns E290, E291, E690, or E790 to E793 on failure. */
 export async function translateSpec(
   request: ModelRequest,
   host: FileHost,
@@ -69,7 +72,11 @@ async function compile(request: ModelRequest, host: FileHost, further: readonly 
   const flags = Object.entries(given).flatMap(([flag, value]) => (value === undefined ? [] : [`--${flag}=${value}`]));
   const texts = await runCompiler(spec, flags);
   const output = flatOutput(texts.compiled, spec);
-  const places = sourcePlaces(output.modules[0], parseOutput(texts.parsed, spec), texts.sourceMap, spec, host);
+  const [[flat], parsed] = [output.modules, parseOutput(texts.parsed, spec)];
+  const places = sourcePlaces(flat, parsed, texts.sourceMap, spec, host);
+  const merged = mergedName(flat, parsed, places);
+  if (merged !== null) throw new Rejection(merged);
+  const warnings = droppedAssumptions(flat, parsed, places);
   const entries = entriesOf(output, spec);
   if (entries.properties.length !== properties.length + further.length)
     throw new Rejection(
@@ -79,7 +86,7 @@ async function compile(request: ModelRequest, host: FileHost, further: readonly 
     entries.properties.slice(0, properties.length),
     entries.properties.slice(properties.length),
   ];
-  return { ...entries, output, places, properties: temporal, further: rest };
+  return { ...entries, output, places, properties: temporal, further: rest, warnings };
 }
 
 function readCompiled(
@@ -112,6 +119,7 @@ function readCompiled(
     invariants: invariants?.map(named) ?? entries.invariants,
     properties: properties?.map(named) ?? entries.properties,
     further: further.map(named),
+    warnings: [],
   };
 }
 
@@ -183,6 +191,7 @@ function translated(
     request: { ...rest, translation, translatedOptions },
     host: memoryHost(files, host),
     names: new Map(further.map((entry, i) => [texts[i], entries.get(entry) ?? entry.wish])),
+    warnings: compiled.warnings,
     conflicts: [spec, config]
       .filter((path) => host.read(path)?.startsWith(header) === false)
       .map((path) => quintDiagnostic("E794", { path }, noSpan)),
