@@ -9,7 +9,7 @@ import { type Disagreement, Probe, type Sample, testInvariant } from "../cross-c
 import type { NamedAction } from "../../eval/problem/named-actions.ts";
 import type { Reporter } from "../../eval/verdict/report.ts";
 import { Induction } from "./induction.ts";
-import { infiniteSet, type Obligation, type Share, undecided } from "./obligation.ts";
+import { infiniteSet, isOpen, type Obligation, type Share, undecided } from "./obligation.ts";
 import type { Profiler } from "../../core/profile/index.ts";
 
 export interface InductOptions {
@@ -99,9 +99,9 @@ export async function checkInductive(
   };
   // larger values are costly, and needed only for counterexamples
   const parts = await partsWith(options.size === undefined ? undefined : 1);
-  const isOpen = parts.some((part) => part.isTruncated || part.obligations.some((o) => o.answer === "unknown"));
+  const isUndecided = parts.some((part) => part.isTruncated || part.obligations.some((o) => o.answer === "unknown"));
   const listed = parts.flatMap((part) => part.obligations);
-  if (!isOpen || options.size === undefined) return reportOf(problem, options, parts, listed);
+  if (!isUndecided || options.size === undefined) return reportOf(problem, options, parts, listed);
   const { decideUnbounded } = await import("./unbounded-induction.ts");
   return reportOf(problem, options, parts, await decideUnbounded(problem, options, parts, partsWith));
 }
@@ -124,6 +124,7 @@ async function checkWithin(
   const worked = workwatch();
   const probe = options.sample === undefined ? null : new Probe(problem, tuning.crossCheck.randomTicksAtOnce);
   const finished: Obligation[] = [];
+  let hasInfiniteStep = false;
   const run = async <T>(kind: Obligation["kind"], part: (induction: Induction) => Promise<T>): Promise<Part<T>> => {
     const machine = createMachine(problem.program, encoding, { unfoldings }, options.profiler ?? null);
     const { terms } = machine.m;
@@ -136,7 +137,10 @@ async function checkWithin(
     });
     const known = (): readonly Obligation[] =>
       machine.cuts.length === 0 ? obligations : obligations.map((o) => upToSize(o, options.size));
-    const onSettled = (): void => options.onDecided?.(unlessInfinite([...finished, ...known()]));
+    const onSettled = (): void => {
+      const all = [...finished, ...known()];
+      options.onDecided?.(unlessInfinite(all, all, hasInfiniteStep || induction.hasInfiniteStep));
+    };
     const induction = new Induction({ problem, machine, solvers, options, reporter, probe, elapsed, onSettled });
     const obligations: Obligation[] = induction.obligations;
     const whole = { kind, conjunct: options.candidate, action: null, steps: 0 };
@@ -155,6 +159,7 @@ async function checkWithin(
     if (kind === "consecution" && obligations.length === 0 && machine.cuts.length > 0)
       obligations.push({ ...whole, ...undecided, answer: "holds", reason: null, isPlaceholder: true });
     finished.push(...known());
+    hasInfiniteStep ||= induction.hasInfiniteStep;
     return {
       result,
       obligations: known(),
@@ -170,7 +175,14 @@ async function checkWithin(
   const initiation = await run("initiation", (induction) => induction.initiation());
   const consecution = await run("consecution", (induction) => induction.consecution());
   const safety = await run("safety", (induction) => induction.safety());
-  const revised = <T>(part: Part<T>): Part<T> => ({ ...part, obligations: unlessInfinite(part.obligations, finished) });
+  const isDoubted = (o: Obligation): boolean => o.answer === "fails" || (isOpen(o) && o.size === undefined);
+  const mayLackSteps =
+    hasInfiniteStep &&
+    (safety.result === null || safety.obligations.some((o) => o.conjunct.name === evaluable("Next") && isDoubted(o)));
+  const revised = <T>(part: Part<T>): Part<T> => ({
+    ...part,
+    obligations: unlessInfinite(part.obligations, finished, mayLackSteps),
+  });
   return [revised(initiation), revised(consecution), safety];
 }
 
@@ -179,17 +191,26 @@ function upToSize(o: Obligation, size: number | undefined): Obligation {
   return o.answer === "holds" ? { ...o, answer: "unknown", size, reason } : o;
 }
 
-/** Withdraws the results about Init or Next if it enumerates an infinite set: its encoding then lacks states. */
-function unlessInfinite(obligations: readonly Obligation[], all = obligations): readonly Obligation[] {
-  const lacks = (name: string): boolean =>
-    all.some((o) => o.reason === infiniteSet && o.conjunct.name === `${name} can be evaluated`);
-  const isLacking = { initiation: lacks("Init"), consecution: lacks("Next"), safety: false };
+/** Withdraws the results that depend on Init, Next or a constraint that enumerates an infinite set: its encoding then
+ *  lacks states. `mayLackSteps`: Next is not yet known to avoid such a set in the states of the candidate. */
+function unlessInfinite(
+  obligations: readonly Obligation[],
+  all: readonly Obligation[],
+  mayLackSteps: boolean,
+): readonly Obligation[] {
+  const names = all.filter((o) => o.reason === infiniteSet).map((o) => o.conjunct.name);
+  const lacksInitial = names.includes(evaluable("Init"));
+  const lacksSteps = mayLackSteps || names.some((name) => name.endsWith(evaluable("")) && name !== evaluable("Init"));
+  const isLacking = ({ kind, steps }: Obligation): boolean =>
+    (kind === "initiation" && lacksInitial) || ((kind === "consecution" || steps > 0) && lacksSteps);
   return obligations.map((o) =>
-    isLacking[o.kind] && (o.answer === "holds" || o.size !== undefined)
+    isLacking(o) && (o.answer === "holds" || o.size !== undefined)
       ? { ...o, answer: "unknown", size: undefined, reason: infiniteSet }
       : o,
   );
 }
+
+const evaluable = (name: string): string => `${name} can be evaluated`;
 
 function reportOf(
   problem: Problem,

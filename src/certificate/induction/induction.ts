@@ -93,6 +93,8 @@ export class Induction {
   randomStates = 0;
   /** See `CandidateStates`. */
   assumesLimits = false;
+  /** Next may enumerate an infinite set. The encoding lacks the steps in which it does. */
+  hasInfiniteStep = false;
   readonly #predicates: EncodedPredicate[] = [];
   readonly #cx: InductionContext;
   readonly #steps: Step[] = [];
@@ -130,7 +132,7 @@ export class Induction {
       if (k === options.length - 1) break;
       const before = this.#last();
       await this.#within(before, null);
-      await this.#append(nextStep(machine, problem.next, before));
+      await this.#appendSuccessor(nextStep(machine, problem.next, before));
       this.#checkStep(before, problem); // consecution covers only the steps from the k-th on
       await this.#within(before, this.#last());
     }
@@ -149,7 +151,7 @@ export class Induction {
       const before = this.#last();
       this.#exclude(restrictions(machine, problem, before, null).targets);
       await this.#within(before, null);
-      await this.#append(nextStep(machine, problem.next, before));
+      await this.#appendSuccessor(nextStep(machine, problem.next, before));
       this.#exclude(restrictions(machine, problem, before, this.#last()).targets);
       if (k === options.length) break;
       await this.#within(before, this.#last());
@@ -306,6 +308,11 @@ export class Induction {
 
   #fromCandidate(): Problem {
     return { ...this.#cx.problem, init: assumedBy(this.#cx.options).expr };
+  }
+
+  #appendSuccessor(step: Step): Promise<void> {
+    this.hasInfiniteStep ||= step.failures.some((failure) => isInfinite(failure) && failure.guard !== FALSE);
+    return this.#append(step);
   }
 
   async #append(step: Step, doubts: readonly Failure[] = step.failures): Promise<void> {

@@ -1,0 +1,40 @@
+import { expect, test } from "vitest";
+import type { Checked } from "../../../src/answer/index.ts";
+import { induct } from "../../../src/api/induct.ts";
+import { describe, statusOf } from "../../../src/certificate/induction/obligation.ts";
+import { modelOfLines } from "../../soundness/model-of-lines.ts";
+
+const proved = ({ details }: Checked): readonly string[] =>
+  (details.induction?.obligations ?? []).filter((o) => statusOf(o) === "proved").map((o) => describe(o, "Inv"));
+
+// The obligation is false, but only because of a value from Nat.
+test.each([
+  {
+    name: "a CONSTRAINT",
+    lines: ["Next == x' = x + 1", "C == x = 0 \\/ \\E n \\in Nat : x = n"],
+    config: "CONSTRAINT C",
+    wrong: "Inv /\\ Next => Inv'",
+  },
+  {
+    name: "a Next that also has an evaluation error",
+    lines: ["Next == CASE x = 0 -> x' = 1 [] x = 1 -> \\E s \\in SUBSET Nat : s # {} /\\ x' = 4"],
+    wrong: "Inv /\\ Next => Inv'",
+  },
+  {
+    name: "the first step of a 2-induction",
+    lines: ["Next == IF x = 0 THEN \\E s \\in SUBSET Nat : s # {} /\\ x' = 4 ELSE x' = 1"],
+    length: 2,
+    wrong: "Init and 1 step => Inv",
+  },
+])("Nat in $name does not prove an obligation, even in a draft", async ({ lines, config = "", length = 1, wrong }) => {
+  const spec = ["VARIABLE x", "Init == x = 0", "Inv == x \\in 0..3", ...lines];
+  const drafts: Checked[] = [];
+  const answer = await induct(modelOfLines(spec, `INIT Init NEXT Next ${config}`), {
+    candidate: ["Inv"],
+    workers: 1,
+    length,
+    onDraft: (draft) => drafts.push(draft),
+  });
+  expect(proved(answer)).toEqual(expect.arrayContaining(["Init => Inv"]));
+  expect([...drafts, answer].flatMap(proved)).not.toContain(wrong);
+});
