@@ -5,6 +5,7 @@ import { sameExpression } from "../../core/ir/same-expression.ts";
 import { substitute } from "../../core/ir/substitute.ts";
 import { throughNames } from "../../core/ir/through-names.ts";
 import { mapParts } from "../../core/ir/map-parts.ts";
+import { levelOf } from "../../frontend/lower/levels.ts";
 
 /** Returns the conjuncts of a formula, through LET and through definitions with parameters. */
 export function factsIn(program: Program, e: Expr): readonly Expr[] {
@@ -50,6 +51,23 @@ export function impliedType(program: Program, subject: Expr, facts: readonly Exp
   });
   const count = new Set(fields.map(({ name }) => name)).size;
   return count > 0 && count === keys.elements.length ? { kind: "record-set", fields, span } : null;
+}
+
+/** Returns the set of the constants that `subject` equals in the branches of a disjunction among the facts, if any. */
+export function listedValues(program: Program, subject: Expr, facts: readonly Expr[]): Expr | null {
+  const isConstant = (e: Expr): boolean => freeLocals(e).size === 0 && levelOf(program, e) === 0;
+  const valuesIn = (known: readonly Expr[]): readonly Expr[] | null => {
+    const value = rightSides(program, "=", subject, known).find(isConstant);
+    if (value !== undefined) return [value];
+    for (const fact of known) {
+      if (fact.kind !== "or") continue;
+      const branches = fact.items.map((item) => valuesIn(factsIn(program, item)));
+      if (!branches.includes(null)) return branches.flatMap((values) => values ?? []);
+    }
+    return null;
+  };
+  const elements = valuesIn(facts);
+  return elements && { kind: "set", elements, span: subject.span };
 }
 
 /** Returns S from a fact `DOMAIN subject = S`, if S has no free locals. */

@@ -8,7 +8,7 @@ import { splitConjuncts } from "../../eval/problem/split-conjuncts.ts";
 import { isGenerator } from "../../frontend/generate/generators.ts";
 import { levelOf } from "../../frontend/lower/levels.ts";
 import { untypedVariables } from "./candidate-states.ts";
-import { domainOf, factsIn, impliedType } from "./implied-type.ts";
+import { domainOf, factsIn, impliedType, listedValues } from "./implied-type.ts";
 
 /** A candidate with a conjunct `x \in S` for more of the variables, in a program that defines its conjuncts. */
 export interface TypedCandidate {
@@ -71,7 +71,9 @@ function typeConjunct(
   annotation: Type | undefined,
 ): (NamedExpr & { readonly isImplied: boolean }) | null {
   const variable: Expr = { kind: "variable", variable: id, span };
-  const implied = impliedType(program, variable, facts);
+  // an annotation must not widen a list of values, and it shows that they can be compared
+  const listed = annotation === undefined ? null : listedValues(program, variable, facts);
+  const implied = impliedType(program, variable, facts) ?? listed;
   const set = implied ?? (annotation && setOfType(program, annotation, domainOf(program, variable, facts))) ?? null;
   if (set === null) return null;
   const expr = { ...call("\\in", variable, set), span };

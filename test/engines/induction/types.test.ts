@@ -57,6 +57,8 @@ test.each([
   ["{ on: Bool, mode: Str }", 'x.mode # "b"', '[on |-> TRUE, mode |-> "a"]', "x", "Inv /\\ @type(x): proved"],
   ["Str", 'x # "b"', '"a"', 'IF x = "c" THEN "b" ELSE x', "Inv /\\ @type(x): violated"],
   ["Int -> Bool", "DOMAIN x = 1..2 /\\ x[1]", "<<TRUE, TRUE>>", "<<x[2], TRUE>>", "Inv /\\ @type(x): violated"],
+  ["Str", 'x = "a" \\o "b" \\/ x = "c"', '"a" \\o "b"', "x", "Inv: proved"],
+  ["Set(Int)", "x = {} \\/ x = {1}", "{}", "{CHOOSE n \\in x \\cup {1} : TRUE}", "Inv: proved"],
   ["Int -> Bool", "x[1]", "<<TRUE, TRUE>>", "x", "Inv: unknown"],
   ["Bool", "x = Gen(1) /\\ x", "TRUE", "x", "Inv without Gen /\\ @type(x): proved"],
 ])("the annotation %s completes %s", async (type, inv, init, value, expected) => {
