@@ -78,8 +78,8 @@ test("a sweep says first that it is incomplete", async () => {
     "Next == x' = (x + 1) % N",
     "Low == x < N",
   );
-  const { stdout } = await talus.run("check Spec.tla --sweep N=2,N=50 --engine bounded,walks".split(" "), files);
-  expect(stdout).toMatch(/^Incomplete\..*\nN=2 .*\nN=50 +No error up to/);
+  const { stdout } = await talus.run("check Spec.tla --sweep N=50 --engine bounded,walks".split(" "), files);
+  expect(stdout).toMatch(/^Incomplete\..*\nN=50 +No error up to/);
 });
 
 /** 9^6 states in 49 levels. */

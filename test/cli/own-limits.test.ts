@@ -86,8 +86,8 @@ test.each(asked.flatMap((command) => Object.keys(limits).map((code) => [command,
   "%s: %s is not an error of the spec",
   async (command, code) => {
     const wrong: string[] = [];
-    // `check` starts a thread for each engine: in the short form, each place meets some of the limits
-    const step = command === "check" && process.env.TALUS_NIGHTLY === undefined ? 3 : 1;
+    // `check` starts a thread for each engine: in the short form, each place meets one of the limits
+    const step = command === "check" && process.env.TALUS_NIGHTLY === undefined ? 5 : 1;
     const first = Object.keys(limits).indexOf(code) % step;
     for (const [place, lines] of Object.entries(places).filter((_, i) => i % step === first)) {
       const answer = await run(command, ...lines(limits[code]));

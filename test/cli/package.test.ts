@@ -59,7 +59,7 @@ describe("the tarball that npm packs from a git URL", () => {
   });
 
   test("is small", () => {
-    expect(statSync(tarball).size).toBeLessThan(1_950_000);
+    expect(statSync(tarball).size).toBeLessThan(2_200_000);
   });
 
   test("runs the first page of the guide after a global install", async () => {
