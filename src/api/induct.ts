@@ -5,7 +5,7 @@ import { assemble } from "../frontend/config/assemble.ts";
 import { type Diagnostic, hasErrors } from "../core/diagnostic/index.ts";
 import { asOperand } from "../eval/problem/as-operand.ts";
 import { decideAssumptions } from "../certificate/induction/decide-assumptions.ts";
-import { typedCandidate } from "../certificate/induction/typed-candidate.ts";
+import { typedCandidate, withoutWellTyped } from "../certificate/induction/typed-candidate.ts";
 import { annotatedTypes } from "../frontend/model/annotated-types.ts";
 import { sampleOf } from "../certificate/cross-check/index.ts";
 import { checkInductive, type InductReport } from "../certificate/induction/check-inductive.ts";
@@ -26,6 +26,7 @@ import type { AnySize, Verdict } from "../eval/verdict/verdict.ts";
 import { bareResult } from "../eval/verdict/result.ts";
 import { checksOf } from "../core/ir/checks-of.ts";
 import type { NamedExpr, Problem } from "../core/ir/ir.ts";
+import type { Types } from "../core/trace/type.ts";
 import { type Model, overridesOf, pose, resolve } from "../frontend/model/index.ts";
 import { runDiagnostic, unusableSolver } from "../portfolio/run/catalogue.ts";
 import { checked } from "../portfolio/run/checked.ts";
@@ -69,6 +70,7 @@ interface Task {
   readonly candidate: NamedExpr;
   /** The candidate means what the user wrote. */
   readonly isEquivalent: boolean;
+  readonly annotations: Types;
   readonly safety: readonly NamedExpr[];
   readonly view: NamedExpr | null;
 }
@@ -164,12 +166,14 @@ function drafts(
 
 /** Decides the obligations here. A finding where the solver cannot be used. */
 async function decide(
-  { problem, constantInit, candidate, safety, view }: Task,
+  { problem, constantInit, candidate, safety, view, annotations }: Task,
   options: InductOptions,
   run: Run,
   onDecided: OnDecided | undefined,
 ): Promise<Decided | Diagnostic> {
   const { length = 1, maxErrors = 1, solver = "auto", encoding = "auto", share } = options;
+  const revised = (obligations: readonly Obligation[]): readonly Obligation[] =>
+    obligations.map((o) => withoutWellTyped(o, problem.program, annotations));
   try {
     const report = await run.engine(problem.program, (common) =>
       checkInductive(
@@ -184,7 +188,7 @@ async function decide(
           complete: false,
           size: tuning.integerProofs.size,
           perAction: true,
-          onDecided,
+          onDecided: onDecided && ((known) => onDecided(revised(known))),
           triesAll: true,
           length,
           maxErrors,
@@ -197,7 +201,7 @@ async function decide(
         run.reporter,
       ),
     );
-    return { ...report, empty: emptyFindings(report, problem) };
+    return { ...report, obligations: revised(report.obligations), empty: emptyFindings(report, problem) };
   } catch (error) {
     return unusableSolver(solver, error);
   }

@@ -9,6 +9,7 @@ import { isGenerator } from "../../frontend/generate/generators.ts";
 import { levelOf } from "../../frontend/lower/levels.ts";
 import { untypedVariables } from "./candidate-states.ts";
 import { domainOf, factsIn, impliedType, listedValues } from "./implied-type.ts";
+import type { Obligation } from "./obligation.ts";
 
 /** A candidate with a conjunct `x \in S` for more of the variables, in a program that defines its conjuncts. */
 export interface TypedCandidate {
@@ -16,6 +17,8 @@ export interface TypedCandidate {
   readonly candidate: NamedExpr;
   /** It has the meaning of the given candidate. Otherwise its name shows the difference. */
   readonly isEquivalent: boolean;
+  /** The annotations that the conjuncts `@type(x)` come from. */
+  readonly annotations: Types;
 }
 
 /** Adds a type for each variable that the candidate leaves open: one that it implies, or else that of a `@type`
@@ -31,7 +34,7 @@ export function typedCandidate(program: Program, given: NamedExpr, annotations: 
   const added = open.flatMap((variable) => typeConjunct(program, variable, facts, types.get(variable.name)) ?? []);
   const conjuncts = [...kept, ...added];
   if (conjuncts.length === 0 || (added.length === 0 && kept.length === all.length))
-    return { program, candidate: given, isEquivalent: true };
+    return { program, candidate: given, isEquivalent: true, annotations: new Map() };
   const definitions = conjuncts.map(
     ({ name, expr, span }, i): Definition => ({
       id: (program.definitions.length + i) as DefId, // the next free numbers
@@ -51,8 +54,61 @@ export function typedCandidate(program: Program, given: NamedExpr, annotations: 
     program: { ...program, definitions: [...program.definitions, ...definitions] },
     candidate: { ...given, name, expr: conjunction(definitions.map(reference), given) },
     isEquivalent: name === given.name,
+    annotations: types,
   };
 }
+
+/** Drops the counterexamples to a conjunct `@type(x)` whose value may have the annotated type: the conjunct's set is
+ *  only a part of that type, without computed strings, for example. An obligation with none left is `unknown`. */
+export function withoutWellTyped(o: Obligation, { variables }: Program, annotations: Types): Obligation {
+  const variable = variables.find(({ name }) => o.conjunct.name === `@type(${name})`);
+  const type = variable && annotations.get(variable.name);
+  if (o.answer !== "fails" || variable === undefined || type === undefined) return o;
+  const counterexamples = o.counterexamples.filter((verdict) => {
+    const last = "trace" in verdict ? verdict.trace?.states.at(-1) : undefined;
+    return last !== undefined && !mayHaveType(last.values[variable.id], type);
+  });
+  if (counterexamples.length > 0) return { ...o, counterexamples };
+  const reason = `${variable.name} takes a value that ${o.conjunct.name} does not list, such as a computed string: add a conjunct ${variable.name} \\in S`;
+  return { ...o, answer: "unknown", counterexamples, reason };
+}
+
+/** False only if the value is outside the type. An annotation need not list exactly the fields of a record. */
+function mayHaveType(value: Value, type: Type): boolean {
+  if (type.kind === "variant" || (type.kind === "name" && /^[a-z]/.test(type.name))) return true;
+  if (typeof value !== "object") return type.kind === "name" && scalarTypes(value).includes(type.name);
+  if (value.kind === "model") return type.kind === "name" && type.name !== "Int" && type.name !== "Bool";
+  if (value.kind === "set") return type.kind === "Set" && value.elements.every((v) => mayHaveType(v, type.element));
+  const [keys, values] = [domainList(value), rangeList(value)];
+  switch (type.kind) {
+    case "name":
+    case "Set":
+      return false;
+    case "Seq":
+      return value.kind === "tuple" && values.every((v) => mayHaveType(v, type.element));
+    case "tuple":
+      return (
+        value.kind === "tuple" &&
+        values.length === type.elements.length &&
+        values.every((v, i) => mayHaveType(v, type.elements[i]))
+      );
+    case "function":
+      return keys.every((key, i) => mayHaveType(key, type.key) && mayHaveType(values[i], type.value));
+    default:
+      return keys.every((key, i) => {
+        if (typeof key !== "string") return false;
+        const field = type.fields.get(key);
+        return field === undefined || mayHaveType(values[i], field);
+      });
+  }
+}
+
+function scalarTypes(value: boolean | number | bigint | string): readonly string[] {
+  if (typeof value === "string") return [typeOfString(value)];
+  return typeof value === "boolean" ? ["Bool"] : ["Int", "Real"];
+}
+
+const typeOfString = (text: string): string => /_OF_([A-Z_][A-Z0-9_]*)$/.exec(text)?.[1] ?? "Str";
 
 const conjunction = (items: readonly Expr[], { span }: NamedExpr): Expr => ({ kind: "and", items, span });
 
@@ -122,6 +178,6 @@ function atomsOf(program: Program, type: string): readonly Value[] {
     .filter(({ span }) => !span.file.startsWith("<"))
     .flatMap(({ body }) => [...reachable(body)])
     .flatMap((e) => (e.kind === "literal" ? stringsIn(e.value) : []))
-    .filter((text) => (/_OF_([A-Z_][A-Z0-9_]*)$/.exec(text)?.[1] ?? "Str") === type);
+    .filter((text) => typeOfString(text) === type);
   return [...strings, ...program.modelValues.map((name) => modelValue(name))];
 }

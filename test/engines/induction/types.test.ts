@@ -59,6 +59,11 @@ test.each([
   ["Int -> Bool", "DOMAIN x = 1..2 /\\ x[1]", "<<TRUE, TRUE>>", "<<x[2], TRUE>>", "Inv /\\ @type(x): violated"],
   ["Str", 'x = "a" \\o "b" \\/ x = "c"', '"a" \\o "b"', "x", "Inv: proved"],
   ["Set(Int)", "x = {} \\/ x = {1}", "{}", "{CHOOSE n \\in x \\cup {1} : TRUE}", "Inv: proved"],
+  ["Str", 'x # "c"', '"b"', "CHOOSE s \\in DOMAIN [a |-> 1] : TRUE", "Inv /\\ @type(x): unknown"],
+  ["Set(Str)", '"c" \\notin x', '{"a" \\o "b"}', "x", "Inv /\\ @type(x): unknown"],
+  ["<<Bool, { s: Str }>>", "x[1]", '<<TRUE, [s |-> "a" \\o "b"]>>', "x", "Inv /\\ @type(x): unknown"],
+  ["Str", 'x # "c"', '"b"', '"p_OF_NODE"', "Inv /\\ @type(x): violated"],
+  ["<<Bool, Str>>", "x[1]", '<<TRUE, "a", "a">>', "x", "Inv /\\ @type(x): violated"],
   ["Int -> Bool", "x[1]", "<<TRUE, TRUE>>", "x", "Inv: unknown"],
   ["Bool", "x = Gen(1) /\\ x", "TRUE", "x", "Inv without Gen /\\ @type(x): proved"],
 ])("the annotation %s completes %s", async (type, inv, init, value, expected) => {
