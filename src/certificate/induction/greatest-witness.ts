@@ -1,16 +1,22 @@
-import { call, field, junction, literal, local, select } from "../../core/ir/build.ts";
+import { bind, call, field, junction, literal, local, select } from "../../core/ir/build.ts";
 import { freeLocals } from "../../core/ir/free-locals.ts";
 import type { Argument, Binding, Expr, LocalId, Program } from "../../core/ir/ir.ts";
 import { localLimit } from "../../core/ir/shift-locals.ts";
 import { substitute } from "../../core/ir/substitute.ts";
 import { throughNames } from "../../core/ir/through-names.ts";
 import { makeSet } from "../../core/value/index.ts";
+import { isInfiniteValue } from "../../eval/explicit/evaluation-error.ts";
+import { createEvaluator, EvaluationError, isUnlistable } from "../../eval/explicit/index.ts";
+import { levelOf } from "../../frontend/lower/levels.ts";
 
 /** Returns an equivalent of `\E A \in SUBSET S : x = F(A)` that enumerates no subsets, and any other formula unchanged.
  *
  *  Precondition, checked on the syntax: F is built by functions and records from sets that are additive, so that
  *  `G(A) = G({}) \union UNION {G({a}) : a \in A}`. Let W be the set of those `a` for which each set in F({a}) is a subset of
- *  the same part of x. Any witness A is a subset of W, and F(A) <= F(W) <= x, so W is a witness if there is one. */
+ *  the same part of x. Any witness A is a subset of W, and F(A) <= F(W) <= x, so W is a witness if there is one.
+ *
+ *  The result applies F to every element, while the formula stops at its first witness. So F(S) must be a constant
+ *  without an evaluation error. The result may still fail where x is another kind of value than F(A). */
 export function withGreatestWitness(program: Program, e: Expr): Expr {
   if (e.kind !== "exists") return e;
   const { span } = e;
@@ -23,6 +29,8 @@ export function withGreatestWitness(program: Program, e: Expr): Expr {
   if (x.kind === "lambda" || made.kind === "lambda" || !isFree(x) || bases.length < ids.length) return e;
   const isBelow = below(made, x, isFree);
   if (isBelow === null || !bases.every(isFree)) return e;
+  const whole = e.bindings.map((b, i): Binding => ({ ...b, set: { kind: "set", elements: [bases[i]], span } }));
+  if (!isDefinedConstant(program, bind("map", whole, made))) return e;
   const first = localLimit(program, [e]);
   const bindings = e.bindings.map(({ variable }, i): Binding => {
     const element = { id: (first + i) as LocalId, name: "a", tuple: null }; // a number that no local has
@@ -34,6 +42,18 @@ export function withGreatestWitness(program: Program, e: Expr): Expr {
     return { variable, set: { kind: "set", elements: [witness], span } };
   });
   return { ...e, bindings };
+}
+
+/** A set that is too large to enumerate is not an error here: the encoding that takes it reports its own failures. */
+function isDefinedConstant(program: Program, e: Expr): boolean {
+  if (levelOf(program, e) > 0) return false;
+  try {
+    createEvaluator(program).constant(e);
+    return true;
+  } catch (error) {
+    if (!(error instanceof EvaluationError)) throw error;
+    return isUnlistable(error.diagnostic) || isInfiniteValue(error.diagnostic);
+  }
 }
 
 /** S, for a binding `A \in SUBSET S`. */

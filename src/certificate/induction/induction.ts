@@ -337,7 +337,8 @@ export class Induction {
       return {
         conjunct,
         wrong,
-        doubts: failures.filter(isDoubt),
+        // the greatest witness may fail where the written conjunct is only false
+        doubts: conjunct.expr === written.expr ? failures.filter(isDoubt) : failures,
         false: terms.and(not(holds), not(fails)),
         cases: [[wrong], ...this.#grouped(disjuncts(terms, not(holds))).map((t) => [t, not(fails)])],
       };

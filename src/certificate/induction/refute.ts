@@ -59,5 +59,5 @@ export async function refute(
 
 function reasonFor(doubts: readonly Failure[]): string {
   if (doubts.some(({ kind }) => kind === "infinite")) return infiniteSet;
-  return doubts.some(({ kind }) => kind === "endless") ? endless : "it depends on a step that cannot be evaluated";
+  return doubts.some(({ kind }) => kind === "endless") ? endless : "it depends on a value that cannot be computed";
 }

@@ -71,6 +71,19 @@ test.each([
   expect(await check(declarations, inv, init, value)).toBe(expected);
 });
 
+// TLC stops at the first witness, so only x = {1} reaches the division by zero.
+test.each([
+  ["TRUE", "{6 \\div (2 - a) : a \\in A}", "{3}", "Inv: proved"],
+  ["x \\in {{}, {3}}", "{6 \\div (2 - a) : a \\in A}", "{3}", "Inv: proved"],
+  ["x \\in {{}, {0}}", "{a \\in A : 6 \\div (2 - a) > 0}", "{0}", "Inv: proved"],
+  ["x \\in {{}, {3}}", "{6 \\div (2 + Cardinality(x) * 0 - a) : a \\in A}", "{3}", "Inv: proved"],
+  ["x \\in {{}, {1}}", "{6 \\div (2 - a) : a \\in A}", "{1}", "Inv: evaluation-error"],
+  ["TRUE", "A", 'TLCModelValue("none")', "Inv: unknown"],
+])("with %s, the witness of x = %s adds no evaluation error", async (type, made, value, expected) => {
+  const inv = `${type} /\\ \\E A \\in SUBSET (0..2) : x = ${made}`;
+  expect(await check(["VARIABLE x"], inv, "{}", value)).toBe(expected);
+});
+
 test.each([
   ["A \\cup {1}", "SUBSET (0..3)", true],
   ["{m % 2 : m \\in A \\ {1}} \\cup {m \\in B : m > 1}", "SUBSET (0..3)", true],
