@@ -49,7 +49,8 @@ export interface InductionContext {
   readonly onSettled: () => void;
 }
 
-/** When a conjunct does not hold: it is false, or cannot be evaluated although all conjuncts before it are true. */
+/** When a conjunct does not hold: it is false, or cannot be evaluated although all conjuncts before it are true. One
+ *  that enumerates an infinite set may be true or false. */
 interface Broken {
   readonly conjunct: NamedExpr;
   readonly wrong: Term;
@@ -329,16 +330,23 @@ export class Induction {
   #broken(p: NamedExpr): readonly Broken[] {
     const { terms } = this.#cx.machine.m;
     let before: Term = TRUE;
+    const earlier: Failure[] = [];
     return splitConjuncts(this.#cx.machine.program, p).map((written) => {
       const conjunct = { ...written, expr: withGreatestWitness(this.#cx.machine.program, written.expr) };
       const { holds, fails, failures } = predicate(this.#cx.machine, conjunct.expr, this.#last(), null);
-      const wrong = terms.and(fails, before);
-      before = terms.all([before, holds, not(fails)]);
+      const infinite = failures.filter(isInfinite);
+      const isUnknown = terms.any(infinite.map(({ guard }) => guard));
+      const wrong = terms.or(terms.and(fails, before), isUnknown);
+      // an error counts only if it is certain that evaluation reaches this conjunct
+      const unreached = earlier.map((f) => ({ ...f, guard: terms.and(f.guard, fails) }));
+      before = terms.all([before, terms.or(holds, isUnknown), terms.or(not(fails), isUnknown)]);
+      earlier.push(...infinite);
+      // the greatest witness may fail where the written conjunct is only false
+      const own = conjunct.expr === written.expr ? failures.filter(isDoubt) : failures;
       return {
         conjunct,
         wrong,
-        // the greatest witness may fail where the written conjunct is only false
-        doubts: conjunct.expr === written.expr ? failures.filter(isDoubt) : failures,
+        doubts: [...own, ...unreached.filter(({ guard }) => guard !== FALSE)],
         false: terms.and(not(holds), not(fails)),
         cases: [[wrong], ...this.#grouped(disjuncts(terms, not(holds))).map((t) => [t, not(fails)])],
       };
