@@ -81,7 +81,6 @@ const undecided: readonly Line[] = [
   ["Counters", own, "Counters.tla --inv Irrational", "bounded"],
   ["Backlog", own, "Backlog.tla --inv Balanced", "bounded"],
   ["Paxos", unbounded, "Paxos.tla --config Safe.cfg", "bounded"],
-  ["autobahn", `${studies}/autobahn/spec`, "MC.tla", "bounded"],
 ];
 
 const rowsOf = (set: Row["set"], lines: readonly Line[]): readonly Row[] =>
