@@ -97,7 +97,7 @@ export interface PlainOptions {
   readonly crossCheck?: boolean;
   /** Warn if the check is vacuous. Default true. */
   readonly findVacuous?: boolean;
-  /** What an undefined value such as `f[x]` outside the domain does. "error": it ends the run, as in TLC. "skip": an operand
+  /** The treatment of undefined values such as `f[x]` outside the domain. "error": the run ends, as in TLC. "skip": an operand
    *  that cannot affect the result may be undefined, and the bounded search skips steps that need such a value; it then
    *  reports a counterexample or the undefined value, never a success. Default "error". */
   readonly undefinedValues?: "error" | "skip";

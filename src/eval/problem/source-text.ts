@@ -28,7 +28,7 @@ export function sourceText({ expr, frames }: Part, sources: Sources): string {
   return oneLine(written + text.slice(at, end));
 }
 
-/** What a name is replaced by: a value, or the text of an argument. A LET's name stays, unless it only renames another. */
+/** Returns the value or the argument text that replaces a name. A LET name stays, unless it only renames another. */
 function standsFor(part: Part, isLet: boolean, sources: Sources): string | null {
   const { expr } = part;
   if (expr.kind === "literal") return upTo(24, printValue(expr.value));

@@ -5,7 +5,7 @@ import { mapParts } from "../../core/ir/map-parts.ts";
 import { reaches } from "../../core/ir/reaches.ts";
 import { type Generator, isGenerator } from "./generators.ts";
 
-/** What lies between the whole value and one of its parts. */
+/** A scope that encloses a subexpression of the value. */
 type Scope =
   | { readonly kind: "let"; readonly definitions: readonly LocalDefinition[] }
   /** The part is evaluated once for each combination of elements. */

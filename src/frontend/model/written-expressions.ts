@@ -8,7 +8,7 @@ import type { Name } from "../syntax/tree.ts";
 import { isLocalName, usedLocalNames, withLocalOverrides } from "./local-names.ts";
 import type { Model } from "./model.ts";
 
-/** What a module that extends the root module needs to pose the same problem. It cannot see the expressions of the request
+/** The definitions that a module extending the root needs to pose the same problem. It cannot see the request's expressions
  *  and the LOCAL names, so it defines them, and its configuration names them. */
 export interface WrittenExpressions {
   /** Lines of the definitions. */
