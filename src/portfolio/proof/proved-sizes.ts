@@ -23,7 +23,7 @@ interface Known {
   readonly types?: NamedExpr;
   /** Elements that the invariant names, though the spec does not: they need not be there. */
   readonly named?: readonly string[];
-  /** Seconds for all sets together, and again for single ones; see `shareOfRun`. Default 10. */
+  /** Seconds for all sets together, and again for each single one; see `shareOfRun`. Default 10. */
   readonly patience?: number;
 }
 
@@ -36,12 +36,13 @@ export async function provedSizes(
 ): Promise<ProvedSizes> {
   const { program, next } = problem;
   const evaluator = createEvaluator(program);
-  const budget = shareOfRun(run.budget, 2 * patience);
-  // a failed attempt at all sets must not use up the work for single ones
+  const candidates = freeSets(program);
+  const budget = shareOfRun(run.budget, (candidates.length + 1) * patience);
+  // a failed attempt must not use up the work for the next
   const newAttempt = (): Budget => budget.child({ workSeconds: workOf(patience) });
   let attempt = newAttempt();
   const isOver = (): boolean => attempt.spent() !== null;
-  const askable = await askableSets(problem, types, freeSets(program), evaluator, isOver);
+  const askable = await askableSets(problem, types, candidates, evaluator, isOver);
   const sizes = (sets: readonly FreeSet[], quorums: readonly string[]): ProvedSizes => ({
     anySize: { sets: sets.map((s) => s.name), quorums },
     possible: askable.map((s) => s.name),
@@ -55,10 +56,10 @@ export async function provedSizes(
   try {
     const whole = await ask(free);
     if (whole.kind === "holds") return sizes(free, whole.quorums);
-    attempt = newAttempt();
     let known: readonly FreeSet[] = [];
     let quorums: readonly string[] = [];
     for (const set of free.length === 1 ? [] : free) {
+      attempt = newAttempt();
       const found = await ask([...known, set]);
       if (found.kind === "holds") [known, quorums] = [[...known, set], found.quorums];
     }
