@@ -25,7 +25,11 @@ const modes: Readonly<Record<string, { include: string[]; exclude?: string[] }>>
  *  are immutable, so a test can spy on a method but not on an export. */
 const nativeSources = {
   server: { deps: { external: [new RegExp(`^${root.replace(/[^\w/]/g, "\\$&")}(?:src|encodings)/`)] } },
-  execArgv: ["--import", new URL("test/native-sources.js", import.meta.url).href],
+  execArgv: [
+    "--import",
+    new URL("test/native-sources.js", import.meta.url).href,
+    "--wasm-tiering-budget=50000000", // as in the command: optimizing Z3 early costs more than short queries gain
+  ],
 };
 
 export default defineConfig(({ mode }) => ({

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { type Files, module, talus } from "./talus.ts";
+import { nightlyTest } from "../nightly.ts";
 
 const model = (config: string, ...lines: readonly string[]): Files => ({
   "Spec.tla": module("Spec", "EXTENDS Naturals", ...lines),
@@ -53,7 +54,7 @@ test("an engine that wins does not say what it cannot check", async () => {
   expect(await checked(gates, "--engine walks,proof")).toMatchObject({ code: 12, codes: [] });
 });
 
-test("an invariant stays proved while liveness is open, and the answer says that it is incomplete", async () => {
+nightlyTest("an invariant stays proved while liveness is open, and the answer says that it is incomplete", async () => {
   const turns = model(
     "SPECIFICATION Spec INVARIANT Low PROPERTY Served",
     "VARIABLES x, served",
@@ -69,7 +70,7 @@ test("an invariant stays proved while liveness is open, and the answer says that
   expect(code).toBe(0);
 });
 
-test("a sweep says first that it is incomplete", async () => {
+nightlyTest("a sweep says first that it is incomplete", async () => {
   const files = model(
     `${plain} CONSTANT N = 1`,
     "CONSTANT N",

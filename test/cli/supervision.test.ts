@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { describe, expect, inject, test } from "vitest";
 import { type Files, module, talus } from "./talus.ts";
+import { nightlyTest } from "../nightly.ts";
 
 const spec = (...lines: readonly string[]): Files => ({
   "M.tla": module("M", "EXTENDS Naturals, Sequences, TLC", "CONSTANT N", "VARIABLE x", ...lines),
@@ -115,7 +116,7 @@ describe.skipIf(!existsSync(`/proc/self/task/${process.pid}/children`))("the chi
     expect(await once(parent, "exit")).toEqual([20, null]);
   });
 
-  test("stays, with its parent, within the budget and 300 MB", async () => {
+  nightlyTest("stays, with its parent, within the budget and 300 MB", async () => {
     const { parent, child } = await start("check M.tla --memory 128 --timeout 100", doubling);
     let peak = 0;
     for (; parent.exitCode === null; await pause(2)) peak = Math.max(peak, peakOf(parent.pid) + peakOf(child));

@@ -103,7 +103,7 @@ const rows = table
     return checks.map(([invariant, expected]) => ({ init, next, invariant, expected }));
   });
 
-test.each(rows)("$invariant under $next", { timeout: 60_000 }, async ({ init, next, invariant, expected }) => {
+test.each(rows)("$invariant under $next", async ({ init, next, invariant, expected }) => {
   expect((await check(init, next, invariant)).slice(0, expected.length)).toBe(expected);
 });
 
@@ -113,7 +113,7 @@ test("an exceeded limit is not an undefined value that a search may skip", async
   expect(await check("x = {} /\\ y = 0", next, "49 \\notin x", true)).toBe("holds");
 });
 
-test("a lasso closes between states that exceed the first limit", { timeout: 60_000 }, async () => {
+test("a lasso closes between states that exceed the first limit", async () => {
   const text = String.raw`---- MODULE Spec ----
 EXTENDS Integers
 VARIABLES x, y

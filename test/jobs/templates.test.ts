@@ -5,6 +5,7 @@ import { delimiter, join } from "node:path";
 import { afterAll, expect, inject, test } from "vitest";
 import { installed } from "../installed.ts";
 import { tuning } from "../../src/runtime/tuning.ts";
+import { nightlyTest } from "../nightly.ts";
 
 // The templates of the guide: each has to answer every job of a check, as the system that it is for would run it.
 const page = readFileSync("docs/guide/cluster.md", "utf8");
@@ -46,18 +47,18 @@ const hasParallel = installed(
   "parallel (Debian: apt-get install parallel)",
 );
 
-test("Slurm", () => {
+nightlyTest("Slurm", () => {
   for (const job of split()) run(files.get("jobs.slurm") ?? "", { SLURM_ARRAY_TASK_ID: `${job}` });
   expect(run("talus merge jobs")).toMatch(proved);
 });
 
-test("Kubernetes", () => {
+nightlyTest("Kubernetes", () => {
   const [, command = ""] = /"-c", "([^"]+)"/.exec(files.get("jobs.yaml") ?? "") ?? [];
   for (const job of split()) run(command, { JOB_COMPLETION_INDEX: `${job - 1}` });
   expect(run("talus merge jobs")).toMatch(proved);
 });
 
-test("GitHub Actions", () => {
+nightlyTest("GitHub Actions", () => {
   const workflow = files.get("talus.yml") ?? "";
   const [, listing = ""] = /^ +(echo "jobs=.*)$/m.exec(workflow) ?? [];
   const [, answering = ""] = /run: (talus run-job .*)$/m.exec(workflow) ?? [];

@@ -10,6 +10,7 @@ import { startExploreHelper } from "../../../src/engines/bfs/start-explore-helpe
 import { problemOf } from "../../fuzz/problem-of.ts";
 import { told } from "../explore/told.ts";
 import { plainOptions } from "../explore/plain-options.ts";
+import { nightlyTest } from "../../nightly.ts";
 
 const options = plainOptions;
 
@@ -84,7 +85,7 @@ async function searchWithHelpers(spec: string, workers: number): Promise<{ said:
   return { said: told(report), helped };
 }
 
-test("threads that help find the same graph, and the same violation", async () => {
+nightlyTest("threads that help find the same graph, and the same violation", async () => {
   for (const spec of ["Turning", "Rising"]) {
     const alone = await searchWithHelpers(spec, 1);
     expect(alone.said).toContain(spec === "Turning" ? "holds" : "violated Low, 41 states");
