@@ -32,7 +32,10 @@ function splice(old: string, text: string, decode: Convert, encode: Convert): st
   return [...before.slice(0, head), ...changed, ...before.slice(before.length - tail)].join("");
 }
 
-/** Bytes that are not UTF-8 were read as U+FFFD. A word that was copied with one gets the bytes of its original. */
+/**
+ * Returns the encoder for new lines. Bytes that are not UTF-8 were read as U+FFFD, so a word that contains U+FFFD gets
+ * the bytes of the word that it was copied from.
+ */
 function encoderOf(bytes: string): Convert {
   const words = /[\w\x80-\uffff]+/g;
   const originals = [...new Set(bytes.match(words))];

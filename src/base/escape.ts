@@ -1,11 +1,13 @@
 // One escaping function for each output format: text from a spec must never be read as markup.
 
-const spelledOut = (character: string): string => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`;
+const unicodeEscape = (character: string): string => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`;
 const reference = (character: string): string => `&#${character.charCodeAt(0)};`;
 
-/** Spells out as `\u001b` the characters that XML and HTML forbid, and all control characters but tab and line feed. */
+/**
+ * Escapes, as in `\u001b`, the characters that XML and HTML forbid, and all control characters but tab and line feed.
+ */
 function printable(text: string): string {
-  return text.replace(/(?![\t\n])[\p{Cc}\p{Cs}\ufffe\uffff]/gu, spelledOut);
+  return text.replace(/(?![\t\n])[\p{Cc}\p{Cs}\ufffe\uffff]/gu, unicodeEscape);
 }
 
 /** Returns one line of GitHub-flavoured Markdown that renders as `text` in a paragraph, list item or table cell. */
@@ -49,7 +51,7 @@ export function escapeDot(text: string): string {
 /** Returns `text` for the log of GitHub Actions, which runs `::command` at the start of a line and `##[command]`
  *  anywhere. A JSON text keeps its meaning. */
 export function escapeGithubLog(text: string): string {
-  return text.replace(/:(?=:)(?<=^[\s\x85]*:)|\[(?<=##\[)/gm, spelledOut);
+  return text.replace(/:(?=:)(?<=^[\s\x85]*:)|\[(?<=##\[)/gm, unicodeEscape);
 }
 
 /** Returns `text` for the message or a property of a GitHub workflow command. */

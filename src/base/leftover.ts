@@ -1,18 +1,19 @@
-/** Something outside of this process that is gone when a run is over: a group of processes, or a temporary
- *  directory. */
+/** An external resource that must be released when a run ends: a process group or a temporary directory. */
 export type Leftover =
   { readonly kind: "processes"; readonly group: number } | { readonly kind: "directory"; readonly path: string };
 
 type Listener = (leftover: Leftover, exists: boolean) => void;
 let listener: Listener = () => {};
 
-/** From now on `listen` is told of all that this thread leaves outside, as soon as it exists and when it is gone: a
- *  thread that is ended from outside cannot clean up after itself. */
+/**
+ * Registers `listen` to be called whenever this thread creates or releases an external resource. A thread that is
+ * terminated cannot clean up after itself, so another one must know its resources.
+ */
 export function watchLeftovers(listen: Listener): void {
   listener = listen;
 }
 
-/** Says that `leftover` exists now, or is gone. */
+/** Reports that `leftover` was created (`exists`) or released. */
 export function noteLeftover(leftover: Leftover, exists: boolean): void {
   listener(leftover, exists);
 }

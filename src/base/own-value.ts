@@ -1,4 +1,4 @@
-/** The entry of a table for a key that a user chose. Unlike `table[key]`, it finds nothing for `constructor` or `toString`. */
+/** Looks up a user-supplied key. Unlike `table[key]`, it ignores inherited properties such as `constructor`. */
 export function ownValue<T>(table: Readonly<Record<string, T>>, key: string): T | undefined {
   return Object.hasOwn(table, key) ? table[key] : undefined;
 }

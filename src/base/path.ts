@@ -1,22 +1,22 @@
-// Paths as texts, with slashes or backslashes: enough to find one file beside another, on a disk or in a page.
+// Minimal path operations for both slashes and backslashes. They need no `node:path`, so they also work in a browser.
 
-/** The folder of a path without the last slash; "" for a plain name, "/" for a file of the root. */
+/** Returns the directory without a trailing slash: "" for a bare file name, "/" for a file in the root. */
 export function directoryOf(path: string): string {
   const slash = lastSlash(path);
   return slash === 0 ? "/" : path.slice(0, Math.max(slash, 0));
 }
 
-/** The last part of a path. */
+/** Returns the last component of a path. */
 export function fileName(path: string): string {
   return path.slice(lastSlash(path) + 1);
 }
 
-/** The path of a file in a directory. */
+/** Joins a directory and a file name. */
 export function inDirectory(directory: string, name: string): string {
   return directory === "" ? name : `${directory.replace(/[\\/]$/, "")}/${name}`;
 }
 
-/** Whether the path starts at the working directory. */
+/** Whether the path is relative to the working directory. */
 export function isRelative(path: string): boolean {
   return !/^(?:[\\/]|[A-Za-z]:)/.test(path);
 }

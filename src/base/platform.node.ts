@@ -54,7 +54,7 @@ function windowsVariable(name: string, { environment }: System): string | undefi
   return Object.entries(environment).find(([key]) => key.toUpperCase() === name)?.[1];
 }
 
-/** A bare name would be looked up in the working directory first. */
+/** Returns the full path of a Windows tool. A bare name would be looked up in the working directory first. */
 const windowsTool = (path: string, system: System): string =>
   win32.join(windowsVariable("SYSTEMROOT", system) ?? "C:\\Windows", "System32", path);
 

@@ -1,13 +1,13 @@
-/** `make`, called once for each argument. `known` keeps the results: a WeakMap where arguments may go away. */
+/** Memoizes `make`. `known` is the cache; pass a WeakMap if the keys should be garbage collected. */
 export function remember<K, T extends NonNullable<unknown> | null>(
   make: (key: K) => T,
   known: { get(key: K): T | undefined; set(key: K, value: T): unknown } = new Map<K, T>(),
 ): (key: K) => T {
   return (key) => {
-    const before = known.get(key);
-    if (before !== undefined) return before;
-    const made = make(key);
-    known.set(key, made);
-    return made;
+    const cached = known.get(key);
+    if (cached !== undefined) return cached;
+    const result = make(key);
+    known.set(key, result);
+    return result;
   };
 }

@@ -1,4 +1,4 @@
-/** Lets up to `size` workers run at a time; others wait for their turn. */
+/** A counting semaphore: up to `size` workers run at a time, and the others wait in order of arrival. */
 export class Slots {
   readonly size: number;
   #free: number;

@@ -1,4 +1,4 @@
-/** The current number of each format that Talus stores and reads again. Files have it in the field `formatVersion`. */
+/** The current version of each format that Talus stores and reads back. Files record it in `formatVersion`. */
 export const formatVersions = {
   /** Jobs, their answers and `run.json`. Version 2 adds the build's identity. */
   jobs: 2,

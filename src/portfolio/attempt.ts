@@ -9,37 +9,37 @@ import type { Failure, StrategyEvent } from "./strategy.ts";
 import { compareResults, skipsStates, type Strength, strengthOf, traceLength, violatesLiveness } from "./rank.ts";
 import { coversBehaviours, traits } from "./traits.ts";
 
-/** The events of one strategy so far. */
+/** The state of one strategy, accumulated from its events. */
 export interface Attempt<Name extends string = EngineName> {
   readonly engine: Name;
   readonly isRunning: boolean;
-  /** It has ended once, and now looks for a shorter trace. */
+  /** It has ended once, and was restarted to look for a shorter trace. */
   readonly isRestarted?: boolean;
-  /** The best of its answers: it may be asked again for a shorter trace, and may go on beyond the bound. */
+  /** Its best answer so far. It may give several: when it is restarted, or when it continues beyond the bound. */
   readonly answer: Result<Details> | null;
   /** The obligations that its partial results have proved. */
   readonly proved: readonly Obligation[];
-  /** An error that it has met beyond the bound. */
+  /** A counterexample that it found beyond the bound. */
   readonly beyond?: Counterexample;
   /** It knows that an error is reachable, perhaps without a trace; see `vetoProofs`. */
   readonly isErrorReachable?: boolean;
   readonly failure: Failure | null;
-  /** The latest that it has told. */
+  /** Its latest progress report. */
   readonly progress: StepProgress | null;
   /** Its report after its last finished step. Unlike `progress`, that of a parallel search does not depend on timing. */
   readonly lastStep: StepProgress | null;
   readonly forecast: Forecast | null;
   /** When its Houdini last refuted candidates, in seconds of the schedule. */
   readonly refutedAt?: number;
-  /** Its own work seconds at its last event. */
+  /** The work seconds that it had spent at its last event. */
   readonly spent: number;
-  /** Steps that it has finished without an error; -1 for none. */
+  /** The number of steps that it has finished without an error; -1 if not even the initial states. */
   readonly depth: number;
-  /** The work seconds that it took for each number of steps. */
+  /** The work seconds that it had spent when it finished each depth. */
   readonly finished: readonly number[];
-  /** Whether it goes step by step and looks at every state on the way. */
+  /** Whether it searches depth by depth and checks every state on the way. */
   readonly isThorough: boolean;
-  /** When it gave its first answer, or failed, in seconds of the schedule; 0 before. */
+  /** When it gave its first answer or failed, in seconds of the schedule; 0 until then. */
   readonly seconds: number;
 }
 
@@ -89,12 +89,13 @@ export function afterEvent<Name extends string>(
       const { answer } = event;
       const { verdict } = answer;
       const depth = verdict.kind === "holds" || verdict.kind === "unknown" ? verdict.depth : -1;
-      const isThorough = state.isThorough && answer.details.isShortest !== false; // false: of a part of the behaviours
+      // false if it searched only some behaviours
+      const isThorough = state.isThorough && answer.details.isShortest !== false;
       const beyond = answer.details.beyond ?? state.beyond;
       const ended = { ...state, beyond, isRunning: false, isThorough, depth: Math.max(state.depth, depth) };
       if (state.answer === null) return { ...ended, answer, seconds };
-      if (strengthOf(verdict) === "unknown") return ended; // it knows what it knew
-      // asked again for a shorter trace, it has found none
+      if (strengthOf(verdict) === "unknown") return ended; // keep the earlier answer
+      // it was restarted for a shorter trace, and found none
       if (strengthOf(state.answer.verdict) === "violated" && strengthOf(verdict) !== "violated") return ended;
       return { ...ended, answer, seconds: strengthOf(state.answer.verdict) === "violated" ? state.seconds : seconds };
     }
@@ -112,17 +113,17 @@ function afterProgress<Name extends string>(
   spent: number,
 ): Attempt<Name> {
   const { done, depth, unit, forecast = state.forecast, isErrorReachable = state.isErrorReachable } = progress;
-  // a search repeats the steps of its trial, whose forecast is better meanwhile
-  const told = {
+  // a search repeats the depths of its trial run; until it is past them, the trial's forecast is better
+  const updated = {
     ...state,
     progress,
     forecast: depth > state.depth ? forecast : state.forecast,
     isErrorReachable,
     spent,
   };
-  if (done !== true || unit === "frame" || depth <= state.depth) return told;
+  if (done !== true || unit === "frame" || depth <= state.depth) return updated;
   const finished = [...state.finished, ...Array.from({ length: depth - state.depth }, () => spent)];
-  return { ...told, depth, finished, lastStep: progress };
+  return { ...updated, depth, finished, lastStep: progress };
 }
 
 const isViolated = ({ answer }: Attempt<string>): boolean =>
@@ -132,7 +133,7 @@ const isViolated = ({ answer }: Attempt<string>): boolean =>
 export const isGrowing = ({ isRunning, progress }: Attempt): boolean =>
   isRunning && progress?.coverage?.guided?.isGrowing === true;
 
-/** Returns the steps up to which some strategy has seen all behaviours; -1 for none. */
+/** Returns the depth up to which some strategy has checked all behaviours, or -1. */
 export const depthOf = (states: readonly Attempt[]): number =>
   Math.max(-1, ...states.filter((s) => s.isThorough).map((s) => s.depth));
 
@@ -142,7 +143,7 @@ export const isBounded = ({ answer }: Attempt): boolean => answer !== null && st
 /** Whether the strategy found no error, but may have skipped states. */
 export const isInexact = ({ answer }: Attempt): boolean => answer !== null && skipsStates(answer.verdict);
 
-/** Returns the steps of the counterexample that a strategy has found. */
+/** Returns the length in steps of the strategy's counterexample. */
 export const lengthOf = ({ answer }: Attempt): number => (answer === null ? 0 : traceLength(answer.verdict));
 
 const isLiveness = ({ answer }: Attempt): boolean => answer !== null && violatesLiveness(answer.verdict);
@@ -162,12 +163,16 @@ export function ranked<Name extends string>(
 /** Returns the attempts that have found an error of the spec, the best first. */
 export function violationsIn(states: readonly Attempt[]): readonly Attempt[] {
   const bounded = states.find(coversBehaviours);
-  return ranked(states, "violated").filter((state) => state === bounded || !mayDoWithoutList(state, bounded, states));
+  return ranked(states, "violated").filter(
+    (state) => state === bounded || !mayAvoidEnumeration(state, bounded, states),
+  );
 }
 
-/** Whether the error is that a set such as Nat cannot be listed, and the bounded search, which need not list it to choose
- *  an element, may still be able to answer. */
-function mayDoWithoutList({ answer }: Attempt, bounded: Attempt | undefined, states: readonly Attempt[]): boolean {
+/**
+ * Whether the error is only that a set such as Nat cannot be enumerated, while the bounded search, which can choose an
+ * element symbolically, may still give an answer.
+ */
+function mayAvoidEnumeration({ answer }: Attempt, bounded: Attempt | undefined, states: readonly Attempt[]): boolean {
   if (answer?.verdict.kind !== "evaluation-error" || !isUnlistable(answer.verdict.diagnostic)) return false;
   if (bounded === undefined) return false;
   const isDecided = bounded.answer !== null && strengthOf(bounded.answer.verdict) !== "unknown";
@@ -175,8 +180,10 @@ function mayDoWithoutList({ answer }: Attempt, bounded: Attempt | undefined, sta
   return bounded.isRunning || isDecided || hasPassed || states.some(isBounded);
 }
 
-/** The answer of the bounded search where it finds the model wrong. Other engines also refuse what only they do not
- *  support. */
+/**
+ * Returns the answer of the bounded search if it rejects the model. Rejections by other engines do not count, because
+ * they may concern a feature that only that engine lacks.
+ */
 export function refusalIn(states: readonly Attempt[]): Result<Details> | undefined {
   return states
     .filter(coversBehaviours)
@@ -184,11 +191,13 @@ export function refusalIn(states: readonly Attempt[]): Result<Details> | undefin
     .at(0);
 }
 
-/** Whether no behaviour leads to an error in fewer steps than the one that was `found`: its engine goes step by step, or
- *  one that does has seen all shorter behaviours. */
+/**
+ * Whether the counterexample of `found` is a shortest one: either its engine searches depth by depth, or such an engine
+ * has checked all shorter behaviours.
+ */
 export function isShortest(found: Attempt, states: readonly Attempt[]): boolean {
   const length = lengthOf(found);
-  // the explicit search does not look for loops step by step
+  // the explicit search does not find lassos in order of length
   const thorough = states.filter((s) => s.isThorough && (coversBehaviours(s) || !isLiveness(found)));
   return length === 0 || thorough.some((s) => s.engine === found.engine || s.depth >= length - 1);
 }

@@ -6,14 +6,17 @@ import { findingsOf } from "./findings-of.ts";
 import { hasSeenAll } from "./end-of-run.ts";
 import { coversBehaviours, onlyFindsViolations } from "./traits.ts";
 
-/** Why a run ended while strategies were at work: the clock, Ctrl-C, or its counted budget. */
+/** Why a run ended while strategies were still running: the time limit, Ctrl-C, or its work budget. */
 type Cut = "timeout" | "interrupted" | "budget";
 
 type Unknown = Extract<Verdict, { kind: "unknown" }>;
 
-/** The strongest answer that the engines have, with what each has found out in `details.engines`. Of violations the one
- *  with the shortest trace is the strongest, of bounds the greatest. `cut`: why engines at work were ended.
- *  Precondition: all engines were given the same model. Obligations that the chosen one left open are for `conclude`. */
+/**
+ * Returns the strongest answer of all engines, with a summary of each in `details.engines`. Among violations the
+ * shortest trace wins, and among bounded results the greatest depth. `cut` says why running engines were stopped.
+ *
+ * Precondition: all engines checked the same model. `conclude` merges the obligations that the winner left open.
+ */
 export function bestOf(states: readonly Attempt[], cut: Cut): Result<Details> {
   const refusal = refusalIn(states);
   if (refusal !== undefined) return refusal;
@@ -22,9 +25,10 @@ export function bestOf(states: readonly Attempt[], cut: Cut): Result<Details> {
     .flatMap((s) => s.beyond ?? [])
     .sort((a, b) => a.trace.states.length - b.trace.states.length)
     .at(0);
-  const complete = beyond === undefined ? ranked(states, "complete").at(0) : undefined; // which such an error refutes
+  // an error beyond the bound refutes a complete answer
+  const complete = beyond === undefined ? ranked(states, "complete").at(0) : undefined;
   const best = violated ?? complete ?? ranked(states, "bounded").at(0);
-  const answer = asFarAsSeen(best?.answer ?? undecided(states, cut), states);
+  const answer = withGreatestDepth(best?.answer ?? undecided(states, cut), states);
   const shortest = violated === undefined ? {} : { isShortest: isShortest(violated, states) };
   const walks = states.find(onlyFindsViolations);
   const coverage = walks?.answer?.details.coverage ?? walks?.progress?.coverage;
@@ -41,24 +45,27 @@ export function bestOf(states: readonly Attempt[], cut: Cut): Result<Details> {
   };
 }
 
-/** A bound goes as far as any engine has seen all behaviours. Loops, which violate temporal properties, are only looked
- *  for by the bounded search. */
-function asFarAsSeen(answer: Result<Details>, states: readonly Attempt[]): Result<Details> {
+/**
+ * Raises the depth of a bounded result to the greatest that any engine has covered. This does not apply to temporal
+ * properties, since only the bounded search looks for lassos up to a depth.
+ */
+function withGreatestDepth(answer: Result<Details>, states: readonly Attempt[]): Result<Details> {
   const { verdict } = answer;
   if (verdict.kind !== "holds" || verdict.complete || (verdict.temporal ?? []).length > 0) return answer;
   const depth = Math.max(verdict.depth, depthOf(states));
   return { ...answer, verdict: { ...verdict, depth }, depth };
 }
 
-/** What is known where no engine has decided anything: the first reason that one gives, and the steps that the best of
- *  them has finished. */
+/**
+ * Builds the result when no engine has decided: the first reason that an engine gives, and the greatest depth covered.
+ */
 function undecided(states: readonly Attempt[], cut: Cut): Result<Details> {
   const depth = depthOf(states);
   const first = states.find((s) => !onlyFindsViolations(s) && s.answer !== null)?.answer;
   // all engines reject the same temporal formulas, so prefer one that has also covered every reachable state
   const complete = states.find((s) => hasSeenAll(s) && rejectsFormula(s.answer))?.answer;
   const given = rejectsFormula(first) ? (complete ?? first) : first;
-  // what another engine does not support, such as Gen, is not why the bounded search has no answer yet
+  // if the bounded search was stopped, report that, not another engine's unsupported feature such as Gen
   const isCut =
     cut !== "budget" &&
     !rejectsFormula(given) &&

@@ -36,12 +36,13 @@ export function runCheckPortfolio(given: CheckPortfolio): Promise<readonly Attem
     elasticThreads: ({ attempts }, name) =>
       traits[name].threads === "elastic" ? explicitThreads(attempts) : undefined,
     processors: ({ attempts, seconds }) => processorsIn(phaseOf(attempts, goal, seconds), attempts),
-    // the time for a shorter trace is brief
+    // the budget for shortening a trace is small
     isUrgent: ({ attempts }) => violationsIn(attempts).length > 0,
     react: (portfolio, attempt, event) => {
       if ("answer" in event) {
         if (event.kind === "bound" && isBounded(attempt))
-          for (const { engine } of portfolio.attempts.filter(coversBehaviours)) portfolio.cancel(engine); // same answer
+          // it could only repeat this answer
+          for (const { engine } of portfolio.attempts.filter(coversBehaviours)) portfolio.cancel(engine);
         if (policy.endsAt(portfolio) > portfolio.seconds) given.onResult(portfolio.attempts);
       }
       if (event.kind !== "progress" && event.kind !== "note") shorten(portfolio, attempt, event);
@@ -60,7 +61,7 @@ export function runCheckPortfolio(given: CheckPortfolio): Promise<readonly Attem
   return portfolio.run();
 }
 
-/** The attempt of a strategy before it starts, with the steps, the forecast and the partial result of its trial. */
+/** Returns the initial attempt of a strategy, with the depth, forecast and partial result of its trial run. */
 function firstAttempt(engine: EngineName, { hidesStates, trialEvents = [] }: CheckPortfolio): Attempt {
   return (coversStates({ engine }) ? trialEvents : []).reduce(
     (attempt, event) => (event.kind === "progress" || event.kind === "bound" ? afterEvent(attempt, event, 0) : attempt),
@@ -68,8 +69,10 @@ function firstAttempt(engine: EngineName, { hidesStates, trialEvents = [] }: Che
   );
 }
 
-/** Passes on notes, and the progress of each strategy under its name. A step is `done` once, when the first search that
- *  sees every state finishes it. */
+/**
+ * Forwards notes, and the progress of each strategy under its name. Each depth is reported as `done` once, when the
+ * first exhaustive search finishes it.
+ */
 function progressReporter(reporter: Reporter): (all: readonly Attempt[], from: Attempt, event: StrategyEvent) => void {
   const shown = new Set<EngineName>();
   let depth = -1;
@@ -87,8 +90,10 @@ function progressReporter(reporter: Reporter): (all: readonly Attempt[], from: A
   };
 }
 
-/** After a violation, restarts idle strategies: below its length if it may not be a shortest one, and at its length for
- *  further counterexamples. */
+/**
+ * Returns a handler that restarts idle strategies after a violation: with a smaller bound if the trace may not be a
+ * shortest one, and with its length as the bound to find further counterexamples.
+ */
 function traceShortener({ requests, goal, run }: CheckPortfolio): Policy<EngineName>["react"] {
   const limits = new Map<EngineName, number>();
   const finished = new Set<EngineName>();

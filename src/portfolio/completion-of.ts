@@ -4,8 +4,11 @@ import type { Attempt } from "./attempt.ts";
 import { strengthOf } from "./rank.ts";
 import { coversStates, isProver } from "./traits.ts";
 
-/** Returns the command that is most likely to complete an answer; undefined if it is complete or a counterexample. An
- *  explicit search whose levels grow undiminished may be infinite, so a proof is the better bet then. */
+/**
+ * Returns the command that is most likely to give a complete answer; undefined if the answer is already complete or a
+ * counterexample. If the levels of the explicit search keep growing, the state space may be infinite, so a proof is
+ * suggested instead.
+ */
 export function completionOf(
   { verdict }: Checked,
   attempts: readonly Attempt[],

@@ -19,14 +19,14 @@ import { listObligations } from "./obligations/list-obligations.ts";
 import { requireObligations } from "./obligations/require-obligations.ts";
 import { failureWarnings } from "./failures.ts";
 
-/** What a run of all engines can check. */
+/** The features that `check` supports when it runs all engines. */
 export const checkAbilities: Abilities = {
   traceInvariants: true,
   generators: true,
   checks: ["_POSSIBLE", "POSTCONDITION"],
 };
 
-/** The answer of a run of several engines: the strongest that they have, with all that was found about the model. */
+/** Builds the final answer of `check`: the strongest result of any engine, with the merged obligations and warnings. */
 export function conclude(model: Model, posed: Posed, states: readonly Attempt[], run: Run): Checked {
   const { problem } = posed;
   if (problem === null) return refused("check", model, posed.diagnostics, run);
@@ -59,7 +59,9 @@ export function hidesStates(problem: Problem): boolean {
   return problem.view !== null || hiddenInput(problem) !== null;
 }
 
-/** The strongest result for each obligation of the whole problem. An engine that was cut off contributes its depth. */
+/**
+ * Returns the strongest result for each obligation. An engine that was stopped contributes the depth that it reached.
+ */
 function obligationsOf(
   asked: readonly Obligation[],
   best: Result<Details>,
@@ -79,17 +81,17 @@ function obligationsOf(
     const within = constraintsOf(problem);
     const reached = listOf(bareResult({ kind: "unknown", depth, reason: "interrupted", detail: "", within }));
     if (isRunning || failure !== null) return reached;
-    // a search that went on beyond its bound, and then gave up, has got further with what it was checking
+    // a search that continued beyond its bound before it gave up has checked its obligations to a greater depth
     const held = answer === null ? [] : listOf(answer).filter(({ result }) => result.status === "holds");
     const isDeeper = answer?.verdict.kind === "holds" && answer.verdict.depth < depth;
     return reached.filter(({ kind, name }) => isDeeper && held.some((one) => one.kind === kind && one.name === name));
   });
-  // how far the others had come at a violation depends on timing, and is left out
+  // after a violation, the depths of the other engines depend on timing, so they are omitted
   const known = isViolated ? answers.filter(({ result }) => result.status === "proved") : [...answers, ...progress];
   return mergeObligations([listOf(best), known, asked], "strongest");
 }
 
-/** Each finding once: all engines read the same model. */
+/** Removes duplicate diagnostics, which arise because all engines read the same model. */
 function distinct(all: readonly Diagnostic[]): readonly Diagnostic[] {
   return [...new Map(all.map((found) => [JSON.stringify(found), found])).values()];
 }

@@ -14,12 +14,14 @@ import { isRefuted } from "./failures.ts";
 import { strengthOf } from "./rank.ts";
 import { coversBehaviours, coversStates, isProver, onlyFindsViolations, traits } from "./traits.ts";
 
-/** What the user has said about the effort of `check`. */
+/** The user's options that determine how long `check` runs. */
 export interface Goal {
   /** The steps that must be covered. */
   readonly length: number;
-  /** "all": no length was written, so a complete answer is worth waiting for. "length": the written length is the
-   *  question. "beyond": longer behaviours count too. */
+  /**
+   * "all": no length was given, so a complete answer is worth waiting for. "length": only behaviours up to the given
+   * length matter. "beyond": longer behaviours count too.
+   */
   readonly asksFor: "all" | "length" | "beyond";
   readonly hasTimeLimit: boolean;
   readonly maxErrors: number;
@@ -27,19 +29,21 @@ export interface Goal {
   readonly waitsForSearch?: boolean;
 }
 
-/** Returns the second of the schedule at which `check` ends: 0 for now, `Infinity` for not yet. It ends with a complete
- *  answer, with a shortest counterexample, or when all strategies have. Otherwise they get the whole time limit if there
- *  is one, and else a counted budget, which is longer while one of them makes progress. */
+/**
+ * Returns the second of the schedule at which `check` ends: 0 for now, `Infinity` for not yet. A run ends on a complete
+ * answer, on a shortest counterexample, or when all strategies have ended. Otherwise it uses the whole time limit if
+ * there is one, or else a work budget, which is extended while a strategy makes progress.
+ */
 export function endOfRun(states: readonly Attempt[], goal: Goal): number {
   const end = endOfBudget(states, goal);
   const isOpen = end > 0 && goal.asksFor === "all" && violationsIn(states).length === 0;
   const awaited = states.filter((state) => goal.waitsForSearch !== false || !coversStates(state));
-  return isOpen ? Math.max(end, ...awaited.map((state) => patienceFor(state, end))) : end;
+  return isOpen ? Math.max(end, ...awaited.map((state) => extensionFor(state, end))) : end;
 }
 
-/** `endOfRun` without the wait for strategies that make progress. */
+/** Like `endOfRun`, but without the extension for strategies that make progress. */
 export function endOfBudget(states: readonly Attempt[], goal: Goal): number {
-  const { minBeyondBound, maxBeyondBound, minNicety } = tuning.check;
+  const { minBeyondBound, maxBeyondBound, minExtraWork } = tuning.check;
   if (states.every((s) => !s.isRunning) || refusalIn(states) !== undefined) return 0;
   if (violationsIn(states).length > 0) return endOfShortening(states, goal);
   // a success that was reported as a partial result must not outlive its refutation
@@ -49,21 +53,21 @@ export function endOfBudget(states: readonly Attempt[], goal: Goal): number {
   if (!awaitsSearch && states.some((s) => isComplete(s, states))) return 0;
   // with an error beyond the bound, no engine can say more than that the bound holds
   if (states.some((s) => s.beyond !== undefined) && states.some((s) => isBounded(s) && !isInexact(s))) return 0;
-  // what is undecided is more than states, in which alone walks find errors
+  // all states are checked; the open question is about more than states, so random walks cannot decide it
   if (states.some(hasSeenAll) && states.every((s) => !s.isRunning || onlyFindsViolations(s))) return 0;
   // an explicit search that has ended without a complete answer was a sample, or has stopped at the bound
   const searched = states.find((s) => coversStates(s) && !s.isRunning && isBounded(s));
   if (goal.hasTimeLimit && (searched === undefined || !isInexact(searched))) return Infinity;
   const bounded = states.find(coversBehaviours) ?? searched ?? lastToEnd(states);
   if (bounded === undefined || bounded.isRunning) return Infinity;
-  const least = goal.asksFor === "length" ? minNicety : minBeyondBound;
-  const rest = states.some(isBounded) && !awaitsSearch ? Math.max(least, bounded.seconds) : maxBeyondBound;
+  const minimum = goal.asksFor === "length" ? minExtraWork : minBeyondBound;
+  const rest = states.some(isBounded) && !awaitsSearch ? Math.max(minimum, bounded.seconds) : maxBeyondBound;
   return bounded.seconds + Math.min(maxBeyondBound, rest);
 }
 
-/** The end of a run that has a counterexample. */
+/** Returns when a run that has found a counterexample ends. */
 function endOfShortening(states: readonly Attempt[], goal: Goal): number {
-  const { minNicety, maxShortening } = tuning.check;
+  const { minExtraWork, maxShortening } = tuning.check;
   const violations = violationsIn(states);
   const first = Math.min(...violations.map((v) => v.seconds));
   const isBoundOpen = depthOf(states) < goal.length;
@@ -73,7 +77,7 @@ function endOfShortening(states: readonly Attempt[], goal: Goal): number {
   const isAsked = goal.asksFor !== "all" && isBoundOpen && states.some((s) => s.isThorough && s.isRunning);
   return (
     first +
-    (isAsked || violations.some(isMinimizing) ? maxShortening : Math.min(maxShortening, Math.max(minNicety, first)))
+    (isAsked || violations.some(isMinimizing) ? maxShortening : Math.min(maxShortening, Math.max(minExtraWork, first)))
   );
 }
 
@@ -88,8 +92,10 @@ export const isMinimizing = (state: Attempt): boolean =>
 export const findsMoreErrors = (state: Pick<Attempt, "engine">, { maxErrors }: Pick<Goal, "maxErrors">): boolean =>
   maxErrors > 1 && traits[state.engine].honours.includes("maxErrors") && !onlyFindsViolations(state);
 
-/** The second until which the progress of a strategy keeps an undecided run going; `end`: that of its budget. */
-function patienceFor(state: Attempt, end: number): number {
+/**
+ * Returns the second up to which a strategy's progress extends an undecided run. `end` is the end of the plain budget.
+ */
+function extensionFor(state: Attempt, end: number): number {
   const { maxGuided, proof, uncertain } = tuning.check.patience;
   if (!state.isRunning) return 0;
   if (isGrowing(state)) return maxGuided;
@@ -103,11 +109,13 @@ function patienceFor(state: Attempt, end: number): number {
   const { trend, seconds } = state.forecast;
   const { fits, until } = tuning.check.patience[trend];
   if (seconds > fits) return 0;
-  // so many levels that still grow come from counters, which are more often unbounded than not
+  // growth over so many levels comes from counters, which are usually unbounded
   return trend === "growing" && state.depth > tuning.forecast.steadyLevels ? uncertain * end : until;
 }
 
-/** The strategy that ended last, once only those are left that never end by themselves. */
+/**
+ * Returns the strategy that ended last, or undefined while any is running, except those that never end by themselves.
+ */
 function lastToEnd(states: readonly Attempt[]): Attempt | undefined {
   const others = states.filter((s) => !onlyFindsViolations(s));
   return others.some((s) => s.isRunning) ? undefined : others.sort((a, b) => a.seconds - b.seconds).at(-1);
@@ -119,12 +127,14 @@ function needsExplicitSearch(states: readonly Attempt[]): boolean {
   return isOpen && states.some((s) => coversStates(s) && s.isRunning);
 }
 
-/** Whether the engine has found no error in any reachable state, and cannot decide something besides. */
+/** Whether the engine found no error in any reachable state, but cannot decide some other property. */
 export const hasSeenAll = ({ answer }: Attempt): boolean =>
   answer?.verdict.kind === "unknown" && answer.verdict.otherwise === "no error";
 
-/** Whether the engine knows all reachable states. A VIEW hides some from the explicit search; the bounded search looks at
- *  them. */
+/**
+ * Whether the engine's answer covers all reachable states. A VIEW hides some from the explicit search, so its answer
+ * does not count while the bounded search, which sees them, is running.
+ */
 function isComplete({ answer }: Attempt, states: readonly Attempt[]): boolean {
   if (answer === null || strengthOf(answer.verdict) !== "complete") return false;
   const { verdict } = answer;

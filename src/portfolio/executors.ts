@@ -14,12 +14,14 @@ import type { PlainOptions } from "./options.ts";
 export interface Request<Name extends string = string> {
   readonly strategy: Strategy<Name>;
   readonly options: PlainOptions;
-  /** The processors that it occupies; default 1. */
+  /** The number of processors that it occupies; default 1. */
   readonly threads?: number;
   /** The limit of its worker's heap, if not the executor's. */
   readonly megabytes?: number;
-  /** "first": keep its worker, in case it is restarted. "again": its last start has ended by itself, so the worker is as
-   *  warm in every run, and can be reused without a change to the counted work. */
+  /**
+   * "first": keep the worker for a possible restart. "again": reuse that worker. The previous start must have ended by
+   * itself, so that the worker is equally warm in every run and the counted work stays deterministic.
+   */
   readonly start?: "first" | "again";
 }
 
@@ -46,7 +48,7 @@ export function bodyOf({ model, problem, run }: Subject, { strategy, options }: 
     );
 }
 
-/** Runs strategies in this thread, by turns. */
+/** Returns an executor that interleaves strategies in this thread. */
 export function inlineExecutor(subject: Subject): StrategyExecutor {
   return (request, listener) => runInline(bodyOf(subject, request), listener, subject.run.budget.signal);
 }
@@ -58,7 +60,7 @@ export interface WorkerRequest {
   readonly options: PlainOptions;
 }
 
-/** The last event of a worker that has died. */
+/** Builds the final event for a worker that has died. */
 const deathEvent = (failure: "memory" | "bug", message: string): StrategyEvent => ({
   kind: "failure",
   failure,
@@ -74,7 +76,7 @@ export function workerExecutor(model: ModelCopy, megabytes: number): StrategyExe
     const emit = (event: StrategyEvent, at?: number): void => {
       if (!("answer" in event)) return listener.emit(event, at);
       if (model.environment !== undefined) withholdEnvironment(model.environment);
-      // load decides which inline task has the thread when a message arrives
+      // not counted: which inline task is running when a message arrives depends on the load
       listener.emit({ kind: event.kind, answer: uncounted(() => revived(event.answer)) }, at);
     };
     if (start !== "again") void kept.get(name)?.end();

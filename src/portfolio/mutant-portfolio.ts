@@ -20,8 +20,10 @@ export interface MutantOptions extends Options {
   readonly workSeconds: number;
 }
 
-/** Runs the strategies of `check` on a mutant in this thread, on a counted budget and until any counterexample. A
- *  survivor's steps are then compared with the original's, for `details.isEquivalent`. */
+/**
+ * Runs the strategies of `check` on a mutant in this thread, until the first counterexample or the end of the work
+ * budget. If the mutant survives, its steps are compared with the original's, for `details.isEquivalent`.
+ */
 export async function checkMutant(model: Model, options: MutantOptions): Promise<Checked> {
   const worked = workwatch();
   const answer = await decide(model, options);

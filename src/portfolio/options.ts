@@ -9,12 +9,14 @@ import type { CheckpointEvent } from "../engines/bfs/disk/storage.ts";
 import type { StepProgress } from "../eval/verdict/report.ts";
 import type { StartEngine } from "./remote-executor.ts";
 
-/** Everything that a caller can ask of a command. It is passed whole from the client to the code that honours an option,
- *  which also applies the default. A command ignores the options of other commands. */
+/**
+ * The options of all commands. They are passed whole from the client to the code that honours an option, which also
+ * applies its default. A command ignores the options of other commands.
+ */
 export interface Options extends PlainOptions {
   /** Cancels the run, which then returns its partial result. */
   readonly signal?: AbortSignal;
-  /** Called where an engine computes for long without a pause: a chance to abort `signal`. */
+  /** Called during long synchronous computations, as a chance to abort `signal`. */
   readonly poll?: () => void;
   /** Called after each step, and periodically during a long one. */
   readonly onProgress?: (progress: StepProgress) => void;
@@ -35,7 +37,7 @@ export interface Options extends PlainOptions {
   readonly onCheckpoint?: (event: CheckpointEvent) => void;
   /** Also starts each engine of `check` elsewhere, such as on other machines; the stronger result counts. */
   readonly elsewhere?: StartEngine;
-  /** Resolves when this machine has time for the engines. Default: at once. */
+  /** Resolves when this machine is free to run the engines. Default: they start at once. */
   readonly turn?: Promise<void>;
 }
 
@@ -154,7 +156,7 @@ export interface PlainOptions {
 
   /** Set by `talus apalache`, where values are typed: an undefined condition or integer may be any. Default false. */
   readonly choosesUndefined?: boolean;
-  /** Set by `talus apalache`: the bounded search takes so many runs, with one random action for each step. */
+  /** Set by `talus apalache`: the number of symbolic runs of the bounded search, each with a random action per step. */
   readonly symbolicRuns?: number;
   /** Set by `talus apalache`: false if the bounded search closes a lasso only by a step of Next. Default true. */
   readonly stutters?: boolean;

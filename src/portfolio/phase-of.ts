@@ -7,7 +7,10 @@ import { coversBehaviours, coversStates } from "./traits.ts";
 /** A row of `tuning.check.weights`, which says what each phase is for. */
 export type Phase = keyof typeof tuning.check.weights;
 
-/** Returns the phase of `check` after so many seconds of the schedule: effort follows progress. */
+/**
+ * Returns the phase of `check` at this second of the schedule. The phases shift effort to the strategies that make
+ * progress.
+ */
 export function phaseOf(attempts: readonly Attempt[], goal: Goal, seconds: number): Phase {
   const { equalFor, forecastAfter, farBehind, lead, guidedAfter, patience } = tuning.check;
   const violations = violationsIn(attempts);
@@ -34,8 +37,10 @@ export function phaseOf(attempts: readonly Attempt[], goal: Goal, seconds: numbe
   return isHopeless || (isGuided && seconds >= guidedAfter) ? "hopeless" : "searching";
 }
 
-/** Returns the processors whose work a round waits for. Where one strategy is to finish soon, its result must not wait
- *  until the others have used the processors that it leaves; they run ahead on those. */
+/**
+ * Returns the number of processors whose work a round waits for. If one strategy is about to finish, its result must
+ * not be delayed by the work of the others on the remaining processors; they run ahead on those.
+ */
 export function processorsIn(phase: Phase, attempts: readonly Attempt[]): number {
   if (phase !== "converging" && phase !== "minimizing" && phase !== "shortening") return Infinity;
   const weights = attempts
@@ -49,8 +54,10 @@ export function processorsIn(phase: Phase, attempts: readonly Attempt[]): number
 export const explicitThreads = (attempts: readonly Attempt[]): number =>
   attempts.find(coversStates)?.forecast?.threads ?? 1;
 
-/** Returns the second at which each strategy starts, from the trial of the explicit search. Each start costs about a
- *  second of cold code, so the likely winners go first. */
+/**
+ * Returns the second at which each strategy starts, given the trial run of the explicit search. Each start costs about
+ * a second of JIT warm-up, so the likely winners go first.
+ */
 export function delaysAfter(trial: Attempt | undefined, wasTried: boolean): Readonly<Record<EngineName, number>> {
   const { delays, lead } = tuning.check;
   if (trial === undefined) return delays.hopeless;
@@ -62,12 +69,17 @@ export function delaysAfter(trial: Attempt | undefined, wasTried: boolean): Read
     : delays.open;
 }
 
-/** Whether the explicit search has far too many states, or levels that have long been steady. */
+/**
+ * Whether the explicit search is unlikely to finish: it has far too many states, or its levels have long kept their
+ * size.
+ */
 const hasNoEnd = ({ forecast, depth }: Attempt): boolean =>
   forecast === null ? depth > tuning.forecast.steadyLevels : forecast.seconds > tuning.check.hopeless;
 
-/** Forecasts the work seconds until a search has done `length` steps, if the cost of a step keeps growing at its recent
- *  rate. `Infinity`: too few steps to tell. */
+/**
+ * Forecasts the work seconds until a search reaches `length` steps, assuming that the cost per step keeps growing at
+ * its recent rate. Returns `Infinity` if there are too few steps to tell.
+ */
 function workTo(length: number, { finished, isRunning }: Attempt): number {
   const last = finished.length - 1;
   if (last >= length) return 0;

@@ -30,9 +30,11 @@ const specialNames: readonly SpecialOption[] = [
 export const givenOptions = (options: Options): readonly SpecialOption[] =>
   specialNames.filter((name) => options[name] !== undefined && options[name] !== special[name].standard);
 
-/** Returns the engines that `check` runs, in the order of the table unless the user lists them. A chosen solver or a
- *  profile is about the bounded search, whose answer the others would pre-empt, so it runs alone, with W732. An option
- *  that the engines do not honour gets W733. */
+/**
+ * Returns the engines that `check` runs, in table order unless the user lists them. `--solver` and `--profile` concern
+ * the bounded search, which the other engines might pre-empt, so it then runs alone, with W732. An option that none of
+ * the engines honours gets W733.
+ */
 export function chooseEngines(options: Options): {
   readonly names: readonly EngineName[];
   readonly warnings: readonly Diagnostic[];
@@ -54,24 +56,28 @@ export function chooseEngines(options: Options): {
   };
 }
 
-/** A profile is of one engine alone, and the counterexamples of one answer all come from one engine. */
+/**
+ * Whether an engine honours an option. In a portfolio none honours `profile`, which measures a single engine, and only
+ * one honours `maxErrors`, since all counterexamples of an answer come from the same engine.
+ */
 function honours(engine: EngineName, option: SpecialOption, isInPortfolio: boolean): boolean {
   if (isInPortfolio && option === "profile") return false;
   if (isInPortfolio && option === "maxErrors") return findsMoreErrors({ engine }, { maxErrors: Infinity });
   return traits[engine].honours.includes(option);
 }
 
-/** Returns the length beyond which an error is only a warning; undefined for none. */
+/** Returns the length beyond which an error is only a warning, or undefined if errors at any depth count. */
 export const boundOf = ({ length, beyondLength = false }: Options): number | undefined =>
   beyondLength ? undefined : length;
 
+/** Collects the options that determine when `check` ends. */
 export function goalOf(options: Options): Goal {
   const { length = defaultLength, maxErrors = 1, timeoutSeconds, waitsForSearch } = options;
   const asksFor = boundOf(options) !== undefined ? "length" : length === defaultLength ? "all" : "beyond";
   return { length, asksFor, hasTimeLimit: timeoutSeconds !== undefined, maxErrors, waitsForSearch };
 }
 
-/** Returns the threads that a strategy starts with, of so many in all. */
+/** Returns how many of the `workers` threads a strategy starts with. */
 export function threadsOf(engine: EngineName, options: Options, workers: number): number {
   const { threads } = traits[engine];
   if (threads === "elastic") return workers;
@@ -80,8 +86,10 @@ export function threadsOf(engine: EngineName, options: Options, workers: number)
     : Math.max(1, Math.floor(threads * workers));
 }
 
-/** Returns the options of a strategy in a portfolio: all of the run's, but for those that it does not honour and those
- *  that the portfolio applies itself. Walks go on for as long as the run. */
+/**
+ * Returns the options of a strategy in a portfolio: those of the run, without the ones that it does not honour or that
+ * the portfolio applies itself. Random walks continue until the run ends.
+ */
 export function optionsOf(engine: EngineName, options: Options, workers: number): PlainOptions {
   const ignored = specialNames.filter((option) => !honours(engine, option, true));
   // without the bounded search, nothing else would end the run at the bound

@@ -6,11 +6,13 @@ import type { Request, StrategyExecutor } from "./executors.ts";
 import { isLast, type StrategyEvent } from "./strategy.ts";
 import { vetoProofs } from "./veto-proofs.ts";
 
-/** The decisions of a portfolio. They may read the attempts and the time of the schedule, and never a clock. */
+/**
+ * The scheduling decisions of a portfolio. They may read the attempts and the time of the schedule, but never a clock.
+ */
 export interface Policy<Name extends string> {
   /** Returns the second of the schedule at which the run is over: 0 for now, `Infinity` for not yet. */
   readonly endsAt: (portfolio: Portfolio<Name>) => number;
-  /** Returns the present weight of a strategy. */
+  /** Returns the current weight of a strategy. */
   readonly weight: (portfolio: Portfolio<Name>, name: Name) => number;
   /** Returns the threads that an elastic strategy can use now; undefined for one that keeps those of its options. */
   readonly elasticThreads?: (portfolio: Portfolio<Name>, name: Name) => number | undefined;
@@ -22,7 +24,7 @@ export interface Policy<Name extends string> {
   readonly react: (portfolio: Portfolio<Name>, attempt: Attempt<Name>, event: StrategyEvent) => void;
 }
 
-/** Strategies under one scheduler, with what each has found so far. */
+/** Runs strategies under one scheduler, and records what each has found so far. */
 export class Portfolio<Name extends string> {
   readonly #scheduler: Scheduler<StrategyEvent>;
   readonly #executor: StrategyExecutor<Name>;
@@ -37,7 +39,7 @@ export class Portfolio<Name extends string> {
     this.#policy = policy;
   }
 
-  /** In the order in which the strategies were added, after `vetoProofs`. */
+  /** The attempts in the order in which their strategies were added, with `vetoProofs` applied. */
   get attempts(): readonly Attempt<Name>[] {
     return vetoProofs([...this.#attempts.values()]);
   }
@@ -46,7 +48,10 @@ export class Portfolio<Name extends string> {
     return this.#scheduler.seconds;
   }
 
-  /** Schedules a strategy after so many seconds. `attempt`: what is known of it, from an earlier start or from the model. */
+  /**
+   * Schedules a strategy to start after `delay` seconds. `attempt` is its initial state, such as that of an earlier
+   * start.
+   */
   add(request: Request<Name>, delay: number, attempt = bareAttempt(request.strategy.name)): void {
     const { strategy } = request;
     const elasticThreads = (): number | undefined => this.#policy.elasticThreads?.(this, strategy.name);

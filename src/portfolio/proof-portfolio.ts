@@ -20,11 +20,11 @@ export interface ProofRequest extends Request {
 }
 
 export interface ProofPortfolioOptions {
-  /** The first is the main strategy: where nothing is decided, its reason or its failure is that of the run. */
+  /** The first is the main strategy. If nothing is decided, the run reports its reason or its failure. */
   readonly requests: readonly ProofRequest[];
   /** The strategy that gets a worker, if the model can be copied. The others share this thread, and its parser. */
   readonly inWorker?: string | undefined;
-  /** Takes each complete search and each proof, while a better result is still being sought. */
+  /** Called with each complete search result and each proof, while the run still looks for a better one. */
   readonly onKnown?: ((report: ProofResult) => void) | undefined;
 }
 
@@ -48,7 +48,7 @@ export async function runProofPortfolio(subject: Subject, options: ProofPortfoli
         if (!isErrorReachable) portfolio.cancel(traceByWalks.name);
         else if (!portfolio.attempts.some((a) => a.engine === traceByWalks.name && a.isRunning))
           portfolio.add({ strategy: traceByWalks, options: { seed: requests[0].options.seed } }, 0);
-        // the veto also replaces a success that was passed on before it
+        // the veto also withdraws a success that was already reported
         if (isErrorReachable) onKnown?.(unfinished("incomplete"));
         return run.reporter.step({ ...event.progress, isErrorReachable });
       }
@@ -62,7 +62,7 @@ export async function runProofPortfolio(subject: Subject, options: ProofPortfoli
       }
       // Houdini would not shorten an invariant, and guards need the finite domains that IC3 has failed to find.
       for (const other of portfolio.attempts)
-        if (isDecided(attempt) ? triesStated(other) : proofTraits(other.engine).domains === "needs")
+        if (isDecided(attempt) ? usesSpecPredicates(other) : proofTraits(other.engine).domains === "needs")
           portfolio.cancel(other.engine);
     },
   };
@@ -74,29 +74,37 @@ export async function runProofPortfolio(subject: Subject, options: ProofPortfoli
 function weightOf({ name, weight }: ProofStrategy, attempts: readonly Attempt<string>[]): number {
   const { domains, candidates } = proofTraits(name);
   if (domains === "needs" && attempts[0].progress?.hasOpenDomains === true) return tuning.prove.idleGuards;
-  // an invariant in the spec's own words reads better than a mined one
-  if (candidates === "mined" && attempts.some((a) => triesStated(a) && a.isRunning && a.answer === null)) return 1;
+  // an invariant made of the spec's own predicates is more readable than a mined one
+  if (candidates === "mined" && attempts.some((a) => usesSpecPredicates(a) && a.isRunning && a.answer === null))
+    return 1;
   return attempts.some((a) => a.engine === name && a.answer !== null) ? Math.min(1, weight) : weight;
 }
 
-const triesStated = ({ engine }: Attempt<string>): boolean => proofTraits(engine).candidates === "stated";
+const usesSpecPredicates = ({ engine }: Attempt<string>): boolean => proofTraits(engine).candidates === "stated";
 
 /** Whether IC3 has met unbounded values, which the random walks of `hasWideIntegers` can miss. */
 const isUnbounded = ({ answer }: Attempt<string>): boolean =>
   answer?.verdict.kind === "unknown" && answer.verdict.isUnbounded === true;
 
-/** A complete search is an answer, but `prove` goes on for an invariant. */
+/**
+ * Whether a strategy has ended with a proof or an error. A complete search does not count: `prove` still wants an
+ * invariant.
+ */
 const isDecided = ({ answer, isRunning }: Attempt<string>): boolean =>
   answer !== null && !isRunning && answer.verdict.kind !== "unknown" && answer.verdict.kind !== "holds";
 
-/** A proof ends the run, unless it is hard to read and another strategy may find a better one: the smaller model one for
- *  any size, or the guards a shorter one than the main strategy's. */
+/**
+ * Returns the second at which `prove` ends. A proof ends the run, unless its invariant is hard to read and another
+ * strategy may improve on it: `smaller` with a proof for any size, or `guards` with a shorter invariant.
+ */
 function endOfProof(attempts: readonly Attempt<string>[]): number {
   const [main, ...others] = attempts;
   if (main.failure !== null || attempts.some(isRefuted)) return 0;
   const decided = attempts.filter(isDecided);
   if (decided.length === 0) {
-    const isHoudiniLast = attempts.every((a) => !a.isRunning || (a !== main && triesStated(a) && a.answer === null));
+    const isHoudiniLast = attempts.every(
+      (a) => !a.isRunning || (a !== main && usesSpecPredicates(a) && a.answer === null),
+    );
     return isHoudiniLast ? Math.max(...attempts.map((a) => a.seconds)) + tuning.prove.houdiniAlone : Infinity;
   }
   const { readableClauses, hopelessClauses, minWait, shorterWait, generalWait } = tuning.prove;
@@ -124,7 +132,7 @@ function bestProof(attempts: readonly Attempt<string>[], { run }: Subject): Proo
     main.failure ?? (best === undefined ? attempts.find((a) => a.failure?.failure === "bug")?.failure : null);
   if (failure != null) throw failure.error ?? new InternalError(failure.message);
   const reason = run.budget.signal.aborted ? "interrupted" : "timeout";
-  // where it has run, its reason is better than that IC3 has no finite domains
+  // if mining has run, its reason for `unknown` says more than IC3's lack of finite domains
   const mined = attempts.find(
     (a) => proofTraits(a.engine).candidates === "mined" && a.answer?.engine != null && !main.isRunning,
   );

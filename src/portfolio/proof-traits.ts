@@ -11,11 +11,14 @@ export interface ProofTraits {
   readonly domains?: "infers" | "needs";
   /** Where its candidate lemmas come from: the invariants alone, all predicates of the spec, or templates. */
   readonly candidates?: "invariants" | "stated" | "mined";
-  /** How it may improve on a known proof: by one for any size, or by a shorter one. */
+  /** How it may improve a known proof: "size" with a proof for any size, "length" with a shorter invariant. */
   readonly improves?: "size" | "length";
-  /** Returns the threads of a worker of its own, of so many in all; 0 for none. Only one strategy gets a worker. */
+  /**
+   * Returns how many of the `workers` threads it gets in a worker of its own; 0 for no worker. Only one strategy gets
+   * one.
+   */
   readonly ownThreads?: (workers: number) => number;
-  /** With wide integers it starts at once, or with a head start. */
+  /** If the model has wide integers, it starts at once ("first") or with a head start ("sooner"). */
   readonly ifWide?: "first" | "sooner";
 }
 
@@ -35,5 +38,5 @@ const table: Readonly<Record<ProofEngineName, ProofTraits>> = {
 
 const byName: ReadonlyMap<string, ProofTraits> = new Map(Object.entries(table));
 
-/** Returns the traits of a strategy; none for one that is added during a run. */
+/** Returns the traits of a strategy. One that is added during a run has none. */
 export const proofTraits = (name: string): ProofTraits => byName.get(name) ?? {};

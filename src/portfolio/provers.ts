@@ -9,7 +9,7 @@ import type { Templates } from "./proof/integers/invariant-search.ts";
 import { noProof } from "./result.ts";
 import type { Task } from "./strategy.ts";
 
-/** The code of each strategy of `prove`. Null: it does not apply, or has found no proof. */
+/** The implementation of each strategy of `prove`. It returns null if it does not apply or finds no proof. */
 export const provers: Readonly<Record<ProofEngineName, (task: Task) => Promise<ProofResult | null>>> = {
   /** IC3 over the state bits. Only this one is profiled, since a profile is of one program. */
   ic3: ({ model, problem, options, run, onPartial }) =>
@@ -30,7 +30,10 @@ export const provers: Readonly<Record<ProofEngineName, (task: Task) => Promise<P
     onPartial(noProof); // its weight drops from here on
     return proveWithGuards(model, problem(), options, quietly(run), lemmas);
   },
-  /** The other three on a model with smaller constants, whose progress is not that of this model. */
+  /**
+   * The three strategies above, on a model with smaller constants. Its progress is not reported, since it concerns
+   * another model.
+   */
   smaller: ({ model, problem, options, run }) => {
     const reporter = { ...run.reporter, step: silentReporter.step };
     return proveSmaller(model, problem(), options, { ...run, reporter }, options.workers ?? 1);
@@ -39,16 +42,20 @@ export const provers: Readonly<Record<ProofEngineName, (task: Task) => Promise<P
   mining: (task) => overIntegers(task, [0, 1, 2]),
   /** Spacer with only a type invariant. */
   spacer: (task) => overIntegers(task, ["types"]),
-  /** The invariants as they are written, with types where they state none. */
+  /** Tests whether the invariants are inductive as written, adding types if they state none. */
   inductive: async ({ model, problem, options, run }) => {
-    const { proveAsWritten } = await import("./proof/prove-as-written.ts"); // with the parser
+    // loaded on demand, since it needs the parser
+    const { proveAsWritten } = await import("./proof/prove-as-written.ts");
     return proveAsWritten(model, problem(), engineOptions(model, problem(), options, quietly(run)));
   },
 };
 
 const refuted: StepProgress = { depth: 0, seconds: 0, terms: 0, hasRefutedCandidates: true };
 
-/** Unless the user has named the strategy, it runs only where integers are wide, so that finite models do not load Z3. */
+/**
+ * Runs the strategies for unbounded integers. Unless the user chose them, they run only if integers are wide, so that
+ * finite models do not load Z3.
+ */
 async function overIntegers(
   { model, problem, options, run }: Task,
   stages: readonly Templates[],

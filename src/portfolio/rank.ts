@@ -5,7 +5,7 @@ import type { Result } from "../eval/verdict/result.ts";
 
 const strengths = ["violated", "complete", "bounded", "unknown"] as const;
 
-/** How much a verdict says, strongest first. */
+/** The strength of a verdict, strongest first. */
 export type Strength = (typeof strengths)[number];
 
 export function strengthOf(verdict: Verdict): Strength {
@@ -22,14 +22,14 @@ export function strengthOf(verdict: Verdict): Strength {
   }
 }
 
-/** Returns the steps of a counterexample, with the one that closes a loop; 0 for other verdicts. */
+/** Returns the number of steps of a counterexample, including the one that closes a loop; 0 for other verdicts. */
 export function traceLength(verdict: Verdict): number {
   if (!("trace" in verdict)) return 0;
   const { states, loop } = verdict.trace;
   return Math.max(0, loop === undefined ? states.length - 1 : states.length);
 }
 
-/** Returns the steps up to which there is no error; -1 for none. */
+/** Returns the depth up to which there is no error: `Infinity` for a complete verdict, -1 if nothing is known. */
 export function reach(verdict: Verdict): number {
   if (strengthOf(verdict) === "complete") return Infinity;
   return verdict.kind === "holds" || verdict.kind === "unknown" ? verdict.depth : -1;
@@ -43,16 +43,20 @@ export function skipsStates(verdict: Verdict): boolean {
   return verdict.sampled !== undefined || verdict.within?.some(({ kind }) => kind === "VIEW") === true;
 }
 
-/** The one ranking of results about the same model, as a comparator: the better one comes first. Sorting is stable, so
- *  ties go to the earlier row of the strategy table. */
+/**
+ * Compares results about the same model; the better one comes first. Sorting is stable, so ties go to the earlier row
+ * of the strategy table.
+ */
 export function compareResults(a: Result<Details>, b: Result<Details>): number {
   const [left, right] = [keyOf(a), keyOf(b)];
   const at = left.findIndex((key, i) => key !== right[i]);
   return at < 0 ? 0 : left[at] < right[at] ? -1 : 1;
 }
 
-/** Smaller is better: the stronger verdict, the shorter trace, safety before liveness, the exact search, the greater
- *  depth, fewer open obligations, more sets of any size, the shorter invariant. */
+/**
+ * Returns the sort key; smaller is better. In order: the stronger verdict, the shorter trace, safety before liveness,
+ * the exact search, the greater depth, fewer open obligations, more sets of any size, the shorter invariant.
+ */
 function keyOf({ verdict, details, obligations }: Result<Details>): readonly number[] {
   return [
     strengths.indexOf(strengthOf(verdict)),

@@ -9,7 +9,7 @@ export type StartEngine = (
   engine: EngineName,
   options: PlainOptions,
   emit: (event: StrategyEvent) => void,
-  /** Resolves when the local run has ended undecided, so that the strategy waits for this one alone. */
+  /** Resolves when the local run has ended undecided, so that only the remote one is still awaited. */
   awaited?: Promise<void>,
 ) => () => Promise<void>;
 
@@ -34,13 +34,15 @@ export function alsoRemote(local: StrategyExecutor<EngineName>, remote: StartEng
   };
 }
 
-/** A verdict, a rejected model, or a bug, which a result from elsewhere must not hide. */
+/**
+ * Whether an event is final for both runs: a verdict, a rejected model, or a bug, which the other result must not hide.
+ */
 function decides(event: LastEvent): boolean {
   if (event.kind === "failure") return event.failure === "bug";
   return strengthOf(event.answer.verdict) !== "unknown" || event.answer.verdict.kind === "error";
 }
 
-/** Lets no strategy work before `turn` resolves. */
+/** Wraps an executor so that no strategy starts working before `turn` resolves. */
 export function afterTurn(executor: StrategyExecutor, turn: Promise<void>): StrategyExecutor {
   return (request, listener) => {
     const running = executor(request, listener);

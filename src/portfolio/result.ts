@@ -19,11 +19,11 @@ export const noProof: Result = bareResult({
   detail: "this strategy found no proof",
 });
 
-/** The answer with values of this thread, from a copy that has come from another one. */
+/** Rebuilds the values in an answer that another thread has sent as a structured clone. */
 export function revived<R extends Result<Details>>(answer: R): R {
   const { certificate, induction, beyond } = answer.details;
   return {
-    ...mapVerdicts(answer, withTrace),
+    ...mapVerdicts(answer, reviveVerdict),
     details: {
       ...answer.details,
       ...(certificate === undefined
@@ -35,16 +35,19 @@ export function revived<R extends Result<Details>>(answer: R): R {
             },
           }),
       ...(beyond === undefined ? {} : { beyond: { ...beyond, trace: reviveTrace(beyond.trace) } }),
-      ...(induction === undefined ? {} : { induction: withTraces(induction) }),
+      ...(induction === undefined ? {} : { induction: reviveInduction(induction) }),
     },
   };
 }
 
-function withTraces(induction: Induction): Induction {
-  const obligations = induction.obligations.map((o) => ({ ...o, counterexamples: o.counterexamples.map(withTrace) }));
+function reviveInduction(induction: Induction): Induction {
+  const obligations = induction.obligations.map((o) => ({
+    ...o,
+    counterexamples: o.counterexamples.map(reviveVerdict),
+  }));
   return { ...induction, obligations };
 }
 
-function withTrace(verdict: Verdict): Verdict {
+function reviveVerdict(verdict: Verdict): Verdict {
   return "trace" in verdict ? { ...verdict, trace: reviveTrace(verdict.trace) } : verdict;
 }

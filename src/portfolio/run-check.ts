@@ -21,7 +21,7 @@ import { checkStrategies } from "./strategies.ts";
 import type { StrategyEvent } from "./strategy.ts";
 import { coversStates, traits } from "./traits.ts";
 
-/** The model of `check`, posed and copied for its workers. */
+/** The model of `check`, with its problem and a copy for workers. */
 export interface CheckSubject extends Subject {
   readonly posed: Posed;
   readonly copy: ModelCopy;
@@ -83,7 +83,10 @@ export async function runCheck(
   };
 }
 
-/** The explicit search needs no worker if a short trial in this thread finishes it. Null: there was no trial. */
+/**
+ * Runs the explicit search briefly in this thread; if that finishes it, it needs no worker. Returns null if there was
+ * no trial.
+ */
 async function tryExplicitSearch(
   subject: Subject,
   requests: readonly Request<EngineName>[],

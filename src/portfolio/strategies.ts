@@ -6,25 +6,25 @@ import type { ProofStrategy, Strategy, Task } from "./strategy.ts";
 
 /** The strategies of `check`. Their order decides between equally good results. */
 export const checkStrategies: readonly Strategy<EngineName>[] = [
-  ofCommand("bounded"),
-  ofCommand("explore"),
-  ofCommand("walks"),
-  ofCommand("proof"),
+  commandStrategy("bounded"),
+  commandStrategy("explore"),
+  commandStrategy("walks"),
+  commandStrategy("proof"),
 ];
 
 /** The strategies of `prove`, which together are the strategy "proof" of `check`. */
 export const proofStrategies: readonly ProofStrategy<ProofEngineName>[] = [
-  ofProof("ic3"),
-  ofProof("guards"),
-  ofProof("houdini"),
-  ofProof("smaller"),
-  ofProof("mining"),
-  ofProof("spacer"),
-  ofProof("inductive"),
+  proofStrategy("ic3"),
+  proofStrategy("guards"),
+  proofStrategy("houdini"),
+  proofStrategy("smaller"),
+  proofStrategy("mining"),
+  proofStrategy("spacer"),
+  proofStrategy("inductive"),
 ];
 
-/** The code of each strategy is loaded when it starts. */
-function ofCommand(name: EngineName): Strategy<EngineName> {
+/** Wraps a command as a strategy, whose code is loaded when it starts. */
+function commandStrategy(name: EngineName): Strategy<EngineName> {
   const run = ({ model, options, run: { budget, reporter }, onPartial }: Task): ReturnType<Strategy["run"]> =>
     engines[name](model, {
       ...options,
@@ -37,7 +37,7 @@ function ofCommand(name: EngineName): Strategy<EngineName> {
   return { name, run };
 }
 
-function ofProof(name: ProofEngineName): ProofStrategy<ProofEngineName> {
+function proofStrategy(name: ProofEngineName): ProofStrategy<ProofEngineName> {
   const run: Strategy["run"] = async (task) => (await (await import("./provers.ts")).provers[name](task)) ?? noProof;
   return { name, ...tuning.strategies[name], run };
 }

@@ -10,15 +10,15 @@ import type { PlainOptions } from "./options.ts";
 /** The input of a strategy. `run` has its own budget and reporter. */
 export interface Task {
   readonly model: Model;
-  /** Returns the problem of the model; a worker poses it only on demand. */
+  /** Returns the problem of the model. A worker builds it only on demand. */
   readonly problem: () => Problem;
   readonly options: PlainOptions;
   readonly run: Run;
-  /** Takes a result that the strategy goes on to improve. */
+  /** Called with a partial result, which the strategy then tries to improve. */
   readonly onPartial: (result: Result<Details>) => void;
 }
 
-/** Reductions and one engine: a row of the strategy table. */
+/** A row of the strategy table: an engine with the reductions that precede it. */
 export interface Strategy<Name extends string = string> {
   readonly name: Name;
   readonly run: (task: Task) => Promise<Result<Details>>;
@@ -28,18 +28,18 @@ export interface Strategy<Name extends string = string> {
 export interface ProofStrategy<Name extends string = string> extends Strategy<Name> {
   /** Seconds of the schedule before it starts. */
   readonly delay: number;
-  /** Its claim on the processors, relative to the others of its portfolio. */
+  /** Its share of the processors, relative to the other strategies of its portfolio. */
   readonly weight: number;
 }
 
-/** Why a strategy has no result. `error`: what it threw, if it did. */
+/** Why a strategy has no result. `error` is the exception, if it threw one. */
 export interface Failure {
   readonly failure: "memory" | "nesting" | "bug";
   readonly message: string;
   readonly error?: Error;
 }
 
-/** "bound" is a partial result. Nothing follows "answer" and "failure". */
+/** An event of a strategy. "bound" carries a partial result; "answer" and "failure" are final. */
 export type StrategyEvent =
   | { readonly kind: "progress"; readonly progress: StepProgress }
   | { readonly kind: "note"; readonly text: string }
@@ -51,7 +51,7 @@ export type LastEvent = Extract<StrategyEvent, { readonly kind: "answer" | "fail
 
 export const isLast = (event: StrategyEvent): event is LastEvent => event.kind === "answer" || event.kind === "failure";
 
-/** Turns all that a computation reports, returns or throws into events. Never rejects. */
+/** Turns everything that a computation reports, returns or throws into events. Never rejects. */
 export async function emitEvents(
   emit: (event: StrategyEvent) => void,
   compute: (reporter: Reporter, onPartial: Task["onPartial"]) => Promise<Result<Details>>,

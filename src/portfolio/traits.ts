@@ -8,15 +8,20 @@ export type SpecialOption = "maxErrors" | "view" | "solver" | "encoding" | "prof
 export interface Traits {
   /** The verdicts that it can reach. One that only finds violations never ends by itself. */
   readonly decides: readonly Strength[];
-  /** What it has covered after each step. "behaviours": all, with lassos, whatever the VIEW, and without enumerating
-   *  every choice. "states": those that no VIEW or hidden input merges. Null: it does not work step by step. */
+  /**
+   * What it has covered after each step. "behaviours": all behaviours, including lassos, regardless of VIEW, and
+   * without enumerating every choice. "states": all states, except those that a VIEW or a hidden input merges. Null: it
+   * does not work step by step.
+   */
   readonly covers: "behaviours" | "states" | null;
   readonly honours: readonly SpecialOption[];
-  /** It can be restarted below the length of a trace, to look for a shorter one. */
+  /** It can be restarted with a bound below the length of a trace, to look for a shorter one. */
   readonly shortens: boolean;
-  /** The part of the threads that it starts with, at least one. "elastic": as many as the scheduler grants it. */
+  /**
+   * The fraction of the threads that it starts with, at least one thread. "elastic": as many as the scheduler grants.
+   */
   readonly threads: number | "elastic";
-  /** Its part of the memory budget, as the limit of its heap. */
+  /** The fraction of the memory budget that limits its heap. */
   readonly heap: number;
 }
 

@@ -4,14 +4,14 @@ import { nextTurn } from "./next-turn.ts";
 import { tuning } from "./tuning.ts";
 import { currentAccount, ticksOf, ticksPerSecond } from "./work.ts";
 
-/** Returns a function that gives the work seconds of the calling task since now. */
+/** Starts a stopwatch for counted work. The result returns the work seconds that the calling task has done since. */
 export function workwatch(): () => number {
   const account = currentAccount();
   const start = ticksOf(account);
   return () => (ticksOf(account) - start) / ticksPerSecond;
 }
 
-/** Returns a function that is true once for each so many work seconds; by default, whenever a `checkpoint` is due. */
+/** Returns a function that is true once per `seconds` of counted work; by default, whenever a `checkpoint` is due. */
 export function every(seconds: number = tuning.scheduler.slice): () => boolean {
   const account = currentAccount();
   const worked = (): number => ticksOf(account) + account.mutedTicks;
@@ -28,18 +28,18 @@ export function every(seconds: number = tuning.scheduler.slice): () => boolean {
 export interface BudgetOptions {
   /** Wall-clock seconds from now. */
   readonly timeoutSeconds?: number | null;
-  /** For the states of a search. */
+  /** The memory for the states of a search. */
   readonly memoryBytes?: number;
   readonly signal?: AbortSignal;
-  /** Receives, without waiting, the messages that may abort the signal. */
+  /** Handles pending messages, which may abort the signal, without blocking. */
   readonly poll?: () => void;
 }
 
 /** The limits of a part of a run. An absent one is inherited; `signal` applies in addition to the parent's. */
 export interface Share extends Omit<BudgetOptions, "poll"> {
-  /** A fraction of the time that is left, instead of `timeoutSeconds`. */
+  /** A fraction of the remaining time; replaces `timeoutSeconds`. */
   readonly timeShare?: number;
-  /** Counted work of the calling task, from now on. */
+  /** A limit on the counted work of the calling task, from now on. */
   readonly workSeconds?: number;
 }
 
@@ -74,7 +74,7 @@ export class Budget {
     return new Budget({ signal, memoryBytes, poll: this.#poll }, deadline);
   }
 
-  /** Returns why it is spent, or null. The end of the counted work is an interruption. */
+  /** Returns why the budget is spent, or null. Running out of counted work counts as an interruption. */
   spent(): "interrupted" | "timeout" | null {
     return this.signal.aborted ? "interrupted" : this.deadline.expired() ? "timeout" : null;
   }
@@ -84,18 +84,18 @@ export class Budget {
     return (this.deadline.left() ?? Infinity) * 1000;
   }
 
-  /** Whether messages have waited for long enough, so that it is time to call `pause`. */
+  /** Whether enough work was done since the last time, so that `pause` should be called. */
   get due(): boolean {
     return this.#isPauseDue();
   }
 
-  /** Lets messages in, such as an interruption. */
+  /** Yields to the event loop, so that an interruption can arrive, and then checks the limits. */
   async pause(bytes: number): Promise<void> {
     await checkpoint(this.signal);
     this.check(bytes);
   }
 
-  /** The same where nothing can wait; it does nothing until it is due. */
+  /** Checks the limits in synchronous code, which cannot yield. Cheap: it does nothing until a check is due. */
   look(bytes: number): void {
     if (!this.#isLookDue()) return;
     this.#poll?.();
@@ -108,7 +108,7 @@ export class Budget {
   }
 }
 
-/** Returns a signal that is aborted with `signal`, or after so many work seconds of the calling task. */
+/** Returns a signal that is aborted with `signal`, or after the calling task has done `seconds` of work. */
 function signalAfterWork(signal: AbortSignal, seconds: number): AbortSignal {
   const { observers } = currentAccount();
   const worked = workwatch();
@@ -122,13 +122,16 @@ function signalAfterWork(signal: AbortSignal, seconds: number): AbortSignal {
   return linkedSignal(signal, spent.signal);
 }
 
-/** How the task of each signal gives way to the other tasks of its thread. */
+/** For the signal of each task, the function that yields to the other tasks of its thread. */
 const yielders = new WeakMap<AbortSignal, () => Promise<void>>();
 
-/** Node holds the sources of `AbortSignal.any` weakly, so a timeout that nothing else names would never fire. */
+/**
+ * Keeps source signals alive. Node holds those of `AbortSignal.any` weakly, so an unreferenced timeout would never
+ * fire.
+ */
 const sources = new WeakMap<AbortSignal, readonly AbortSignal[]>();
 
-/** `AbortSignal.any` for the signal of a task: `checkpoint` finds the task from the result too. */
+/** Like `AbortSignal.any`, but `checkpoint` can still find the task of `signal` from the result. */
 export function linkedSignal(signal: AbortSignal, other: AbortSignal, yielder = yielders.get(signal)): AbortSignal {
   const linked = AbortSignal.any([signal, other]);
   sources.set(linked, [signal, other]);
@@ -136,8 +139,10 @@ export function linkedSignal(signal: AbortSignal, other: AbortSignal, yielder = 
   return linked;
 }
 
-/** Lets messages and Ctrl-C in, and suspends the task of `signal` while others of its thread have their turn. Long
- *  computations await it at counted points, see `every`. */
+/**
+ * Yields to the event loop for messages and Ctrl-C, and suspends the task of `signal` while other tasks of its thread
+ * run. Long computations await it at intervals of counted work: see `every`.
+ */
 export function checkpoint(signal: AbortSignal | undefined): Promise<void> {
   return ((signal && yielders.get(signal)) ?? nextTurn)();
 }

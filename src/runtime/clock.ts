@@ -1,6 +1,6 @@
 import { timerMilliseconds } from "./timer-milliseconds.ts";
 
-/** Returns a function that gives the wall-clock seconds since now. For reports only: decisions use `workwatch`. */
+/** Starts a wall-clock stopwatch, in seconds. Use it only for reports: decisions use `workwatch`. */
 export function stopwatch(): () => number {
   const start = performance.now();
   return () => (performance.now() - start) / 1000;
@@ -18,7 +18,7 @@ export interface Deadline {
   readonly onExpiry: (action: () => void) => () => void;
 }
 
-/** Returns the deadline so many seconds from now; null: no limit. */
+/** Returns a deadline `seconds` from now, or one that never expires for null. */
 export function deadlineIn(seconds: number | null): Deadline {
   if (seconds === null) return { left: () => null, expired: () => false, onExpiry: () => () => {} };
   const elapsed = stopwatch();
@@ -42,11 +42,14 @@ export const epochMilliseconds = (): number => Date.now();
 /** Returns the start of this process, in milliseconds since 1970. */
 export const processStart = (): number => Date.now() - Math.round(performance.now());
 
-/** Returns a signal that is aborted after a part of the user's time limit; null: never. It keeps no process alive. */
+/**
+ * Returns a signal that is aborted after `seconds`, a part of the user's time limit; never for null. It does not keep
+ * the process alive.
+ */
 export const timeoutSignal = (seconds: number | null): AbortSignal =>
   seconds === null ? new AbortController().signal : AbortSignal.timeout(timerMilliseconds(Math.ceil(seconds * 1000)));
 
-/** Calls `action` at this interval until the returned function is called. It keeps no process alive. */
+/** Calls `action` at this interval until the returned function is called. It does not keep the process alive. */
 export function repeatEvery(seconds: number, action: () => void): () => void {
   const timer = setInterval(action, seconds * 1000);
   if (typeof timer === "object") timer.unref();

@@ -1,11 +1,13 @@
 import { writeSync } from "node:fs";
 import { deserialize, serialize } from "node:v8";
 
-// Structured clones in a byte stream, each behind its length.
+// Length-prefixed structured clones in a byte stream.
 const headerBytes = 4;
 
-/** Writes a message to a blocking pipe. On return it has left the process, so no later crash can lose it; a slow reader
- *  holds the writer back. */
+/**
+ * Writes a message to a blocking pipe. On return the message has left the process, so a later crash cannot lose it. A
+ * slow reader blocks the writer.
+ */
 export function writeFrame(pipe: number, message: unknown): void {
   const body = serialize(message);
   const frame = Buffer.concat([Buffer.alloc(headerBytes), body]);
@@ -13,7 +15,7 @@ export function writeFrame(pipe: number, message: unknown): void {
   for (let written = 0; written < frame.length; ) written += writeSync(pipe, frame, written);
 }
 
-/** Returns a function that takes the chunks of such a stream. An unfinished last frame is never delivered. */
+/** Returns a function that consumes the chunks of a stream, and calls `receive` for each complete frame. */
 export function frameReader<Message>(receive: (message: Message) => void): (chunk: Buffer) => void {
   let chunks: Buffer[] = [];
   let missing = headerBytes;

@@ -1,4 +1,4 @@
-/** What ends a search before it is done. */
+/** A limit that can end a search early. */
 export type Limit = "timeout" | "memory" | "interrupted";
 
 /** The `unknown` verdict of a search that a limit has ended. */
@@ -10,7 +10,7 @@ export interface CutShort {
   readonly detail: string;
 }
 
-/** Thrown where a limit is reached. */
+/** Thrown when a limit is reached. */
 export class LimitReached extends Error {
   readonly limit: Limit;
   constructor(limit: Limit) {
@@ -18,7 +18,7 @@ export class LimitReached extends Error {
     this.limit = limit;
   }
 
-  /** What is known then: nothing is wrong up to `depth` steps. */
+  /** Returns the `unknown` verdict of a search that found no error up to `depth` steps. */
   verdict(depth: number): CutShort {
     const detail = this.limit === "memory" ? "the memory for states" : "";
     return { kind: "unknown", depth, reason: this.limit, detail };

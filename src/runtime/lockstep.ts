@@ -5,13 +5,13 @@ import { currentAccount } from "./work.ts";
 /** An epoch is a millisecond of counted work. */
 export const epochsOf = (workSeconds: number): number => Math.floor(workSeconds * 1000);
 
-/** The epoch of a thread that does not run: no thread waits for it. */
+/** The epoch of a thread that is not running, so that no thread waits for it. */
 const absent = 2 ** 31 - 1;
 
-/** Milliseconds that a waiting thread blocks before it lets messages in. */
+/** Milliseconds that a waiting thread blocks before it yields to the event loop. */
 const maxBlock = 2;
 
-/** Returns the shared clocks of so many threads, of which only thread 0 runs. */
+/** Returns the shared clocks of `threads` threads. At first only thread 0 is running. */
 export const newClocks = (threads: number): Int32Array =>
   new Int32Array(new SharedArrayBuffer(4 * threads)).fill(absent, 1);
 

@@ -50,7 +50,9 @@ export function residentLimit(budget: number): () => number {
   return () => budget + overhead - reserve + z3 * Atomics.load(hasZ3, 0);
 }
 
-/** Raises `residentLimit` before Z3 is loaded: its memory is not part of the budget, and cannot be measured apart. */
+/**
+ * Raises `residentLimit` before Z3 is loaded. Z3's memory is not part of the budget, and cannot be measured separately.
+ */
 export function allowForZ3(): void {
   const hasZ3 = getEnvironmentData(z3Flag);
   if (hasZ3 instanceof Int32Array) Atomics.store(hasZ3, 0, 1);

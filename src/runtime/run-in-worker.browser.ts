@@ -29,7 +29,7 @@ export class TaskWorker<Event> {
     return { isInline: false, allow, stop };
   }
 
-  /** No worker outlives its task. */
+  /** Does nothing, since no web worker outlives its task. */
   async end(): Promise<void> {}
 }
 

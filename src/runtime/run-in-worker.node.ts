@@ -20,8 +20,10 @@ export class TaskWorker<Event> {
   #inbox: WorkerInbox<Event> | undefined;
   #isIdle = true;
 
-  /** Runs a task, from when it is first allowed to work. Stopping an unfinished one ends the thread; the next gets a new
-   *  one. Precondition: the task before has been stopped or has ended. */
+  /**
+   * Runs a task, starting at its first `allow`. Stopping an unfinished task ends the thread, and the next task gets a
+   * new one. Precondition: the previous task was stopped or has ended.
+   */
   run(task: WorkerTask<Event>, listener: Listener<Event>): Running {
     const inbox = new WorkerInbox(task, listener);
     const allow = (seconds: number, threads = 1): void => {
@@ -68,7 +70,7 @@ export class TaskWorker<Event> {
   }
 }
 
-/** The entry of a `TaskWorker`. */
+/** The entry point of the thread of a `TaskWorker`: runs `body` for each task. */
 export function serveTask<Data, Event>(body: WorkerBody<Data, Event>): void {
   const start: Start<Data> = workerData;
   const grant = new ThreadGrant(start.grant);
@@ -78,7 +80,8 @@ export function serveTask<Data, Event>(body: WorkerBody<Data, Event>): void {
       (emit) => body(data, emit),
       (message) => {
         parentPort?.postMessage(message);
-        // not sooner: a task that waits for nothing must end the thread, or its scheduler would wait forever
+        // listen only now: a listener would keep the thread of a stalled task alive, and its scheduler would wait
+        // forever
         if (message.kind === "ended") parentPort?.once("message", serve);
       },
       () => {

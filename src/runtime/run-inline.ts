@@ -6,8 +6,10 @@ import { Account, currentAccount, switchTo, ticksOf, ticksPerSecond } from "./wo
 /** A computation that reports by events, failures included: it never rejects. */
 export type Body<Event> = (emit: (event: Event) => void, signal: AbortSignal) => Promise<void>;
 
-/** Runs `body` in this thread, as a coroutine that is suspended at its first `checkpoint` beyond each allowance. It
- *  keeps the thread while it waits for anything else, such as Z3, so all work until it is suspended is its own. */
+/**
+ * Runs `body` in this thread as a coroutine, which is suspended at the first `checkpoint` after its allowance is used
+ * up. It keeps the thread while it awaits anything else, such as Z3, so all work until its suspension is its own.
+ */
 export function runInline<Event>(body: Body<Event>, listener: Listener<Event>, signal: AbortSignal): Running {
   const outer = currentAccount();
   const account = new Account(outer);

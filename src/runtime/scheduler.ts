@@ -9,14 +9,16 @@ export interface Entry<Event> {
   readonly delay: number;
   /** Whether it starts now, whatever its delay. */
   readonly isUrgent?: () => boolean;
-  /** Returns its claim on the processors, relative to the others; above 0. */
+  /** Returns its share of the processors, relative to the other tasks; must be positive. */
   readonly weight: () => number;
   /** Returns the threads that it can use; default 1. */
   readonly threads?: () => number;
-  /** It follows its `ThreadGrant`, and counts the work of all its threads. Otherwise it always occupies all of them, and
-   *  counts the work of one. */
+  /**
+   * True: it adapts to its `ThreadGrant`, and counts the work of all its threads. False: it always occupies all its
+   * threads, and counts the work of one.
+   */
   readonly isElastic?: boolean;
-  /** `at`: the work seconds after which the task emitted it. */
+  /** Receives an event that the task emitted after `at` work seconds. */
   readonly onEvent: (event: Event, at: number) => void;
 }
 
@@ -32,7 +34,7 @@ interface Task<Event> {
   readonly entry: Entry<Event>;
   readonly startsAt: number;
   running: Running | null;
-  /** Work seconds that it has reported, and that it owes by the end of the round. */
+  /** The work seconds that it has reported, and the total that it owes by the end of the round. */
   worked: number;
   owed: number;
   /** Its processors in this round. */
@@ -117,11 +119,11 @@ export class Scheduler<Event> {
     for (const task of all)
       if (task.running === null && (task.startsAt <= now || task.entry.isUrgent?.() === true)) this.#start(task);
     const inline = this.#started.filter((task) => task.running?.isInline);
-    const apart = this.#started.filter((task) => !task.running?.isInline);
-    owe(inline, 1);
+    const inWorkers = this.#started.filter((task) => !task.running?.isInline);
+    assignWork(inline, 1);
     // With one worker the schedule is that of two, at half the speed: the search is as thorough.
     const processors = Math.max(2, this.#options.workers) - Math.min(1, inline.length);
-    owe(apart, Math.min(processors, this.#options.processors?.() ?? Infinity));
+    assignWork(inWorkers, Math.min(processors, this.#options.processors?.() ?? Infinity));
   }
 
   #start(task: Task<Event>): void {
@@ -143,7 +145,7 @@ export class Scheduler<Event> {
     if (!task.running.isInline) task.owed = -tuning.scheduler.warmUp;
   }
 
-  /** Whether a task still owes work, or nothing but an event from elsewhere can end the run. */
+  /** Whether the round must wait: a task still owes work, or only a remote event can end the run. */
   #isWaiting(end: number): boolean {
     const isUncounted = (task: Task<Event>): boolean =>
       task.worked === Infinity && !task.hasEnded && task.pending.length === 0;
@@ -173,7 +175,7 @@ export class Scheduler<Event> {
     }
   }
 
-  /** Inline tasks end one after the other, beginning with the one that has the thread. */
+  /** Stops all tasks. Inline tasks are stopped one by one, starting with the one that holds the thread. */
   async #stopAll(): Promise<void> {
     const tasks = this.#started.toSorted((a, b) => Number(owesWork(b)) - Number(owesWork(a)));
     const all = [...tasks.flatMap((task) => task.running ?? []), ...this.#cancelled];
@@ -190,8 +192,11 @@ const threadsOf = <Event>({ entry }: Task<Event>): number => entry.threads?.() ?
 /** The work seconds that a task owes for each second of the schedule. */
 const paceOf = <Event>(task: Task<Event>): number => task.share / (task.entry.isElastic === true ? 1 : threadsOf(task));
 
-/** Divides one round of so many processors by weight. No task gets more than its threads; the others share its surplus. */
-function owe<Event>(tasks: readonly Task<Event>[], processors: number): void {
+/**
+ * Divides the work of one round on `processors` by weight. No task gets more than its threads; the others share its
+ * surplus.
+ */
+function assignWork<Event>(tasks: readonly Task<Event>[], processors: number): void {
   const weighed = tasks
     .map((task) => ({ task, weight: task.entry.weight(), threads: threadsOf(task) }))
     .sort((a, b) => b.weight / b.threads - a.weight / a.threads);

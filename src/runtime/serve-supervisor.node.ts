@@ -7,7 +7,7 @@ import { isOutOfMemory } from "./is-out-of-memory.ts";
 import type { ChildMessage, Crash, Ending, LeftoverMessage, WorkerStart } from "./supervised-messages.ts";
 import { dedicateThread } from "./trial.ts";
 
-/** The work's connection to `supervise`. */
+/** The connection from supervised work to the parent process that called `supervise`. */
 export interface Supervisor<Event> {
   /** An emitted event reaches the parent even if this process dies right afterwards. */
   readonly emit: (event: Event) => void;
@@ -42,9 +42,11 @@ export function serveSupervisor<Request, Event, Result>(
     .catch((error: unknown) => send(endingOf(error instanceof Error ? error : new Error(String(error)))));
 }
 
-/** Most runs last a second or two, and V8 spent a third of that optimizing code that was hardly used, Z3's too. A
- *  changed flag invalidates Node's built-in code cache, so it is set after the worker has booted. Later versions than
- *  Node 20 have other budgets. */
+/**
+ * Makes V8 optimize later. Most runs last a second or two, and V8 would spend a third of that optimizing code that is
+ * hardly used, including Z3's. Changing a flag invalidates Node's built-in code cache, so this runs after the worker
+ * has booted. Versions after Node 20 have different budgets.
+ */
 function delayOptimization(): void {
   if (process.versions.node.startsWith("20."))
     setFlagsFromString("--interrupt-budget=500000 --wasm-tiering-budget=50000000");

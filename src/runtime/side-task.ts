@@ -1,9 +1,9 @@
 import { workwatch } from "./budget.ts";
 import { runInline } from "./run-inline.ts";
 
-/** An optional computation that takes turns with the task that has created it. */
+/** An optional computation that is interleaved with the task that created it. */
 export interface SideTask<T> {
-  /** Runs it until it has used its share. Returns its result, or undefined if it needs more. Throws what it throws. */
+  /** Runs it until it has used its share. Returns its result, or undefined if it is unfinished. Rethrows its errors. */
   readonly advance: () => Promise<T | undefined>;
   /** Must be called at the end, so that it releases its solvers. */
   readonly stop: () => Promise<void>;

@@ -2,11 +2,11 @@ import { type MessagePort, type ResourceLimits, Worker } from "node:worker_threa
 import { workerFile } from "./worker-file.ts";
 
 export interface WorkerOptions {
-  /** Limit of the heap. Absent: that of Node. */
+  /** The heap limit. Default: Node's. */
   readonly megabytes?: number | undefined;
-  /** Keep the worker's standard output and error from the terminal, as Z3 writes there. Default false. */
+  /** Discard the worker's standard output and error, to which Z3 writes. Default false. */
   readonly isMuted?: boolean;
-  /** The ports within its data. */
+  /** The message ports inside `data`, which must be transferred. */
   readonly ports?: readonly MessagePort[];
 }
 

@@ -67,7 +67,7 @@ export async function supervise<Event, Result>(
   return ending;
 }
 
-/** Enough for V8's last words with their native stack. */
+/** Enough for V8's fatal error message with its native stack trace. */
 const maxErrorCharacters = 100_000;
 
 interface Child {
@@ -117,7 +117,7 @@ function namedDescriptors(): readonly number[] {
 }
 
 function send(child: ChildProcess, message: ParentMessage): void {
-  child.send(message, () => {}); // a child that cannot take it has died, which "close" reports
+  child.send(message, () => {}); // a child that cannot receive it has died, which "close" reports
 }
 
 /** Calls `cut` when the child has to be killed; returns a function that cancels that. */

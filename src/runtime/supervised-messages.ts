@@ -16,7 +16,7 @@ export interface Crash {
   readonly span?: Span | undefined;
 }
 
-/** Says that something outside the child exists, or is gone. */
+/** Reports that the child has created or released an external resource. */
 export interface LeftoverMessage {
   readonly kind: "leftover";
   readonly leftover: Leftover;

@@ -1,4 +1,4 @@
-/** Words of the shared memory: the threads that may work now, and the most that ever might. */
+/** Indices into the shared memory: the current number of granted threads, and its maximum so far. */
 const word = { now: 0, most: 1 } as const;
 
 /** The threads that a scheduler lets one task use. All threads of the task can read it. It changes with the load, so it may
@@ -20,7 +20,9 @@ export class ThreadGrant {
     return Atomics.load(this.memory, word.most);
   }
 
-  /** Returns whether the thread with this number may work; if not, it first blocks until a change, or for so long. */
+  /**
+   * Returns whether thread number `thread` may work. If not, it first blocks until the grant changes or the time is up.
+   */
   admits(thread: number, milliseconds = Infinity): boolean {
     const threads = Atomics.load(this.memory, word.now);
     if (thread >= threads) Atomics.wait(this.memory, word.now, threads, milliseconds);

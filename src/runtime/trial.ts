@@ -8,14 +8,16 @@ export function dedicateThread(): void {
   isDedicated = true;
 }
 
-/** The events of a trial, and whether they are all of the task's. */
+/** The events of a trial run, and whether the task finished within it. */
 export interface Trial<Event> {
   readonly events: readonly Event[];
   readonly isFinished: boolean;
 }
 
-/** Runs a task in this thread for so many work seconds, to save a small one the start of a worker. It is abandoned by an
- *  exception from `spend`, which would hit unrelated work too, so the result is null in a thread that is not dedicated. */
+/**
+ * Runs a task in this thread for `seconds` of work, so that a small task needs no worker. The task is abandoned by an
+ * exception from `spend`, which would also hit unrelated work, so this returns null unless the thread is dedicated.
+ */
 export async function trial<Event>(
   seconds: number,
   body: (emit: (event: Event) => void) => Promise<void>,

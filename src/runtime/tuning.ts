@@ -1,8 +1,8 @@
-// Every constant that divides effort, with its reason. Durations are work seconds (`work.ts`), not time on the clock.
+// The constants that divide effort, each with its reason. Durations are work seconds (`work.ts`), not wall-clock time.
 
 /** Ticks that each kind of work costs. */
 export const ticks = {
-  /** One call or loop iteration in the explicit evaluator's generated code, or one element of a set that it lists. */
+  /** One call or loop iteration in the explicit evaluator's generated code, or one enumerated element of a set. */
   explicitStep: 6,
   /** One element of a value that is built, compared or hashed. */
   element: 3,
@@ -76,7 +76,9 @@ export const tuning = {
 
   /** In megabytes. */
   memory: {
-    /** The default budget as a part of the machine or container: the rest is for Z3 and for other programs. */
+    /**
+     * The default budget, as a fraction of the machine's or container's memory. The rest is for Z3 and other programs.
+     */
     defaultShare: 0.6,
     /** Resident memory beyond the budget, as the guide states it: two Node processes, code, stacks, young objects. */
     overhead: 300,
@@ -84,7 +86,9 @@ export const tuning = {
     reserve: 120,
     /** Allowance for the embedded Z3: its compiled code and a few instances. More than that counts against the budget. */
     z3: 1024,
-    /** Fewer models are checked at a time rather than one with less: its process's overhead, and about 512 to work in. */
+    /**
+     * The minimum per process: its overhead and about 512 to work in. With less, fewer models are checked at a time.
+     */
     perProcess: 700,
     /** The smallest heap in which a worker can load the checker and a spec. */
     minHeap: 48,
@@ -92,7 +96,7 @@ export const tuning = {
     maxHeap: 8192,
   },
 
-  /** On the clock: these apply only after `--timeout` or Ctrl-C, or when memory runs out. */
+  /** Wall-clock limits. They apply only after `--timeout` or Ctrl-C, or when memory runs out. */
   supervisor: {
     /** Work that was asked to end has this long to do so with an answer of its own. */
     graceSeconds: 1.5,
@@ -126,7 +130,9 @@ export const tuning = {
      *  cold code costs about a millisecond for each, and one more for so many terms. */
     randomStates: 12,
     termsPerState: 1000,
-    /** Ticks for that: a fixed amount, and more for each term, so that large formulas get a few states too. */
+    /**
+     * Ticks for evaluating them: a fixed amount, and more for each term, so that large formulas get a few states too.
+     */
     formulaTicks: 400_000,
     ticksPerTerm: 150,
     /** Ticks of one explicit evaluation in a random state, where sets may be far denser than in any real one. */
@@ -142,16 +148,16 @@ export const tuning = {
   /** Between two progress reports of an engine: about the rate at which the status line is drawn. */
   progress: 0.1,
 
-  /** A search stays in one thread for this long: most models are done before another thread has started. */
+  /** A search stays single-threaded for this long: most models finish before another thread could start. */
   secondsAlone: 1,
 
   memo: {
     /** The table of one evaluator, in elements of values: some tens of megabytes. */
     size: 2 ** 20,
-    /** An entry itself; and the most that its keys count, since states mostly share them. */
+    /** The size charged for an entry itself, and the maximum charged for its keys, which states mostly share. */
     entrySize: 32,
     maxKeySize: 256,
-    /** Lookups after which a memo must have paid, and the evaluations of its first pause. */
+    /** The lookups after which a memo must have paid off, and the evaluations for which it is first disabled if not. */
     trial: 512,
     firstPause: 2048,
     /** Ticks that hits must save for each lookup and each miss. The loops of invariants are faster than they are counted. */
@@ -171,9 +177,9 @@ export const tuning = {
   },
 
   forecast: {
-    /** The part of all levels that is averaged in one window. */
+    /** The fraction of all levels that is averaged in one window. */
     window: 1 / 6,
-    /** Windows whose sizes differ by less than this part count as equal. */
+    /** Windows whose sizes differ by less than this fraction count as equal. */
     tolerance: 0.05,
     /** Finite models have plateaus too, but rarely one that is still flat at this depth. */
     steadyLevels: 200,
@@ -184,20 +190,24 @@ export const tuning = {
   },
 
   disk: {
-    /** Of the memory budget: the fingerprint table, the index of its file, the queue with the predecessors, and one
-     *  round. The rest is for the heaps. */
+    /**
+     * Fractions of the memory budget for the fingerprint table, the index of its file, the queue with the predecessors,
+     * and one round. The rest is for the heaps.
+     */
     shares: { table: 1 / 2, index: 1 / 8, queue: 1 / 8, round: 1 / 32 },
     /** Bytes of the budget for each value in a thread's dictionary: a typical one takes an eighth of that on the heap. */
     budgetPerValue: 2048,
-    /** Of queued states for each thread in a round: over 60 batches, so the wait for the last one costs little. */
+    /** Bytes of queued states per thread and round: over 60 batches, so the wait for the last one costs little. */
     roundBytes: 2 ** 20,
     /** A queue file is read whole. */
     fileBytes: 2 ** 22,
-    /** The default limit as a part of the free space: an infinite model must not fill the disk. */
+    /** The default limit, as a fraction of the free space: an infinite model must not fill the disk. */
     defaultShare: 0.5,
-    /** On the clock. A checkpoint writes only the states since the last one, so it can be more frequent than TLC's. */
+    /**
+     * Wall-clock time. A checkpoint writes only the states since the last one, so it can be more frequent than TLC's.
+     */
     checkpointSeconds: 600,
-    /** On the clock: replaces the supervisor's grace period, so that gigabytes can be synced after Ctrl-C. */
+    /** Wall-clock time. It replaces the supervisor's grace period, so that gigabytes can be synced after Ctrl-C. */
     graceSeconds: 300,
     /** Scheduler slices in which a state may finish after Ctrl-C; a longer one loses the work since the last checkpoint. */
     slicesToFinish: 100,
@@ -206,9 +216,9 @@ export const tuning = {
   bounded: {
     /** The limits of NOTE(unwinding), doubled from search to search. Nested quantifiers cost a power of the limit. */
     unwinding: { first: 4, last: 64 },
-    /** Alternatives of a choice that exclude each other pair by pair: the number of clauses is quadratic. */
+    /** The most alternatives of a choice that get pairwise exclusion clauses, whose number is quadratic. */
     maxExclusive: 40,
-    /** A query about the last steps alone; an inductive one rarely needs more. */
+    /** Conflicts for a query about the last steps alone; an inductive one rarely needs more. */
     windowConflicts: 3000,
     /** Depths in a row at which such a query may fail: later states only have more values. */
     windowFailures: 2,
@@ -232,12 +242,18 @@ export const tuning = {
     maxSeconds: 55,
     /** Fewer walks do not repay the start of a worker and a second archive. */
     walksPerThread: 50_000,
-    /** For checking all initial states before guided search samples them: enough for `maxChoices` simple ones. */
+    /**
+     * The budget for checking all initial states before guided search samples them: enough for `maxChoices` simple
+     * ones.
+     */
     initialStates: 0.5,
   },
 
   guided: {
-    /** Next is split below so many conjunctions, into at most so many actions: each repeats the guards above it. */
+    /**
+     * Next is split below at most `maxNesting` conjunctions, into at most `maxActions`: each action repeats the guards
+     * above it.
+     */
     maxNesting: 3,
     maxActions: 512,
     /** Elements that one attempt at an action may try: enough for a few nodes and messages; about 0.1 s at most. */
@@ -247,9 +263,12 @@ export const tuning = {
     sampleRange: { bits: 34, subsetBase: 4096 },
     /** Half of the actions dominate a walk, a quarter are rare, and a quarter are taken only if nothing else is enabled. */
     weights: [1, 32, 1024, 1024],
-    /** A restart redraws one weight in so many: the others have led to a rare state. */
+    /** A restart redraws one in this many weights, and keeps the others, which led to a rare state. */
     redrawEvery: 5,
-    /** Steps after a restart: longer walks drift back to common states. One of a feature's `firstCells` renews them. */
+    /**
+     * Steps after a restart: longer walks drift back to common states. Reaching one of a feature's `firstCells` resets
+     * the count.
+     */
     span: 12,
     firstCells: 4,
     /** Full-length walks from an initial state seed the archive, and later bring in new weights and initial states. */
@@ -277,14 +296,17 @@ export const tuning = {
   },
 
   minimize: {
-    /** For dropping steps, and for the search below the trace's length. The error is known, so the wait must be short. */
+    /**
+     * The budgets for dropping steps, and for searching for a shorter trace. The error is known, so the wait must be
+     * short.
+     */
     reduce: 2,
     search: 5,
     /** Each ends sooner after this long without a shorter trace. */
     withoutGain: 1,
     /** Most lassos come from a breadth-first search, and are nearly shortest already. */
     lassoWithoutGain: 0.2,
-    /** That search ends after so many failures in a row for each step: a short trace has little to gain. */
+    /** The search ends after this many consecutive failures per step of the trace: a short trace has little to gain. */
     attemptsPerStep: 30,
   },
 
@@ -300,7 +322,7 @@ export const tuning = {
   /** Ticks for one ASSUME of an instantiated module: it can only yield a warning, and must not delay the verdict. */
   instanceAssumptionTicks: 1_000_000,
 
-  /** Steps that a command can do without. Work may be counted up to twice over, so each is twice the time it should get. */
+  /** Budgets of optional steps. Counted work may be up to twice the real time, so each is twice the intended time. */
   budgets: {
     /** The explicit search whose states suggest finite domains: enough for 150,000 states of most specs. */
     sampleStates: 12,
@@ -323,21 +345,21 @@ export const tuning = {
     stepChoice: 0.05,
     /** Whether Houdini's invariant implies the properties. Without an answer it still serves IC3 as a lemma. */
     houdiniSafety: 30,
-    /** The same factor, for budgets that a caller states as time. */
+    /** That factor of two, for budgets that a caller states as time. */
     margin: 2,
   },
 
   solvers: {
-    /** A further solver of a pool costs this much to start, so the first works alone for as long. */
+    /** Starting another solver of a pool costs this much, so the first one works alone for that long. */
     poolStart: 0.3,
     /** The first turn of each solver of `--solver portfolio`, doubled in each round: most queries need only one. */
     firstTurn: 0.5,
-    /** Confirming an external solver may take as long as that took, up to `max`, and `min` more. */
+    /** Confirming an external solver's answer may take as long as that solver took, up to `max`, plus `min`. */
     confirm: { min: 1, max: 60 },
   },
 
   integers: {
-    /** A choice among so many integers is encoded as bits, which pruning understands and which need no Z3. */
+    /** A choice among up to this many integers is encoded as bits, which pruning understands and which need no Z3. */
     maxNarrow: 4096,
     /** Up to this width, bit-blasting competes with Z3. A wider multiplier alone has over 100,000 gates. */
     maxBlastedBits: 64,
@@ -347,7 +369,7 @@ export const tuning = {
     smallRadius: 7,
     /** A target with more cases is one query: each costs a call of Z3's thread. */
     maxCases: 256,
-    /** The query of a whole target before those of its cases: most end within it. */
+    /** The budget for a whole target before it is split into cases: most queries end within it. */
     beforeCases: 0.3,
     /** An arithmetic query is postponed after this long: a deeper violation is often easier than this "unsat". */
     firstAttempt: 3,
@@ -362,7 +384,7 @@ export const tuning = {
     replay: 5,
     /** Enumerating the choices of a step that no witness fits: tens of millions, but not all 64-bit numbers. */
     enumeration: 10,
-    /** The same in an explanation, which evaluates every action that was not taken. */
+    /** The budget for that enumeration in an explanation, which evaluates every action that was not taken. */
     explanation: 0.05,
   },
 
@@ -378,7 +400,7 @@ export const tuning = {
   integerProofs: {
     /** Elements of an unbounded set or sequence in a quantifier-free query: two that a lemma relates, and one that a step takes. */
     size: 3,
-    /** The same in Houdini, which asks hundreds of queries, and whose result is validated. */
+    /** That size in Houdini, which makes hundreds of queries, and whose result is validated. */
     searchSize: 2,
     /** Sampled steps that the first-order encoding must admit: each is a satisfiable quantified query. */
     admittedSteps: 3,
@@ -390,7 +412,10 @@ export const tuning = {
     earlySearch: 5,
     /** The walk that tells growing integers from bounded ones: long enough for a small counter to reach its bound. */
     walk: 1200,
-    /** Wide choices show within so many steps. IC3 rarely succeeds then, so the other strategies start this much sooner. */
+    /**
+     * Wide choices show up within `shortWalk` steps. IC3 then rarely succeeds, so the other strategies start
+     * `headStart` sooner.
+     */
     shortWalk: 60,
     headStart: 1.9,
     /** Candidates in one round of Houdini, simplest first. Z3's time grows faster than their number. */
@@ -426,7 +451,7 @@ export const tuning = {
 
   // Portfolios
 
-  /** When each strategy of `prove` starts, and its claim on the processors. */
+  /** The start time of each strategy of `prove`, and its relative share of the processors. */
   strategies: {
     /** IC3 finds most proofs, and most of those within a second. */
     ic3: { delay: 0, weight: 1 },
@@ -454,10 +479,10 @@ export const tuning = {
       near: { explore: 0, walks: 0.05, bounded: 0.8, proof: 1 },
       open: { explore: 0, walks: 0.05, bounded: 0.7, proof: 0.15 },
       hopeless: { explore: 0.5, walks: 0.05, bounded: 0.05, proof: 0.5 },
-      /** It has covered the bound and has no end, or has not got beyond the initial states. */
+      /** The explicit search has covered the bound and is unlikely to end, or has not got beyond the initial states. */
       symbolic: { explore: 0.3, walks: 0.3, bounded: 0, proof: 0 },
     },
-    /** The claims on the processors in each phase. */
+    /** The relative shares of the processors in each phase. */
     weights: {
       /** Walks and the explicit search find most of their errors early, and most proofs are quick. */
       opening: { bounded: 0.8, explore: 1, walks: 1, proof: 1.3 },
@@ -471,7 +496,7 @@ export const tuning = {
       guided: { bounded: 0.2, explore: 0.5, walks: 2, proof: 2 },
       /** The explicit search may end soon, but its levels still grow as those of an infinite model do. */
       promising: { bounded: 0.4, explore: 1.2, walks: 0.2, proof: 1 },
-      /** It will end soon: it gets four fifths of the processors. */
+      /** The explicit search will end soon, so it gets four fifths of the processors. */
       converging: { bounded: 0.25, explore: 6, walks: 0.25, proof: 1 },
       /** A violation is known. The proof is cancelled then. */
       minimizing: { bounded: 0.6, explore: 0.1, walks: 1, proof: 0.01 },
@@ -492,19 +517,26 @@ export const tuning = {
     worthAdvising: 86_400,
     /** By then most complete answers are known. */
     guidedAfter: 10,
-    /** After the bound, the others get as long again, within these: a user waits for a stronger answer, but not long. */
+    /**
+     * Once the bound is covered, the others get as long again, within these limits: a user waits for a stronger answer,
+     * but not long.
+     */
     minBeyondBound: 5,
     maxBeyondBound: 60,
-    /** For showing that no trace is shorter, and for looking beyond a written length: as long again, and at least this.
-     *  The code is mostly cold then, and takes two or three times its counted work. */
-    minNicety: 1,
-    /** For a shorter trace. The error is known by then, so the wait must be short. */
+    /**
+     * The minimum budget for showing that no trace is shorter, and for looking beyond a given length; otherwise they
+     * get as long as the run so far. Their code is mostly cold, and takes two or three times its counted work.
+     */
+    minExtraWork: 1,
+    /** The budget for finding a shorter trace. The error is known by then, so the wait must be short. */
     maxShortening: 10,
     /** Until which second an undecided run waits for a strategy that makes progress. */
     patience: {
       /** Guided search, while its coverage grows. */
       maxGuided: 55,
-      /** The explicit search, while the rest of its forecast fits: by the trend of its levels. */
+      /**
+       * The explicit search, by the trend of its levels: the run lasts `until` if the forecast remaining work `fits`.
+       */
       converging: { fits: 600, until: 1200 },
       slowing: { fits: 300, until: 200 },
       growing: { fits: 300, until: 90 },
@@ -514,7 +546,9 @@ export const tuning = {
       /** Any other proof, or a search that is probably endless, lengthens the run by this factor. */
       uncertain: 1.5,
     },
-    /** Of the memory budget, for the states of the explicit search: while it grows, and once it is likely to end. */
+    /**
+     * The fraction of the memory budget for the explicit search's states: while it grows, and once it is likely to end.
+     */
     statesShare: { growing: 1 / 4, converging: 3 / 4 },
   },
 
@@ -522,8 +556,10 @@ export const tuning = {
   mcpRootsMilliseconds: 5_000,
 
   queue: {
-    /** A server counts as silent after so many timers of this length. One long timer would also expire while this
-     *  process is busy and has not read the reply. */
+    /**
+     * A server counts as unresponsive after this many timers of this length. One long timer would also expire while
+     * this process is busy and has not read the reply.
+     */
     replyTimers: 10,
     replyTimerMilliseconds: 500,
     /** Failed polls in a row that make an outage: workers need a poll of their own to return after a server restart. */
@@ -582,7 +618,9 @@ export const tuning = {
     readableClauses: 7,
     /** Guards do not shorten an invariant of this size. */
     hopelessClauses: 100,
-    /** That wait is twice the effort so far, within these; a proof for any size is worth more than a shorter one. */
+    /**
+     * The wait is twice the effort so far, within these limits; a proof for any size is worth more than a shorter one.
+     */
     minWait: 1.5,
     shorterWait: 3,
     generalWait: 10,

@@ -19,7 +19,7 @@ process.on("uncaughtException", fail);
 process.on("message", (message: ParentMessage) => {
   if (!process.connected) return die();
   if (message.kind === "interrupt") return worker?.postMessage(message);
-  // left out at the start, but specs and external solvers see the user's environment
+  // the variable was unset for a fast start, but specs and external solvers must see the user's environment
   if (message.extraCertificates !== undefined) process.env.NODE_EXTRA_CA_CERTS = message.extraCertificates;
   watchMemory(residentLimit(message.megabytes));
   worker = startWorker(message.name, message.data, { megabytes: heapOfWorker(message.megabytes, 1) })
@@ -28,10 +28,10 @@ process.on("message", (message: ParentMessage) => {
     .on("exit", (code) => fail(new Error(`the checking thread ends with a result (it ended with code ${code})`)));
 });
 
-/** Samples more often as the limit comes nearer. */
+/** Kills the process when its resident memory exceeds the limit. Samples more often as the limit comes nearer. */
 function watchMemory(limit: () => number): void {
   const { megabytesPerMillisecond, minSampleMilliseconds } = tuning.supervisor;
-  // The peak needs no file descriptor, but may start at that of the parent.
+  // Reading the peak needs no file descriptor, but the peak may be inherited from the parent.
   const room = (megabytes: number): number => limit() - megabytes;
   const belowPeak = room(process.resourceUsage().maxRSS / 1024);
   const left = belowPeak > 0 ? belowPeak : room(process.memoryUsage.rss() / 2 ** 20);
@@ -52,7 +52,7 @@ function dieOfMemory(): void {
   }
 }
 
-/** `process.exit` would wait for the workers. */
+/** Cleans up and kills this process; `process.exit` would wait for the workers. */
 function die(): void {
   leftovers.remove();
   process.kill(process.pid, "SIGKILL");

@@ -3,10 +3,13 @@
  *  one per thread, so that a hot loop pays one subtraction and needs no parameter. */
 export const ticksPerSecond = 40_000_000;
 
-/** Ticks between two settlements, at which budgets expire and a worker may be paused. */
+/**
+ * Ticks between two settlements. A settlement charges the accounts and calls their observers, which expire budgets and
+ * pause workers.
+ */
 const quantum = 100_000;
 
-/** The work of one task, with that of the tasks it runs in the same thread. */
+/** The counted work of one task, including the tasks that it runs in the same thread. */
 export class Account {
   readonly parent: Account | null;
   ticks = 0;
@@ -30,9 +33,9 @@ export function spend(ticks: number): void {
   if (meter.left < 0) settle();
 }
 
-/** `spend` for work seconds, such as those of another thread. */
+/** Like `spend`, but in work seconds, such as those that another thread reports. */
 export function spendSeconds(seconds: number): void {
-  // past the meter, which is fast only as long as it has held nothing but small integers
+  // bypass the meter, which V8 keeps fast only as long as it holds small integers
   for (let account: Account | null = current; account !== null; account = account.parent)
     account.ticks += Math.round(seconds * ticksPerSecond);
   settle();
@@ -61,7 +64,7 @@ export function switchTo(account: Account): void {
   current = account;
 }
 
-/** Returns the exact ticks of the current account, or of one above it. */
+/** Returns the exact ticks of the current account or of one of its ancestors. */
 export const ticksOf = (account: Account): number => account.ticks + (current.mutes > 0 ? 0 : quantum - meter.left);
 
 /** Returns a count that grows with each `spend`, muted or not. Only differences within synchronous code have a meaning. */
@@ -79,8 +82,10 @@ export function muteWork(): () => void {
   };
 }
 
-/** Runs a synchronous computation that belongs to no task, such as decoding a message. Unlike `muteWork`, it moves
- *  neither `every` nor the next settlement of the task that has the thread. */
+/**
+ * Runs a synchronous computation that belongs to no task, such as decoding a message. Unlike `muteWork`, it affects
+ * neither `every` nor the next settlement of the running task.
+ */
 export function uncounted<T>(run: () => T): T {
   const [outer, left] = [current, meter.left];
   current = new Account(null);
@@ -92,7 +97,7 @@ export function uncounted<T>(run: () => T): T {
   }
 }
 
-/** Thrown through a computation to abandon it. Code that catches errors must pass it on. */
+/** Thrown through a computation to abandon it. Code that catches errors must rethrow it. */
 export class OutOfWork extends Error {}
 
 /** Runs a synchronous computation, and abandons it at the first settlement beyond `maxTicks`: `result` is undefined

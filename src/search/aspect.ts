@@ -1,11 +1,13 @@
 import { checksOf } from "../core/ir/checks-of.ts";
 import type { Expr, Problem } from "../core/ir/ir.ts";
 
-/** What of a problem a search looks at: "all"; the same "without symmetry"; or only "behaviours", which are states and steps
- *  within the constraints, whatever VIEW and SYMMETRY say: behaviours of representatives are not behaviours of the
- *  spec. */
+/**
+ * The part of a problem that a search uses. "behaviours" keeps only Init, Next and the constraints. It drops VIEW and
+ * SYMMETRY, because a path through representatives is not a behaviour of the spec.
+ */
 export type Aspect = "all" | "without symmetry" | "behaviours";
 
+/** Returns the problem without the parts that this aspect ignores. */
 export function aspectOf(problem: Problem, aspect: Aspect): Problem {
   switch (aspect) {
     case "all":
@@ -17,7 +19,7 @@ export function aspectOf(problem: Problem, aspect: Aspect): Problem {
   }
 }
 
-/** All expressions that a search evaluates: Init, Next, VIEW and the checks. */
+/** Returns all expressions that a search evaluates: Init, Next, VIEW and the checks. */
 export function searchedExpressions({ init, next, view, checks }: Problem): readonly Expr[] {
   return [init, next, view?.expr ?? null, ...checks.map((check) => check.expr)].filter((e) => e !== null);
 }

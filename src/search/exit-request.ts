@@ -6,7 +6,7 @@ export function isExitRequested({ registers }: Evaluator): boolean {
   return registers.has('"exit"');
 }
 
-/** The verdict of a search that the spec has ended with states left; there is no error up to `depth` steps. */
+/** Returns the verdict of a search that the spec has ended early, with no error up to `depth` steps. */
 export function exitVerdict(depth: number): Verdict {
   const detail = 'the spec ended the search with TLCSet("exit", TRUE)';
   return { kind: "unknown", depth, reason: "incomplete", cause: "exit", detail };

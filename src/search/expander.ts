@@ -10,25 +10,29 @@ import type { SearchTools } from "./search-tools.ts";
 
 export type State = readonly Value[];
 
-/** What a search does with the states that are found for it. Their values are overwritten afterwards: copy what is
- *  kept. */
+/** The callbacks through which a search receives states. The arrays are reused, so copy a state to keep it. */
 export interface Visitor {
-  /** Takes a state within the constraints; true if it is new, so that it has to be judged. */
+  /** Called with a state within the constraints. Returns true if it is new, and so must be checked. */
   enter(state: State): boolean;
-  /** Told a new state in which nothing is wrong. */
+  /** Called with a new state that has passed its checks. */
   keep(state: State, label: number): void;
   /** Called with a state outside the constraints, each time it is found. */
   leaveOut?(state: State): void;
-  /** If present, takes each violated invariant or action property with the violating state, and the search goes on. */
+  /**
+   * If present, it is called with each violated invariant or action property and the state, and the search continues.
+   */
   readonly onViolation?: (check: number, state: State) => void;
-  /** If present, tells whether to drop a state in which a check is false or has an error, and go on with the others. */
+  /**
+   * If present, it decides whether to drop a state in which a check is false or undefined, and continue with the
+   * others.
+   */
   readonly drops?: (state: State, check: Check, error: EvaluationError | null) => boolean;
-  /** The states up to the one that is expanded. */
+  /** Returns the path from an initial state to the state being expanded. */
   way(): readonly State[];
 }
 
-/** Ends a search through the evaluator with what is wrong. */
-class Found {
+/** Thrown through the evaluator to end a search with an error. */
+class ErrorFound {
   readonly claim: Claim;
   readonly failed: Parameters<Tell> | undefined;
   constructor(claim: Claim, failed?: Parameters<Tell>) {
@@ -37,20 +41,23 @@ class Found {
   }
 }
 
-/** Finds initial states and successors, and judges them as TLC does, for all searches. An initial state is judged when
- *  it is new: CONSTRAINT decides whether it is kept, then come invariants and initial properties. A successor counts as
- *  generated; CONSTRAINT and ACTION_CONSTRAINT decide whether it is kept; if it is new, or not kept, invariants are
- *  judged, and in any case the step by action properties. */
+/**
+ * Generates initial states and successors for all explicit searches, and checks them in TLC's order.
+ *
+ * For an initial state, CONSTRAINT decides whether it is kept; if it is new or not kept, the invariants and initial
+ * properties are checked. For a successor, CONSTRAINT and ACTION_CONSTRAINT decide whether it is kept; if it is new or
+ * not kept, the invariants are checked. Action properties are checked on every step.
+ */
 export class Expander {
   readonly #tools: SearchTools;
   readonly #visitor: Visitor;
   readonly #thread: number;
-  readonly #look: () => void;
+  readonly #poll: () => void;
   readonly #judge: Judge;
   readonly #invariants: readonly Expr[];
-  /** No constraint, and nothing that is counted. */
-  readonly #plain: boolean;
-  readonly #asked: boolean;
+  /** Whether there are neither constraints nor _POSSIBLE checks. */
+  readonly #isUnconstrained: boolean;
+  readonly #needsBehaviour: boolean;
   readonly #possible: readonly Check[];
   readonly #timesTrue: (number | null)[];
   readonly #taken: number[] = [];
@@ -62,22 +69,22 @@ export class Expander {
   #violations = 0;
   #level = 0;
   #state: State = [];
-  /** The state that is judged, if the behaviour so far is asked for. */
-  #judged: State = [];
+  /** The state being checked; recorded only if the spec reads the behaviour so far. */
+  #checked: State = [];
 
-  /** `look` is called now and then while states are listed, and may throw to end that. */
-  constructor(tools: SearchTools, visitor: Visitor, look: () => void, thread = 0) {
+  /** `poll` is called periodically during the enumeration of states, and may throw to end it. */
+  constructor(tools: SearchTools, visitor: Visitor, poll: () => void, thread = 0) {
     const { problem, evaluator } = tools;
     this.#tools = tools;
     this.#visitor = visitor;
     this.#thread = thread;
-    this.#look = look;
+    this.#poll = poll;
     this.#judge = new Judge(problem, evaluator);
     this.#invariants = checksOf(problem, "required", "state").map((check) => check.expr);
     this.#possible = checksOf(problem, "possible");
     this.#timesTrue = this.#possible.map(() => null);
-    this.#plain = checksOf(problem, "restriction").length === 0 && this.#possible.length === 0;
-    this.#asked = asksForBehaviour(problem);
+    this.#isUnconstrained = checksOf(problem, "restriction").length === 0 && this.#possible.length === 0;
+    this.#needsBehaviour = asksForBehaviour(problem);
   }
 
   get generated(): number {
@@ -102,14 +109,14 @@ export class Expander {
     };
   }
 
-  /** Finds the initial states; comes back with what is wrong with one, or with Init. */
+  /** Generates the initial states. Returns the first error in one of them or in Init, or null. */
   start(): Claim | null {
     const { problem, evaluator } = this.#tools;
     const { init } = problem;
     return init === null ? null : this.#search(0, () => evaluator.visitInitial(init, this.#dropping(this.#initial)));
   }
 
-  /** Finds the successors of a state; comes back with what is wrong with one, with the step to it, or with Next. */
+  /** Generates the successors of a state. Returns the first error in a successor, in a step or in Next, or null. */
   expand(state: State, level: number): Claim | null {
     spend(ticks.state + state.length * ticks.variable);
     const { problem, evaluator } = this.#tools;
@@ -132,14 +139,14 @@ export class Expander {
     const { facts } = this.#tools;
     this.#level = level;
     facts.level = level;
-    if (this.#asked) facts.behaviour = this.#behaviour;
+    if (this.#needsBehaviour) facts.behaviour = this.#behaviour;
     try {
       search();
       return null;
     } catch (thrown) {
-      if (thrown instanceof Found) return thrown.claim;
+      if (thrown instanceof ErrorFound) return thrown.claim;
       if (!(thrown instanceof EvaluationError)) throw thrown;
-      // a state without all its values counts as generated in TLC
+      // TLC counts an incompletely assigned state as generated
       if (thrown.diagnostic.code === "E520") this.#generated++;
       return { kind: "evaluation-error", check: null };
     }
@@ -152,7 +159,8 @@ export class Expander {
       try {
         visit(state, label);
       } catch (thrown) {
-        if (!(thrown instanceof Found && thrown.failed !== undefined && drops(state, ...thrown.failed))) throw thrown;
+        if (!(thrown instanceof ErrorFound && thrown.failed !== undefined && drops(state, ...thrown.failed)))
+          throw thrown;
         this.#tools.facts.level = this.#level;
       }
     };
@@ -162,13 +170,13 @@ export class Expander {
     const { facts } = this.#tools;
     this.#count(state, label);
     facts.level = 1;
-    const isKept = this.#judge.allowsState(state, this.#wrong);
+    const isKept = this.#judge.allowsState(state, this.#fail);
     if (isKept) this.#tally("state", state, null);
     else this.#leaveOut(state);
     const isNew = isKept && this.#enter(state, label);
     if (isNew || !isKept) {
       this.#checkState(state);
-      this.#judge.initialState(state, this.#wrong);
+      this.#judge.initialState(state, this.#fail);
     }
     if (isNew) this.#visitor.keep(state, label);
     facts.level = 0;
@@ -178,13 +186,13 @@ export class Expander {
     const { facts } = this.#tools;
     this.#count(state, label);
     facts.level = this.#level + 1;
-    const isKept = this.#plain || this.#isKept(state);
+    const isKept = this.#isUnconstrained || this.#isKept(state);
     if (!isKept) this.#leaveOut(state);
     const isNew = isKept && this.#enter(state, label);
     if (isNew || !isKept) this.#judgeInvariants(state);
-    facts.level = this.#level; // of a step: that of the state before
+    facts.level = this.#level; // a step has the level of its source state
     try {
-      this.#judge.step(this.#state, state, this.#wrong);
+      this.#judge.step(this.#state, state, this.#fail);
     } catch (thrown) {
       this.#continueAfter(thrown, state);
     }
@@ -196,14 +204,16 @@ export class Expander {
     this.#visitor.leaveOut?.(state);
   }
 
-  /** Whether state and step are within the constraints; both are counted for _POSSIBLE where they are. A known
-   *  fingerprint is no reason to skip them: under a VIEW it may be another state, and a constraint may have effects. */
+  /**
+   * Whether the state and the step satisfy the constraints; if so, they are counted for _POSSIBLE. This also runs for a
+   * known fingerprint: under a VIEW it may be another state, and a constraint may have effects.
+   */
   #isKept(state: State): boolean {
     const { facts } = this.#tools;
-    if (!this.#judge.allowsState(state, this.#wrong)) return false;
+    if (!this.#judge.allowsState(state, this.#fail)) return false;
     this.#tally("state", state, null);
     facts.level = this.#level;
-    const isKept = this.#judge.allowsStep(this.#state, state, this.#wrong);
+    const isKept = this.#judge.allowsStep(this.#state, state, this.#fail);
     if (isKept) this.#tally("step", this.#state, state);
     facts.level = this.#level + 1;
     return isKept;
@@ -213,15 +223,15 @@ export class Expander {
     const counts = this.#timesTrue;
     this.#possible.forEach((check, i) => {
       if (check.about === about)
-        counts[i] = (counts[i] ?? 0) + (this.#judge.holds(check, state, next, this.#wrong) ? 1 : 0);
+        counts[i] = (counts[i] ?? 0) + (this.#judge.holds(check, state, next, this.#fail) ? 1 : 0);
     });
   }
 
   #count(state: State, label: number): void {
     spend(ticks.state + state.length * ticks.variable);
-    if (this.#asked) this.#judged = state.slice();
+    if (this.#needsBehaviour) this.#checked = state.slice();
     this.#generated++;
-    if ((this.#generated & 1023) === 0) this.#look();
+    if ((this.#generated & 1023) === 0) this.#poll();
     this.#taken[label] = (this.#taken[label] ?? 0) + 1;
     this.#tools.facts.shared.countGenerated(this.#thread);
   }
@@ -236,7 +246,7 @@ export class Expander {
     try {
       if (!this.#visitor.enter(state)) return false;
     } catch (error) {
-      throw ofView(error);
+      throw asViewError(error);
     }
     this.#distinct++;
     this.#found[label] = (this.#found[label] ?? 0) + 1;
@@ -257,34 +267,36 @@ export class Expander {
 
   #checkState(state: State): void {
     try {
-      this.#judge.state(state, this.#wrong);
+      this.#judge.state(state, this.#fail);
     } catch (thrown) {
       this.#continueAfter(thrown, state);
     }
   }
 
-  /** Rethrows all but a violation that the visitor accepts. As in TLC, the later checks of its kind are skipped. */
+  /**
+   * Rethrows everything but a violation that the visitor accepts. As in TLC, the later checks of its kind are skipped.
+   */
   #continueAfter(thrown: unknown, state: State): void {
-    if (!(thrown instanceof Found) || thrown.claim.kind !== "violated") throw thrown;
+    if (!(thrown instanceof ErrorFound) || thrown.claim.kind !== "violated") throw thrown;
     if (this.#visitor.onViolation === undefined) throw thrown;
     this.#visitor.onViolation(thrown.claim.check, state);
     this.#violations++;
   }
 
   /** Ends the search with the first check that is not true. */
-  readonly #wrong: Tell = (check, error) => {
+  readonly #fail: Tell = (check, error) => {
     const kind = error === null ? "violated" : "evaluation-error";
-    throw new Found({ kind, check: this.#tools.problem.checks.indexOf(check) }, [check, error]);
+    throw new ErrorFound({ kind, check: this.#tools.problem.checks.indexOf(check) }, [check, error]);
   };
 
-  /** The states up to the one that is expanded or, one level further, judged. */
+  /** Returns the path to the state being expanded, plus the successor while that is being checked. */
   readonly #behaviour = (): readonly State[] => {
     const way = this.#visitor.way();
-    return this.#tools.facts.level > this.#level ? [...way, this.#judged] : way;
+    return this.#tools.facts.level > this.#level ? [...way, this.#checked] : way;
   };
 }
 
-/** Visitors look at states through VIEW, which may have no value. */
-function ofView(error: unknown): unknown {
-  return error instanceof EvaluationError ? new Found({ kind: "view" }) : error;
+/** Converts an error from a visitor: an evaluation error there can only come from the VIEW. */
+function asViewError(error: unknown): unknown {
+  return error instanceof EvaluationError ? new ErrorFound({ kind: "view" }) : error;
 }

@@ -25,8 +25,10 @@ export function hiddenInput(problem: Problem, isTree = false): string | null {
   return uses(readsOther) || uses(readsQueue, ofStates) ? "the clock or the statistics of the search" : null;
 }
 
-/** Returns the conjuncts of the constraints that have the same value whenever a path is evaluated again. The others read
- *  the statistics, the clock, random values or registers that the search writes. */
+/**
+ * Returns the conjuncts of the constraints that have the same value whenever a path is evaluated again. The others read
+ * the statistics, the clock, random values, or registers that the search writes.
+ */
 export function repeatableConstraints(problem: Problem): readonly Check[] {
   const { program } = problem;
   const changesRegisters = searchedExpressions(problem).some((e) => writesRegister(program, e));
@@ -68,7 +70,10 @@ const drawsAnywhere = reaches((e) => inputOf(e) === "random");
 const readsAnything = reaches((e) => inputOf(e) !== null);
 const writesRegister = reaches((e) => e.kind === "builtin" && e.operator === "TLCSet");
 
-/** `CONSTRAINT TLCGet("level") < N` hides nothing within itself: the searches expand each state at its least level. */
+/**
+ * Matches `CONSTRAINT TLCGet("level") < N`. It hides no states within the limit, since searches expand each state at
+ * its lowest level.
+ */
 function limitsLevel(program: Program, { role, expr }: Check): boolean {
   let e = expr;
   while (e.kind === "apply" && e.arguments.length === 0 && !program.definitions[e.definition].recursive)

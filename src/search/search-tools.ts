@@ -6,11 +6,11 @@ import type { SharedSearch } from "./shared-search.ts";
 import { StateIdentity } from "./state-identity.ts";
 import type { Permutation } from "../transforms/symmetry/symmetry.ts";
 
-/** What each search through concrete states works with. `facts.level` is kept right, whatever is evaluated. */
+/** The evaluator and related tools of an explicit search. `facts.level` must be up to date for every evaluation. */
 export interface SearchTools {
   readonly problem: Problem;
   readonly evaluator: Evaluator;
-  /** Makes a further evaluator with the same facts and output, but registers of its own. */
+  /** Creates another evaluator with the same facts and output, but its own registers. */
   readonly evaluatorFor: (program: Program, options: Pick<EvaluatorOptions, "sampler" | "onTest">) => Evaluator;
   readonly identity: StateIdentity;
   readonly facts: Facts;
@@ -22,7 +22,7 @@ export interface ToolSettings extends Pick<EvaluatorOptions, "print" | "warn" | 
   readonly mode: Facts["mode"];
   readonly seed: number;
   readonly shared: SharedSearch;
-  /** Permutations that states are the same up to, without the identity. */
+  /** The symmetry group, without the identity. */
   readonly symmetry?: readonly Permutation[];
   /** See `Checkpoint`. */
   readonly hasLegacyFingerprints?: boolean;

@@ -1,4 +1,6 @@
-/** Memory that other threads can see. Pages that may not share memory have one thread only, and get memory of their own. */
+/**
+ * Allocates memory that other threads can see. A page without shared memory has one thread, and gets a plain buffer.
+ */
 export function sharedBuffer(bytes: number): SharedArrayBuffer {
   return typeof SharedArrayBuffer === "undefined"
     ? (new ArrayBuffer(bytes) as unknown as SharedArrayBuffer) // the same to whoever has it alone

@@ -6,8 +6,10 @@ import { type Untaken, untakenFindings } from "../eval/verdict/untaken.ts";
 import type { Verdict } from "../eval/verdict/verdict.ts";
 import type { ActionCount, SearchStatistics } from "./counters.ts";
 
-/** Signs that a search that found nothing wrong could not have found anything, by its counts. With a VIEW it is not
- *  known which actions the states that were left out would take. */
+/**
+ * Returns vacuity warnings for a search that found no error, based on its counts. With a VIEW, untaken actions are not
+ * reported, because the merged states might have taken them.
+ */
 export function vacuityOf(
   problem: Problem,
   { depth, complete }: Extract<Verdict, { kind: "holds" }>,
@@ -20,7 +22,7 @@ export function vacuityOf(
   return { findings: untakenFindings(untaken), untaken };
 }
 
-/** The named actions of Next that were not counted as taken. */
+/** Returns the named actions of Next that were never taken. */
 export function untakenBy(
   { program, next }: Problem,
   counts: readonly Pick<ActionCount, "name" | "span" | "taken">[],

@@ -72,7 +72,7 @@ export class ArithmeticSolver implements Solver {
   }
 }
 
-/** Z3, loaded by the first check. Its absence is an error only if an integer is unbounded. */
+/** Returns a solver that loads Z3 at its first check. A missing Z3 is an error only if an integer is unbounded. */
 function lazyZ3(table: TermTable, options: ArithmeticOptions): Solver {
   const pending: Term[] = [];
   let z3: Solver | undefined;

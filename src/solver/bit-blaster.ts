@@ -9,15 +9,18 @@ import { intersection, point } from "./term/interval.ts";
 import { Unsupported } from "../../encodings/unsupported.ts";
 import { tuning } from "../runtime/index.ts";
 
-/** `exact`: each vector is as wide as its range, which has to be finite. `small`: variables keep only their values nearest
- *  to 0, so only "sat" carries over. `skeleton`: comparisons are free, so only "unsat" does. */
+/**
+ * "exact": each vector is as wide as its range, which must be finite. "small": an under-approximation that keeps only
+ * the values nearest to 0, so only "sat" carries over. "skeleton": an over-approximation in which comparisons are free
+ * variables, so only "unsat" carries over.
+ */
 export type Precision = "exact" | "small" | "skeleton";
 
 /** Translates terms with integers into propositional terms of another table. Throws `Unsupported` for an unbounded
  *  variable or a huge multiplier. */
 export class BitBlaster {
   readonly target = new TermTable();
-  /** Keep the variables within their ranges; the caller asserts them. */
+  /** Side conditions that keep the variables within their ranges; the caller must assert them. */
   readonly sides: Term[] = [];
   readonly #source: TermTable;
   readonly #precision: Precision;
@@ -35,7 +38,7 @@ export class BitBlaster {
     return roots.map((t) => this.#literal(t));
   }
 
-  /** Returns the source's model for one of the target. Variables that were not translated are false and 0. */
+  /** Converts a model of the target table to one of the source. Untranslated variables are false or 0. */
   lift(model: Assignment): Assignment {
     const values = Array.from({ length: this.#source.integers.variables }, (_, variable) => {
       const vector = this.#vectors.get(this.#source.integers.variableTerm(variable));
@@ -68,7 +71,9 @@ export class BitBlaster {
     return kind === nodeKind.xor ? this.target.xor(a, b) : this.target.ite(a, b, this.#literal(source.third(node)));
   }
 
-  /** Bottom-up, because a long unrolling nests deeper than the call stack allows. */
+  /**
+   * Translates an integer term. It works bottom-up, because a long unrolling nests deeper than the call stack allows.
+   */
   #vector(root: IntegerTerm): BitVector {
     const known = this.#vectors.get(root);
     if (known !== undefined) return known;

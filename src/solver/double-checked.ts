@@ -2,10 +2,13 @@ import { tuning, workwatch } from "../runtime/index.ts";
 import type { Term } from "./term/term-table.ts";
 import type { Answer, CheckLimits, Solver } from "./solver.ts";
 
-/** A program that Talus has not brought along, with its answers checked: a model by evaluating the formula, and
- *  "unsat", which no program proves here, by asking `own` as well. On the shipped specs that takes our core no longer
- *  than CaDiCaL took. `name` says what came of it: both solvers as long as everything is confirmed; only the program
- *  after an answer for which there was not enough time; only `own` after a wrong answer. */
+/**
+ * Wraps an external solver so that its answers are checked: a model by evaluating the formula, and "unsat", which comes
+ * without a proof, by also querying our own solver. On the shipped specs that takes no longer than CaDiCaL did.
+ *
+ * `name` reports the outcome: both solvers while everything is confirmed, only the external one once a confirmation has
+ * run out of budget, and only `own` after a wrong answer.
+ */
 export function doubleChecked(program: Solver, own: Solver): Solver {
   return new DoubleChecked(program, own);
 }
@@ -14,7 +17,7 @@ class DoubleChecked implements Solver {
   readonly #program: Solver;
   readonly #own: Solver;
   readonly #asserted: Term[] = [];
-  #worked = 0; // by `own`
+  #worked = 0; // work seconds of `own`
   #trusted: "both" | "program" | "own" = "both";
 
   constructor(program: Solver, own: Solver) {
@@ -58,7 +61,7 @@ class DoubleChecked implements Solver {
     return this.#trusted === "program" ? answer : second;
   }
 
-  /** Returns the work seconds that are left for second answers; always enough for an easy one. */
+  /** Returns the work seconds that are left for confirmations; always enough for an easy one. */
   #budget(): number {
     const { min, max } = tuning.solvers.confirm;
     return Math.max(

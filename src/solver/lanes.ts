@@ -4,31 +4,33 @@ import { Slots } from "../base/slots.ts";
 import type { Answer, CheckLimits, Solver } from "./solver.ts";
 
 export interface LanesOptions {
-  /** Makes one more solver over the same table; `isApart`: it works outside this thread. */
+  /** Creates another solver over the same table; if `isApart`, it runs in a thread of its own. */
   readonly more: (isApart: boolean) => Promise<Solver>;
-  /** For how many solvers there are processors. */
+  /** The maximum number of solvers that run in parallel. */
   readonly size: number;
   /** Work seconds in which the first solver works alone: small queries are answered sooner than a thread starts. */
   readonly secondsAlone: number;
 }
 
 /** Answers a query with this solver; each check must include `limits`. */
-type Answerer<Q> = (question: Q, solver: Solver, limits: CheckLimits) => Promise<void>;
+type Answerer<Q> = (query: Q, solver: Solver, limits: CheckLimits) => Promise<void>;
 
-/** A further solver, and how much it knows of what is asserted. */
-interface Informed {
+/** An additional solver, and the number of assertions that it has received. */
+interface PooledSolver {
   readonly solver: Solver;
   known: number;
 }
 
-/** Several solvers over one table. The first answers single questions; many that do not depend on one another are shared
- *  with the others. */
+/**
+ * A pool of solvers over one term table. The first answers single queries; batches of independent queries are
+ * distributed over all of them.
+ */
 export class Lanes {
   readonly #first: Solver;
   readonly #options: LanesOptions;
-  readonly #others: Informed[] = [];
+  readonly #others: PooledSolver[] = [];
   readonly #worked = workwatch();
-  #witness: Informed | undefined;
+  #witness: PooledSolver | undefined;
   readonly #asserted: Term[] = [];
 
   constructor(first: Solver, options: LanesOptions) {
@@ -36,7 +38,7 @@ export class Lanes {
     this.#options = options;
   }
 
-  /** The solver that has answered; one that knows integers where there were any. */
+  /** The name to report: that of a solver other than the SAT solver, if one was used. */
   get name(): string {
     const names = [this.#first, ...this.#others.map(({ solver }) => solver)].map(({ name }) => name);
     return names.find((name) => name !== "talus-sat") ?? this.#first.name;
@@ -59,57 +61,59 @@ export class Lanes {
   }
 
   /** Calls `answer` with each query and a solver for it. */
-  async each<Q>(questions: readonly Q[], answer: Answerer<Q>): Promise<void> {
+  async each<Q>(queries: readonly Q[], answer: Answerer<Q>): Promise<void> {
     const { size, secondsAlone } = this.#options;
     const from = this.#others.length > 0 ? 0 : Math.max(secondsAlone, this.#worked() + tuning.solvers.poolStart);
-    for (const [i, question] of questions.entries()) {
-      if (size > 1 && i + 1 < questions.length && this.#worked() >= from)
-        return this.#share(questions.slice(i), answer);
-      await answer(question, this.#first, {});
+    for (const [i, query] of queries.entries()) {
+      if (size > 1 && i + 1 < queries.length && this.#worked() >= from)
+        return this.#distribute(queries.slice(i), answer);
+      await answer(query, this.#first, {});
     }
   }
 
   /** The solvers work in parallel, but this thread serves them in a fixed rotation, one reply at a time. So timing
    *  affects neither their queries, nor the lemmas that they see, nor the work that is charged. */
-  async #share<Q>(open: Q[], answer: Answerer<Q>): Promise<void> {
+  async #distribute<Q>(open: Q[], answer: Answerer<Q>): Promise<void> {
     const turn = new Slots(1);
     const passTurn = (): Promise<void> => {
       turn.release();
       return turn.take();
     };
-    // a solver in this thread would keep it from serving the others
+    // a solver that runs in this thread would keep it from serving the others
     const own = this.#first.isApart === true ? 1 : 0;
-    const lanes = Array.from({ length: Math.min(open.length, this.#options.size) }, async (_, i) => {
+    const workers = Array.from({ length: Math.min(open.length, this.#options.size) }, async (_, i) => {
       await turn.take();
       try {
         const solver = i < own ? this.#first : await this.#other(i - own);
-        for (let question = open.shift(); question !== undefined; question = open.shift())
-          await answer(question, solver, { passTurn });
+        for (let query = open.shift(); query !== undefined; query = open.shift())
+          await answer(query, solver, { passTurn });
       } finally {
         open.length = 0; // after an error the others end soon
         turn.release();
       }
     });
-    await Promise.allSettled(lanes);
-    await Promise.all(lanes);
+    await Promise.allSettled(workers);
+    await Promise.all(workers);
   }
 
-  /** A solver that gets no questions from here: its models depend on nothing but what the caller asks it. */
+  /**
+   * Returns a separate solver that gets no queries from the pool, so its models depend only on the caller's queries.
+   */
   async witness(): Promise<Solver> {
     this.#witness ??= { solver: await this.#options.more(false), known: 0 };
-    return this.#informed(this.#witness);
+    return this.#synchronized(this.#witness);
   }
 
-  /** The solver of a further lane. */
+  /** Returns additional solver number `i`, and starts it if necessary. */
   async #other(i: number): Promise<Solver> {
-    return this.#informed((this.#others[i] ??= { solver: await this.#options.more(true), known: 0 }));
+    return this.#synchronized((this.#others[i] ??= { solver: await this.#options.more(true), known: 0 }));
   }
 
-  /** Tells a solver what it does not know of all that is asserted. */
-  #informed(informed: Informed): Solver {
-    for (const t of this.#asserted.slice(informed.known)) informed.solver.assert(t);
-    informed.known = this.#asserted.length;
-    return informed.solver;
+  /** Sends a solver the assertions that it has not received yet, and returns it. */
+  #synchronized(pooled: PooledSolver): Solver {
+    for (const t of this.#asserted.slice(pooled.known)) pooled.solver.assert(t);
+    pooled.known = this.#asserted.length;
+    return pooled.solver;
   }
 
   dispose(): void {

@@ -8,23 +8,26 @@ export class LemmaExchange {
   /** Where the solver writes what it learns; see `Options.lemmas`. */
   readonly learned: number[] = [];
   readonly #log: LemmaLog;
-  #place = 0;
+  #position = 0;
 
   constructor(log: LemmaLog) {
     this.#log = log;
   }
 
-  /** Adds the clauses of other solvers that rely on at most so many assertions, and whose terms are all encoded. */
+  /**
+   * Adds the clauses of other solvers that rely on at most the first `assertions` assertions, and whose terms are all
+   * encoded.
+   */
   importClauses(sat: Sat, cnf: CnfWriter, assertions: number): void {
-    const { lemmas, place } = this.#log.since(this.#place, this, assertions);
-    this.#place = place;
+    const { lemmas, place } = this.#log.since(this.#position, this, assertions);
+    this.#position = place;
     for (const { glue, literals } of lemmas) {
       const own = literals.map((t) => cnf.variableOf(t >> 1) * ((t & 1) === 0 ? 1 : -1));
       if (!own.includes(0)) sat.addLemma(own, glue);
     }
   }
 
-  /** Publishes the clauses learned since the last call, which rely on so many assertions. */
+  /** Publishes the clauses learned since the last call, which rely on the first `assertions` assertions. */
   exportClauses(cnf: CnfWriter, assertions: number): void {
     for (const { glue, literals } of lemmasIn(this.learned))
       this.#log.add({ glue, literals: literals.map((literal) => cnf.termOf(literal)) }, this, assertions);

@@ -1,8 +1,8 @@
 import type { Term } from "./term/term-table.ts";
 
-/** A clause that a solver has learned: it follows from what is asserted. */
+/** A learned clause, which follows from the assertions. */
 export interface Lemma<Literal> {
-  /** Levels of the search at which its literals had their values; fewer are better. */
+  /** The literal block distance: the number of decision levels among its literals. Lower is better. */
   readonly glue: number;
   readonly literals: readonly Literal[];
 }
@@ -22,7 +22,7 @@ export class LemmaLog {
   #forgotten = 0;
   readonly #maxSize: number;
 
-  /** The log forgets the older half beyond `maxSize` lemmas, an even number. */
+  /** When the log exceeds `maxSize` lemmas, it drops the older half. `maxSize` must be even. */
   constructor(maxSize = 100_000) {
     this.#maxSize = maxSize;
   }
@@ -34,8 +34,10 @@ export class LemmaLog {
     this.#forgotten += this.#maxSize / 2;
   }
 
-  /** The lemmas of others from this place of the log on that hold for someone with so many assertions, and the place to go on
-   *  from. */
+  /**
+   * Returns the lemmas from position `place` on that were not added by `by` and rely on at most `assertions`
+   * assertions, and the position for the next call.
+   */
   since(
     place: number,
     by: object,
@@ -47,12 +49,12 @@ export class LemmaLog {
   }
 }
 
-/** Lemmas in one list of numbers: the glue, the number of literals, the literals. */
+/** Packs lemmas into one array: for each, its glue, its number of literals, and the literals. */
 export function flatLemmas(lemmas: readonly Lemma<number>[]): Int32Array {
   return Int32Array.from(lemmas.flatMap(({ glue, literals }) => [glue, literals.length, ...literals]));
 }
 
-/** The lemmas in such a list. */
+/** Unpacks the result of `flatLemmas`. */
 export function lemmasIn(list: ArrayLike<number>): readonly Lemma<number>[] {
   const lemmas: Lemma<number>[] = [];
   for (let at = 0; at < list.length; at += 2 + list[at + 1]) {

@@ -12,7 +12,7 @@ import { z3Module } from "./z3-module.ts";
 export interface Z3Options {
   /** Limit of Z3's memory; default 1800. */
   readonly megabytes?: number;
-  /** The program of the thread, where another than ours is wanted. */
+  /** Replaces the default script of the thread. */
   readonly worker?: URL;
 }
 
@@ -22,12 +22,12 @@ export async function z3Thread({ megabytes = defaultMegabytes, worker }: Z3Optio
   return () => startWorker(worker ?? "z3-worker", start, { isMuted: true });
 }
 
-/** Z3 as an incremental solver. */
+/** Returns Z3 as an incremental solver. */
 export async function z3Solver(table: TermTable, options: Z3Options = {}): Promise<Solver> {
   return new ThreadSolver("z3-wasm", table, await z3Thread(options));
 }
 
-/** Our own SAT solver, in a thread of its own. */
+/** Returns the built-in SAT solver, running in its own thread. */
 export function satThread(table: TermTable, { lemmas, isProving = false }: SatOptions = {}): Solver {
   const start: SatStart = { isProving };
   return new ThreadSolver(

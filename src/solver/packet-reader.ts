@@ -2,41 +2,43 @@ import { invariant } from "../base/invariant.ts";
 import { not, type Term, TermTable, TRUE } from "./term/term-table.ts";
 import { op } from "./thread-protocol.ts";
 
-/** Propositional terms that another thread has written with a `PacketWriter`, in a table of this thread. */
+/**
+ * Rebuilds, in a table of this thread, the propositional terms that another thread has written with a `PacketWriter`.
+ */
 export class PacketReader {
   readonly table = new TermTable();
   /** The variables, in the order of the packets. */
   readonly variables: Term[] = [];
-  /** By their numbers in the packets. */
+  /** The terms, indexed by their numbers in the packets. */
   readonly #terms: Term[] = [TRUE];
   readonly #references = new Map<number, number>();
 
-  /** The term that a reference stands for. */
+  /** Returns the term for a reference in a packet. */
   term(reference: number): Term {
     const t = this.#terms[reference >> 1];
     return (reference & 1) === 0 ? t : not(t);
   }
 
-  /** The reference of a term; null where no packet has defined it. */
+  /** Returns the reference of a term, or null if no packet has defined it. */
   reference(t: Term): number | null {
     const found = this.#references.get(t >> 1);
     return found === undefined ? null : found ^ (t & 1);
   }
 
-  /** Takes in the terms of the next packet. */
+  /** Adds the terms of the next packet. */
   read(packet: Int32Array): void {
     for (let at = 0; at < packet.length; ) {
       const size = packet[at] === op.and ? 2 + packet[at + 1] : sizes[packet[at]];
       invariant(size !== undefined, "a propositional packet has no integers");
       const [code, ...references] = packet.subarray(at, at + size);
-      const made = this.#made(code, references);
-      this.#references.set(made >> 1, this.#terms.length * 2 + (made & 1));
-      this.#terms.push(made);
+      const built = this.#build(code, references);
+      this.#references.set(built >> 1, this.#terms.length * 2 + (built & 1));
+      this.#terms.push(built);
       at += size;
     }
   }
 
-  #made(code: number, references: readonly number[]): Term {
+  #build(code: number, references: readonly number[]): Term {
     const { table } = this;
     if (code === op.variable) {
       const variable = table.fresh();
@@ -51,5 +53,5 @@ export class PacketReader {
   }
 }
 
-/** Words of an instruction, with its code; those of `and` tell their number. */
+/** The size of each instruction in words, including its opcode. An `and` instruction states its own size. */
 const sizes: Readonly<Record<number, number | undefined>> = { [op.variable]: 1, [op.xor]: 3, [op.ite]: 4 };

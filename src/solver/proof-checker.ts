@@ -27,7 +27,7 @@ export class ProofChecker {
     this.#assign(TRUE);
   }
 
-  /** Assumes the term for good. */
+  /** Asserts the term permanently. */
   assert(t: Term): void {
     this.define(t);
     this.#add([t]);
@@ -84,7 +84,7 @@ export class ProofChecker {
     known.splice(i, 1);
   }
 
-  /** Does the negation of the clause propagate to a contradiction? */
+  /** Whether unit propagation refutes the negation of the clause. */
   implies(clause: readonly Term[]): boolean {
     if (this.#isRefuted) return true;
     const fixed = this.#trail.length;
@@ -98,7 +98,7 @@ export class ProofChecker {
     return isImplied;
   }
 
-  /** Adds a clause without a check. Returns its place, or 0 if fixed values make it redundant. */
+  /** Adds a clause without a check. Returns its offset, or 0 if fixed values make it redundant. */
   #add(clause: readonly Term[]): number {
     spend(ticks.clause);
     const values = this.#values;

@@ -7,18 +7,18 @@ import { satSolver } from "./sat-solver.ts";
 import type { Answer, Solver } from "./solver.ts";
 import type { CheckReply, CheckRequest, CheckResult, SatStart } from "./thread-protocol.ts";
 
-/** The SAT solver with a table of its own, which is built from packets. */
+/** The server side of a SAT solver thread: a solver with its own term table, which is built from packets. */
 export class SatSession {
   readonly #terms = new PacketReader();
-  readonly #log = new LemmaLog(); // between the solver and this
+  readonly #log = new LemmaLog(); // shared with the solver
   readonly #solver: Solver;
-  #place = 0;
+  #position = 0;
 
   constructor({ isProving }: SatStart) {
     this.#solver = satSolver(this.#terms.table, { lemmas: this.#log, isProving });
   }
 
-  /** Takes in the new terms, then answers. */
+  /** Adds the new terms, assertions and lemmas of a request, and then solves it. */
   async answer({ packet, assertions, assumptions, lemmas, limits }: CheckRequest): Promise<CheckReply> {
     const worked = workwatch();
     const terms = this.#terms;
@@ -38,15 +38,15 @@ export class SatSession {
     };
   }
 
-  /** What the solver has learned about terms that have a reference. */
+  /** Returns the newly learned clauses whose terms all have a reference. */
   #learned(): Int32Array {
-    const { lemmas, place } = this.#log.since(this.#place, this, Infinity);
-    this.#place = place;
-    const told = lemmas.flatMap(({ glue, literals }): readonly Lemma<number>[] => {
+    const { lemmas, place } = this.#log.since(this.#position, this, Infinity);
+    this.#position = place;
+    const exported = lemmas.flatMap(({ glue, literals }): readonly Lemma<number>[] => {
       const references = literals.flatMap((t) => this.#terms.reference(t) ?? []);
       return references.length === literals.length ? [{ glue, literals: references }] : [];
     });
-    return flatLemmas(told);
+    return flatLemmas(exported);
   }
 
   #result(answer: Answer, assumed: readonly Term[]): CheckResult {

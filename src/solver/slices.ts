@@ -12,7 +12,7 @@ export class Slices {
     this.#growth = growth;
   }
 
-  /** Returns the work seconds of a query's slice with this number, from 0 on; `left` at most. */
+  /** Returns the work seconds for slice number `index` of a query, counted from 0; at most `left`. */
   async begin(index: number, left: number, signal: AbortSignal | undefined): Promise<number> {
     const seconds = Math.min(left, tuning.z3.firstSlice * this.#growth ** index);
     if (index > 0) this.#pay(seconds);
@@ -20,7 +20,7 @@ export class Slices {
     return seconds;
   }
 
-  /** The slice took so many work seconds. */
+  /** Records that the slice took `seconds` of work. */
   end(seconds: number): void {
     this.#pay(seconds);
     this.#credit -= seconds;

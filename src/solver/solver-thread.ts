@@ -17,8 +17,10 @@ export interface ThreadPort {
   terminate(): unknown;
 }
 
-/** The client of a solver's thread. It sends one request at a time, and keeps the process alive only meanwhile.
- *  Invariant: a thread that missed a reply is stopped, so a late reply is never taken for that of another request. */
+/**
+ * The client of a solver's thread. It sends one request at a time, and keeps the process alive only while it waits.
+ * Invariant: a thread that missed a reply is stopped, so a late reply is never mistaken for that of another request.
+ */
 export class SolverThread {
   readonly #port: ThreadPort;
   #settle: (reply: ThreadReply | NoReply) => void = () => {};

@@ -1,5 +1,7 @@
-/** Thrown when a solver was asked for that is not there: its program is not on PATH, or the platform cannot run it. The
- *  message says which. */
+/**
+ * Thrown when a requested solver is not available: its program is not on PATH, or the platform cannot run it. The
+ * message says which.
+ */
 export class SolverUnavailable extends Error {
   constructor(message: string) {
     super(message);

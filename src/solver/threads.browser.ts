@@ -3,7 +3,7 @@ import { SolverUnavailable } from "./solver-unavailable.ts";
 
 export { z3InPage as z3Solver } from "./z3-in-page.ts";
 
-// The propositional core decides every model whose integers have ranges. Programs do not run in a browser.
+// The SAT solver decides every model whose integers are bounded. External programs do not run in a browser.
 const missing = (name: string): Solver => {
   throw new SolverUnavailable(`${name} does not run in a browser`);
 };

@@ -7,9 +7,9 @@ import { ThreadSolver } from "./thread-solver.ts";
 import { compileWasm, defaultMegabytes, startZ3, type WasmModule } from "./z3-api.ts";
 import { Z3Session } from "./z3-session.ts";
 
-/** What the worker thread of a page has. */
+/** The globals of the page's worker thread. */
 const page = globalThis as {
-  /** Where the page keeps z3-built.js and z3-built.wasm; absent: nowhere. */
+  /** The folder of z3-built.js and z3-built.wasm; absent if the page has no Z3. */
   readonly z3Folder?: string;
   readonly crossOriginIsolated?: boolean;
   readonly importScripts?: (address: string) => void;
@@ -18,8 +18,10 @@ const page = globalThis as {
 
 let compiled: Promise<WasmModule> | undefined;
 
-/** Z3 in the worker thread of a page, loaded when it is first needed (35 MB). It blocks that thread while it thinks. Its
- *  memory is shared, which browsers allow only to pages with the headers COOP and COEP. */
+/**
+ * Returns Z3 in the worker thread of a page, loading it (35 MB) on first use. It blocks that thread while it solves. It
+ * needs shared memory, which browsers allow only for pages with the COOP and COEP headers.
+ */
 export async function z3InPage(table: TermTable): Promise<Solver> {
   const { z3Folder, crossOriginIsolated } = page;
   if (z3Folder === undefined) throw new SolverUnavailable("Z3 is not bundled with this page");
@@ -33,7 +35,7 @@ export async function z3InPage(table: TermTable): Promise<Solver> {
   return new ThreadSolver("z3-wasm", table, () => inThisThread(new Z3Session(z3)));
 }
 
-/** A session that is spoken to as if it had a thread of its own. */
+/** Wraps a session in this thread as a `ThreadPort`. */
 function inThisThread(session: Z3Session): ThreadPort {
   const listeners = new Map<string, (value: never) => void>();
   const emit = (event: string, value: unknown): void => listeners.get(event)?.(value as never);

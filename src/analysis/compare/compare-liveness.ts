@@ -117,21 +117,21 @@ async function counterexamplePoint(
   trace: Trace,
   { acceptance, engines, options }: LivenessSettings,
 ): Promise<Point> {
-  const judged = byDefinition(problem, name, trace, options.seed);
+  const validity = byDefinition(problem, name, trace, options.seed);
   const { walk } = walkOf(trace);
   const asked = party !== "check" && walk.states.length - 1 <= options.length;
   const answer = asked ? await engines.accepts(problem, walk, acceptance()) : null;
-  const kinds = [judged.kind, ...(answer === null ? [] : [answer.kind])];
+  const kinds = [validity.kind, ...(answer === null ? [] : [answer.kind])];
   const words = { accepted: "accepted", refused: "refused", unknown: "cannot tell" };
   const notes = [
-    ...(judged.kind === "accepted" ? [] : [judged.reason]),
+    ...(validity.kind === "accepted" ? [] : [validity.reason]),
     ...(answer?.kind === "refused" ? [`check does not reach state ${answer.state + 1}`] : []),
     ...(answer?.kind === "unknown" ? [`check: ${answer.reason}`] : []),
   ];
   return {
     what: `${name}: the behaviour of ${party}`,
     said: {
-      enumeration: words[judged.kind],
+      enumeration: words[validity.kind],
       ...(answer === null ? {} : { check: words[answer.kind] }),
       [party]: "found",
     },
@@ -140,13 +140,13 @@ async function counterexamplePoint(
   };
 }
 
-type Judged = { readonly kind: "accepted" } | { readonly kind: "refused" | "unknown"; readonly reason: string };
+type Validity = { readonly kind: "accepted" } | { readonly kind: "refused" | "unknown"; readonly reason: string };
 
 /** Evaluates the spec and the property on a lasso, to confirm that it is a behaviour and violates the property. */
-function byDefinition(problem: Problem, name: string, trace: Trace, seed: number): Judged {
+function byDefinition(problem: Problem, name: string, trace: Trace, seed: number): Validity {
   const parts = problem.liveness
     .filter((property) => property.name === name)
-    .map((property): Judged => {
+    .map((property): Validity => {
       try {
         const verdict = confirmLasso(problem, property, trace, seed);
         return verdict.kind === "unknown" ? { kind: "unknown", reason: verdict.detail } : { kind: "accepted" };

@@ -13,9 +13,11 @@ export interface Answers {
   readonly findings: readonly Finding[];
 }
 
-/** Compares the errors behind the first one. Every search stops at its first error, so the checkers run again without
- *  the checks that have failed, until they find nothing. Returns a point for each round, named like `apart from Small,
- *  Odd`. */
+/**
+ * Compares the errors that the first one hides. Every search stops at its first error, so the checkers run again
+ * without the checks that have failed, until they find nothing. Returns a point for each round, named like
+ * `apart from Small, Odd`.
+ */
 export async function furtherPoints(
   problem: Problem,
   findings: readonly Finding[],

@@ -15,7 +15,7 @@ export interface LostState {
   readonly depth: number | null;
 }
 
-/** `the enumeration has the state x = 7 /\ y = {1} after 3 steps, and explore does not`. */
+/** Formats it as in `the enumeration has the state x = 7 /\ y = {1} after 3 steps, and explore does not`. */
 export function lostStateText({ foundBy, missedBy, variables, values, depth }: LostState): string {
   const name = (party: PartyName): string => (party === "enumeration" ? "the enumeration" : party);
   const state = variables.map((variable, i) => `${variable} = ${printValue(values[i])}`).join(" /\\ ");

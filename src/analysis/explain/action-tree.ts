@@ -36,16 +36,23 @@ export function slotOf({ variables }: Program, index: number): VariableId {
   return (variables.length + index) as VariableId; // the brand's constructor
 }
 
-/** Where a part stands, relative to the innermost name around it. */
+/** The context of a subexpression, relative to the innermost named action around it. */
 interface Position {
-  /** No conjunction lies between the next-state relation and the part, so every name counts, as in a label. */
+  /**
+   * No conjunction lies between Next and the subexpression, so every definition names an action, as in a step's label.
+   */
   readonly isOpen: boolean;
-  /** The part lies in one of several alternatives of that name, so the name does not say what happened. */
+  /**
+   * The subexpression is one of several alternatives of that action, so the action's name does not say what happened.
+   */
   readonly isAlternative: boolean;
   /** No other conjunct changes a variable. */
   readonly isAlone: boolean;
   readonly usedSlots: number;
-  /** The label, while the part lies openly in its definition: an action there would have been the label itself. */
+  /**
+   * The step's label, as long as only disjunctions and \E lie between its definition and the subexpression. An action
+   * there would itself have been the label.
+   */
   readonly label: ActionLabel | null;
 }
 
@@ -69,7 +76,9 @@ export class ActionTrees {
     }
   }
 
-  /** The tree for steps with this label, whose arguments fill the first slots; null if it has no inner action. */
+  /**
+   * Returns the tree for steps with this label, whose arguments fill the first slots; null if it has no inner action.
+   */
   of(label: ActionLabel): ActionTree | null {
     const { file, start } = label.span;
     const definition = this.#program.definitions.find(
@@ -109,7 +118,7 @@ export class ActionTrees {
       }
       case "if":
       case "case": {
-        const branches = subactions(expr).map((item): [Expr, Expr] => [only(expr, item), item]);
+        const branches = subactions(expr).map((item): [Expr, Expr] => [branchCondition(expr, item), item]);
         return this.#branches(branches, frames, { ...position, isOpen: false, label: null, isAlternative: true });
       }
       case "box-action":
@@ -195,7 +204,7 @@ export class ActionTrees {
     };
   }
 
-  /** Tells an action, such as `RequestVote`, from a helper, such as `Send`; see docs/internals/analyses.md. */
+  /** Distinguishes an action, such as `RequestVote`, from a helper, such as `Send`; see docs/internals/analyses.md. */
   #isAction({ id, body: { kind } }: Definition, body: Part, { isAlternative, isAlone }: Position): boolean {
     const assigned = assignedVariables(this.#program, body);
     if (!mayChange(assigned)) return false;
@@ -204,7 +213,7 @@ export class ActionTrees {
     return isAlternative && !isShared && (isAlone || kind === "or" || kind === "exists");
   }
 
-  /** `RequestVote` for `etcd!RequestVote`, unless another action has that name. */
+  /** Returns `RequestVote` for `etcd!RequestVote`, unless another action has that name. */
   #shortName({ id, name, captured }: Definition): string {
     const last = (path: string): string => path.slice(path.lastIndexOf("!") + 1);
     const isTaken = [...this.#callers.keys()].some(
@@ -222,8 +231,8 @@ function slotDefinition(
   return { id, name, parameters: [], body: { kind: "variable", variable, span }, recursive: false, span };
 }
 
-/** The condition under which an IF or a CASE takes `branch`. */
-function only(expr: Extract<Expr, { kind: "if" | "case" }>, branch: Expr): Expr {
+/** Returns the condition under which an IF or a CASE takes `branch`. */
+function branchCondition(expr: Extract<Expr, { kind: "if" | "case" }>, branch: Expr): Expr {
   const truth = (e: Expr): Expr => ({ kind: "literal", value: e === branch, span: e.span });
   if (expr.kind === "if") return { ...expr, then: truth(expr.then), else: truth(expr.else) };
   const arms = expr.arms.map((arm) => ({ ...arm, value: truth(arm.value) }));

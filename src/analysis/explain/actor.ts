@@ -23,7 +23,7 @@ export function movesSingleCounter({ variables, states }: Trace, index: number):
   return !isFunction(before) && !equalValues(before, after);
 }
 
-/** The domain of `pc`; empty if the spec has no such function. */
+/** Returns the domain of `pc`; empty if the spec has no such function. */
 export function processIds({ variables, states }: Trace): readonly Value[] {
   const pc: Value | undefined = states[0].values[variables.indexOf("pc")];
   return pc !== undefined && isFunction(pc) ? domainList(pc) : [];

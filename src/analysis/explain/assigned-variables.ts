@@ -31,7 +31,7 @@ export function assignedVariables(program: Program, action: Part): AssignedVaria
   return found;
 }
 
-/** The direct parts of an action that are actions themselves. */
+/** Returns the direct subexpressions of an action that are actions themselves. */
 export function subactions(expr: Expr): readonly Expr[] {
   switch (expr.kind) {
     case "and":

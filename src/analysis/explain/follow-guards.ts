@@ -12,16 +12,16 @@ import { takenAction } from "./taken-part.ts";
 
 /** A location that a step writes and the failure depends on. */
 export interface Write extends TracePlace {
-  /** The locations of the state before that decide the value. */
+  /** The locations in the previous state that determine the value. */
   readonly origins: readonly TracePlace[];
   /** The first later step that reads it, by the index of its state; null for the failure itself. */
   readonly readBy: number | null;
 }
 
-/** The step to `state`, as far as the failure depends on it. */
+/** The reads and writes of the step to `state` that the failure depends on. */
 export interface SliceStep {
   readonly state: number;
-  /** The locations of the state before that its guards read. */
+  /** The locations in the previous state that its guards read. */
   readonly guards: readonly TracePlace[];
   readonly writes: readonly Write[];
 }
@@ -95,11 +95,13 @@ function distinct<T extends TracePlace>(places: readonly T[]): readonly T[] {
 export interface EnablingStep {
   readonly state: number;
   readonly writes: readonly Write[];
-  /** The other locations that it computes these from; none if it only moves on, as a program counter does. */
+  /**
+   * The other locations from which it computes them; empty if it only advances a location, such as a program counter.
+   */
   readonly inputs: readonly TracePlace[];
 }
 
-/** The steps of the slice that the data flow lacks. */
+/** Returns the steps of the slice that are not in the data flow. */
 export function enablingSteps({ steps }: Slice, flow: Flow): readonly EnablingStep[] {
   return steps
     .filter(({ state }) => flow[state].fresh.length === 0)

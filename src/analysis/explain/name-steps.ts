@@ -34,7 +34,7 @@ const namerOf = remember(
   new WeakMap<Problem, StepNamer | null>(),
 );
 
-/** Two states, each followed by the slots. */
+/** The two states of a step, each followed by the values of the slots. */
 interface Step {
   readonly before: Value[];
   readonly after: Value[];
@@ -45,11 +45,11 @@ interface Step {
 class StepNamer {
   readonly #program: Program;
   readonly #trees: ActionTrees;
-  /** By the name and the offset of a label. */
+  /** Caches the trees by the name and the source offset of a label. */
   readonly #known = new Map<string, Map<number, ActionTree | null>>();
-  /** Tests and sets that were too large to enumerate once. */
+  /** Tests and sets that have once been too large to enumerate. */
   readonly #wide = new Set<Expr>();
-  /** Those that were cheap in one step; only the budget of the whole trace limits them afterwards. */
+  /** Tests that were cheap in one step. From then on, only the budget of the whole trace limits them. */
   readonly #cheap = new Set<Expr>();
   #levelled: Levelled | null = null;
 
@@ -58,7 +58,9 @@ class StepNamer {
     this.#trees = new ActionTrees(program, next);
   }
 
-  /** The new labels by the index of their state; the step back to the loop follows the last state. */
+  /**
+   * Returns the new labels by the index of their state. The step back to the loop has the index after the last state.
+   */
   readonly labels = remember((trace: Trace): ReadonlyMap<number, ActionLabel> => {
     const { states, loop, back = null } = trace;
     const found = new Map<number, ActionLabel>();
@@ -142,8 +144,10 @@ class StepNamer {
     }
   }
 
-  /** Null where the expression has no value. Witnesses cost more than most tests, so they are collected only for an
-   *  expression that has needed them. */
+  /**
+   * Evaluates an expression over a step; null if it is undefined. Witnesses cost more than most tests, so they are
+   * collected only for an expression that has needed them before.
+   */
   #value(expr: Expr, step: Step): Value | null {
     const { evaluator } = this.#evaluator();
     const { before, after } = step;

@@ -18,13 +18,13 @@ export interface Race {
   readonly written: Value | null;
   /** The step that put the old value back before the use (the ABA problem), or null. */
   readonly restore: number | null;
-  /** The number of states for the step that fails to evaluate. */
+  /** The step that acts on the stale value. For a step that fails to evaluate, this is the number of states. */
   readonly use: number;
   /** The location that holds the result of the read until the use, with its value. */
   readonly through: string;
 }
 
-/** The steps of the slice that are searched, from its end, and the races that are kept. */
+/** Only the last `maxSteps` steps of the slice are searched, and `maxRaces` races are kept. */
 const [maxSteps, maxRaces] = [200, 3];
 
 /** Finds the races among the steps of a slice. Reads that decide a value come before those of guards alone, and late uses
@@ -105,7 +105,10 @@ function isPrivate({ writes }: SliceStep, actor: string | null): boolean {
     : writes.every(({ path }) => path.some((key) => printValue(key) === actor));
 }
 
-/** The writes of a step that are computed from one of `places`; failing that, all of them if a guard reads one. */
+/**
+ * Returns the writes of a step that are computed from one of `places`. If there are none but a guard reads one, returns
+ * all its writes.
+ */
 function dependents({ guards, writes }: SliceStep, places: readonly TracePlace[]): readonly TracePlace[] {
   const computed = writes.filter(({ origins }) => places.some((place) => touches(origins, place)));
   return computed.length === 0 && places.some((place) => touches(guards, place)) ? writes : computed;

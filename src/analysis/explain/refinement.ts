@@ -14,7 +14,7 @@ export interface Refinement {
   readonly module: string;
   /** The abstract state before and after the step, under the refinement mapping; null where it has no value. */
   readonly variables: readonly { readonly name: string; readonly before: Value | null; readonly after: Value | null }[];
-  /** The abstract action that comes nearest, with its arguments: `L!Read(c1)`. */
+  /** The abstract action that comes closest to holding, with its arguments: `L!Read(c1)`. */
   readonly action: string;
   /** Its conjuncts that fail. */
   readonly reasons: readonly Reason[];
@@ -22,7 +22,7 @@ export interface Refinement {
   readonly others: readonly string[];
 }
 
-/** Choices of bound variables that are examined for one quantifier. */
+/** The maximum number of instances that are examined for one quantifier. */
 const maxInstances = 200;
 
 /** Explains a property that is false over the step of the scene; null unless it fails at `[Next]_vars` of an instantiated
@@ -74,7 +74,7 @@ function conjunctsOf(scene: Scene, { expr, frames }: Part): readonly Part[] | nu
   );
 }
 
-/** The instantiated module that an action, or its first alternative, is defined in. */
+/** Returns the instantiated module that defines an action or its first alternative. */
 function instanceOf(scene: Scene, part: Part): string | null {
   const { expr, frames } = part;
   const module = expr.kind === "apply" ? scene.program.definitions[expr.definition].instance?.module : undefined;
@@ -84,14 +84,14 @@ function instanceOf(scene: Scene, part: Part): string | null {
   return unfolded && instanceOf(scene, unfolded);
 }
 
-/** The instantiated module in whose text an expression stands. */
+/** Returns the instantiated module whose text contains an expression. */
 function instanceAround({ program }: Scene, { span }: Expr): string | null {
   const contains = ({ file, start, end }: Span): boolean =>
     file === span.file && start <= span.start && span.end <= end;
   return program.definitions.find(({ instance, body }) => instance && contains(body.span))?.instance?.module ?? null;
 }
 
-/** The variables in a subscript such as `vars`. It stops at a substituted variable, even if that is a tuple. */
+/** Returns the variables in a subscript such as `vars`. A substituted variable is not split, even if it is a tuple. */
 function componentsOf(scene: Scene, part: Part): readonly Part[] {
   for (let at: Part | null = part; at !== null; at = unfold(scene.program, at)) {
     const { expr, frames } = at;
@@ -109,7 +109,7 @@ interface Distance {
   readonly failing: readonly Part[];
 }
 
-/** A false guard, or a wrong new value, is nearer than disagreeing about which variables change. */
+/** A false guard or a wrong new value counts as closer than a disagreement about which variables change. */
 const costs = { condition: 1, missingChange: 2, forbiddenChange: 3 };
 
 function distanceOf(scene: Scene, part: Part): Distance {
@@ -120,7 +120,7 @@ function distanceOf(scene: Scene, part: Part): Distance {
   if (expr.kind === "and") {
     const all = expr.items.map((item) => inner(item));
     const failing = all.flatMap((one) => one.failing);
-    // A conjunct behind a false guard often has no value.
+    // A conjunct after a false guard is often undefined.
     const shown = failing.filter((one, i) => i === 0 || evaluate(scene, one) === false);
     return { cost: all.reduce((sum, { cost }) => sum + cost, 0), failing: shown };
   }
@@ -162,7 +162,10 @@ function changedIn(scene: Scene, subscript: Part): readonly Part[] {
   });
 }
 
-/** The abstract state is shown above the reasons, so they omit its variables and the concrete locations behind them. */
+/**
+ * Explains a failing conjunct. The abstract state is shown above the reasons, so they omit its variables and the
+ * concrete locations behind them.
+ */
 function reasonOf(scene: Scene, part: Part): Reason {
   const { expr, frames } = part;
   const reason = because(scene, part, false);

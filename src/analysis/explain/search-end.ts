@@ -11,22 +11,28 @@ import { sourceText } from "../../eval/problem/source-text.ts";
 import { speaksOfNext } from "./speaks-of-next.ts";
 import { visitChoices } from "./visit-choices.ts";
 
-/** Where a spec that follows a log has come to its end before the log has. */
+/** Explains why a trace-validation spec has stopped before the end of its log. */
 export interface SearchEnd {
-  /** States that waited then. With none no step leads on; with several the property asks for fewer. */
+  /**
+   * The number of states in the queue at that point. 0: no step is possible. More: the property demands a shorter
+   * queue.
+   */
   readonly queue: number;
-  /** The line that the log has next: `TraceLog[23]`. Null where the property does not compare a place with
-   *  the length of a log. */
+  /**
+   * The next line of the log, as in `TraceLog[23]`. Null if the property does not compare an index with a log's length.
+   */
   readonly next: { readonly text: string; readonly value: Value } | null;
-  /** Of the actions without a step in the last state those that come nearest to one; empty where none stands out. */
+  /** The disabled actions that come closest to being enabled in the last state; empty if none stands out. */
   readonly actions: readonly DisabledAction[];
 }
 
-/** Actions that are told of. */
-const most = 2;
+/** The maximum number of actions to report. */
+const maxActions = 2;
 
-/** Explains a violation of a property that asks for TLCGet("queue"). The log is found in the property: in
- *  `l <= Len(Log)` or `l > Len(Log)` it is `Log`, and `l` the place in it. */
+/**
+ * Explains a violation of a property that reads TLCGet("queue"). The log is taken from the property: in `l <= Len(Log)`
+ * or `l > Len(Log)`, `Log` is the log and `l` the index of its next line.
+ */
 export function searchEnd(
   problem: Problem,
   property: string,
@@ -36,10 +42,10 @@ export function searchEnd(
 ): SearchEnd {
   const { program, next } = problem;
   const scene = makeScene(program, sources, states[states.length - 1].values, null, states.length);
-  const said = problem.liveness.filter(({ name }) => name === property).map(({ expr }) => expr);
+  const formulas = problem.liveness.filter(({ name }) => name === property).map(({ expr }) => expr);
   return {
     queue,
-    next: said.map((e) => nextOfLog(scene, e)).find((found) => found !== null) ?? null,
+    next: formulas.map((e) => nextOfLog(scene, e)).find((found) => found !== null) ?? null,
     actions: queue > 0 || next === null ? [] : nearestActions(scene, next),
   };
 }
@@ -50,21 +56,24 @@ interface Guarded {
   readonly passed: Passed;
 }
 
-/** How many conjuncts about the state alone hold before the first that does not; then the same inside of that one. */
+/** The number of guards that hold before the first false one, followed by the same counts inside that guard. */
 type Passed = readonly number[];
 
-/** Looks at guards first: a trace spec has an action for each kind of line, and all but one fail at once. */
+/**
+ * Returns the actions that pass the most guards. A trace spec has an action for each kind of line, and all but one fail
+ * at their first guard.
+ */
 function nearestActions(scene: Scene, next: Expr): readonly DisabledAction[] {
   const found: Guarded[] = [];
   visitChoices(scene, { expr: next, frames: [] }, { name: "Next", arguments: [], sets: [] }, (part, label) => {
     found.push({ part, label, passed: guardsPassed(scene, part) });
   });
   const nearest = furthest(found.map(({ passed }) => passed));
-  const those = found.filter(({ passed }) => compare(passed, nearest) === 0);
-  const names = [...new Set(those.map(({ label }) => label.name))];
-  if (names.length > most) return [];
+  const closest = found.filter(({ passed }) => compare(passed, nearest) === 0);
+  const names = [...new Set(closest.map(({ label }) => label.name))];
+  if (names.length > maxActions) return [];
   return names.flatMap((name) => {
-    const [{ part, label }, ...others] = those.filter((one) => one.label.name === name);
+    const [{ part, label }, ...others] = closest.filter((one) => one.label.name === name);
     const action = disabledAction(scene, part, label);
     return action === null ? [] : [{ ...action, choices: others.length + 1 }];
   });
@@ -102,24 +111,24 @@ function compare(a: Passed, b: Passed): number {
 function nextOfLog(scene: Scene, property: Expr): SearchEnd["next"] {
   for (const e of reachable(property, (part) => evaluatedParts(part, scene.program))) {
     if (e.kind !== "builtin" || !["<=", ">"].includes(e.operator)) continue;
-    const [place, length] = e.arguments;
+    const [position, length] = e.arguments;
     const log = lengthOf(scene.program, length);
-    const found = log === null ? null : elementAt(scene, log, place);
+    const found = log === null ? null : elementAt(scene, log, position);
     if (found !== null) return found;
   }
   return null;
 }
 
-/** `Log` of `Len(Log)`. */
+/** Returns `Log` if `e` is `Len(Log)`. */
 function lengthOf(program: Program, e: Argument): Expr | null {
   if (e.kind === "apply" && e.arguments.length === 0) return lengthOf(program, program.definitions[e.definition].body);
   const [log] = e.kind === "builtin" && e.operator === "Len" ? e.arguments : [];
   return log === undefined || log.kind === "lambda" ? null : log;
 }
 
-function elementAt(scene: Scene, log: Expr, place: Argument): SearchEnd["next"] {
-  if (place.kind === "lambda") return null;
-  const [sequence, index] = [log, place].map((expr) => evaluate(scene, { expr, frames: [] }));
+function elementAt(scene: Scene, log: Expr, position: Argument): SearchEnd["next"] {
+  if (position.kind === "lambda") return null;
+  const [sequence, index] = [log, position].map((expr) => evaluate(scene, { expr, frames: [] }));
   if (sequence === null || sequence instanceof EvaluationError || typeof index !== "number") return null;
   if (typeof sequence !== "object" || sequence.kind !== "tuple") return null;
   const value = sequence.elements[index - 1];

@@ -18,7 +18,7 @@ export interface Starvation {
   /** The left side of `~>`, which holds in the state `since`. */
   readonly trigger: string | null;
   readonly goal: string;
-  /** The goal is false from this state on, or with `recurs` in this state of each round of the loop. */
+  /** The goal is false from this state on. If it `recurs`, it is false in this state on each pass through the loop. */
   readonly since: number;
   readonly recurs: boolean;
   /** The names of the actions that the process takes in the loop. */
@@ -36,7 +36,7 @@ interface Obligation {
 
 const maxInstances = 200;
 
-/** Judging a formula is quadratic in the length of the lasso, and that work is not counted. */
+/** Evaluating a formula is quadratic in the length of the lasso, and that work is not counted. */
 const maxStates = 2000;
 
 /** Narrows a temporal property that the lasso violates to one instance and one state predicate. Null if it has another
@@ -109,7 +109,10 @@ class Lasso {
     return (state) => evaluate(makeScene(program, sources, this.#trace.states[state].values, null, state + 1), closed);
   }
 
-  /** The first state of the loop in which the goal is false; unless it `recurs`, it must be false in all of them. */
+  /**
+   * Returns the first state of the loop in which the goal is false. Unless it `recurs`, it must be false in all of
+   * them.
+   */
   #failsAt(goal: Part, recurs: boolean): number | undefined {
     const truth = this.#truth(goal);
     const states = [...this.#trace.states.keys()].slice(this.#loop);
@@ -140,8 +143,10 @@ class Lasso {
     };
   }
 
-  /** The process is a bound value, or else the only key that the goal reads. It must be in the domain of `pc`, or have a
-   *  fairness condition, or be a key that takes a step: the argument of an action alone may be mere data. */
+  /**
+   * Finds the starving process: a bound value, or else the only key that the goal reads. It must be in the domain of
+   * `pc`, have a fairness condition, or be a key that takes a step; an action's argument alone may be mere data.
+   */
   #processOf(goal: Part, bound: readonly Value[]): Pick<Starvation, "process" | "actions"> {
     const named = nameSteps(this.#problem, this.#trace);
     const labels = [...named.states.map(({ action }) => action), named.back ?? null];

@@ -4,8 +4,10 @@ import { type Label, visitActions } from "./disabled.ts";
 import { evaluate, type Scene } from "./scene.ts";
 import { speaksOfNext } from "./speaks-of-next.ts";
 
-/** Visits actions as `visitActions` does, and tells those apart that have a condition in common: of `P /\ (A \/ B)` the
- *  actions are `P /\ A` and `P /\ B`, unless `P` is false. */
+/**
+ * Like `visitActions`, but also splits disjunctions under a shared guard: `P /\ (A \/ B)` has the actions `P /\ A` and
+ * `P /\ B`, unless `P` is false.
+ */
 export function visitChoices(scene: Scene, part: Part, label: Label, visit: (part: Part, label: Label) => void): void {
   visitActions(scene, part, label, (action, named) => {
     const { expr, frames } = action;
@@ -24,12 +26,12 @@ export function visitChoices(scene: Scene, part: Part, label: Label, visit: (par
   });
 }
 
-/** Whether nothing is known that makes the part false. */
+/** Whether a conjunct may hold: it is true in the current state, or it depends on the next one. */
 function isPossible(scene: Scene, part: Part): boolean {
   return speaksOfNext(scene.program, part) || evaluate(scene, part) === true;
 }
 
-/** Whether a part says that one of several actions is taken. */
+/** Whether a conjunct is a choice between several actions. */
 function isChoice(scene: Scene, part: Part): boolean {
   const { expr } = part;
   if (expr.kind === "or" || expr.kind === "exists") return speaksOfNext(scene.program, part);

@@ -14,32 +14,35 @@ export interface IdleAction {
   /** `WF_vars(Receive(p1))`. */
   readonly condition: string;
   readonly action: string;
-  /** "no change": it has steps, but none that changes the subscript. */
+  /** "no change": the action is enabled, but none of its steps changes the subscript. */
   readonly because: "disabled" | "no change";
-  /** From 0: a state of the loop where it is so; for strong fairness it is so in all of them. */
+  /** The index of a state of the loop in which that reason holds. For strong fairness it holds in all of them. */
   readonly state: number;
-  /** `SF_vars(Receive(p1))`, where that would exclude the loop: the action is possible in another state of it. */
+  /** `SF_vars(Receive(p1))`, if that would exclude the loop because the action is enabled in another of its states. */
   readonly stronger: string | null;
-  /** The parts of the action that keep it from having a step there; empty where they were not asked for. */
+  /** The reasons why the action is disabled in that state; empty unless they were requested. */
   readonly parts: readonly DisabledAction[];
   /** Whether it is an action of the process that starves; absent if no such process is known. */
   readonly starves?: boolean;
 }
 
-/** Why a behaviour that repeats itself is one that the fairness of the spec allows. */
+/** Explains why the spec's fairness conditions allow a lasso. */
 export type WhyFair =
   | { readonly kind: "idle"; readonly actions: readonly IdleAction[] }
   /** Each action with a fairness condition is taken in the loop. */
   | { readonly kind: "taken" }
-  /** The spec has no fairness condition; `remedy` would exclude a behaviour that stops where a step is possible. */
+  /** The spec has no fairness condition; `remedy` is one that excludes stopping while a step is possible. */
   | { readonly kind: "no fairness"; readonly stops: boolean; readonly remedy: string }
-  /** The behaviour ends where no step changes anything, so that no fairness condition could exclude it. */
+  /** The behaviour ends in a state with only stuttering steps, so no fairness condition could exclude it. */
   | { readonly kind: "no step"; readonly state: number }
-  /** The fairness is not made of WF and SF, or a part of it has no value. */
+  /** The fairness formula is not a conjunction of WF and SF, or cannot be evaluated. */
   | { readonly kind: "unknown" };
 
-/** The actions of the `starving` process come first, then those that are possible in some state of the loop. `withParts`: find the
- *  `parts` of each, too, which may cost much for an action with many choices. Asks the explicit evaluator about each state and step of the loop. */
+/**
+ * Explains why a lasso is fair, by evaluating the fairness conditions in each state and step of its loop. Actions of
+ * the `starving` process come first, then those that are enabled somewhere in the loop. `withParts` also computes
+ * `parts`, which can be costly for an action with many choices.
+ */
 export function whyFair(
   problem: Problem,
   trace: Trace,
@@ -91,7 +94,7 @@ function withoutFairness({ program, next }: Problem, scenes: readonly Scene[], l
   return { kind: "no fairness", stops, remedy: `WF_${allVariables(program)}(${action})` };
 }
 
-/** Whether a step leads to another state; true where that is not known. */
+/** Whether some step leads to a different state; true if that cannot be evaluated. */
 function canChange({ evaluator, values, enter }: Scene, next: Expr): boolean {
   enter();
   try {
@@ -102,7 +105,7 @@ function canChange({ evaluator, values, enter }: Scene, next: Expr): boolean {
   }
 }
 
-/** `vars`, where the spec has such a name for all variables. */
+/** Returns the spec's name for the tuple of all variables, such as `vars`, or else the tuple itself. */
 function allVariables({ definitions, variables }: Program): string {
   const named = definitions.find(
     ({ body, parameters }) =>
@@ -125,16 +128,16 @@ interface Condition {
   readonly step: Part;
 }
 
-/** Choices of bound variables that are looked at. */
-const most = 1000;
+/** The maximum number of instances that are examined for one quantifier. */
+const maxInstances = 1000;
 
-/** The WF and SF that a formula is a conjunction of; null for a conjunct of another form. */
+/** Returns the WF and SF conjuncts of a formula, with null for each conjunct of another form. */
 function conditionsIn(scene: Scene, part: Part): readonly (Condition | null)[] {
   const { expr, frames } = part;
   if (expr.kind === "and") return expr.items.flatMap((item) => conditionsIn(scene, { expr: item, frames }));
   if (expr.kind === "forall")
     return (
-      instancesOf(scene, expr.bindings, frames, most)?.flatMap((i) =>
+      instancesOf(scene, expr.bindings, frames, maxInstances)?.flatMap((i) =>
         conditionsIn(scene, { expr: expr.body, frames: i.frames }),
       ) ?? [null]
     );
@@ -153,7 +156,9 @@ function isTaken({ step }: Condition, steps: readonly Scene[]): boolean {
   return steps.some((scene) => evaluate(scene, step) === true);
 }
 
-/** Null where the condition has no value. */
+/**
+ * Explains why a condition does not force its action; null if it cannot be evaluated to false in any state of the loop.
+ */
 function idleAction(
   condition: Condition,
   scenes: readonly Scene[],

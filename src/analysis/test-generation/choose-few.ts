@@ -1,8 +1,8 @@
 import type { Goal } from "./goal.ts";
-import type { Way } from "./state-graph.ts";
+import type { Edge } from "./state-graph.ts";
 
 interface Choice {
-  readonly steps: readonly Way[];
+  readonly steps: readonly Edge[];
   readonly covers: readonly Goal[];
 }
 
@@ -10,8 +10,8 @@ interface Choice {
  *  goal. This is a greedy set cover: it takes the longest behaviours first, since they cover other goals on their way,
  *  and then drops the redundant ones. */
 export function chooseFew(
-  found: ReadonlyMap<Goal, readonly Way[]>,
-  coveredBy: (steps: readonly Way[]) => readonly Goal[],
+  found: ReadonlyMap<Goal, readonly Edge[]>,
+  coveredBy: (steps: readonly Edge[]) => readonly Goal[],
 ): readonly Choice[] {
   const open = new Set(found.keys());
   const chosen: Choice[] = [];

@@ -7,45 +7,50 @@ import { traverseGraph } from "../../search/traverse-graph.ts";
 import { chooseFew } from "./choose-few.ts";
 import type { CoverGoal, Missing, TestBehaviour } from "./goal.ts";
 import { Judge } from "./judge.ts";
-import { behaviourOf, type Found, type Way } from "./state-graph.ts";
+import { behaviourOf, type Found, type Edge } from "./state-graph.ts";
 import { whyMissing } from "./why-missing.ts";
 
 export interface CoverOptions {
   readonly goal: CoverGoal;
-  /** Steps of a behaviour, at most; null for any number. */
+  /** The maximum number of steps of a behaviour; null for no limit. */
   readonly length: number | null;
-  /** States that are looked at, at most. */
+  /** The maximum number of states to explore. */
   readonly most: number;
   readonly budget: Budget;
-  /** Texts of the spec, for reasons. */
+  /** The spec's sources, for explanations. */
   readonly sources: Sources;
 }
 
 export interface CoverReport {
   readonly behaviours: readonly TestBehaviour[];
   readonly missing: readonly Missing[];
-  /** What ended the search before all was covered; null where every reachable state was looked at, so that what is missing is
-   *  impossible. */
+  /**
+   * The limit that ended the search with goals left. Null if all reachable states were explored, so that the missing
+   * goals are impossible.
+   */
   readonly cut: "length" | "states" | Limit | null;
-  /** A missing branch may be possible even so: its condition could not be evaluated. */
+  /** A missing branch may still be possible, because its condition could not be evaluated. */
   readonly isUndecided: boolean;
   readonly states: number;
-  /** Steps up to which all behaviours were looked at. */
+  /** The depth up to which all behaviours were explored. */
   readonly depth: number;
 }
 
-/** A problem that has behaviours. */
+/** A problem with Init and Next. */
 type WithNext = Problem & { readonly init: Expr; readonly next: Expr };
 
-/** Few behaviours that cover a goal. CONSTRAINTs of the problem bound the search. The way to a single action or
- *  branch is a shortest one. Throws an EvaluationError where a step cannot be evaluated. Memory: all states that were found. */
+/**
+ * Finds a small set of behaviours that covers the goals. The problem's CONSTRAINTs bound the search, and each action or
+ * branch is reached by a shortest path. Keeps all states in memory. Throws an `EvaluationError` if a step cannot be
+ * evaluated.
+ */
 export async function cover(problem: WithNext, options: CoverOptions, reporter: Reporter): Promise<CoverReport> {
   const { program, next } = problem;
   const judge = new Judge(problem, next, options.goal);
   const { cut, states, depth } = await search(problem, judge, options, reporter);
   const variables = program.variables.map(({ name }) => name);
   const missing = judge.goals.filter((goal) => !judge.found.has(goal));
-  // reasons take time, and none is left then
+  // explanations take time, and a stopped run has none left
   const isExplained = options.goal !== "branches" && cut !== "timeout" && cut !== "interrupted";
   return {
     behaviours: chooseFew(judge.found, (steps) => judge.coveredBy(steps)).map(({ steps, covers }) => ({
@@ -94,7 +99,7 @@ async function search(
         states.push({ values, depth: from === null ? 0 : depth + 1, way: null, before: new Map(), after: new Map() });
       if (from === null || action === null) continue;
       const to = states[index];
-      const edge: Way = { from, action, to };
+      const edge: Edge = { from, action, to };
       if (status === "new") to.way = edge;
       if (!from.after.has(action.name)) from.after.set(action.name, edge);
       if (!to.before.has(action.name)) to.before.set(action.name, edge);

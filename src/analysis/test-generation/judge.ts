@@ -4,12 +4,12 @@ import { keyOf, namedActions } from "../../eval/problem/named-actions.ts";
 import { sameState } from "../../core/value/state-map.ts";
 import { type Branch, branchesOf } from "./branches.ts";
 import type { CoverGoal, Goal } from "./goal.ts";
-import { type Found, stepsTo, type Way } from "./state-graph.ts";
+import { type Found, stepsTo, type Edge } from "./state-graph.ts";
 
 /** Tracks the coverage goals, and a shortest behaviour for each goal that is covered so far. */
 export class Judge {
   readonly goals: Goal[];
-  readonly found = new Map<Goal, readonly Way[]>();
+  readonly found = new Map<Goal, readonly Edge[]>();
   /** Branches whose path condition failed to evaluate in some state, so that a covering step may have been missed. */
   readonly undecided = new Set<Goal>();
   readonly #kind: CoverGoal;
@@ -19,7 +19,7 @@ export class Judge {
   /** The names of the actions that can label a step. */
   readonly #names: ReadonlySet<string>;
   /** For each branch, caches the successors of the last state in the program without that branch. */
-  readonly #left = new Map<Levelled, { readonly from: Found; readonly steps: readonly Successor[] }>();
+  readonly #remaining = new Map<Levelled, { readonly from: Found; readonly steps: readonly Successor[] }>();
 
   constructor({ program }: Problem, next: Expr, kind: CoverGoal) {
     this.#kind = kind;
@@ -38,18 +38,18 @@ export class Judge {
   }
 
   /** Records the goals that a new step covers, alone or paired with an adjacent step. */
-  look(way: Way): void {
-    if (this.#kind !== "pairs") return this.#note([way]);
-    for (const before of way.from.before.values()) this.#note([before, way]);
-    for (const after of way.to.after.values()) this.#note([way, after]);
+  look(way: Edge): void {
+    if (this.#kind !== "pairs") return this.#record([way]);
+    for (const before of way.from.before.values()) this.#record([before, way]);
+    for (const after of way.to.after.values()) this.#record([way, after]);
   }
 
   /** Returns all goals that a sequence of steps covers. */
-  coveredBy(steps: readonly Way[]): readonly Goal[] {
+  coveredBy(steps: readonly Edge[]): readonly Goal[] {
     return [...new Set(steps.flatMap((way, i) => this.#goalsAt(way, steps[i - 1] ?? null, () => true)))];
   }
 
-  #note(steps: readonly Way[]): void {
+  #record(steps: readonly Edge[]): void {
     const length = steps[0].from.depth + steps.length;
     const isBetter = (goal: Goal): boolean => length < (this.found.get(goal)?.length ?? Infinity);
     const [last, before = null] = [...steps].reverse();
@@ -57,7 +57,7 @@ export class Judge {
   }
 
   /** Returns the wanted goals that a step covers when it follows `before`. */
-  #goalsAt(way: Way, before: Way | null, isWanted: (goal: Goal) => boolean): readonly Goal[] {
+  #goalsAt(way: Edge, before: Edge | null, isWanted: (goal: Goal) => boolean): readonly Goal[] {
     if (this.#kind === "branches")
       return this.#branches.flatMap(({ goal, levelled }) =>
         isWanted(goal) && this.#mayTake(way, goal) && this.#needs(way, goal, levelled) ? [goal] : [],
@@ -68,29 +68,29 @@ export class Judge {
   }
 
   /** Only an action's own steps can take its branches. Any step may take a branch of an auxiliary operator. */
-  #mayTake({ action }: Way, { name }: Goal): boolean {
+  #mayTake({ action }: Edge, { name }: Goal): boolean {
     return action.name === name || !this.#names.has(name);
   }
 
   /** Whether the step disappears when the branch is disabled. */
-  #needs({ from, to, action }: Way, goal: Goal, levelled: Levelled): boolean {
-    let left = this.#left.get(levelled);
-    if (left?.from !== from) {
+  #needs({ from, to, action }: Edge, goal: Goal, levelled: Levelled): boolean {
+    let remaining = this.#remaining.get(levelled);
+    if (remaining?.from !== from) {
       levelled.atLevel(from.depth + 1);
       try {
-        left = { from, steps: levelled.evaluator.successors(this.#next, from.values) };
+        remaining = { from, steps: levelled.evaluator.successors(this.#next, from.values) };
       } catch (error) {
         if (!(error instanceof EvaluationError)) throw error;
         this.undecided.add(goal);
         return false;
       }
-      this.#left.set(levelled, left);
+      this.#remaining.set(levelled, remaining);
     }
-    return !left.steps.some((one) => one.action.name === action.name && sameState(one.values, to.values));
+    return !remaining.steps.some((one) => one.action.name === action.name && sameState(one.values, to.values));
   }
 
   /** Returns the goal for an action or a pair. It adds one for an action whose name is known only from a step. */
-  #goalOf(first: Way["action"] | null | Named, second: Named): Goal {
+  #goalOf(first: Edge["action"] | null | Named, second: Named): Goal {
     const key = `${first === null ? "" : keyOf(first)} ${keyOf(second)}`;
     const known = this.#byKey.get(key);
     if (known !== undefined) return known;
@@ -101,4 +101,4 @@ export class Judge {
   }
 }
 
-type Named = Pick<Way["action"], "name" | "span">;
+type Named = Pick<Edge["action"], "name" | "span">;

@@ -72,7 +72,7 @@ function valueOf(e: ExprNode): Value | null {
   }
 }
 
-/** `-3`, `1..3`, and functions: `(a :> 1 @@ b :> 2)`. */
+/** Converts `-3`, `1..3`, and functions such as `(a :> 1 @@ b :> 2)`. */
 function applied(e: Extract<ExprNode, { kind: "operator-application" }>): Value | null {
   const { operator, arguments: operands } = e;
   if (operator.text === "@@" || operator.text === ":>") {

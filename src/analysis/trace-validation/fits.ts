@@ -16,12 +16,12 @@ export interface StateMisfit extends Misfit {
  *  indices. */
 export function misfitsOfState(problem: Problem, values: readonly Value[], line: LogLine): readonly StateMisfit[] {
   return problem.program.variables.flatMap(({ id: variable, name }) => {
-    const said = ownValue(line.values, name);
-    if (said === undefined) return [];
+    const logged = ownValue(line.values, name);
+    if (logged === undefined) return [];
     const value = values[variable];
     const entry = placeOf(value, line.process);
     const place = entry === null || sequenceVariables(problem).has(variable) ? null : entry;
-    const misfits = place === null ? misfitsOf(value, said) : misfitsOf(place.value, said, [place.key]);
+    const misfits = place === null ? misfitsOf(value, logged) : misfitsOf(place.value, logged, [place.key]);
     return misfits.map((m) => ({ ...m, variable, name }));
   });
 }
@@ -37,12 +37,12 @@ export function isNamed(line: Pick<LogLine, "action">, { name }: Pick<ActionLabe
   return names.length === 0 || names.includes(name) || names.includes(name.slice(name.lastIndexOf("!") + 1));
 }
 
-function fitsArguments(said: Json, { arguments: given }: ActionLabel): boolean {
-  if (said === null) return true;
-  if (isList(said))
-    return said.length <= given.length && said.every((one, i) => misfitsOf(given[i].value, one).length === 0);
-  if (typeof said !== "object") return given.length > 0 && misfitsOf(given[0].value, said).length === 0;
-  return Object.entries(said).every(([name, one]) => {
+function fitsArguments(logged: Json, { arguments: given }: ActionLabel): boolean {
+  if (logged === null) return true;
+  if (isList(logged))
+    return logged.length <= given.length && logged.every((one, i) => misfitsOf(given[i].value, one).length === 0);
+  if (typeof logged !== "object") return given.length > 0 && misfitsOf(given[0].value, logged).length === 0;
+  return Object.entries(logged).every(([name, one]) => {
     const argument = given.find((g) => g.name === name);
     return argument !== undefined && misfitsOf(argument.value, one).length === 0;
   });

@@ -40,7 +40,7 @@ export type LineAnswer =
   /** `violating`: the end of a behaviour that fits the line but violates an invariant. */
   | { readonly kind: "refused"; readonly refusal: Refusal; readonly violating?: Candidate }
   | { readonly kind: "too many"; readonly states: number }
-  /** The spec has processes, but none of the line's name. */
+  /** The spec has processes, but none with the name in the line. */
   | { readonly kind: "unknown process"; readonly name: string }
   /** A step or an invariant, the `subject`, cannot be evaluated. */
   | { readonly kind: "error"; readonly subject: string; readonly diagnostic: Diagnostic };
@@ -53,7 +53,7 @@ export type Tried =
   | { readonly kind: "violated"; readonly states: readonly Candidate[] };
 
 /** A next-state relation, with the evaluator that enumerates its steps. */
-interface Listing {
+interface Enumerator {
   readonly next: Expr;
   readonly levelled: Levelled;
 }
@@ -62,9 +62,9 @@ interface Listing {
  *  bind a real run. Each line costs the successors of all current states. */
 export class Follower {
   readonly #problem: Problem;
-  readonly #whole: Listing;
+  readonly #whole: Enumerator;
   /** Caches Next restricted to the actions that a line names, by those names. */
-  readonly #narrowed = new Map<string, Listing>();
+  readonly #narrowed = new Map<string, Enumerator>();
   readonly #options: Required<Omit<FollowOptions, "actors">>;
   readonly #actors: Actors;
   readonly #invariants: readonly Check[];
@@ -126,9 +126,9 @@ export class Follower {
     for (let left = this.#options.unlogged; !isInitial; left--) {
       const later: Candidate[] = [];
       // an unlogged step may be of any action
-      const listing = left === 0 ? this.#listingFor(line) : this.#whole;
+      const enumerator = left === 0 ? this.#enumeratorFor(line) : this.#whole;
       for (const before of layers[layers.length - 1]) {
-        for (const step of this.#successors(before, listing)) {
+        for (const step of this.#successors(before, enumerator)) {
           const match = this.#match(step, line);
           if (match !== null && addNew(matched, match)) found.push(this.#checked(match));
           if (left > 0 && addNew(seen, step)) later.push(this.#checked(step));
@@ -179,14 +179,16 @@ export class Follower {
    *  that match without a step. */
   #acceptsNearest(line: LogLine, begin: readonly Candidate[], still: readonly Candidate[]): Tried {
     const { unlogged, width } = this.#options;
-    const listing = this.#listingFor(line);
+    const enumerator = this.#enumeratorFor(line);
     const nearest = (states: readonly Candidate[], count: number): readonly Candidate[] =>
       nearestStates(this.#problem.program, line, states, count)
         .map((c) => this.#checked(c))
         .filter(isSafe);
     let layer = begin;
     for (let left = unlogged; ; left--) {
-      const steps = layer.flatMap((c) => this.#successors(c, listing).flatMap((step) => this.#match(step, line) ?? []));
+      const steps = layer.flatMap((c) =>
+        this.#successors(c, enumerator).flatMap((step) => this.#match(step, line) ?? []),
+      );
       const found = nearest([...still, ...steps], unlogged === 0 ? width : Math.ceil(width / 50));
       if (found.length > 0) return this.#advance(found);
       if (left === 0) return { kind: "too many", states: layer.length };
@@ -227,7 +229,7 @@ export class Follower {
       if (violation?.error)
         return { kind: "error", subject: `the invariant ${violation.name}`, diagnostic: violation.error };
     if (violating.length > 0) return { kind: "violated", states: violating };
-    const steps = line.process === null ? [] : states.flatMap((c) => this.#successors(c, this.#listingFor(line)));
+    const steps = line.process === null ? [] : states.flatMap((c) => this.#successors(c, this.#enumeratorFor(line)));
     const named = steps.flatMap(({ values, action }) =>
       action !== null && isNamed(line, action) ? [{ values, action }] : [],
     );
@@ -257,22 +259,22 @@ export class Follower {
     });
   }
 
-  #successors(before: Candidate, { levelled, next }: Listing = this.#whole): readonly Candidate[] {
+  #successors(before: Candidate, { levelled, next }: Enumerator = this.#whole): readonly Candidate[] {
     const { actors, violation } = before;
     const steps = this.#evaluated(levelled, this.#level + 1, () => levelled.evaluator.successors(next, before.values));
     return steps.map(({ values, action }) => ({ values, action, line: null, before, actors, violation }));
   }
 
   /** Returns Next restricted to the actions that the line allows. */
-  #listingFor(line: LogLine): Listing {
+  #enumeratorFor(line: LogLine): Enumerator {
     if (line.action === null) return this.#whole;
     const key = actionsOf(line).join();
     const known = this.#narrowed.get(key);
     if (known !== undefined) return known;
     const { program, next } = onlyActions(this.#problem.program, this.#whole.next, (d) => isNamed(line, d));
-    const listing = next === this.#whole.next ? this.#whole : { next, levelled: createLevelled(program) };
-    this.#narrowed.set(key, listing);
-    return listing;
+    const enumerator = next === this.#whole.next ? this.#whole : { next, levelled: createLevelled(program) };
+    this.#narrowed.set(key, enumerator);
+    return enumerator;
   }
 
   /** Runs `find`, and returns nothing after an evaluation error. The error is reported only if no state matches the

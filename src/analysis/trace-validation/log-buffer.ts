@@ -21,14 +21,14 @@ export class LogBuffer {
     this.#stream = stream;
   }
 
-  /** The line at a position, from 0; null beyond the end. */
+  /** Returns the line at a position, counted from 0; null beyond the end. */
   async at(index: number): Promise<TimedLine | null> {
     invariant(index >= this.#start, "a released line is not needed again");
     while (index >= this.#end) if (!(await this.#read())) return null;
     return this.#lines.get(index)?.timed ?? null;
   }
 
-  /** The first clock at or after a position. */
+  /** Returns the first clock at or after a position. */
   async clockFrom(index: number): Promise<Clock | null> {
     for (;;) {
       const clock = this.#lines.get(index)?.nextClock ?? null;

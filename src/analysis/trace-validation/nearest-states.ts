@@ -17,15 +17,16 @@ export function nearestStates(
   width: number,
 ): readonly Candidate[] {
   const named = argumentsOf(program, line);
-  const said = wordsOf([line.arguments, line.process, ...Object.values(line.values)]);
-  const isStrange = ({ name, value }: ActionLabel["arguments"][number]): boolean => {
+  const logged = wordsOf([line.arguments, line.process, ...Object.values(line.values)]);
+  const isUnrelated = ({ name, value }: ActionLabel["arguments"][number]): boolean => {
     const text = printValue(value);
-    return named.has(name) ? named.get(name) !== text : !said.has(text);
+    return named.has(name) ? named.get(name) !== text : !logged.has(text);
   };
-  const strange = ({ action }: Candidate): number => action?.arguments.filter(isStrange).length ?? 0;
+  const unrelatedCount = ({ action }: Candidate): number => action?.arguments.filter(isUnrelated).length ?? 0;
   const distanceOf = (candidate: Candidate): number => {
     let distance = 0;
-    for (let at: Candidate | null = candidate; at !== null && at.line === null; at = at.before) distance += strange(at);
+    for (let at: Candidate | null = candidate; at !== null && at.line === null; at = at.before)
+      distance += unrelatedCount(at);
     return distance;
   };
   const sorted = states
@@ -35,14 +36,14 @@ export function nearestStates(
   return sorted.map(({ state }) => state).filter((state) => seen.size < width && addNew(seen, state));
 }
 
-/** The arguments that a line gives its action, as text by the names of the parameters. */
+/** Returns the arguments that a line gives its action, as text, by parameter name. */
 export function argumentsOf({ definitions }: Program, line: LogLine): ReadonlyMap<string, string> {
-  const said = line.arguments;
-  if (isObject(said)) return new Map(Object.entries(said).map(([name, one]) => [name, String(one)]));
+  const logged = line.arguments;
+  if (isObject(logged)) return new Map(Object.entries(logged).map(([name, one]) => [name, String(one)]));
   const action = definitions.find((d) => line.action !== null && isNamed(line, d));
   return new Map(
-    isList(said)
-      ? said.flatMap((one, i) => {
+    isList(logged)
+      ? logged.flatMap((one, i) => {
           const parameter = action?.parameters.at(i);
           return parameter === undefined ? [] : [[parameter.name, String(one)] as const];
         })
@@ -51,7 +52,7 @@ export function argumentsOf({ definitions }: Program, line: LogLine): ReadonlyMa
 }
 
 /** Returns every key and scalar in these JSON values, as text. */
-function wordsOf(said: readonly Json[]): ReadonlySet<string> {
+function wordsOf(logged: readonly Json[]): ReadonlySet<string> {
   const words = new Set<string>();
   const add = (json: Json): void => {
     if (isList(json)) return json.forEach(add);
@@ -61,6 +62,6 @@ function wordsOf(said: readonly Json[]): ReadonlySet<string> {
       add(inner);
     }
   };
-  said.forEach(add);
+  logged.forEach(add);
   return words;
 }

@@ -57,7 +57,7 @@ export function refusalOf(
   const { problem, level, actors } = context;
   const unknown = unknownAction(problem, line);
   if (unknown !== null) return { line, reason: unknown, instead: [], since: [] };
-  if (level === 0 && line.action === "Init") return ofInitialState(problem, line, states);
+  if (level === 0 && line.action === "Init") return refusalOfInit(problem, line, states);
   const steps = states.slice(0, maxStates).flatMap(successors);
   const instead = insteadOf(problem, line, steps);
   const named = steps.filter((c) => c.action !== null && isNamed(line, c.action));
@@ -90,12 +90,12 @@ function unknownAction({ program }: Problem, line: LogLine): Refusal["reason"] |
   const names = program.definitions.filter((d) => d.level === 2).map((d) => d.name);
   const isKnown = (name: string): boolean =>
     name === "Init" || names.some((n) => isNamed({ action: name }, { name: n }));
-  const said = actionsOf(line);
-  if (said.length === 0 || said.some(isKnown)) return null;
-  return { kind: "unknown action", name: said[0], near: nearest(said[0], names).slice(0, 2) };
+  const logged = actionsOf(line);
+  if (logged.length === 0 || logged.some(isKnown)) return null;
+  return { kind: "unknown action", name: logged[0], near: nearest(logged[0], names).slice(0, 2) };
 }
 
-function ofInitialState(problem: Problem, line: LogLine, states: readonly Candidate[]): Refusal {
+function refusalOfInit(problem: Problem, line: LogLine, states: readonly Candidate[]): Refusal {
   const all = states.map((c) => misfitsOfState(problem, c.values, line));
   const nearestOnes = all.length === 0 ? [] : all.reduce((a, b) => (b.length < a.length ? b : a));
   return { line, reason: { kind: "values", action: null, misfits: nearestOnes }, instead: [], since: [] };
@@ -122,20 +122,20 @@ function nearestDisabled(
 ): NearestDisabled | null {
   if (next === null || line.action === null) return null;
   const process = typeof line.process === "string" || typeof line.process === "number" ? String(line.process) : null;
-  const isText = (text: string, said: string): boolean => text === said || text === `"${said}"`;
+  const isText = (text: string, logged: string): boolean => text === logged || text === `"${logged}"`;
   const isTaken = (args: readonly string[]): boolean => process === null || args.some((text) => isText(text, process));
   const given = argumentsOf(program, line);
   const parameters = program.definitions.find((d) => isNamed(line, d))?.parameters ?? [];
   const isMeant = (args: readonly string[]): boolean =>
     args.every((text, i) => isText(text, given.get(parameters.at(i)?.name ?? "") ?? text));
-  const those = (wanted: (args: readonly string[]) => boolean): readonly NearestDisabled[] =>
+  const disabledWith = (wanted: (args: readonly string[]) => boolean): readonly NearestDisabled[] =>
     states.slice(0, 10).flatMap((from) => {
       const scene = makeScene(program, sources, from.values, null, level + 1);
       const isWanted = (label: Label): boolean => isNamed(line, label) && wanted(label.arguments);
       return disabledActions(scene, { expr: next, frames: [] }, isWanted).map((action) => ({ action, from }));
     });
   for (const wanted of [(args: readonly string[]) => isTaken(args) && isMeant(args), isTaken, () => true]) {
-    const found = those(wanted);
+    const found = disabledWith(wanted);
     if (found.length > 0) return found.reduce((a, b) => (b.action.passed > a.action.passed ? b : a));
   }
   return null;

@@ -18,8 +18,8 @@ export function sequenceVariables(problem: Problem): ReadonlySet<VariableId> {
 function findSequences({ program, init, next, checks }: Problem): ReadonlySet<VariableId> {
   const roots = [init, next, ...checks.map(({ expr }) => expr)].filter((root) => root !== null);
   const parts = roots.flatMap((root) => [...reachable(root, (e) => evaluatedParts(e, program))]);
-  const meanings = new Map<LocalId, Argument[]>();
-  const bind = (id: LocalId, e: Argument): unknown => meanings.get(id)?.push(e) ?? meanings.set(id, [e]);
+  const boundTo = new Map<LocalId, Argument[]>();
+  const bind = (id: LocalId, e: Argument): unknown => boundTo.get(id)?.push(e) ?? boundTo.set(id, [e]);
   const locals = new Map(parts.flatMap((e) => (e.kind === "let" ? e.definitions : [])).map((d) => [d.id, d]));
   for (const { id, body } of locals.values()) bind(id, body);
   for (const e of parts) {
@@ -29,7 +29,7 @@ function findSequences({ program, init, next, checks }: Problem): ReadonlySet<Va
   }
   const aliases = (e: Argument): readonly Argument[] => {
     if (e.kind === "prime") return [e.body];
-    if (e.kind === "local") return meanings.get(e.id) ?? [];
+    if (e.kind === "local") return boundTo.get(e.id) ?? [];
     return e.kind === "apply" && e.arguments.length === 0 ? [program.definitions[e.definition].body] : [];
   };
   const used = parts.flatMap(usedAsSequences).flatMap((e) => [...reachable(e, aliases)]);

@@ -2,13 +2,13 @@ import { joinCoverage } from "../../eval/verdict/coverage.ts";
 import type { Details } from "../../answer/answer.ts";
 import type { Restriction } from "../../eval/verdict/restriction.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
-import { isOfFirstSteps } from "../../frontend/model/first-steps.ts";
+import { isFirstStepsRestriction } from "../../frontend/model/first-steps.ts";
 import type { PlainAnswer } from "../../portfolio/result.ts";
 import { compareResults, reach, strengthOf, traceLength } from "../../portfolio/rank.ts";
 import type { Job } from "./job.ts";
 import { joinObligations } from "./join-obligations.ts";
 import { allUnchecked, mergeObligations } from "../../eval/verdict/obligation.ts";
-import { ofModel } from "../../portfolio/findings-of.ts";
+import { modelWarningCodes } from "../../portfolio/findings-of.ts";
 
 /** A job with its answer. */
 export interface Answered {
@@ -33,7 +33,7 @@ export function joinAnswers(parts: readonly Answered[]): PlainAnswer {
   if (violated !== undefined) return { ...violated, obligations };
   const verdict = joinVerdicts(answers.map((answer) => answer.verdict));
   const depth = "depth" in verdict ? Math.max(0, verdict.depth) : 0;
-  const warnings = answers.flatMap((answer) => answer.warnings.filter(({ code }) => ofModel.has(code)));
+  const warnings = answers.flatMap((answer) => answer.warnings.filter(({ code }) => modelWarningCodes.has(code)));
   const beyond = answers.flatMap(({ details }) => details.beyond ?? []).at(0);
   return {
     ...only,
@@ -140,6 +140,6 @@ function refusalIn(verdict: Verdict): string {
  *  splitting. */
 function restrictionsIn(verdicts: readonly Verdict[]): readonly Restriction[] {
   const all = verdicts.flatMap((verdict) => ("within" in verdict ? (verdict.within ?? []) : []));
-  const own = all.filter((restriction) => !isOfFirstSteps(restriction));
+  const own = all.filter((restriction) => !isFirstStepsRestriction(restriction));
   return [...new Map(own.map((restriction) => [`${restriction.kind} ${restriction.name}`, restriction])).values()];
 }

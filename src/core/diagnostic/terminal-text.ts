@@ -1,7 +1,7 @@
-/** What a piece of output is, which decides its colour. */
+/** The role of a piece of output, which determines its colour. */
 export type Tone = keyof typeof colors;
 
-/** Parameters of the escape sequence that switches a tone on. */
+/** The ANSI escape parameters of each tone. */
 const colors = {
   error: "1;31",
   warning: "1;33",
@@ -12,24 +12,27 @@ const colors = {
   strong: "1",
 } as const;
 
-const tones = Object.keys(colors) as readonly Tone[]; // the keys of a literal
+const tones = Object.keys(colors) as readonly Tone[]; // safe: `colors` is an object literal
 const firstMark = 0xd800;
 const markAt = (index: number): string => String.fromCharCode(firstMark + index);
 const endMark = markAt(tones.length);
 
-/** `text` in a tone, which `terminalText` makes a colour of.
+/**
+ * Wraps `text` in marks, which `terminalText` turns into the colour of the tone.
  *
- *  NOTE(marks) A string of a spec, the name of a file and the message of a program may hold escape sequences, which
- *  could clear the terminal and write a verdict of their own. So all that is printed has its control characters listed
- *  where it leaves the process, and colours are marks until then. A mark is half a surrogate pair: no text that was
- *  read as UTF-8 holds one, and `printString` lists those that JSON can make. */
+ * NOTE(marks) Strings in a spec, file names and messages of other programs may contain escape sequences, which could
+ * clear the terminal and print a fake verdict. So control characters are escaped when output leaves the process, and
+ * until then colours are represented by marks. A mark is a lone surrogate: text decoded from UTF-8 never contains one,
+ * and `printString` escapes those that come from JSON.
+ */
 export function inTone(tone: Tone, text: string): string {
   return `${markAt(tones.indexOf(tone))}${text}${endMark}`;
 }
 
-/** `text` with every character that a terminal obeys instead of showing it listed as `\u001b`: control characters other
- *  than line feeds and tabs, those that turn the direction of writing, and the line breaks of Unicode. A JSON text
- *  keeps its meaning. */
+/**
+ * Escapes, as in `\u001b`, every character that a terminal would interpret: control characters other than line feed and
+ * tab, bidirectional controls, and Unicode line separators. JSON text keeps its meaning.
+ */
 export function visible(text: string): string {
   return text.replace(
     /(?![\n\t])[\p{Cc}\p{Bidi_Control}\p{Zl}\p{Zp}]/gu,
@@ -37,8 +40,10 @@ export function visible(text: string): string {
   );
 }
 
-/** `text` as it is written to a terminal or a file: visible, with its marks as escape sequences where `color` is true,
- *  else without them. */
+/**
+ * Prepares `text` for a terminal or a file: escapes its control characters, and turns its marks into ANSI colours, or
+ * removes them if `color` is false.
+ */
 export function terminalText(text: string, color: boolean): string {
   const open: Tone[] = [];
   return visible(text).replace(/[\ud800-\udbff]/gu, (half) => {

@@ -1,7 +1,9 @@
 import { displayWidth } from "./display-width.ts";
 
-/** `text` with every line that is longer than `width` columns broken between words. What follows a break stands under
- *  the beginning of its line, or under the text of its bullet. A word that is longer than a line stays whole. */
+/**
+ * Wraps lines longer than `width` columns at spaces. Continuation lines keep the indentation of their line, or align
+ * with the text after its bullet. A word longer than a line is not split.
+ */
 export function wrapWords(text: string, width: number): string {
   return text
     .split("\n")
@@ -25,7 +27,7 @@ function wrapLine(line: string, width: number): readonly string[] {
   return [...lines, current];
 }
 
-/** Marks of tones take no column: see NOTE(marks). */
+/** Returns the display width. Colour marks have none: see NOTE(marks). */
 function columns(text: string): number {
   return displayWidth(text.replace(/[\ud800-\udbff](?![\udc00-\udfff])/g, ""));
 }

@@ -1,6 +1,6 @@
 import type { Argument, BoundVariable, LocalId } from "./ir.ts";
 
-/** The locals that `e` itself binds in its parts; those of the operators of a LET are among them. */
+/** Returns the locals that the node `e` itself binds, including the parameters of the operators of a LET. */
 export function boundLocals(e: Argument): readonly LocalId[] {
   switch (e.kind) {
     case "forall":

@@ -1,4 +1,4 @@
-// Constructors for expressions that no source text stands for.
+// Constructors for generated expressions, which have no source text.
 import { noSpan as span } from "../../base/span.ts";
 import type { Value } from "../value/value.ts";
 import type { BuiltinName } from "./builtins.ts";

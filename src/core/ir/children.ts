@@ -1,8 +1,10 @@
 import { absurd } from "../../base/invariant.ts";
 import type { Argument, Binding, BoundVariable } from "./ir.ts";
 
-/** The direct parts of `e`, in the order of the text. Of a lambda and of a LET definition the body is a part; of a
- *  tuple pattern, the definitions that stand for its names. */
+/**
+ * Returns the direct subexpressions of `e`, in source order. They include the bodies of lambdas and LET definitions,
+ * and the definitions of the names in a tuple pattern.
+ */
 export function children(e: Argument): readonly Argument[] {
   switch (e.kind) {
     case "literal":

@@ -2,14 +2,13 @@ import { boundLocals } from "./bound-locals.ts";
 import { children } from "./children.ts";
 import type { Argument, Expr, LocalId } from "./ir.ts";
 
-/** An expression that refers to a local, or applies one. */
+/** A use of a local, with or without arguments. */
 export type LocalReference = Extract<Expr, { kind: "local" | "apply-local" }>;
 
 const none: ReadonlyMap<LocalId, LocalReference> = new Map();
 const known = new WeakMap<Argument, ReadonlyMap<LocalId, LocalReference>>();
 
-/** The locals that occur in `e` and are not bound there, in the order of the text, each with its first occurrence.
- *  Computed once for each expression. */
+/** Returns the free locals of `e` in source order, each with its first occurrence. Memoized per expression. */
 export function freeLocals(e: Argument): ReadonlyMap<LocalId, LocalReference> {
   const before = known.get(e);
   if (before !== undefined) return before;

@@ -4,22 +4,26 @@ import type { Argument, Expr, Problem, Program, VariableId } from "./ir.ts";
 import { mapParts } from "./map-parts.ts";
 import { mentionedVariables } from "./mentioned-variables.ts";
 
-/** A problem whose counters do not count. */
+/** The result of `holdCounters`: a problem whose counters are never incremented. */
 export interface Held {
   readonly problem: Problem;
-  /** With the set that they stay in. */
+  /** The counters, each with the set that contains all its values in the original problem. */
   readonly counters: ReadonlyMap<VariableId, "Nat" | "Int">;
 }
 
-/** Replaces `n' = n + 1` by `UNCHANGED n` for each variable n that begins with an integer, that steps only add constants to
- *  or set to one, and that nothing else reads. The other variables behave as before, or in more ways, where a step gives n
- *  two values: what is proved of them is to be checked with the original. */
+/**
+ * Freezes write-only counters: replaces `n' = n + 1` by `UNCHANGED n` for each variable n that starts as an integer
+ * literal, that steps only reset to a literal or change by one, and that nothing else reads.
+ *
+ * The other variables keep all their behaviours, and may gain some where a step assigns n twice. A proof about the
+ * result must therefore be checked against the original problem.
+ */
 export function holdCounters(problem: Problem): Held {
   const { program, next } = problem;
   const counters = countersOf(problem);
   if (counters.size === 0 || next === null) return { problem, counters };
   const held = (e: Expr): Expr => {
-    const counter = counterIn(e, false);
+    const counter = matchCounter(e, false);
     if (counter === null || !counters.has(counter.variable) || e.kind !== "builtin") return mapParts(e, held);
     const [assigned] = e.arguments;
     return assigned.kind === "prime" ? { kind: "unchanged", body: assigned.body, span: e.span } : e;
@@ -38,12 +42,12 @@ export function mayHideDeadlock({ program, next, checkDeadlock }: Problem, count
 function maxAssignments(program: Program, action: Expr, variable: VariableId): number {
   const count: (e: Argument) => number = remember((e: Argument): number => {
     if (e.kind === "lambda" || !mentionedVariables(program, e).has(variable)) return 0;
-    if (e.kind === "unchanged" || counterIn(e, false) !== null) return 1;
+    if (e.kind === "unchanged" || matchCounter(e, false) !== null) return 1;
     if (e.kind === "apply") {
       const { recursive, body } = program.definitions[e.definition];
       return recursive ? 2 : count(body);
     }
-    const parts = takenParts(e).map(count);
+    const parts = subactions(e).map(count);
     if (e.kind === "and") return parts.reduce((sum, n) => sum + n, 0);
     return Math.max(0, ...parts) * (e.kind === "forall" ? 2 : 1);
   });
@@ -55,28 +59,28 @@ function countersOf({ program, init, next, view, liveness, checks }: Problem): H
   const read = new Set<VariableId>();
   const counted = new Set<VariableId>();
   const negative = new Set<VariableId>();
-  const natural = new Set<VariableId>(); // what a type says of them
-  const visit = (root: Expr, isFirst: boolean, isTaken: boolean): void => {
+  const natural = new Set<VariableId>(); // a predicate states `n \in Nat`
+  const visit = (root: Expr, isInit: boolean, isAction: boolean): void => {
     const seen = { taken: new Set<Argument>(), asked: new Set<Argument>() };
-    const open: { readonly e: Argument; readonly isTaken: boolean }[] = [{ e: root, isTaken }];
+    const open: { readonly e: Argument; readonly isAction: boolean }[] = [{ e: root, isAction }];
     for (let part = open.pop(); part !== undefined; part = open.pop()) {
-      const { e, isTaken } = part;
-      const known = isTaken ? seen.taken : seen.asked;
+      const { e, isAction } = part;
+      const known = isAction ? seen.taken : seen.asked;
       if (known.has(e)) continue;
       known.add(e);
-      const counter = e.kind === "lambda" || !isTaken ? null : counterIn(e, isFirst);
-      const typed = typedIn(e);
+      const counter = e.kind === "lambda" || !isAction ? null : matchCounter(e, isInit);
+      const typed = matchTypeConstraint(e);
       if (counter !== null) {
         counted.add(counter.variable);
         if (counter.isNegative) negative.add(counter.variable);
       } else if (typed !== null) {
         if (typed.set === "Nat") natural.add(typed.variable);
       } else if (e.kind === "variable") read.add(e.variable);
-      else if (e.kind !== "unchanged" || !isTaken || !areVariables(e.body, program)) {
-        const taken = isTaken ? takenParts(e) : [];
-        open.push(...children(e).map((child) => ({ e: child, isTaken: taken.includes(child) })));
+      else if (e.kind !== "unchanged" || !isAction || !areVariables(e.body, program)) {
+        const taken = isAction ? subactions(e) : [];
+        open.push(...children(e).map((child) => ({ e: child, isAction: taken.includes(child) })));
       }
-      if (e.kind === "apply") open.push({ e: program.definitions[e.definition].body, isTaken });
+      if (e.kind === "apply") open.push({ e: program.definitions[e.definition].body, isAction });
     }
   };
   visit(init, true, true);
@@ -89,9 +93,11 @@ function countersOf({ program, init, next, view, liveness, checks }: Problem): H
   );
 }
 
-/** The parts that are taken with an action. The others are asked whether they hold, as what is negated is: a counter that
- *  does not count may give another answer there. */
-function takenParts(e: Argument): readonly Argument[] {
+/**
+ * Returns the subexpressions of an action that are actions themselves. The others, such as a negated formula, are only
+ * evaluated as conditions, and freezing a counter could change their value.
+ */
+function subactions(e: Argument): readonly Argument[] {
   switch (e.kind) {
     case "and":
     case "or":
@@ -111,19 +117,19 @@ function takenParts(e: Argument): readonly Argument[] {
 
 interface Counter {
   readonly variable: VariableId;
-  /** It may become less than 0. */
+  /** Whether this assignment can make the counter negative. */
   readonly isNegative: boolean;
 }
 
-/** The variable of `n' = n + 1`, or `n' = 0`; in the initial predicate of `n = 0`. */
-function counterIn(e: Expr, isFirst: boolean): Counter | null {
+/** Matches `n' = n + 1`, `n' = n - 1` or `n' = 0` with any integer literal; in the initial predicate, `n = 0`. */
+function matchCounter(e: Expr, isInit: boolean): Counter | null {
   if (e.kind !== "builtin" || e.operator !== "=") return null;
   const [left, right] = e.arguments;
-  const assigned = isFirst ? left : left.kind === "prime" ? left.body : null;
+  const assigned = isInit ? left : left.kind === "prime" ? left.body : null;
   if (assigned?.kind !== "variable") return null;
   const { variable } = assigned;
   if (isInteger(right)) return { variable, isNegative: right.value < 0 };
-  if (isFirst || right.kind !== "builtin" || (right.operator !== "+" && right.operator !== "-")) return null;
+  if (isInit || right.kind !== "builtin" || (right.operator !== "+" && right.operator !== "-")) return null;
   const [a, b] = right.arguments;
   if (a.kind !== "variable" || a.variable !== variable || !isInteger(b)) return null;
   return { variable, isNegative: right.operator === "-" || b.value < 0 };
@@ -132,8 +138,8 @@ function counterIn(e: Expr, isFirst: boolean): Counter | null {
 const isInteger = (e: Argument): e is Argument & { readonly kind: "literal"; readonly value: number | bigint } =>
   e.kind === "literal" && (typeof e.value === "number" || typeof e.value === "bigint");
 
-/** The variable and the set of `n \in Nat`. */
-function typedIn(e: Argument): { readonly variable: VariableId; readonly set: "Nat" | "Int" } | null {
+/** Matches `n \in Nat` and `n \in Int`. */
+function matchTypeConstraint(e: Argument): { readonly variable: VariableId; readonly set: "Nat" | "Int" } | null {
   if (e.kind !== "builtin" || e.operator !== "\\in") return null;
   const [n, set] = e.arguments;
   if (n.kind !== "variable" || set.kind !== "builtin" || (set.operator !== "Nat" && set.operator !== "Int"))
@@ -141,7 +147,7 @@ function typedIn(e: Argument): { readonly variable: VariableId; readonly set: "N
   return { variable: n.variable, set: set.operator };
 }
 
-/** Variables, and tuples of them. */
+/** Whether `e` is a variable or a nested tuple of variables. */
 function areVariables(e: Expr, program: Program): boolean {
   if (e.kind === "apply" && e.arguments.length === 0)
     return areVariables(program.definitions[e.definition].body, program);

@@ -2,7 +2,7 @@ import { noSpan } from "../../base/span.ts";
 import type { Value } from "../value/value.ts";
 import type { Expr, Program } from "./ir.ts";
 
-/** The predicate that only this state satisfies: a conjunct `x = value` for each variable. */
+/** Returns the predicate that only this state satisfies: a conjunct `x = value` for each variable. */
 export function isState(program: Program, values: readonly Value[]): Expr {
   const items = program.variables.map(
     ({ id }): Expr => ({

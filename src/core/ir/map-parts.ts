@@ -1,8 +1,9 @@
 import { absurd } from "../../base/invariant.ts";
 import type { Argument, Binding, BoundVariable, Expr, LocalDefinition } from "./ir.ts";
 
-/** `e` with each expression that stands directly in it replaced by what `change` makes of it. Bodies of lambdas and of
- *  LET definitions are among them. */
+/**
+ * Returns `e` with `change` applied to each direct subexpression, including the bodies of lambdas and LET definitions.
+ */
 export function mapParts(e: Expr, change: (part: Expr) => Expr): Expr {
   const all = (parts: readonly Expr[]): readonly Expr[] => parts.map(change);
   const definition = (d: LocalDefinition): LocalDefinition => ({ ...d, body: change(d.body) });

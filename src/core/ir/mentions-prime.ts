@@ -1,7 +1,7 @@
 import type { Argument } from "./ir.ts";
 import { reaches } from "./reaches.ts";
 
-/** Does `e` itself speak of the next state? */
+/** Whether the node `e` itself refers to the next state; its subexpressions are not examined. */
 export function isPrimed(e: Argument): boolean {
   switch (e.kind) {
     case "prime":
@@ -14,5 +14,5 @@ export function isPrimed(e: Argument): boolean {
   }
 }
 
-/** Does the value of `e` depend on the next state, apart from what its free locals stand for? */
+/** Whether `e` depends on the next state. The expressions that its free locals stand for are not examined. */
 export const mentionsPrime = reaches(isPrimed);

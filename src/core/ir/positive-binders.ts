@@ -9,8 +9,10 @@ export const assignmentTo = (variable: VariableId): Chooser => `${variable}'`;
 
 const memos = perProgram(() => new WeakMap<Expr, ReadonlySet<LocalId>>());
 
-/** Returns the variables whose \E occurs in `root` only positively. If `root` is true with fewer values for them, it is
- *  true. A position that is not known to be positive, such as an argument, counts as negative. */
+/**
+ * Returns the variables whose \E occurs in `root` only positively. If `root` holds with their ranges restricted, it
+ * also holds with the full ranges. A position of unknown polarity, such as an argument, counts as negative.
+ */
 export function positiveBinders(program: Program, root: Expr): ReadonlySet<LocalId> {
   const known = memos(program).get(root);
   if (known !== undefined) return known;
@@ -37,7 +39,10 @@ export function positiveBinders(program: Program, root: Expr): ReadonlySet<Local
 const bindersOf = (e: Argument): readonly LocalId[] =>
   e.kind === "exists" ? e.bindings.map(({ variable }) => variable.id) : [];
 
-/** The parts in which `e` is monotone, and the others. A LET definition takes the polarity of its uses. */
+/**
+ * Splits the children of `e` into those in which it is monotone and the others. A LET definition takes the polarity of
+ * its uses.
+ */
 export function partsByPolarity(e: Argument): readonly [readonly Argument[], readonly Argument[]] {
   switch (e.kind) {
     case "and":

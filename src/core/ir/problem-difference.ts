@@ -24,7 +24,7 @@ export function problemDifference(posed: Problem, read: Problem): string | null 
   return null;
 }
 
-/** The formulas of a problem by their role. */
+/** Returns the formulas of a problem, grouped by role. */
 function partsOf(problem: Problem): readonly (readonly [string, readonly Expr[]])[] {
   const { program, init, next, fairness, liveness } = problem;
   const exprs = (list: readonly NamedExpr[]): readonly Expr[] => list.map(({ expr }) => expr);

@@ -4,7 +4,7 @@ import { valueExpression } from "./value-expression.ts";
 
 /** Where two expressions differ. */
 export interface Difference {
-  /** The definition of the first program in whose body they do; null: in the expression itself. */
+  /** The definition of the first program whose body differs, or null if the compared expression itself does. */
   readonly definition: string | null;
 }
 
@@ -22,7 +22,7 @@ interface Pair extends Difference {
 export class ProgramComparison {
   readonly #first: Program;
   readonly #second: Program;
-  /** Bodies that are equal if all pending pairs are, which also ends recursion. */
+  /** Pairs of bodies that are assumed equal until a pending pair fails. This makes recursive definitions terminate. */
   readonly #assumed = new Map<Argument, Set<Argument>>();
   readonly #pending: Pair[] = [];
   /** The unknowns of ENABLED must correspond one to one. */

@@ -1,8 +1,7 @@
 import { children } from "./children.ts";
 import type { Argument, Program } from "./ir.ts";
 
-/** `e` and all that it leads to by `next`, each once and in the order of the text; by its parts, if not told
- *  otherwise. */
+/** Yields `e` and every expression reachable from it through `next`, each once, in source order. */
 export function* reachable(
   e: Argument,
   next: (e: Argument) => readonly Argument[] = children,
@@ -17,7 +16,9 @@ export function* reachable(
   }
 }
 
-/** What evaluating `e` may evaluate next: the body of the definition that it names, and its parts. */
+/**
+ * Returns the expressions that evaluating `e` may evaluate directly: its children, and the body of a called definition.
+ */
 export function evaluatedParts(e: Argument, program: Program): readonly Argument[] {
   return e.kind === "apply" ? [program.definitions[e.definition].body, ...e.arguments] : children(e);
 }

@@ -5,9 +5,11 @@ import { evaluatedParts } from "./reachable.ts";
 type Test = (e: Argument, program: Program) => boolean;
 type Next = (e: Argument, program: Program) => readonly Argument[];
 
-/** A fact about expressions: does `e` lead to one that passes `test`? By `next`, if not told otherwise through its text
- *  and the definitions that it names. Each expression of a program is looked at once, whatever is asked and in whatever
- *  order; see NOTE(cycles). */
+/**
+ * Returns a predicate that tells whether an expression reaches one that passes `test`. The edges are given by `next`:
+ * by default, subexpressions and the bodies of called definitions. Results are cached, so each expression of a program
+ * is visited once, whatever the order of the queries; see NOTE(cycles).
+ */
 export function reaches(test: Test, next: Next = evaluatedParts): (program: Program, e: Argument) => boolean {
   const answers = perProgram(() => new WeakMap<Argument, boolean>());
   return (program, e) => {
@@ -16,30 +18,32 @@ export function reaches(test: Test, next: Next = evaluatedParts): (program: Prog
   };
 }
 
-/** NOTE(cycles): what a recursive definition leads to is known only when all of its cycle has been seen: an expression
- *  that came back to one that is still being looked at must not be remembered as leading nowhere. So an answer is kept
- *  for a strongly connected component as a whole, when it is complete (Tarjan, 1972). As soon as the test is passed the
- *  search ends, and whatever is open then leads there. */
+/**
+ * NOTE(cycles): with recursive definitions, an expression that leads back to one still on the stack must not be cached
+ * as false, because the rest of the cycle may yet pass the test. So false is cached for a whole strongly connected
+ * component, once it is complete (Tarjan, 1972). The search stops at the first expression that passes the test; all
+ * expressions on the stack then reach it.
+ */
 function search(program: Program, start: Argument, known: WeakMap<Argument, boolean>, test: Test, next: Next): boolean {
   const passed = -1;
-  const open: Argument[] = [];
-  const places = new Map<Argument, number>(); // in `open`
-  /** The first place that `e` leads back to, or `passed`. */
+  const stack: Argument[] = [];
+  const indices = new Map<Argument, number>(); // indices into `stack`
+  /** Returns the lowest stack index that `e` leads back to (Tarjan's lowlink), or `passed`. */
   const visit = (e: Argument): number => {
-    const place = open.push(e) - 1;
-    places.set(e, place);
+    const index = stack.push(e) - 1;
+    indices.set(e, index);
     if (test(e, program)) return passed;
-    let first = place;
+    let lowlink = index;
     for (const part of next(e, program)) {
       const answer = known.get(part);
       if (answer === false) continue;
-      first = Math.min(first, answer === true ? passed : (places.get(part) ?? visit(part)));
-      if (first === passed) return passed;
+      lowlink = Math.min(lowlink, answer === true ? passed : (indices.get(part) ?? visit(part)));
+      if (lowlink === passed) return passed;
     }
-    if (first === place) for (const member of open.splice(place)) known.set(member, false);
-    return first;
+    if (lowlink === index) for (const member of stack.splice(index)) known.set(member, false);
+    return lowlink;
   };
   const found = visit(start) === passed;
-  for (const e of open) known.set(e, true);
+  for (const e of stack) known.set(e, true);
   return found;
 }

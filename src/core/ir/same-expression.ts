@@ -7,7 +7,7 @@ export function sameExpression(a: Argument, b: Argument, locals: Map<LocalId, Lo
   return referenceOf(a) === referenceOf(b) && sameNode(a, b, locals, (x, y) => sameExpression(x, y, locals));
 }
 
-/** The definition, variable or unknown that a node refers to. */
+/** Returns the id of the definition, variable or unknown that a node refers to, or null. */
 export function referenceOf(e: Argument): number | null {
   if (e.kind === "apply") return e.definition;
   if (e.kind === "variable") return e.variable;

@@ -21,7 +21,7 @@ export function sameNode(
   return left.length === right.length && left.every((part, i) => samePart(part, right[i]));
 }
 
-/** The children, with nested conjunctions or disjunctions flattened. */
+/** Returns the children, with nested conjunctions or disjunctions flattened. */
 function partsOf(e: Argument): readonly Argument[] {
   if (e.kind !== "and" && e.kind !== "or") return children(e);
   return e.items.flatMap((item) => (item.kind === e.kind ? partsOf(item) : [item]));

@@ -1,13 +1,13 @@
-/** What an operator takes or gives, as far as that is always so. */
+/** The sort of an argument or result of a built-in operator, as far as it is the same for every call. */
 export type Sort =
   | { readonly kind: "anything" } // also a set or function that is not listed
   | { readonly kind: "boolean" | "integer" | "string" }
-  /** Some value; the same letter stands for values of one shape. */
+  /** A type variable: the same letter stands for values of the same structure. */
   | { readonly kind: "letter"; readonly letter: "a" | "b" }
   | { readonly kind: "set" | "sequence"; readonly element: Sort } // strings are sequences, too
   | { readonly kind: "function"; readonly key: Sort; readonly value: Sort };
 
-/** An argument: an expression, or an operator. */
+/** The sort of a parameter: a value or an operator. */
 export type Taken = Sort | { readonly kind: "operator"; readonly takes: readonly Sort[]; readonly gives: Sort };
 
 export const anything = { kind: "anything" } as const;

@@ -1,8 +1,10 @@
 import type { Expr, NamedExpr, Program } from "./ir.ts";
 
-/** The next-state relation as a disjunction of actions, each named after the innermost definition that it comes from. The
- *  disjunction of the parts is `next` itself: only \/ is taken apart, and the quantifiers and arguments around a disjunct
- *  stay around it. One part where `next` is not a disjunction. */
+/**
+ * Splits the next-state relation into actions, each named after the innermost definition that it comes from. Their
+ * disjunction is equivalent to `next`: only \/ is split, and each disjunct keeps the quantifiers and arguments around
+ * it. Returns a single action if `next` is not a disjunction.
+ */
 export function splitNext(program: Program, next: Expr): readonly NamedExpr[] {
   const found = new Map<string, Expr[]>();
   for (const { name, expr } of partsOf(program, next, "Next")) found.set(name, [...(found.get(name) ?? []), expr]);
@@ -15,7 +17,7 @@ export function splitNext(program: Program, next: Expr): readonly NamedExpr[] {
 
 type Part = Pick<NamedExpr, "name" | "expr">;
 
-/** The disjuncts of `e`, which stands in the definition of this name. */
+/** Returns the disjuncts of `e`, which occurs in the definition called `name`. */
 function partsOf(program: Program, e: Expr, name: string): readonly Part[] {
   if (e.kind === "or") return e.items.flatMap((item) => partsOf(program, item, name));
   if (e.kind === "exists")
@@ -25,7 +27,7 @@ function partsOf(program: Program, e: Expr, name: string): readonly Part[] {
   const values = e.arguments.filter((argument) => argument.kind !== "lambda");
   if (definition.recursive || values.length < e.arguments.length) return [{ name, expr: e }];
   const parts = partsOf(program, definition.body, definition.name);
-  // one action: as it stands there, so that steps are still shown with its name and arguments
+  // a single action keeps its call, so that traces still show its name and arguments
   if (parts.every((part) => part.name === definition.name)) return [{ name: definition.name, expr: e }];
   if (values.length === 0) return parts;
   const definitions = definition.parameters.map(({ id, name: parameter }, i) => ({

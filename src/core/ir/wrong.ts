@@ -1,10 +1,10 @@
 import type { Check } from "./ir.ts";
 
-/** What is wrong with a state, or with a step. `C` is what names a check: threads tell each other its number. */
+/** An error in a state or a step. `C` identifies a check; between threads, it is the check's index. */
 export type Wrong<C = Check> =
-  /** What is required is false. */
+  /** A required check is false. */
   | { readonly kind: "violated"; readonly check: C }
-  /** The check has no value; null: Init or Next has none. */
+  /** The check cannot be evaluated; if `check` is null, Init or Next cannot. */
   | { readonly kind: "evaluation-error"; readonly check: C | null }
-  /** `doubtful`: there may be a successor that only a choice from an infinite or large set leads to. */
+  /** `doubtful`: a choice from an infinite or large set was not fully explored, so a successor may exist. */
   | { readonly kind: "deadlock"; readonly doubtful?: boolean };

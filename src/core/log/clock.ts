@@ -1,8 +1,8 @@
 import { isList, isObject, type Json, numberText } from "./json.ts";
 
-/** A point in time, exactly. A scalar clock is a vector with one component; a missing component is 0. */
+/** An exact logical or physical time. A scalar clock is a vector with one component; a missing component is 0. */
 export interface Clock {
-  /** A noun phrase. Only clocks of the same format are comparable. */
+  /** The format, as a noun phrase for messages. Only clocks of the same format are comparable. */
   readonly format: string;
   /** In units of 10^-`decimals`. */
   readonly components: ReadonlyMap<string, bigint>;

@@ -1,6 +1,6 @@
 import { printValue, type Value } from "../value/index.ts";
 
-/** What JSON can hold. Objects with a key that begins with `#` are values of the Informal Trace Format. */
+/** A JSON value. Objects with a key that begins with `#` are values of the Informal Trace Format. */
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
 
 export function isObject(json: Json | undefined): json is { readonly [key: string]: Json } {
@@ -11,8 +11,10 @@ export function isList(json: Json | undefined): json is readonly Json[] {
   return Array.isArray(json);
 }
 
-/** A TLA+ value as a log would write it: sets as `#set`, functions by the texts of their keys, model values by their
- *  names. */
+/**
+ * Converts a TLA+ value to its form in a log: a set becomes `#set`, a function an object keyed by `keyText`, and a
+ * model value its name.
+ */
 export function jsonOf(value: Value): Json {
   if (typeof value === "bigint") return { "#bigint": value.toString() };
   if (typeof value !== "object") return value;
@@ -30,7 +32,7 @@ export function jsonOf(value: Value): Json {
   }
 }
 
-/** How a log names a key of a function: `s1` for the string and for the model value, `3`, else as TLA+. */
+/** Returns a function key as a log writes it: `s1` for both the string and the model value, otherwise TLA+ syntax. */
 export function keyText(key: Value): string {
   if (typeof key === "string") return key;
   return typeof key === "object" && key.kind === "model" ? key.name : printValue(key);
@@ -39,7 +41,7 @@ export function keyText(key: Value): string {
 /** The name of the model value that stands for null in `FromLog`. No configuration can declare it. */
 export const nullName = "<null>";
 
-/** Parses a JSON text; null for any other. Numbers that a double may round become `#bigint` or `#decimal`. */
+/** Parses JSON; returns null if it is invalid. Numbers that a double might round become `#bigint` or `#decimal`. */
 export function readJson(text: string): { readonly json: Json } | null {
   const exact = (token: string): string => {
     if (token.length < 16 || !/^-?\d+(\.\d+)?(e[+-]?\d+)?$/i.test(token)) return token;

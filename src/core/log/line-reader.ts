@@ -32,7 +32,7 @@ export class LineReader {
   readonly inferredClocks = new Set<string>();
   readonly #variables: readonly string[];
   readonly #stated: ReadonlyMap<string, FieldRole>;
-  /** The roles that the field of the same name has, because the user gave them to no other. */
+  /** The roles that the user has not assigned. Each goes to the field with the same name. */
   readonly #defaults: readonly FieldRole[];
   readonly #infersClock: boolean;
 

@@ -1,16 +1,19 @@
 import type { Json } from "./json.ts";
 
-/** What a line of a log states: one step, and the state after it. What it leaves out is unknown. */
+/** One line of a log: a step and the state after it. Anything that the line omits is unknown. */
 export interface LogLine {
   readonly file: string;
   readonly line: number; // from 1
-  /** The action of the step, or several that it may be; null: any, or none at all. "Init": no step, the initial state. */
+  /**
+   * The action of the step, or a list of candidates. Null allows any action or stuttering; "Init" marks the initial
+   * state.
+   */
   readonly action: string | readonly string[] | null;
   /** Arguments of the action, by name or in order. */
   readonly arguments: Json;
-  /** The process that takes the step; then `values` are those of this process. */
+  /** The process that takes the step. If present, `values` holds this process's part of each variable. */
   readonly process: Json;
-  /** Where the line stands among those of other logs: see `readClock`. */
+  /** Orders the line relative to the lines of other logs: see `readClock`. */
   readonly clock: Json;
   /** Values of variables after the step, or parts of them. */
   readonly values: Readonly<Record<string, Json>>;
@@ -29,7 +32,7 @@ export function isCheckable(line: LogLine): boolean {
   return actionsOf(line).length > 0 || Object.keys(line.values).length > 0;
 }
 
-/** The names that the action may have; none: any. */
+/** Returns the candidate names of the action. An empty list allows any action. */
 export function actionsOf({ action }: Pick<LogLine, "action">): readonly string[] {
   return typeof action === "string" ? [action] : (action ?? []);
 }

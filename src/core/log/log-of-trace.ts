@@ -2,8 +2,10 @@ import type { Trace } from "../trace/trace.ts";
 import { jsonOf } from "./json.ts";
 import { ownKeys } from "./log-line.ts";
 
-/** The log that an implementation would write if it behaved like the trace and left nothing out: a line of JSON for each state,
- *  with the action, its arguments by name, and all variables but those that are called like a field of a line. */
+/**
+ * Converts a trace to a complete log: one JSON line per state, with the action, its named arguments, and all variables
+ * except those whose names are reserved fields of a line.
+ */
 export function logOfTrace({ variables, states }: Trace): string {
   const lines = states.map(({ values, action }) => {
     const given = action?.arguments.map(({ name, value }) => [name, jsonOf(value)] as const) ?? [];

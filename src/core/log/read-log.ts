@@ -2,8 +2,10 @@ import { tuning } from "../../runtime/index.ts";
 import { isList, isObject, type Json, readJson } from "./json.ts";
 import { lineSplitter, type RecordText, type Splitter, valueSplitter } from "./split-records.ts";
 
-/** A part of a log. "state": of a trace in the Informal Trace Format. "banner": a line of text before the first record.
- *  "torn": the log ends inside this record. `problem` is a phrase that follows "line 3". */
+/**
+ * An entry of a log. "state": a state of a trace in the Informal Trace Format. "banner": a line of text before the
+ * first record. "torn": a record that is cut off by the end of the log. `problem` is a phrase that follows "line 3".
+ */
 export type LogEntry = { readonly line: number } & (
   | { readonly kind: "record" | "state"; readonly json: Json }
   | { readonly kind: "banner" | "torn" }
@@ -81,7 +83,7 @@ function* splitHead(head: string): Generator<readonly RecordText[], Splitter> {
   return splitter;
 }
 
-/** Plain text. A line with a trace of JSON may be a damaged step, and must not be skipped. */
+/** Whether the line is plain text. A line that resembles JSON may be a damaged step, and must not be skipped. */
 function isBanner(text: string): boolean {
   return !/^\s*(\{|\[\s*([{"[]|$))|"\s*:|\}\s*$/.test(text) && readJson(text.trim()) === null;
 }

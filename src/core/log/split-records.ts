@@ -8,11 +8,11 @@ export interface RecordText {
 export interface Splitter {
   /** Returns the records that this chunk completes. */
   push(chunk: string): readonly RecordText[];
-  /** The incomplete record. */
+  /** Returns the unfinished record at the end of the text so far. */
   rest(): RecordText;
 }
 
-/** One record a line, counting from `line`. */
+/** Returns a splitter that makes a record of each line, numbered from `line`. */
 export function lineSplitter(line: number): Splitter {
   let pending = "";
   return {

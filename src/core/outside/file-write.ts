@@ -67,7 +67,7 @@ function jsonLines(value: Value): string {
     .join("");
 }
 
-/** Java's String.format, for string arguments: `%s`, `%2$s`, `%-8s`, `%n` and `%%`. */
+/** Implements Java's String.format for string arguments: `%s`, `%2$s`, `%-8s`, `%n` and `%%`. */
 function format(template: string, values: readonly Value[]): string {
   let next = 0;
   const specifier = /%(?:(\d+)\$)?(-?\d{1,4})?(.?)/g;

@@ -1,7 +1,9 @@
 const mark = "\u0000number ";
 
-/** The value of a JSON text. JSON.parse rounds integers beyond 2^53, so `longInteger` makes something of the text of each
- *  that may be one. Throws what JSON.parse throws. */
+/**
+ * Parses JSON. JSON.parse rounds integers beyond 2^53, so the digits of each integer that may be that large are passed
+ * to `longInteger` instead. Throws the errors of JSON.parse.
+ */
 export function parseJson(text: string, longInteger: (digits: string) => unknown): unknown {
   if (!/\d{16}/.test(text)) return JSON.parse(text);
   return JSON.parse(withLongNumbersQuoted(text), (_, value: unknown) =>
@@ -9,7 +11,7 @@ export function parseJson(text: string, longInteger: (digits: string) => unknown
   );
 }
 
-/** Long numbers as strings with a mark that a JSON text can hold only if it is escaped. */
+/** Rewrites long integers as strings that start with `mark`, which JSON can contain only as an escape sequence. */
 function withLongNumbersQuoted(text: string): string {
   let inString = false;
   return text.replace(/\\[^]|"|-?\d[\d.eE+-]*/g, (token) => {

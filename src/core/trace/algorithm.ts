@@ -2,23 +2,25 @@ import type { Span } from "../../base/span.ts";
 import { domainList, isFunction, printValue, type Value, valueAt } from "../value/index.ts";
 import type { Trace } from "./trace.ts";
 
-/** What a PlusCal algorithm says of the states and steps of its translation. */
+/** The facts about a PlusCal algorithm that are needed to show traces of its translation. */
 export interface Algorithm {
-  /** Variables of which every process has its own value: `pc`, `stack`, and those of procedures. */
+  /** The variables that have a value per process: `pc`, `stack`, and the variables of procedures. */
   readonly ofAll: readonly string[];
   readonly processes: readonly {
     readonly name: string;
-    /** Whether there is one process of this name, whose variables are not functions. */
+    /** Whether it is a single process rather than a set of them, so that its variables are not functions. */
     readonly isSingle: boolean;
     readonly labels: ReadonlySet<string>;
     readonly variables: readonly string[];
   }[];
-  /** The places of steps, in the algorithm and in the translation. What no statement stands for, such as Next, has that of the
-   *  algorithm's name. */
+  /**
+   * The location of each step in the algorithm and in the translation. Generated definitions such as Next map to the
+   * algorithm's name.
+   */
   readonly steps: readonly { readonly algorithm: Span; readonly translation: Span }[];
 }
 
-/** Where a step is written, and for one of an algorithm also its place in the translation. */
+/** Returns the source location of a step and, for a PlusCal step, also its location in the translation. */
 export function placesOf(
   span: Span,
   algorithms: readonly Algorithm[],
@@ -31,7 +33,7 @@ export function placesOf(
   return { place, translation: step?.translation ?? null };
 }
 
-/** The place of the step that a part of a translation belongs to; the span itself where it is in no translation. */
+/** Maps a span in a translation to its step in the algorithm. Any other span is returned unchanged. */
 export function inAlgorithm(span: Span, algorithms: readonly Algorithm[]): Span {
   const isAround = ({ file, start, end }: Span): boolean =>
     file === span.file && start <= span.start && span.end <= end;
@@ -39,17 +41,19 @@ export function inAlgorithm(span: Span, algorithms: readonly Algorithm[]): Span 
   return step?.algorithm ?? span;
 }
 
-/** A part of the variables of a trace. */
+/** A trace projected onto the shared variables, or onto the variables of one process. */
 export interface TracePart {
-  /** `client("ann")`: the process whose own values these are; empty for what all share. */
+  /** The process, as in `client("ann")`; empty for the shared variables. */
   readonly title: string;
   readonly trace: Trace;
-  /** Variables that the process itself declares; not `pc`, and not those of procedures. */
+  /** The variables that the process itself declares, without `pc` and the variables of procedures. */
   readonly declared: readonly string[];
 }
 
-/** The trace, cut into what all processes share and what each of them has for itself. A single part where no algorithm tells
- *  whose the variables are. */
+/**
+ * Splits a trace into the shared variables and the local variables of each process. Returns a single part if no
+ * algorithm with processes matches the trace.
+ */
 export function byProcess(trace: Trace, algorithms: readonly Algorithm[]): readonly TracePart[] {
   const { variables, states } = trace;
   const algorithm = algorithms.find(({ ofAll, processes }) =>
@@ -74,13 +78,13 @@ export function byProcess(trace: Trace, algorithms: readonly Algorithm[]): reado
   return [{ title: "", trace: shared, declared: [] }, ...parts];
 }
 
-/** The string that a function has for a key. */
+/** Returns `value[key]` if it is a string, and "" otherwise. */
 function textAt(value: Value, key: Value): string {
   const text = valueAt(value, [key]);
   return typeof text === "string" ? text : "";
 }
 
-/** The trace with the variables that `pick` gives a value for, which is theirs. */
+/** Projects a trace through `pick`, which returns the value to keep for a variable, or undefined to drop it. */
 function partOf({ variables, states }: Trace, pick: (name: string, value: Value) => Value | undefined): Trace {
   const kept = variables.flatMap((name, v) => (pick(name, states[0].values[v]) === undefined ? [] : [v]));
   return {

@@ -3,11 +3,11 @@ import { typedAs } from "../value/notation.ts";
 import type { Value } from "../value/value.ts";
 import { type Change, changesOf, placeText } from "./changes.ts";
 import { layoutBehind, layoutList, layoutValue } from "./layout.ts";
-import { inReadingOrder, tellingFields, withFirst } from "./reading-order.ts";
+import { inReadingOrder, distinguishingFields, withFieldsFirst } from "./reading-order.ts";
 import { shorten } from "./shorten.ts";
 import type { Trace } from "./trace.ts";
 
-/** One place that a step changes, and how: `log[s2].offset`, `log[s2].offset: 1 -> 3`. */
+/** A change made by a step: its location, as in `log[s2].offset`, and its text, as in `log[s2].offset: 1 -> 3`. */
 export interface PlaceChange {
   readonly place: string;
   readonly lines: readonly string[];
@@ -15,8 +15,10 @@ export interface PlaceChange {
 
 type Loss = Extract<Change, { readonly kind: "loses" }>;
 
-/** What the step to state `index` changes, in lines of up to `width` columns where that is possible. What is new is
- *  whole. What was there before is shortened where it takes more than a line and still cannot be mistaken. */
+/**
+ * Describes the step to state `index`, in lines of up to `width` columns where possible. New values are printed in
+ * full. Old values that need more than a line are abbreviated, unless that makes them ambiguous.
+ */
 export function changesAt(trace: Trace, index: number, width: number): readonly PlaceChange[] {
   const [before, after] = [trace.states[index - 1].values, trace.states[index].values];
   const changes = trace.variables.flatMap((name, v) =>
@@ -29,8 +31,10 @@ export function changesAt(trace: Trace, index: number, width: number): readonly 
   }));
 }
 
-/** The change of a place; of a whole value, `place` is empty. `losses`: of the same step, so that elements which only
- *  move from one place to another are not told twice. */
+/**
+ * Describes one change; `place` is empty if the whole value changes. `losses` are the removals of the same step, so
+ * that an element that only moves is not printed in full twice.
+ */
 export function changeLines(
   place: string,
   change: Change,
@@ -65,8 +69,10 @@ export function changeLines(
   }
 }
 
-/** Elements on one line where they fit. Else each that was lost somewhere has a line of its own, where no other element
- *  of that place reads the same; the others are whole. */
+/**
+ * Prints elements on one line if they fit. Otherwise each element that the step removes somewhere is abbreviated on a
+ * line of its own, provided that this still distinguishes it from its siblings. The others are printed in full.
+ */
 function elementLines(
   head: string,
   elements: readonly Value[],
@@ -79,8 +85,8 @@ function elementLines(
   if (all.length === 1) return all;
   const known = new Map<Value, string>();
   for (const { elements: lost, all: siblings } of losses) {
-    const telling = tellingFields(siblings);
-    const texts = siblings.map((value) => shorten(withFirst(value, telling), width - head.length));
+    const distinguishing = distinguishingFields(siblings);
+    const texts = siblings.map((value) => shorten(withFieldsFirst(value, distinguishing), width - head.length));
     for (const value of elements) {
       const text = texts[siblings.findIndex((s) => equalValues(s, value))];
       if (lost.some((l) => equalValues(l, value)) && texts.indexOf(text) === texts.lastIndexOf(text))

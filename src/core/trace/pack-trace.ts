@@ -3,8 +3,10 @@ import { equalValues, shownRecord } from "../value/index.ts";
 import type { Value } from "../value/value.ts";
 import type { ActionLabel, Trace } from "./trace.ts";
 
-/** A trace as JSON in which everything that stays the same stands once. `nodes` are values and lists of values; they refer
- *  to earlier ones by index. A state names the variables that differ from the state before, with their nodes. */
+/**
+ * A trace as JSON, with equal parts stored once. `nodes` holds values and lists of values, which refer to earlier nodes
+ * by index. Each state lists only the variables that differ from the previous state, with their nodes.
+ */
 export interface PackedTrace {
   readonly variables: readonly string[];
   readonly nodes: readonly PackedNode[];
@@ -35,7 +37,7 @@ export type PackedNode =
   /** An earlier list with `removed` elements from `start` on replaced by others. */
   | readonly ["edit", list: number, start: number, removed: number, ...nodes: number[]];
 
-/** The trace with shared parts. Cost: the first state, and the variables that change after it. */
+/** Packs a trace. The cost is the size of the first state plus that of the variables that change later. */
 export function packTrace({ variables, states, loop, back }: Trace): PackedTrace {
   const packer = new Packer();
   const last: Value[] = [];
@@ -54,8 +56,10 @@ export function packTrace({ variables, states, loop, back }: Trace): PackedTrace
   return { variables, states: packed, nodes: packer.nodes, ...end };
 }
 
-/** Elements that a list has to share with the one before it, so that naming the difference is shorter. */
-const leastShared = 4;
+/**
+ * A list is stored as an edit only if it shares this many elements with the previous one; otherwise nothing is saved.
+ */
+const minShared = 4;
 
 interface PackedList {
   readonly node: number;
@@ -67,9 +71,11 @@ class Packer {
   readonly #known = new Map<string, number>();
   readonly #lists = new Map<readonly Value[], PackedList>();
 
-  /** The node of a value. `before` was packed already and had its place: the two are likely to share much. */
+  /**
+   * Returns the node of a value. `before` is the packed previous value at the same location, which is often similar.
+   */
   value(given: Value, before?: Value): number {
-    // of the variables of the environment only what the spec names
+    // hide the values of environment variables: see `shownRecord`
     const value = typeof given === "object" && given.kind === "record" ? shownRecord(given) : given;
     if (typeof value === "bigint") return this.#node(["integer", String(value)]);
     if (typeof value !== "object") return this.#node(value);
@@ -82,11 +88,11 @@ class Packer {
     return this.#node(["function", keys, this.#list(value.values, sameKeys ? old.values : undefined, true)]);
   }
 
-  /** `inStep`: elements at the same index are likely to share much. */
-  #list(values: readonly Value[], before: readonly Value[] | undefined, inStep: boolean): number {
+  /** Returns the node of a list. `isAligned`: each element is likely to resemble the one at its index in `before`. */
+  #list(values: readonly Value[], before: readonly Value[] | undefined, isAligned: boolean): number {
     const known = this.#lists.get(values);
     if (known !== undefined) return known.node;
-    const items = values.map((value, i) => this.value(value, inStep ? before?.[i] : undefined));
+    const items = values.map((value, i) => this.value(value, isAligned ? before?.[i] : undefined));
     const old = before && this.#lists.get(before);
     const node = this.#node((old && difference(old, items)) ?? ["list", ...items]);
     this.#lists.set(values, { node, items });
@@ -101,14 +107,14 @@ class Packer {
   }
 }
 
-/** `items` as an edit of an earlier list; null where they share little. */
+/** Returns `items` as an edit of an earlier list, or null if they share too little. */
 function difference({ node, items: old }: PackedList, items: readonly number[]): PackedNode | null {
-  const most = Math.min(old.length, items.length);
+  const maxShared = Math.min(old.length, items.length);
   let start = 0;
-  while (start < most && items[start] === old[start]) start++;
+  while (start < maxShared && items[start] === old[start]) start++;
   let end = 0;
-  while (end < most - start && items[items.length - 1 - end] === old[old.length - 1 - end]) end++;
-  if (start + end < leastShared) return null;
+  while (end < maxShared - start && items[items.length - 1 - end] === old[old.length - 1 - end]) end++;
+  if (start + end < minShared) return null;
   return ["edit", node, start, old.length - start - end, ...items.slice(start, items.length - end)];
 }
 

@@ -5,7 +5,7 @@ import { isIdentifier } from "./identifier.ts";
 
 export type { Parts, ValuePart };
 
-/** The parts of a value; none of a name or a number. */
+/** Returns the components of a value with their delimiters. A scalar has none. */
 export function partsOf(value: Value): Parts {
   const other = notation();
   if (other !== undefined) return other.partsOf(value);

@@ -8,9 +8,11 @@ import { inReadingOrder } from "./reading-order.ts";
 import { shorten } from "./shorten.ts";
 import type { ActionLabel, Trace } from "./trace.ts";
 
-/** The trace for people: the first state, then what each step changes. Where an algorithm has processes, the values of each
- *  stand together. The fields that tell records apart come first. States are separated by empty lines; ends with a line
- *  break. */
+/**
+ * Prints the first state of a trace, and then only the changes of each step. The variables of PlusCal processes are
+ * grouped by process, and the distinguishing fields of records come first. States are separated by blank lines, and the
+ * text ends with a line break.
+ */
 export function printChanges(trace: Trace, options: PrintOptions, algorithms: readonly Algorithm[] = []): string {
   const { color, sources, width = 100 } = options;
   const paint = paintFor(color);
@@ -33,7 +35,7 @@ export function printChanges(trace: Trace, options: PrintOptions, algorithms: re
   return joinStates(trace, head, body, paint, options.from);
 }
 
-/** The action with its arguments, which are shortened where they take more than `width` columns. */
+/** Prints an action with its arguments, which are abbreviated if the text would exceed `width` columns. */
 export function shortAction(action: ActionLabel, width: number): string {
   const whole = actionText(action);
   if (whole.length <= width) return whole;
@@ -43,7 +45,7 @@ export function shortAction(action: ActionLabel, width: number): string {
   return `${action.name}(${action.arguments.map((a) => shorten(inReadingOrder(a.value), room)).join(", ")})`;
 }
 
-/** The first state as TLC prints it, or part by part. */
+/** Prints the first state as TLC does, or grouped by process. */
 function firstLines(parts: readonly TracePart[], options: PrintOptions): readonly string[] {
   const width = (options.width ?? 100) - 2;
   const [whole] = parts;
@@ -53,19 +55,21 @@ function firstLines(parts: readonly TracePart[], options: PrintOptions): readonl
     const lines = trace.variables.map((name, v) =>
       layoutBehind(`${name} = `, (room) => layoutValue(values[v], room), width - 2),
     );
-    return (title === "" ? lines.flat() : behindTitle(title, lines, [], width, paintFor(options.color))).map(
+    return (title === "" ? lines.flat() : titledLines(title, lines, [], width, paintFor(options.color))).map(
       (line) => `  ${line}`,
     );
   });
 }
 
-/** The first state in reading order. */
+/** Returns the first state alone, with record fields in reading order. */
 function readable({ variables, states }: Trace): Trace {
   return { variables, states: states.slice(0, 1).map((s) => ({ ...s, values: s.values.map(inReadingOrder) })) };
 }
 
-/** What a step changes in a part; of a process also which of its own variables stay the same, where there is room,
- *  because they decide what it does. */
+/**
+ * Prints the changes of a step in one part. For a process, its unchanged local variables are added if there is room,
+ * because they determine what it does.
+ */
 function stepLines(
   { title, trace, declared }: TracePart,
   index: number,
@@ -80,12 +84,14 @@ function stepLines(
       ? [`${name} = ${shorten(inReadingOrder(after[v]), 30)}`]
       : [],
   );
-  return behindTitle(title, changes, same, width, paint);
+  return titledLines(title, changes, same, width, paint);
 }
 
-/** `client("ann")  pc: "Look" -> "Take"; seen = 5` where that fits on a line; else the values below the title, without those
- *  that stay the same. */
-function behindTitle(
+/**
+ * Prints `client("ann")  pc: "Look" -> "Take"; seen = 5` if that fits on a line. Otherwise the values go below the
+ * title, and the unchanged ones are omitted.
+ */
+function titledLines(
   title: string,
   values: readonly (readonly string[])[],
   same: readonly string[],
@@ -100,7 +106,7 @@ function behindTitle(
   return [`${paint.strong(title)}  ${row}${fits ? paint.faint(rest) : ""}`];
 }
 
-/** After the first step, how many variables stay as they are. */
+/** Returns a note with the number of unchanged variables, for the first step only. */
 function unchangedNote(trace: Trace, parts: readonly TracePart[], index: number): readonly string[] {
   if (index !== 1 || parts.length > 1) return [];
   const [before, after] = [trace.states[0].values, trace.states[1].values];

@@ -3,7 +3,7 @@ import { type Notation, type Parts, withNotation } from "../value/notation.ts";
 import type { Type, Types } from "./type.ts";
 import { elementType } from "./typed-itf.ts";
 
-/** The facts about a Quint spec that its traces are printed and read by. */
+/** The facts about a Quint spec that are needed to print and read its traces. */
 export interface QuintSpec {
   readonly source: string;
   readonly types: Types;
@@ -15,8 +15,11 @@ export interface QuintSpec {
 export const inLanguageOf = <T>({ quint }: { readonly quint?: QuintSpec }, work: () => T): T =>
   withNotation(quint && quintNotation(quint.types), work);
 
-/** In TLA+, lists, tuples and maps over 1..n are the same values, and so are records, variants and maps over strings. The
- *  value of a variable, or of a part of one, is printed by its type; any other value by the first type within those that it has. */
+/**
+ * Returns Quint's notation. In TLA+, lists, tuples and maps over 1..n are the same values, and so are records, variants
+ * and maps over strings, so printing needs a type. A variable or a part of one uses its declared type. Any other value
+ * uses the first matching type that occurs within the declared ones.
+ */
 function quintNotation(types: Types): Notation {
   const known = [...types.values()].flatMap(typesWithin);
   const typeOfCopy = new WeakMap<object, Type>();
@@ -104,7 +107,7 @@ function hasType(value: Value, type: Type | undefined): boolean {
   return fits;
 }
 
-/** Precondition: `hasForm(value, type)`. */
+/** Copies a value, with `part` applied to each component and its type. Precondition: `hasForm(value, type)`. */
 function copyOf(value: Composite, type: Type, part: (value: Value, type: Type | undefined) => Value): Composite {
   if (type.kind === "function" && isFunction(value)) {
     const keys = domainList(value).map((key) => part(key, type.key));

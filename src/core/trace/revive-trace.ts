@@ -1,7 +1,7 @@
 import { revive } from "../value/revive.ts";
 import type { ActionLabel, Trace } from "./trace.ts";
 
-/** The trace again, from a copy that has come from another thread. */
+/** Rebuilds a trace from a structured clone that another thread has sent: see `revive`. */
 export function reviveTrace(copy: Trace): Trace {
   return {
     ...copy,

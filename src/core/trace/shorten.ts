@@ -2,8 +2,10 @@ import { printValue } from "../value/index.ts";
 import type { Value } from "../value/value.ts";
 import { type ValuePart, partsOf } from "./parts.ts";
 
-/** The value on one line of about `width` columns: parts that do not fit are left out from the end, with `...` in their
- *  place. A name or a number is always whole. */
+/**
+ * Prints a value on one line of about `width` columns, with `...` for the trailing components that do not fit. A scalar
+ * is never abbreviated.
+ */
 export function shorten(value: Value, width: number): string {
   const whole = printValue(value);
   const { open, close, separator, parts } = partsOf(value);

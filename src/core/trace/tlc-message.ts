@@ -1,7 +1,7 @@
 /** A message of TLC; `code` is one of `tlc2.output.EC`. */
 export interface TlcMessage {
   readonly code: number;
-  /** Absent: information. */
+  /** Absent for an informational message. */
   readonly kind?: "error" | "warning" | "state";
   readonly text: string;
 }
@@ -17,12 +17,12 @@ export function tlcText({ code, kind, text }: TlcMessage, isTool: boolean): stri
   return `${kind === undefined ? "" : prefixes[kind]}${text}\n`;
 }
 
-/** The last message of a run. */
+/** Returns the message that TLC prints last. */
 export function finishedMessage(started: Date, finished: Date): TlcMessage {
   return { code: 2186, text: `Finished in ${finished.getTime() - started.getTime()}ms at (${timeText(finished)})` };
 }
 
-/** `2026-11-21 10:03:47`, local time. */
+/** Formats a local time as in `2026-11-21 10:03:47`. */
 export function timeText(date: Date): string {
   const two = (n: number): string => String(n).padStart(2, "0");
   const day = `${date.getFullYear()}-${two(date.getMonth() + 1)}-${two(date.getDate())}`;

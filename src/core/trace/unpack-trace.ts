@@ -4,7 +4,7 @@ import type { Value } from "../value/value.ts";
 import type { PackedAction, PackedNode, PackedTrace } from "./pack-trace.ts";
 import type { ActionLabel, Trace } from "./trace.ts";
 
-/** The trace that `packTrace` was given. Values that stay the same are one object in all states. */
+/** Inverts `packTrace`. States share the objects of unchanged values. */
 export function unpackTrace({ variables, nodes, states, loop, back }: PackedTrace): Trace {
   const made: (Value | readonly Value[])[] = [];
   const valueAt = (node: number): Value => {

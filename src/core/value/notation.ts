@@ -1,7 +1,7 @@
 import { asyncVariable } from "../../runtime/async-variable.node.ts";
 import type { Value } from "./value.ts";
 
-/** How a composite value is written: its parts with labels, and what stands around and between them. */
+/** The syntax of a composite value: its labelled components, delimiters and separator. */
 export interface Parts {
   readonly open: string;
   readonly close: string;
@@ -11,15 +11,15 @@ export interface Parts {
 
 export interface ValuePart {
   readonly label: string; // `field |-> `, `key :> `, or empty
-  readonly key: Value | null; // of `key :> `
+  readonly key: Value | null; // the key of a function entry
   readonly value: Value;
 }
 
-/** Another syntax than TLA+ for the values that people read. */
+/** A syntax other than TLA+ for displaying values. */
 export interface Notation {
   print(value: Value): string;
   partsOf(value: Value): Parts;
-  /** Returns a place, such as a variable, with the keys of a path into its value. */
+  /** Prints the expression that selects `path` in `outer`, which is a variable or a part of one. */
   place(outer: string, path: readonly Value[]): string;
   typed(place: string, value: Value): Value;
 }
@@ -29,7 +29,9 @@ const current = asyncVariable<Notation>();
 /** Returns the notation in force; undefined for TLA+. */
 export const notation = (): Notation | undefined => current.getStore();
 
-/** Returns a value that is printed by the type of a place, if the text names one. It is not in normal form. */
+/**
+ * Attaches the type of the variable or part named by `place`, if known, for printing. The result is not in normal form.
+ */
 export const typedAs = (place: string, value: Value): Value => notation()?.typed(place, value) ?? value;
 
 /** Runs `work`, in which `printValue` and traces use a notation. `work` must generate no TLA+ text from values. */

@@ -1,8 +1,11 @@
 import { makeFunction, makeRecord, makeSet, makeTuple, modelValue } from "./construct.ts";
 import type { Value } from "./value.ts";
 
-/** The value again, from a copy that has come from another thread: such a copy has the fields of a value, but neither
- *  its class nor its model values. Cost: its size, and sorting what this thread orders differently. */
+/**
+ * Rebuilds a value from a structured clone that another thread has sent. A clone has the fields of a value, but has
+ * lost its class and the identity of its model values. The cost is its size, plus sorting whatever this thread orders
+ * differently.
+ */
 export function revive(copy: Value): Value {
   if (typeof copy !== "object") return copy;
   switch (copy.kind) {

@@ -1,17 +1,21 @@
 import { modelValue } from "./construct.ts";
 import type { ModelValue, RecordValue } from "./value.ts";
 
-/** A record whose values are not shown, with the name to show in their place. */
+/** The record whose values must stay secret, and the name to print instead. */
 let source: { readonly name: string; readonly values: ReadonlyMap<string, string> } | null = null;
 
-/** From now on, texts have `name` in place of this record, and `name["field"]` in place of a field that another record
- *  has taken over from it. */
+/**
+ * Redacts a record in all later output: it prints as `name`, and a field that another record has copied from it prints
+ * as `name["field"]`.
+ */
 export function withhold(name: string, values: ReadonlyMap<string, string>): void {
   source = { name, values };
 }
 
-/** The record as it is shown to people and written to files. What stands for a value that is withheld prints as the
- *  expression that reads it, so that a text with it means the same. */
+/**
+ * Returns the record with secret values redacted, for display and for files. Each placeholder prints as the expression
+ * that reads the value, so the text keeps its meaning.
+ */
 export function shownRecord(record: RecordValue): RecordValue | ModelValue {
   if (source === null) return record;
   const { name, values } = source;

@@ -5,17 +5,19 @@ import { assemble } from "./assemble.ts";
 import type { Config } from "./config.ts";
 import { isRefinement } from "./is-refinement.ts";
 
-/** What a configuration is likely to name. */
+/** The definitions that a configuration would probably name. */
 export interface CustomaryNames {
   readonly specification: string | null;
-  /** Where there is no specification. */
+  /** Set only if there is no specification. */
   readonly init: string | null;
   readonly next: string | null;
 }
 
-/** Finds the behaviour of a spec: by the theorems `Spec => []Inv` of the root module, by names that
- *  are in general use, and by levels. `silent`: a configuration that says nothing. */
-export function customaryNames(lowered: Lowered, root: ModuleNode, silent: Config): CustomaryNames {
+/**
+ * Guesses which definitions describe the behaviour of a spec, from the root module's theorems `Spec => []Inv`, from
+ * conventional names, and from levels. `emptyConfig` is a configuration without entries.
+ */
+export function customaryNames(lowered: Lowered, root: ModuleNode, emptyConfig: Config): CustomaryNames {
   const theorems = root.units.flatMap((unit) => (unit.kind === "theorem" ? claimOf(unit.statement.goal) : []));
   const own = lowered.names.filter((name) => !name.includes("!"));
   const isPlain = (name: string, level: Definition["level"]): boolean => {
@@ -23,8 +25,10 @@ export function customaryNames(lowered: Lowered, root: ModuleNode, silent: Confi
     return definition?.parameters.length === 0 && definition.level === level && !definition.span.file.startsWith("<");
   };
   const isSpecification = (name: string): boolean => {
-    const specification = { text: name, span: { file: silent.file, start: 0, end: 0 } };
-    const { diagnostics } = isPlain(name, 3) ? assemble(lowered, { ...silent, specification }, {}) : noSpecification;
+    const specification = { text: name, span: { file: emptyConfig.file, start: 0, end: 0 } };
+    const { diagnostics } = isPlain(name, 3)
+      ? assemble(lowered, { ...emptyConfig, specification }, {})
+      : noSpecification;
     // a constant without a value does not matter here
     return diagnostics?.every((d) => d.severity !== "error" || d.code === "E390") === true;
   };
@@ -45,7 +49,7 @@ export function customaryNames(lowered: Lowered, root: ModuleNode, silent: Confi
 
 const noSpecification = { diagnostics: null };
 
-/** The `Spec` of `Spec => []Inv`. */
+/** Returns `Spec` for a theorem `Spec => []Inv`. */
 function claimOf(goal: ExprNode): readonly string[] {
   return goal.kind === "operator-application" && goal.operator.text === "=>"
     ? namesIn(goal.arguments[0]).slice(0, 1)

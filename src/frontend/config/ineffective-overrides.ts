@@ -5,8 +5,10 @@ import { reachableDefinitions } from "../lower/missing-constants.ts";
 import { configDiagnostic } from "./catalogue.ts";
 import { assignmentText, replacementText } from "./trace-config.ts";
 
-/** Warns of an overridden definition that `formulas` still use through an INSTANCE (W339), and of a replacement that they
- *  do not use (W340). The second needs `isWholeModel`: the formulas are all that the configuration names. */
+/**
+ * Warns about an overridden definition that `formulas` still use through an INSTANCE (W339), and about a replacement
+ * that they do not use (W340). W340 requires `isWholeModel`: `formulas` are everything that the configuration names.
+ */
 export function ineffectiveOverrides(
   { program, overridden }: Lowered,
   formulas: readonly Expr[],

@@ -8,12 +8,12 @@ import { configDiagnostic } from "./catalogue.ts";
 import type { Config } from "./config.ts";
 import { propertyCandidates } from "./property-candidates.ts";
 
-/** Most names to suggest. */
-const mostNames = 5;
+/** The maximum number of names to suggest. */
+const maxNames = 5;
 
 const asserts = reaches((e) => e.kind === "builtin" && e.operator === "Assert");
 
-/** W310 where a run looks for deadlocks and evaluation errors only, W311 where there is nothing to look at. */
+/** Returns W310 if a run checks only for deadlocks and evaluation errors, and W311 if it checks nothing at all. */
 export function nothingToCheck(lowered: Lowered, config: Config | null, problem: Problem): readonly Diagnostic[] {
   const { program, next, checkDeadlock, liveness, postcondition, periodic } = problem;
   const place = config === null ? (program.variables[0]?.span ?? noSpan) : { file: config.file, start: 0, end: 0 };
@@ -31,7 +31,7 @@ export function nothingToCheck(lowered: Lowered, config: Config | null, problem:
   return [configDiagnostic("W310", { checkDeadlock, names: candidates(lowered, problem) }, place)];
 }
 
-/** Definitions of the spec that look like invariants: those that its theorems call so come first. */
+/** Returns the definitions that look like invariants. Those that a theorem claims to be invariants come first. */
 function candidates(lowered: Lowered, problem: Problem): readonly string[] {
   const behaviour = [problem.init, problem.next, ...problem.checks.map(({ expr }) => expr), problem.view?.expr];
   const names = propertyCandidates(
@@ -40,5 +40,5 @@ function candidates(lowered: Lowered, problem: Problem): readonly string[] {
   )
     .filter(({ kind, doubt }) => kind === "invariant" && doubt === null)
     .map(({ name }) => name);
-  return [...new Set([...lowered.theorems.filter((name) => names.includes(name)), ...names])].slice(0, mostNames);
+  return [...new Set([...lowered.theorems.filter((name) => names.includes(name)), ...names])].slice(0, maxNames);
 }

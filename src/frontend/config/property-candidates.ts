@@ -14,7 +14,7 @@ export interface Candidate {
   readonly kind: "invariant" | "property";
   /** Whether a theorem or its name says that it is an invariant. */
   readonly isDeclared: boolean;
-  /** Why it may be something else, in words that follow its name; null if nothing suggests that. */
+  /** Why it may be something else, as a phrase that follows its name; null if nothing suggests that. */
   readonly doubt: string | null;
 }
 

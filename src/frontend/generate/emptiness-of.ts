@@ -1,8 +1,10 @@
 import type { Argument, Expr, Program } from "../../core/ir/ir.ts";
 import { throughNames } from "../../core/ir/through-names.ts";
 
-/** A formula that says that the set is empty, or null if it never is. Unlike `S = {}`, it does not enumerate an interval,
- *  a power set or a set of functions. */
+/**
+ * Returns a formula that is true if the set is empty, or null if it never is. Unlike `S = {}`, the formula does not
+ * enumerate an interval, a power set or a set of functions.
+ */
 export function emptinessOf(program: Program, set: Expr): Expr | null {
   const { span } = set;
   const isEmpty = (e: Expr): Expr => ({

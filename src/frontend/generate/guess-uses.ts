@@ -15,7 +15,7 @@ export const mentions = (e: Argument, id: LocalId): boolean => freeLocals(e).has
 
 const negating: readonly string[] = ["~", "=>", "<=>", "#", "\\notin", "\\cdot"];
 
-/** The parts that `e` evaluates once, in its own state and not under a negation. */
+/** Returns the subexpressions that `e` evaluates exactly once, unprimed and not under a negation. */
 export function operands(e: Argument): readonly Argument[] {
   switch (e.kind) {
     case "builtin":
@@ -70,7 +70,7 @@ export function isLinearParameter(program: Program, definition: Definition, i: n
   return isVariant(definition) || (!recursive && isLinearIn(program, body, parameters[i].id));
 }
 
-/** Apalache has these as primitives, which take values. */
+/** Whether this is an operator of the module Variants. In Apalache those are primitives that take values. */
 const isVariant = ({ span }: Definition): boolean => span.file === "<Variants>";
 
 function isLinearIn(program: Program, e: Argument, id: LocalId): boolean {
@@ -82,7 +82,7 @@ function isLinearIn(program: Program, e: Argument, id: LocalId): boolean {
   return [...operands(e), ...branches(e)].includes(part);
 }
 
-/** The conjuncts, disjuncts and branches of a formula, and the body of a LET. */
+/** Returns the conjuncts, disjuncts or branches of a formula, or the body of a LET. */
 export function branches(e: Argument): readonly Expr[] {
   switch (e.kind) {
     case "and":

@@ -10,15 +10,19 @@ type Scope =
   | { readonly kind: "let"; readonly definitions: readonly LocalDefinition[] }
   /** The part is evaluated once for each combination of elements. */
   | { readonly kind: "each"; readonly bindings: readonly Binding[] }
-  /** The part may not be evaluated at all. `hides`: a local that it binds. */
+  /** The subexpression may not be evaluated at all. `hides` is a local that the scope binds. */
   | { readonly kind: "branch"; readonly hides?: LocalId };
 
 const reachesGenerator = reaches((e, program) => e.kind === "apply" && isGenerator(program, e.definition));
 
-/** Returns `formula(value)` under an \E for each `Gen` in `value`; null if there is none to replace. In a function
- *  constructor or an image over S, the choice is a function on S, so each element gets its own value. Operators that
- *  generate are inlined, so each application does too. A `Gen` stays, and gives `unknown`, under any other binder, in a
- *  recursion, if `setOf` returns null, or if its set cannot be evaluated outside. */
+/**
+ * Returns `formula(value)` with each `Gen` in `value` replaced by the variable of an enclosing \E; null if there is
+ * none to replace. Inside a function constructor or a set image over S, the \E chooses a function on S, so that each
+ * element gets its own value. Operators that contain a `Gen` are inlined, so each call gets its own too.
+ *
+ * A `Gen` remains, and gives `unknown`, under any other binder, in a recursion, if `setOf` returns null, or if its set
+ * cannot be evaluated outside the value.
+ */
 export function hoistGenerators(
   program: Program,
   value: Expr,
@@ -85,7 +89,7 @@ export function hoistGenerators(
   );
 }
 
-/** An operator that generates, as a LET of its arguments; null for any other. */
+/** Inlines a call of an operator that contains a `Gen`, as a LET of its arguments; null for any other operator. */
 function inlined(program: Program, e: Extract<Expr, { kind: "apply" }>): Expr | null {
   const { parameters, body, recursive } = program.definitions[e.definition];
   if (recursive || !reachesGenerator(program, body)) return null;
@@ -95,8 +99,10 @@ function inlined(program: Program, e: Extract<Expr, { kind: "apply" }>): Expr | 
   return definitions.length === 0 ? body : { kind: "let", definitions, body, span: e.span };
 }
 
-/** The set to choose from outside `scopes[index]`, given the one inside; null if it depends on a bound variable, or if
- *  it could fail where the spec would not evaluate it. */
+/**
+ * Lifts the set of a choice out of `scopes[index]`. Returns null if the set depends on a bound variable, or if it could
+ * fail to evaluate where the spec would not evaluate it.
+ */
 function outside(program: Program, set: Expr, scopes: readonly Scope[], index: number): Expr | null {
   const scope = scopes[index];
   const free = freeLocals(set);
@@ -123,7 +129,7 @@ function isFixed(program: Program, e: Expr): boolean {
   return e.kind === "literal";
 }
 
-/** The part of a choice that belongs to the current elements of a scope. */
+/** Applies a lifted choice to the current elements of a scope. */
 function selected(choice: Expr, scope: Scope): Expr {
   if (scope.kind !== "each") return choice;
   const elements = scope.bindings.map(({ variable }) => local(variable));

@@ -34,7 +34,7 @@ export function negativeParts({ program, init, next, fairness, checks, liveness 
   return negative;
 }
 
-/** The bodies of LET definitions, and all the arguments that each parameter of an operator is given. */
+/** Maps each LET definition to its body, and each operator parameter to all the arguments passed for it. */
 function meaningsOfLocals(program: Program, all: Iterable<Argument>): ReadonlyMap<LocalId, readonly Argument[]> {
   const meanings = new Map<LocalId, Argument[]>();
   const listOf = remember((_: LocalId): Argument[] => [], meanings);

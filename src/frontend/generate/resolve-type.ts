@@ -2,11 +2,13 @@ import { makeSet } from "../../core/value/index.ts";
 import type { StateType, Variant } from "../types/state-type.ts";
 import type { Unknown } from "./shape.ts";
 
-/** A deeper type is rejected, such as that of a value that would contain itself. */
+/** Deeper types are rejected, such as that of a value that would contain itself. */
 const maxDepth = 10;
 
-/** Returns the type that a type variable stands for, or the reason why there is none. Strings and the keys of functions
- *  are those that the spec writes; with `isNear`, so are integers. */
+/**
+ * Returns the type that a type variable stands for, or the reason why there is none. Strings and function keys are
+ * limited to the literals in the spec; with `isNear`, so are integers.
+ */
 export function resolveType({ shape }: Unknown, isNear: boolean, depth = 0): StateType | string {
   if (depth > maxDepth) return "its type would be recursive";
   if (shape === null) return depth === 0 ? "its type cannot be inferred" : "its element type cannot be inferred";

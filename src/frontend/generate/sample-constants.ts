@@ -3,15 +3,17 @@ import { createSamples, type Samples } from "./sample-value.ts";
 import { Inference } from "./infer.ts";
 import type { Unknown } from "./shape.ts";
 
-/** A constant without a value, as the lowered spec has it. */
+/** A constant that has no value yet. */
 interface Open {
   readonly definition: DefId;
   readonly name: string;
   readonly arity: number;
 }
 
-/** Values that a constant may well have, the likeliest first; empty where its uses do not say enough, or where a
- *  configuration could not hold them. `taken`: names that no model value gets. */
+/**
+ * Suggests values for constants, the most likely first. The list is empty if a constant's uses say too little, or if a
+ * configuration could not express the values. New model values avoid the names in `taken`.
+ */
 export function sampleConstants(
   program: Program,
   constants: readonly Open[],

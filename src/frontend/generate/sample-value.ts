@@ -5,24 +5,24 @@ import type { Unknown } from "./shape.ts";
 
 export type Samples = readonly Value[];
 
-/** Elements of a set whose elements are not known otherwise: enough for a majority. */
+/** The default elements of a set: three, which is enough for a majority. */
 const elements = [1, 2, 3];
 const integers = [3, 2, 1, 0, 4, 5, 10];
 
-/** Constants that stand for the absence of a value of some other kind. */
+/** Names of constants that mean "no value", such as None or NULL. */
 const absence = /^(?:\w*(?:[Nn]one|NONE|[Nn]ull|NULL|[Nn]il|NIL)|(?:Null|Nil|No[A-Z]|NO_)\w*|Bottom|Undefined)$/;
 
-/** Returns the strings and model values that a use has met; null if it has another type. */
+/** Returns the strings and model values that a constant is used with; null if it has another type. */
 const atomsOf = ({ shape }: Unknown): Samples | null =>
   shape === null ? [] : shape.kind === "finite" && !isBoolean(shape.values) ? shape.values.elements : null;
 
-/** Samples of constants by name; `uses` has what is known of all of them. */
+/** Returns a function that suggests values for a constant by name. `uses` has the inferred types of all constants. */
 export function createSamples(
   uses: ReadonlyMap<string, Unknown>,
   taken: ReadonlySet<string>,
 ): (name: string) => Samples {
   const prefixes = new Map<string, string>();
-  /** The shortest beginning that no other constant has: `n` of `Node`. */
+  /** Returns the shortest prefix for model values that is still free: `n` for `Node`. */
   const prefixOf = (name: string): string => {
     const known = prefixes.get(name);
     if (known !== undefined) return known;
@@ -36,7 +36,7 @@ export function createSamples(
   const setOwner = (element: Unknown): string | null =>
     [...uses].find(([, use]) => use.shape?.kind === "set" && use.shape.element.is(element))?.[0] ?? null;
 
-  /** The elements of a set with such elements, null where nothing fits. */
+  /** Returns sample elements of this type, or null if there are none. */
   const elementsOf = (element: Unknown, owner: string): Samples | null => {
     const { shape } = element;
     if (atomsOf(element) !== null)
@@ -75,7 +75,7 @@ export function createSamples(
     if (shape.kind !== "set") return [];
     const seen = atomsOf(shape.element);
     const shared = elementsOf(shape.element, name);
-    // sets of one kind are seldom the same set
+    // two sets with the same element type are seldom meant to be equal
     const all = seen !== null ? elements.map((i) => modelValue(`${prefixOf(name)}${i}`)) : shared;
     if (all === null) return [];
     const smaller = [...(shared === null ? [] : [makeSet(shared)]), ...[2, 1].map((n) => makeSet(all.slice(0, n)))];

@@ -1,11 +1,13 @@
 import type { Type } from "../../core/trace/type.ts";
 import { atom, functionOf, integer, recordOf, setOf, truth, tupleOf, Unknown } from "./shape.ts";
 
-/** A generated function needs a finite set of keys. Integer keys are these, and those that the spec writes. */
+/** A generated function needs a finite domain. Its integer keys are these, plus the literals in the spec. */
 const integerKeys = [-1, 0, 1, 2, 3];
 
-/** Returns the shape of the values of an annotated type. Variants and type variables stay unknown. `invents`: each string and
- *  uninterpreted type has two values besides those of the spec. */
+/**
+ * Returns the shape of the values of an annotated type. Variants and type variables stay unknown. With `invents`, each
+ * string type and uninterpreted type gets two values in addition to those of the spec.
+ */
 export function shapeOfType(type: Type, invents = false, isKey = false): Unknown {
   const inner = (part: Type): Unknown => shapeOfType(part, invents);
   switch (type.kind) {

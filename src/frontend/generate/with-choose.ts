@@ -5,7 +5,7 @@ import { formulasOf } from "../config/assemble.ts";
 import { generateDiagnostic } from "./catalogue.ts";
 import { isGuess } from "./guess-uses.ts";
 
-/** The problem in which `Guess(S)` is `CHOOSE x \in S : TRUE`, as for TLC. Warns of the first use (W349). */
+/** Returns the problem with `Guess(S)` defined as `CHOOSE x \in S : TRUE`, as in TLC. Warns at the first use (W349). */
 export function withChoose(problem: Problem): {
   readonly problem: Problem;
   readonly diagnostics: readonly Diagnostic[];

@@ -17,10 +17,14 @@ import {
   operands,
 } from "./guess-uses.ts";
 
-/** The problem in which `Guess(S)` is a free choice in Init, Next and the actions of fairness: `x' = Guess(S) + 1` becomes
- *  `\E g \in S : x' = g + 1`. Precondition, for each Guess: it occurs positively, and is evaluated once for each evaluation
- *  of the formula that gets the quantifier. Any other stays, and evaluating it is unsupported. The definitions on the way
- *  are copied, so checks, negations and ENABLED still see the originals. */
+/**
+ * Returns the problem with `Guess(S)` as a nondeterministic choice in Init, Next and the actions of fairness
+ * conditions: `x' = Guess(S) + 1` becomes `\E g \in S : x' = g + 1`.
+ *
+ * A Guess is replaced only if it occurs positively, and is evaluated once per evaluation of the formula that gets the
+ * quantifier. Any other Guess remains, and evaluating it is unsupported. The definitions that lead to a Guess are
+ * copied, so checks, negations and ENABLED still see the originals.
+ */
 export function withGuesses(problem: Problem): Problem {
   const { program, init, next, fairness } = problem;
   if (init === null || next === null || ![init, next].some((e) => mayGuess(program, e))) return problem;
@@ -45,9 +49,9 @@ class Guesses {
   readonly definitions: Definition[];
   readonly #program: Program;
   readonly #copies = { formula: new Map<DefId, DefId>(), values: new Map<DefId, DefId>() };
-  /** The LET definitions met so far that guess and may be formulas. */
+  /** The LET definitions seen so far that contain a Guess and may be formulas. */
   readonly #locals = new Map<LocalId, LocalDefinition>();
-  /** Each kind of copy has its own range of this many locals; new ones come after those. */
+  /** Each kind of copy has its own range of this many local ids; fresh ids come after those. */
   readonly #limit: number;
   #lastLocal: number;
 
@@ -58,7 +62,7 @@ class Guesses {
     this.#lastLocal = 3 * limit;
   }
 
-  /** `e`, which stands in a positive position, with quantifiers for its guesses. */
+  /** Returns `e`, which must be in a positive position, with its guesses turned into quantifiers. */
   formula(e: Expr): Expr {
     if (!this.#guesses(e) && !this.#usesGuessingLocal(e)) return e;
     const inside = (parts: readonly Expr[]): Expr => withParts(e, parts, (part) => this.formula(part));
@@ -87,7 +91,7 @@ class Guesses {
     return [...freeLocals(e).keys()].some((id) => this.#locals.has(id));
   }
 
-  /** A LET definition without parameters has one value for all its uses. */
+  /** Rewrites a LET. A definition without parameters has one value for all its uses, so it is guessed once. */
   #let(e: Of<"let">): Expr {
     const [first, ...rest] = e.definitions;
     if (e.definitions.some((d) => d.recursive)) return { ...e, body: this.formula(e.body) };
@@ -122,7 +126,10 @@ class Guesses {
     return definitions.length === 0 ? body : { kind: "let", definitions, body, span: e.span };
   }
 
-  /** `LET d IN e`, with the choice as late as possible: a guard before the first use may exclude an empty set. */
+  /**
+   * Rewrites `LET d IN e`, making the choice as late as possible: a guard before the first use may exclude an empty
+   * set.
+   */
   #bound(d: LocalDefinition, e: Expr): Expr {
     const uses = children(e).filter((part) => mentions(part, d.id));
     if (!mentions(e, d.id)) return this.formula(e);
@@ -142,7 +149,9 @@ class Guesses {
     return { kind: "exists", bindings: [{ variable: { id: d.id, name: d.name, tuple: null }, set }], body, span };
   }
 
-  /** `e` with a new local for each guess among its operands and arguments; `bindings` gets their sets. */
+  /**
+   * Replaces each guess among the operands and arguments of `e` by a fresh local, and adds its binding to `bindings`.
+   */
   #withHoistedParts(e: Expr, bindings: Binding[], isStrict = true): Expr {
     if (e.kind !== "apply") {
       const parts = operands(e);
@@ -175,15 +184,17 @@ class Guesses {
     return { kind: "local", id: variable.id, name: variable.name, span: e.span };
   }
 
-  /** Whether only the operands of `e` guess. */
+  /** Whether `e` can guess only in its operands. */
   #isOperation(e: Expr): boolean {
     if (e.kind !== "apply") return operands(e).length > 0;
     const definition = this.definitions[e.definition];
     return !isGuess(definition) && !this.#guesses(definition.body);
   }
 
-  /** The set of the values of `e`; null if it is unknown. Unless `isStrict`, the set is evaluated where `e` may not be,
-   *  so it must not fail. */
+  /**
+   * Returns the set of possible values of `e`; null if it is unknown. Unless `isStrict`, the set is evaluated where `e`
+   * might not be, so its evaluation must not fail.
+   */
   #values(e: Expr, isStrict: boolean): Expr | null {
     const { span } = e;
     if (e.kind === "apply" && isGuess(this.definitions[e.definition])) {
@@ -223,7 +234,7 @@ class Guesses {
     return { kind: "if", condition, then: { kind: "set", elements: [failure], span }, else: set, span };
   }
 
-  /** The application of a copy of the definition, whose body is the rewritten formula or the set of its values. */
+  /** Returns a call of a copy of the definition, whose body is the rewritten formula or the set of its values. */
   #copied(e: Of<"apply">, kind: "formula" | "values"): Expr {
     const original = this.definitions[e.definition];
     if (isGuess(original) || !this.#guesses(original.body)) return e;

@@ -1,13 +1,13 @@
 import type { LoadedModules } from "../module/loaded.ts";
 import type { ExprNode } from "../syntax/tree.ts";
 
-/** The names that theorems of the spec say are true in every state: X and Y for `THEOREM Spec => [](X /\ Y)`. */
+/** Returns the names that the spec's theorems claim to be invariants: X and Y for `THEOREM Spec => [](X /\ Y)`. */
 export function alwaysTrue({ modules, root }: LoadedModules): readonly string[] {
   const units = new Set([root, ...modules.values()].flatMap((module) => module.units));
   return [...units].flatMap((unit) => (unit.kind === "theorem" ? claimed(unit.statement.goal) : []));
 }
 
-/** The same for the formula of one theorem. */
+/** Returns the names that the statement of one theorem claims to be invariants. */
 export function claimed(e: ExprNode): readonly string[] {
   if (e.kind === "junction" && e.operator === "and") return e.items.flatMap(claimed);
   if (e.kind !== "operator-application") return [];

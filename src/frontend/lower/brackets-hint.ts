@@ -1,7 +1,9 @@
 import type { Target } from "./resolve.ts";
 
-/** The brackets that `name` needs, as a hint for one that is given a wrong number of arguments; null where brackets may
- *  not be the reason. `applied`: it is written `name[...]`. */
+/**
+ * Returns a hint about the brackets that `name` needs, for a use with the wrong number of arguments; null if brackets
+ * are unlikely to be the cause. `applied` is true if it is written `name[...]`.
+ */
 export function bracketsHint(name: string, target: Target, applied: boolean): string | null {
   if (target.kind === "instance") return null;
   if (target.signature.length > 0)

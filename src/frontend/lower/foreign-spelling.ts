@@ -9,7 +9,7 @@ const operators: ReadonlyMap<string, readonly [string, string]> = new Map([
 
 const capitals: ReadonlySet<string> = new Set(["TRUE", "FALSE", "BOOLEAN", "STRING"]);
 
-/** How TLA+ writes an unknown name or operator that other languages have; null for any other name. */
+/** Returns the TLA+ spelling of a name or operator from other languages, such as `&&`; null for any other name. */
 export function foreignSpelling(name: string): Pick<Diagnostic, "hint" | "repair"> | null {
   const word = name.toUpperCase();
   const [text, hint] = capitals.has(word) ? [word, `write ${word} in capitals`] : (operators.get(name) ?? []);

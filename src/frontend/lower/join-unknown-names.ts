@@ -2,7 +2,7 @@ import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 
 const unknown: ReadonlySet<string> = new Set(["E220", "E221"]);
 
-/** One finding for each unknown name of a file: the first of `diagnostics`, with the number of further uses. */
+/** Keeps only the first diagnostic for each unknown name in a file, and adds the number of further uses to it. */
 export function joinUnknownNames(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
   const uses = new Map<string, number>();
   const keyOf = ({ span, message }: Diagnostic): string => `${span.file}\0${message}`;

@@ -23,7 +23,7 @@ export function namespaceOf(lowering: Lowering, count: number): Namespace {
       const isDeclared = symbol.kind === "constant" || symbol.kind === "variable";
       const inner = innermost(symbol);
       const isStatement = inner.kind === "definition" && inner.node.kind === "statement";
-      // other versions of a library module do not pass on what it extends
+      // other versions of a library module do not re-export the modules that it extends
       if (local || passedOn || isStatement || !isWritable(name) || (isDeclared && path.length > 0)) continue;
       const target = resolveSymbol(lowering, symbol, context, path.length > 0);
       if (target?.kind === "instance") {

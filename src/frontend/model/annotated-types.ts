@@ -27,14 +27,14 @@ export function annotatedTypes(
   return { types, diagnostics };
 }
 
-/** The arguments of `@name: text;` and `@name("text")`. */
+/** Returns the arguments of `@name: text;` and `@name("text")` in a comment. */
 function annotations(comment: string, name: string): readonly string[] {
   const plain = comment.replaceAll(/\/\/.*|\\\*|\(\*|\*\)|\*/g, " ");
   const pattern = new RegExp(`@${name}\\s*(?::([^;@]*);|\\(\\s*"([^"]*)"\\s*\\))`, "g");
   return [...plain.matchAll(pattern)].map((match) => match[1] ?? match[2]);
 }
 
-/** Each run of comments, by the offset of the token that follows it. */
+/** Returns each run of consecutive comments, keyed by the offset of the token that follows it. */
 function commentsBeforeTokens(text: string): ReadonlyMap<number, string> {
   const runs = new Map<number, string>();
   if (!text.includes("@type")) return runs;

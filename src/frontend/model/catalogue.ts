@@ -1,6 +1,6 @@
 import { type Catalogue, diagnosticsOf } from "../../core/diagnostic/diagnostic.ts";
 
-/** Findings about the files of a model and the names that a request gives. */
+/** Diagnostics about the files of a model and the names in a request. */
 export const modelCatalogue = {
   N701: {
     severity: "note",

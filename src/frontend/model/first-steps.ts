@@ -2,14 +2,17 @@ import { noSpan } from "../../base/span.ts";
 import type { Check, Expr, Problem } from "../../core/ir/ir.ts";
 import { splitNext } from "../../core/ir/split-next.ts";
 
-/** How the restrictions of `startingWith` are named. */
+/** The name prefix of the restrictions that `startingWith` adds. */
 const prefix = "first steps: ";
 
-/** The problem for those behaviours alone whose first steps are of these actions, as `splitNext` names them. All of them
- *  together, one for each action, are the whole problem: a state within the restriction has all its steps, and a shortest way
- *  to a state never comes back to where it has been, so a search by breadth finds it in the part of its first steps.
- *  Precondition: `canSplitByAction` in api/jobs/split-job.ts. An action that does not exist restricts nothing, so that a wrong
- *  name cannot hide behaviours. */
+/**
+ * Restricts a problem to the behaviours whose first steps are of these actions, as named by `splitNext`.
+ *
+ * The restrictions for all actions together cover the whole problem: a state within a restriction keeps all its steps,
+ * and a shortest path never revisits a state, so a breadth-first search finds each state in the part for its path's
+ * first steps. An unknown action restricts nothing, so that a wrong name cannot hide behaviours. Precondition:
+ * `canSplitByAction` in api/jobs/split-job.ts.
+ */
 export function startingWith(problem: Problem, actions: readonly string[]): Problem {
   const { program, next, checkDeadlock } = problem;
   if (next === null || actions.length === 0) return problem;
@@ -25,16 +28,16 @@ export function startingWith(problem: Problem, actions: readonly string[]): Prob
     about: "step",
   };
   const checks = [...problem.checks, restriction];
-  // then nobody asks whether a state has other steps, and these need not be evaluated
+  // without a deadlock check, the other steps of a state do not matter, so Next itself can be restricted
   return checkDeadlock ? { ...problem, checks } : { ...problem, checks, next: byLevel(steps, next) };
 }
 
 /** Whether a restriction comes from `startingWith`. */
-export function isOfFirstSteps({ name }: { readonly name: string }): boolean {
+export function isFirstStepsRestriction({ name }: { readonly name: string }): boolean {
   return name.startsWith(prefix);
 }
 
-/** Each of the steps at its level, counted from 1, and `later` after them. */
+/** Builds the action that is `steps[i]` at level i + 1, and `later` at all deeper levels. */
 function byLevel(steps: readonly Expr[], later: Expr): Expr {
   return steps.reduceRight<Expr>((otherwise, step, i) => {
     const condition: Expr = {
@@ -49,7 +52,10 @@ function byLevel(steps: readonly Expr[], later: Expr): Expr {
 
 const literal = (value: string | number | boolean): Expr => ({ kind: "literal", value, span: noSpan });
 
-/** The level as `startingWith` reads it. Unlike the spec's own uses, it hides no state from the parts together. */
+/**
+ * `TLCGet("level")` as `startingWith` uses it. Unlike the spec's own uses, it hides no state, since the parts together
+ * cover everything.
+ */
 export const levelOfFirstSteps: Expr = {
   kind: "builtin",
   operator: "TLCGet",

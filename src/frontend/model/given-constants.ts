@@ -6,18 +6,19 @@ import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { printValue } from "../../core/value/index.ts";
 import { type Given, type GivenEntry, placed } from "./given-expressions.ts";
 
-/** A configuration with the constants that a request gives. */
+/** A configuration with the constants of a request applied. */
 export interface WithConstants {
-  /** Its `file` is empty where there is no other configuration. */
+  /** Its `file` is empty if there is no configuration file. */
   readonly config: Config | null;
-  /** The constants as written; those with a value that a configuration cannot hold, such as `1..3`, have an
-   *  expression. */
+  /** The constants as written. A value that a configuration cannot express, such as `1..3`, is an expression. */
   readonly given: Given;
   readonly diagnostics: readonly Diagnostic[];
 }
 
-/** Puts constants, `N = 3` or `N <- Three`, in the place of those of the configuration that have the same name. Raises
- *  E303 to E317. */
+/**
+ * Applies constants such as `N = 3` or `N <- Three` to a configuration, replacing its entries of the same name. Raises
+ * E303 to E317.
+ */
 export function withConstants(config: Config | null, texts: readonly string[]): WithConstants {
   const diagnostics: Diagnostic[] = [];
   const entries: GivenEntry[] = [];
@@ -52,7 +53,7 @@ function withConstant(config: Config | null, constant: ParsedConstant): Config {
 
 type Entry = Config["constants"][number] | Config["replacements"][number];
 
-/** What an entry says the value of; one row of a table of values is something of its own. */
+/** Identifies the constant that an entry sets. Each row of an operator's value table has its own key. */
 function keyOf(entry: Entry): string {
   const row = "arguments" in entry && entry.arguments !== null ? entry.arguments.map(printValue) : null;
   return JSON.stringify([entry.module?.text ?? null, entry.name.text, row]);

@@ -3,20 +3,22 @@ import type { LoadedModules } from "../module/loaded.ts";
 import { parseExpression } from "../syntax/parse.ts";
 import type { OperatorDefinition } from "../syntax/tree.ts";
 
-/** What a request gives for one purpose. `file`: how findings call the place, such as `--inv`. */
+/** The values of one option of a request. `file` names the option in diagnostics, as in `--inv`. */
 export interface Given {
   readonly file: string;
   readonly entries: readonly GivenEntry[];
 }
 
-/** A text that ends with a name of the spec, or with an expression in the scope of its root module, from `start` on. */
+/** A text whose part from `start` on is a name of the spec, or an expression in the scope of its root module. */
 export interface GivenEntry {
   readonly text: string;
   readonly start: number;
 }
 
-/** The root module with the expressions of a request: each is a definition at its end that has its own text as name,
- *  which no definition of a spec can have. So an expression can stand wherever a name can. */
+/**
+ * The root module, extended by the expressions of a request. Each becomes a definition whose name is its own text,
+ * which cannot clash with a name of the spec. So an expression can be used wherever a name can.
+ */
 export interface WithExpressions {
   readonly loaded: LoadedModules;
   /** The names of these definitions. */
@@ -24,7 +26,7 @@ export interface WithExpressions {
   readonly diagnostics: readonly Diagnostic[];
 }
 
-/** Adds what is not a name among `given` to the root module. Raises E1xx. */
+/** Adds each entry of `given` that is not a plain name to the root module as a definition. Raises E1xx. */
 export function withExpressions(loaded: LoadedModules, given: readonly Given[]): WithExpressions {
   const definitions = new Map<string, OperatorDefinition>();
   const diagnostics: Diagnostic[] = [];
@@ -36,7 +38,7 @@ export function withExpressions(loaded: LoadedModules, given: readonly Given[]):
       const parsed = parseExpression(before + " ".repeat(start) + name, file);
       diagnostics.push(...parsed.diagnostics);
       const span = { file, start: before.length + start, end: before.length + text.length };
-      // one with errors stands for TRUE, so that nothing else is said of it
+      // an expression with syntax errors becomes TRUE, to avoid follow-up errors
       const body = parsed.expression ?? { kind: "boolean", value: true, span };
       definitions.set(name, { kind: "operator", local: false, name: { text: name, span }, parameters: [], body, span });
     }
@@ -47,12 +49,12 @@ export function withExpressions(loaded: LoadedModules, given: readonly Given[]):
   return { loaded: { ...loaded, root, modules }, expressions: [...definitions.keys()], diagnostics };
 }
 
-/** All entries, one below the other, for code frames. */
+/** Returns the entries as one source text, one per line, for code frames. */
 export function sourceOf({ entries }: Given): string {
   return entries.map(({ text }) => text).join("\n");
 }
 
-/** Each entry with blanks and line breaks as long as all that stands above it in `sourceOf`. */
+/** Returns each entry with whitespace `before` it, so that its offsets match those in `sourceOf`. */
 export function placed(given: Given): readonly (GivenEntry & { readonly before: string })[] {
   const blank = sourceOf(given).replaceAll(/[^\n]/g, " ");
   let at = 0;

@@ -1,7 +1,7 @@
-// model: a spec and its configuration, read through a host. Input: what to read, and what replaces parts of the
-// configuration. Output: a `Model`; `pose` makes the problem of it that a command works on. The only way to a problem.
-// Start reading at `model.ts`. `readModel` stands apart, in `read-model.ts`: it needs the parser, and threads that get a
-// copy of a model do not.
+// model: a spec and its configuration, read through a host. Input: a request, which names the files and may override
+// parts of the configuration. Output: a `Model`. `pose` turns it into the `Problem` that a command works on, and is the
+// only way to get one. Start reading at `model.ts`. `readModel` is imported directly from `read-model.ts`, because it
+// needs the parser, and threads that get a copy of a model do not.
 export type { Model, ModelRequest } from "./model.ts";
 export { copyOf, type ModelCopy } from "./model-copy.ts";
 export { type Abilities, pose, type Posed, resolve } from "./pose.ts";

@@ -1,8 +1,10 @@
 import { directoryOf, fileName } from "../../base/path.ts";
 import type { FileHost } from "../module/loaded.ts";
 
-/** A host of texts by their path: of an editor's unsaved buffers, of a page in a browser. Files that are not among them
- *  are read from `others`, where it is given. */
+/**
+ * Returns a host that serves in-memory texts by path, such as an editor's unsaved buffers or the files of a web page.
+ * Any other file is read from `others`, if given.
+ */
 export function memoryHost(files: Readonly<Record<string, string>>, others?: FileHost): FileHost {
   const own = new Map(Object.entries(files));
   const { shared } = others ?? { shared: { texts: new Map<string, string>(), disk: false } };

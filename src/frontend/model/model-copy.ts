@@ -6,11 +6,11 @@ import { modelValueOrder } from "../../core/value/construct.ts";
 
 type Literal = Extract<Expr, { kind: "literal" }>;
 
-/** A model as plain data, so that another thread need not read it again. `reviveModel` makes a model of it. */
+/** A model as plain data, so that another thread need not read it again. `reviveModel` turns it back into a model. */
 export interface ModelCopy {
   readonly model: Omit<Model, "host" | "lowered">;
   readonly lowered: LoweredCopy | null;
-  /** Texts of files that the first thread has in memory. */
+  /** The texts of the files that the sending thread holds in memory. */
   readonly texts: ReadonlyMap<string, string>;
   /** Whether other files are read from the disk. */
   readonly disk: boolean;
@@ -19,16 +19,18 @@ export interface ModelCopy {
 
 interface LoweredCopy extends Omit<Lowered, "program" | "find"> {
   readonly program: Omit<Program, "outside">;
-  /** CHOOSE depends on the order of model values, so the other thread makes them in this order before any other. */
+  /** CHOOSE depends on the order of model values, so the receiving thread first creates them in this order. */
   readonly order: readonly string[];
-  /** What `find` knows. */
+  /** The table behind `find`. */
   readonly definitions: ReadonlyMap<string, DefId>;
-  /** The literals of the program whose values a copy loses the class of. */
+  /** The literals with composite values, which lose their class when they are cloned. */
   readonly composite: readonly Literal[];
 }
 
-/** What to send to another thread; null where only this thread can read the model's files. Cost: a walk over the
- *  program here, and a copy of it in each thread. */
+/**
+ * Returns a copy to send to another thread; null if only this thread can read the model's files. It costs one traversal
+ * of the program here, and one clone of it per thread.
+ */
 export function copyOf({ host: { shared, environment }, lowered, ...model }: Model): ModelCopy | null {
   if (shared === undefined) return null;
   return {

@@ -7,14 +7,15 @@ import type { ModelFiles } from "./find-model.ts";
 import type { QuintSpec } from "../../core/trace/quint-notation.ts";
 import type { Types } from "../../core/trace/type.ts";
 
-/** What a model is read from. Everything but `spec` may be left out; then the configuration decides. */
+/** The inputs of a model. Only `spec` is required; the configuration supplies whatever else is omitted. */
 export interface ModelRequest {
   /** Path of the root module; `.tla` may be left out. Empty: there is no spec, only expressions over the standard
    *  modules. */
   readonly spec: string;
-  /** Path of the TLC configuration, or of a `.launch` file of the Toolbox.
-   *  Absent: `X.cfg` beside `X.tla`, else `MCX.tla` with `MCX.cfg`, else a CONFIG section
-   *  of the spec, else none. */
+  /**
+   * Path of the TLC configuration, or of a `.launch` file of the Toolbox. Default: `X.cfg` next to `X.tla`, else
+   * `MCX.tla` with `MCX.cfg`, else a CONFIG section of the spec, else none.
+   */
   readonly config?: string;
   /** The main module of a Quint spec. Absent: Quint's default. */
   readonly main?: string;
@@ -24,8 +25,10 @@ export interface ModelRequest {
   readonly translatedOptions?: readonly string[];
   /** Directories with more modules, searched after that of the spec. */
   readonly libraries?: readonly string[];
-  /** Constants in place of those of the configuration: `N = 3`, `Node = {n1, n2}`, `N <- Three`. A value is one that a
-   *  configuration can hold, or else an expression in the scope of the root module. */
+  /**
+   * Constants that override those of the configuration: `N = 3`, `Node = {n1, n2}`, `N <- Three`. A value is either a
+   * configuration value or an expression in the scope of the root module.
+   */
   readonly constants?: readonly string[];
   /** Names of the spec, or expressions in the scope of its root module, that replace INIT, NEXT, the invariants and the
    *  PROPERTIES of the configuration. */
@@ -35,10 +38,12 @@ export interface ModelRequest {
   readonly properties?: readonly string[];
   /** A predicate, by name or as an expression, that fixes the constants that the configuration leaves open. */
   readonly constantInit?: string;
-  /** False: a state without a successor is not an error. Absent: as the configuration says, else it is one. */
+  /** False: a state without a successor is not an error. Default: as the configuration says, or else true. */
   readonly deadlock?: boolean;
-  /** Only behaviours whose first steps are of these actions, one after the other: parts of Next, by the name of the
-   *  definition that they come from. Absent: all behaviours. */
+  /**
+   * Keep only the behaviours whose first steps are of these actions, in order. An action is a disjunct of Next, named
+   * after its definition. Default: all behaviours.
+   */
   readonly first?: readonly string[];
   /** Write ITF traces by the `@type` annotations of the variables, as Apalache does; they also give `Gen` a shape where
    *  its uses do not. Default false. */
@@ -53,16 +58,18 @@ export interface ModelRequest {
   readonly comparesSteps?: boolean;
 }
 
-/** A spec with its configuration, as far as both are right. Every command takes one; a model with errors is answered
- *  with these errors. */
+/**
+ * A spec with its configuration, as far as both could be read. Every command takes one, and reports its errors if it
+ * has any.
+ */
 export interface Model {
   readonly request: ModelRequest;
   /** Name of the root module; the path as given where it could not be read. */
   readonly name: string;
-  /** Where they were found. */
+  /** The paths of the spec and the configuration. */
   readonly files: ModelFiles;
   readonly config: Config | null;
-  /** The root module and all that it reaches, each once; empty where one has errors. */
+  /** The root module and all modules that it uses, each once; empty if one has errors. */
   readonly modules: readonly { readonly name: string; readonly file: string }[];
   /** Null where the spec has errors. */
   readonly lowered: Lowered | null;
@@ -70,7 +77,7 @@ export interface Model {
   readonly expressions: readonly string[];
   /** Texts of all files that were read, and of the expressions of the request, by the `file` of spans. */
   readonly sources: Sources;
-  /** What PlusCal algorithms in these files say of states and steps. */
+  /** The PlusCal algorithms in these files. */
   readonly algorithms: readonly Algorithm[];
   /** The annotated types, if the request has `typedItf`. */
   readonly types?: Types;
@@ -78,9 +85,11 @@ export interface Model {
   readonly quint?: QuintSpec;
   /** Errors, warnings and notes about the spec and the configuration. */
   readonly diagnostics: readonly Diagnostic[];
-  /** Where more files are read from, such as the data that a spec names. */
+  /** The host for further files, such as data that the spec reads. */
   readonly host: FileHost;
-  /** Every file that was asked of the host so far; null for those that it does not have. Another thread reads the same
-   *  model from them. */
+  /**
+   * Every file that was requested from the host so far; null if it was missing. Another thread reads the same model
+   * from these.
+   */
   readonly texts: ReadonlyMap<string, string | null>;
 }

@@ -1,11 +1,13 @@
 import type { Overrides } from "../config/config.ts";
 import type { ModelRequest } from "./model.ts";
 
-/** Errors that only show up when a missing part of the configuration is needed; what could not be read of it may well
- *  have given that part. */
-export const ofMissingConfig: ReadonlySet<string> = new Set(["E332", "E333", "E390"]);
+/**
+ * Errors about a missing part of the configuration. They may be spurious if the configuration could not be read
+ * completely.
+ */
+export const missingConfigCodes: ReadonlySet<string> = new Set(["E332", "E333", "E390"]);
 
-/** What a request puts in place of the configuration. */
+/** Returns the parts of the configuration that a request overrides. */
 export function overridesOf(request: ModelRequest): Overrides {
   const { init, next, invariants, properties, constantInit, deadlock } = request;
   return {

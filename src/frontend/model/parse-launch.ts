@@ -31,7 +31,7 @@ export interface Launch {
 /** The values of each setting: one, or the entries of a list. Blank values are left out. */
 type Settings = ReadonlyMap<string, readonly string[]>;
 
-/** The form of the values that are more than text. */
+/** The syntax of the structured settings. */
 const assignment = /^([^;]+);([^;]*);([^]*?)(?:;([01]))?(?:;([01]))?$/;
 const forms: Readonly<Record<string, RegExp>> = {
   modelBehaviorSpecType: /^[012]$/,

@@ -12,17 +12,18 @@ import { modelDiagnostic } from "./catalogue.ts";
 import { missingConfig } from "./find-model.ts";
 import { startingWith } from "./first-steps.ts";
 import type { Model } from "./model.ts";
-import { ofMissingConfig, overridesOf } from "./overrides-of.ts";
+import { missingConfigCodes, overridesOf } from "./overrides-of.ts";
 import { valueWarnings } from "./value-warnings.ts";
 import { applyMutation, comparingSteps } from "../mutation/apply-mutation.ts";
 
-/** What a command knows to check besides states, steps and behaviours: invariants of traces, choices of `Gen`,
- *  sections of the configuration. */
+/**
+ * The optional features that a command supports: trace invariants, `Gen`, and further sections of the configuration.
+ */
 export interface Abilities {
   readonly traceInvariants?: boolean;
   readonly generators?: boolean;
   readonly checks?: readonly ("POSTCONDITION" | "_POSSIBLE")[];
-  /** "skip": the program of the problem `skipsUndefined`. */
+  /** "skip" sets `skipsUndefined` in the problem's program. */
   readonly undefinedValues?: "error" | "skip" | undefined;
 }
 
@@ -30,17 +31,17 @@ export interface Abilities {
 export interface Posed {
   /** Null where the model has errors. */
   readonly problem: Problem | null;
-  /** What holds in every state of the constants that the request leaves to a predicate. */
+  /** The predicate that constrains the constants which the request leaves open. It holds in every state. */
   readonly constantInit: NamedExpr | null;
-  /** `Gen` stands for sets of small values, of the shapes that notes name. */
+  /** Whether `Gen` was replaced by sets of small values, which the notes describe. */
   readonly generated: boolean;
-  /** The same problem with fewer integers to choose from, if `ranges` hold of what Init generates. */
+  /** The same problem with fewer integers to choose from. It is valid if `ranges` hold for all that Init generates. */
   readonly near: Generated["near"];
-  /** Those of the model, and what is said of its configuration. */
+  /** The diagnostics of the model and of its configuration. */
   readonly diagnostics: readonly Diagnostic[];
 }
 
-/** Assembles what the configuration and the request name, as far as the command `can` check it. */
+/** Builds the problem that the configuration and the request describe, as far as the command `can` check it. */
 export function pose(model: Model, can: Abilities = {}): Posed {
   const { lowered, config, request, host, files } = model;
   const nothing = { problem: null, constantInit: null, generated: false, near: null, diagnostics: model.diagnostics };
@@ -48,7 +49,7 @@ export function pose(model: Model, can: Abilities = {}): Posed {
   const assembled = assemble(lowered, config, { ...overridesOf(request), ...can });
   const unknown = resolve(lowered, "cinit", request.constantInit ?? null).diagnostics;
   const diagnostics = [...model.diagnostics, ...assembled.diagnostics, ...unknown];
-  if (files.config === null && diagnostics.some((d) => ofMissingConfig.has(d.code)))
+  if (files.config === null && diagnostics.some((d) => missingConfigCodes.has(d.code)))
     diagnostics.push(missingConfig(files.spec, host));
   if (assembled.problem === null || hasErrors(diagnostics)) return { ...nothing, diagnostics };
   diagnostics.push(...overrideWarnings(model, lowered, assembled.problem));
@@ -92,7 +93,7 @@ function overrideWarnings({ config, request }: Model, lowered: Lowered, problem:
   return ineffectiveOverrides(lowered, [...formulasOf(problem), ...temporal], isWholeModel);
 }
 
-/** The expression that an option names: a variable, or a definition without parameters. E702, E703. */
+/** Looks up the variable or parameterless definition that an option names. Raises E702 and E703. */
 export function resolve(
   lowered: Lowered,
   option: string,

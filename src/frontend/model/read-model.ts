@@ -9,7 +9,7 @@ import { findModel } from "./find-model.ts";
 import { withConstants } from "./given-constants.ts";
 import { type Given, isName, sourceOf, withExpressions } from "./given-expressions.ts";
 import type { Model, ModelRequest } from "./model.ts";
-import { ofMissingConfig, overridesOf } from "./overrides-of.ts";
+import { missingConfigCodes, overridesOf } from "./overrides-of.ts";
 import { readConfigFile } from "./read-config.ts";
 import { memoryHost } from "./memory-host.ts";
 import { readTranslation } from "./translation.ts";
@@ -19,7 +19,7 @@ import { annotatedTypes } from "./annotated-types.ts";
 import { unrestricted } from "./unrestricted.ts";
 import { recordValueOrder } from "./value-order.ts";
 
-/** In place of a spec: all that expressions usually need. */
+/** The module that is used when there is no spec. It extends the modules that expressions usually need. */
 const noSpec = {
   file: "Expressions.tla",
   text: `---- MODULE Expressions ----
@@ -27,9 +27,11 @@ EXTENDS Integers, Sequences, FiniteSets, Bags, TLC, FiniteSetsExt, SequencesExt,
 ====`,
 };
 
-/** Reads a spec and its configuration through a host. Never throws for a wrong model: findings of the spec and of the
- *  configuration are collected together in `diagnostics`, so that one call shows all that is wrong with both. `more`:
- *  names and expressions that a command asks for besides the request; `parse`: see `ParseFile`. */
+/**
+ * Reads a spec and its configuration through a host. Never throws for an invalid model: the diagnostics of both are
+ * collected in `diagnostics`, so that one call shows all errors. `more` has the names and expressions that a command
+ * needs in addition to the request. For `parse`, see `ParseFile`.
+ */
 export function readModel(
   request: ModelRequest,
   from: FileHost,
@@ -71,9 +73,9 @@ export function readModel(
   if (lowered !== null) recordValueOrder(lowered);
   if (lowered !== null) diagnostics.push(...skippedEffects(lowered.program));
   const typed = lowered !== null && request.typedItf === true ? annotatedTypes(lowered, sources) : null;
-  const specIsRight = diagnostics.every((d) => d.severity !== "error" || d.code.startsWith("E3"));
-  if (extended !== null && hasErrors(diagnostics) && specIsRight)
-    diagnostics.push(...misfits(extended.loaded, config, overridesOf(request)));
+  const isSpecValid = diagnostics.every((d) => d.severity !== "error" || d.code.startsWith("E3"));
+  if (extended !== null && hasErrors(diagnostics) && isSpecValid)
+    diagnostics.push(...furtherConfigErrors(extended.loaded, config, overridesOf(request)));
   return {
     request,
     name: loading.loaded?.root.name.text ?? request.spec,
@@ -102,7 +104,7 @@ export function readIndependentModel(request: ModelRequest, host: FileHost): Mod
   return withTable(new ModelValueTable(), () => readModel(request, host));
 }
 
-/** A host that notes in `texts` every file that it is asked for. */
+/** Wraps a host so that every requested file is recorded in `texts`. */
 function recording(host: FileHost, texts: Map<string, string | null>): FileHost {
   const read = (path: string): string | null => {
     const text = host.read(path);
@@ -112,7 +114,7 @@ function recording(host: FileHost, texts: Map<string, string | null>): FileHost 
   return { ...host, read };
 }
 
-/** The model with the expressions of `more`: the same where there are only names. */
+/** Reads the model again with the expressions of `more`; returns it unchanged if there are no new ones. */
 export function including(model: Model, more: readonly Given[]): Model {
   const texts = more.flatMap(({ entries }) => entries.map(({ text }) => text));
   return texts.every((text) => isName(text) || model.expressions.includes(text))
@@ -120,7 +122,7 @@ export function including(model: Model, more: readonly Given[]): Model {
     : readModel(model.request, model.host, more);
 }
 
-/** Names and expressions that are given in one place, such as `--inv`. */
+/** Wraps the names and expressions of one option, such as `--inv`. */
 export function givenFor(file: string, texts: readonly string[] = []): Given {
   return { file, entries: texts.map((text) => ({ text, start: 0 })) };
 }
@@ -141,11 +143,15 @@ function modulesOf({ root, modules }: LoadedModules): Model["modules"] {
   return [...new Map(all.map((m) => [m.name, m])).values()];
 }
 
-/** What else of a configuration with errors does not fit the spec. */
-function misfits(loaded: LoadedModules, config: Config | null, overrides: Overrides): readonly Diagnostic[] {
+/** Returns the further errors of a configuration that already has some: its entries that do not fit the spec. */
+function furtherConfigErrors(
+  loaded: LoadedModules,
+  config: Config | null,
+  overrides: Overrides,
+): readonly Diagnostic[] {
   const { lowered } = lower(loaded, null);
   if (lowered === null || config === null) return [];
   return assemble(lowered, config, overrides).diagnostics.filter(
-    (d) => d.severity === "error" && !ofMissingConfig.has(d.code),
+    (d) => d.severity === "error" && !missingConfigCodes.has(d.code),
   );
 }

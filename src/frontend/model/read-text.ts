@@ -3,30 +3,33 @@ import { devNull } from "node:os";
 import { getSystemErrorMap } from "node:util";
 import { encodingOf } from "../../base/encoding-of.ts";
 
-/** The text of a file, or null with the reason, in words that follow a colon. Both are null where there is no such
- *  file. */
+/**
+ * The text of a file, or the reason why it cannot be read, as a phrase that follows a colon. Both are null if the file
+ * does not exist.
+ */
 export type ReadText =
   { readonly text: string; readonly reason: null } | { readonly text: null; readonly reason: string | null };
 
-/** The most that is read of one file. A spec is far smaller; a text twice as long is more than JavaScript can hold as
- *  one string. */
+/** The maximum file size. A spec is far smaller, and twice this size would exceed JavaScript's longest string. */
 export const largestMegabytes = 256;
 
-/** Reads a text: UTF-8, or UTF-16 where a byte-order mark says so. Only regular files are read, and no more than `most`
- *  bytes of one, so that a pipe that nobody writes to, or a device that has no end, cannot hold up a run. What is
- *  opened is what is asked about: nothing can change in between. */
-export function readText(path: string, most = largestMegabytes * 2 ** 20): ReadText {
-  if (path === devNull) return { text: "", reason: null }; // the usual name for "nothing"
+/**
+ * Reads a text file as UTF-8, or as UTF-16 if it has that byte-order mark. Only regular files of up to `maxBytes` are
+ * read, so that an idle pipe or an endless device cannot block a run. The checks use the open descriptor, so the file
+ * cannot be swapped in between.
+ */
+export function readText(path: string, maxBytes = largestMegabytes * 2 ** 20): ReadText {
+  if (path === devNull) return { text: "", reason: null }; // the usual way to name an empty file
   let file: number | null = null;
   try {
     file = openSync(path, constants.O_RDONLY | nonBlocking);
     const status = fstatSync(file);
     if (!status.isFile()) return { text: null, reason: notRegular(status) };
-    const bytes = readUpTo(file, most, status.size);
+    const bytes = readUpTo(file, maxBytes, status.size);
     if (bytes === null)
       return {
         text: null,
-        reason: `it is larger than ${Math.round(most / 2 ** 20)} MB, the maximum file size`,
+        reason: `it is larger than ${Math.round(maxBytes / 2 ** 20)} MB, the maximum file size`,
       };
     // a Java class is searched for the names of overridden operators: one character for each byte
     if (path.endsWith(".class")) return { text: Buffer.from(bytes).toString("latin1"), reason: null };
@@ -39,19 +42,20 @@ export function readText(path: string, most = largestMegabytes * 2 ** 20): ReadT
   }
 }
 
-/** Opening a pipe waits for somebody who writes to it, unless told not to. Windows has neither such pipes nor the
- *  constant. */
+/** Without this flag, opening a pipe blocks until it has a writer. Windows has neither such pipes nor the flag. */
 const nonBlocking: number = process.platform === "win32" ? 0 : constants.O_NONBLOCK;
 
-/** All bytes of the file, or null where it has more than `most`. `expected`: its size, as far as it is known; files of
- *  the system tell 0. */
-function readUpTo(file: number, most: number, expected: number): Uint8Array | null {
-  if (expected > most) return null;
+/**
+ * Returns all bytes of the file, or null if it has more than `maxBytes`. `expected` is its reported size, which is 0
+ * for files such as those in /proc.
+ */
+function readUpTo(file: number, maxBytes: number, expected: number): Uint8Array | null {
+  if (expected > maxBytes) return null;
   let bytes = Buffer.allocUnsafe(Math.max(expected + 1, 4096));
   for (let length = 0; ; ) {
     const more = readSync(file, bytes, length, bytes.length - length, null);
     length += more;
-    if (length > most) return null;
+    if (length > maxBytes) return null;
     if (more === 0) return bytes.subarray(0, length);
     if (length === bytes.length) bytes = Buffer.concat([bytes], bytes.length * 2);
   }
@@ -74,11 +78,11 @@ const reasons: Readonly<Record<string, string>> = {
   ERR_INVALID_ARG_VALUE: "invalid file name",
 };
 
-/** In our words where people meet the error often, else in those of the operating system. */
+/** Describes a read error: common ones in our own words, others in the system's. Null if the file does not exist. */
 function reasonOf(error: unknown): string | null {
   const code = error instanceof Error && "code" in error && typeof error.code === "string" ? error.code : "";
   if (code === "ENOENT" || code === "ENOTDIR") return null;
   const number = error instanceof Error && "errno" in error && typeof error.errno === "number" ? error.errno : 0;
-  const told = getSystemErrorMap().get(number)?.[1];
-  return reasons[code] ?? (told === undefined ? String(error) : `${told} (${code})`);
+  const systemMessage = getSystemErrorMap().get(number)?.[1];
+  return reasons[code] ?? (systemMessage === undefined ? String(error) : `${systemMessage} (${code})`);
 }

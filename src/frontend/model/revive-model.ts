@@ -6,8 +6,10 @@ import type { ModelCopy } from "./model-copy.ts";
 import { withoutValueWarnings } from "./value-warnings.ts";
 import { modelValue } from "../../core/value/construct.ts";
 
-/** The model of the thread that has sent the copy. The spec may read more files while it is evaluated. The copy is part
- *  of the model: it can be used once. */
+/**
+ * Rebuilds a model from the copy that another thread has sent. The spec may read further files during evaluation. The
+ * copy becomes part of the model, so it can be used only once.
+ */
 export function reviveModel({ model, lowered, texts, disk, environment }: ModelCopy, diskHost: FileHost | null): Model {
   const others = disk ? diskHost : null;
   const known = new Map([...texts, ...model.texts]);

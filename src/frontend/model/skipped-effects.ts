@@ -12,7 +12,7 @@ const writing: ReadonlySet<string> = new Set([
   "CSVWriteRecord",
 ]);
 
-/** Operators that start a program or write a file in TLC, and only say here that it went well. */
+/** Operators that start a program or write a file in TLC, and only report success here. */
 const acting: ReadonlySet<string> = new Set([
   "IOExec",
   "IOEnvExec",
@@ -21,8 +21,9 @@ const acting: ReadonlySet<string> = new Set([
   "Serialize",
 ]);
 
-/** Findings about operators of library modules that the spec mentions and that would write files or start programs:
- *  nothing is written or started. Empty when there are none. */
+/**
+ * Warns about the library operators in a spec that would write files or start programs in TLC, but have no effect here.
+ */
 export function skippedEffects(program: Program): readonly Diagnostic[] {
   const mentioned = program.definitions
     .filter((d) => d.span.file.startsWith("<"))

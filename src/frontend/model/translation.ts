@@ -6,7 +6,7 @@ import type { FileHost, ParseFile } from "../module/loaded.ts";
 import { parseFile } from "../module/parse-file.ts";
 import { relocate } from "../module/relocate.ts";
 
-/** A range of a generated module, and the source text that it translates. */
+/** A range of a generated module, and the span of the source text that it translates. */
 export type SourceMark = readonly [start: number, end: number, source: Span];
 
 /** Relates a generated module to the Quint spec that it translates. It is a file of the host, so jobs carry it. */

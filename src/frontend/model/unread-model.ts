@@ -1,7 +1,7 @@
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import type { Model, ModelRequest } from "./model.ts";
 
-/** A model of which nothing was read, for answers of runs that did not come so far. */
+/** Returns an empty model, for the answer of a run that ended before it had read its model. */
 export function unreadModel(request: ModelRequest, diagnostics: readonly Diagnostic[] = []): Model {
   return {
     request,

@@ -22,8 +22,10 @@ export function withoutValueWarnings(copy: Model): Model {
   return copy;
 }
 
-/** The same warnings for a spec that is only read. Constants need no values. Without a configuration, every state
- *  predicate and temporal formula without parameters is examined. */
+/**
+ * Like `valueWarnings`, for a spec that is only parsed, so constants need no values. Without a configuration, every
+ * state predicate and temporal formula without parameters is examined.
+ */
 export function valueWarningsOfSpec(
   lowered: Lowered,
   sources: Sources,

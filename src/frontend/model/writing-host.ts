@@ -26,7 +26,7 @@ export function writingHost(host: FileHost, folders: readonly string[]): FileHos
     ...host,
     read: (path) => (targets.has(path) ? readText(path).text : host.read(path)),
     write: (file, isReplay) => {
-      // by its text too, so that a replay fails at the same call and not at an earlier one that succeeded
+      // keyed by the text too, so that a replay fails at the same call and not at an earlier one that succeeded
       const key = (): string => JSON.stringify(file);
       if (isReplay) return failures.size === 0 ? null : (failures.get(key()) ?? null);
       try {

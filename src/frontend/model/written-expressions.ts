@@ -15,7 +15,7 @@ export interface WrittenExpressions {
   readonly definitions: readonly string[];
   /** The names that they define. */
   readonly names: readonly string[];
-  /** The name of an expression, or of a path into a LOCAL instance; any other text as it is. */
+  /** Returns the defined name for an expression or for a path into a LOCAL instance; any other text is unchanged. */
   readonly nameOf: (text: string) => string;
   /** The configuration of the model, with those names. */
   readonly config: Config | null;
@@ -23,7 +23,9 @@ export interface WrittenExpressions {
 
 const known = new WeakMap<Model, WrittenExpressions>();
 
-/** A caller that relies on the meaning of the definitions must check it with `problemDifference`. */
+/**
+ * Returns the definitions for a model. A caller that relies on their meaning must check it with `problemDifference`.
+ */
 export function writtenExpressions(model: Model): WrittenExpressions {
   const written = known.get(model) ?? write(model);
   known.set(model, written);

@@ -17,17 +17,23 @@ import { relocate } from "./relocate.ts";
 import { translationStatus } from "./translation-status.ts";
 
 export interface ParsedFile extends ParseResult {
-  /** The text of a translation that was made of the file, the `file` of the spans that are in it, and what the algorithm says
-   *  of traces. */
+  /**
+   * For a PlusCal file: the generated translation, the `file` name that its spans use, and the algorithm's facts for
+   * traces.
+   */
   readonly translated?: { readonly file: string; readonly text: string; readonly algorithm: Algorithm };
 }
 
 type FreshUnits = ReturnType<typeof parseUnits> & Required<Pick<ParsedFile, "translated">>;
 
-/** The modules of a file. A PlusCal algorithm counts as the definitions that it means, with spans in the algorithm, where
- *  the file has no translation of it, or one that is older than the algorithm (W207). Another translation stands as it is,
- *  with a warning if it was edited (W208), needs an option (W210), or the algorithm does not translate (W211); definitions
- *  that the algorithm has as well get their place in the algorithm. */
+/**
+ * Parses the modules of a file.
+ *
+ * If the file has a PlusCal algorithm without a translation, or with a stale one (W207), a fresh translation is used,
+ * with spans in the algorithm. Any other translation is kept, with a warning if it was edited (W208), needs a
+ * translator option (W210), or the algorithm does not translate (W211). Its definitions that match the fresh
+ * translation get their spans in the algorithm.
+ */
 export function parseFile(text: string, file: string): ParsedFile {
   const found = findAlgorithm(text);
   if (found === null) return parse(text, file);
@@ -35,13 +41,14 @@ export function parseFile(text: string, file: string): ParsedFile {
   if (old?.body == null || !hasTranslation(text, found)) return withoutTranslation(text, file, found);
   const { start, end } = old.body;
   const parsed = parse(text, file);
-  // whoever made the translation may have had labels added
+  // the existing translation may have been made with -label
   const translateWith = (options: Partial<Options>): ReturnType<typeof translate> =>
     translate(text, file, found, { ...options, addLabels: true });
   const { translation, diagnostics } = translateWith({});
-  if (translation === null) return withFindings(parsed, diagnostics.map(asWarning));
+  if (translation === null) return withDiagnostics(parsed, diagnostics.map(asWarning));
   const fresh = unitsOf(translation);
-  if (hasErrors(fresh.diagnostics)) return withFindings(parsed, [...diagnostics, ...fresh.diagnostics].map(asWarning));
+  if (hasErrors(fresh.diagnostics))
+    return withDiagnostics(parsed, [...diagnostics, ...fresh.diagnostics].map(asWarning));
   const name = translation.name.text;
   const units = unitsBetween(parsed.modules, start, end);
   const { alike, different } = compareDefinitions(fresh.units, units);
@@ -50,11 +57,11 @@ export function parseFile(text: string, file: string): ParsedFile {
   if (status.kind === "stale") {
     const rest = parse(text.slice(0, start) + written.text.replace(/[^\r\n]/g, " ") + text.slice(end), file);
     const warning = moduleDiagnostic("W207", { name }, translation.name.span);
-    return withFindings(withUnits(rest, fresh, old.head.start), [...diagnostics, warning]);
+    return withDiagnostics(withUnits(rest, fresh, old.head.start), [...diagnostics, warning]);
   }
   const span = { file, start: old.head.start, end: old.head.start + old.head.text.length };
   const replaced = new Set(units.filter((unit) => unit.kind === "operator" && alike.has(unit.name.text)));
-  return withFindings(withPlaces(parsed, fresh, replaced), [
+  return withDiagnostics(withAlgorithmSpans(parsed, fresh, replaced), [
     ...diagnostics,
     ...(status.kind === "edited" ? [moduleDiagnostic("W208", { name }, span)] : []),
     ...(status.kind === "option" ? [moduleDiagnostic("W210", { name, option: status.option }, span)] : []),
@@ -73,33 +80,35 @@ function unitsBetween(units: readonly Unit[], start: number, end: number): reado
     .filter(({ span }) => start <= span.start && span.start < end);
 }
 
-/** An algorithm outside of the module is not checked (W209), and neither is one without a place for its translation in a
- *  module with variables of its own, which is a specification by hand (W206). */
+/**
+ * Parses a file whose algorithm has no translation. The algorithm is ignored if it lies outside the module (W209), or
+ * if the module has its own variables and no place for a translation, and so is a hand-written spec (W206).
+ */
 function withoutTranslation(text: string, file: string, found: Found): ParsedFile {
   const rest = parse(text, file);
   const { translation, diagnostics } = translate(text, file, found);
   const at = found.translation?.head.start ?? found.end;
   const place = translation?.name.span ?? { file, start: found.start, end: found.start };
   if (rest.modules.length > 0 && !rest.modules.some((module) => isInside(module, at)))
-    return withFindings(rest, [moduleDiagnostic("W209", undefined, place)]);
+    return withDiagnostics(rest, [moduleDiagnostic("W209", undefined, place)]);
   // after a BEGIN TRANSLATION that has no end, variables belong to a translation
   const own = rest.modules
     .flatMap(({ units }) => units)
     .filter(({ span }) => found.translation === null || span.start >= at);
   if (found.translation?.body == null && own.some(({ kind }) => kind === "variables"))
-    return withFindings(rest, [moduleDiagnostic("W206", undefined, place)]);
-  return withFindings(translation === null ? rest : withUnits(rest, unitsOf(translation), at), diagnostics);
+    return withDiagnostics(rest, [moduleDiagnostic("W206", undefined, place)]);
+  return withDiagnostics(translation === null ? rest : withUnits(rest, unitsOf(translation), at), diagnostics);
 }
 
 function isInside({ span }: ModuleNode, at: number): boolean {
   return span.start <= at && at < span.end;
 }
 
-function withFindings(result: ParsedFile, more: readonly Diagnostic[]): ParsedFile {
+function withDiagnostics(result: ParsedFile, more: readonly Diagnostic[]): ParsedFile {
   return { ...result, diagnostics: [...result.diagnostics, ...more].sort((a, b) => a.span.start - b.span.start) };
 }
 
-/** The definitions of an algorithm between the units of the module around `at`. */
+/** Inserts the translated definitions at offset `at` of the module that contains it. */
 function withUnits({ modules, diagnostics }: ParseResult, fresh: FreshUnits, at: number): ParsedFile {
   const { units, diagnostics: findings, translated } = fresh;
   return {
@@ -114,8 +123,8 @@ function withUnits({ modules, diagnostics }: ParseResult, fresh: FreshUnits, at:
   };
 }
 
-/** The modules with the definitions of the algorithm in place of those that are alike. */
-function withPlaces(result: ParseResult, fresh: FreshUnits, alike: ReadonlySet<Unit>): ParsedFile {
+/** Replaces the definitions in `alike` by their freshly translated equivalents, which have spans in the algorithm. */
+function withAlgorithmSpans(result: ParseResult, fresh: FreshUnits, alike: ReadonlySet<Unit>): ParsedFile {
   const { units, translated } = fresh;
   const ours = new Map(units.flatMap((unit) => (unit.kind === "operator" ? [[unit.name.text, unit] as const] : [])));
   const steps: Algorithm["steps"][number][] = [];
@@ -134,15 +143,17 @@ function withPlaces(result: ParseResult, fresh: FreshUnits, alike: ReadonlySet<U
   };
 }
 
-/** The definitions of an algorithm. A step has its place there; definitions that no part of the algorithm stands for, such as
- *  Next, have that of its name. What is written nowhere, such as UNCHANGED, has its place in the text of the translation. */
+/**
+ * Parses a fresh translation. Each step gets its span in the algorithm, and generated definitions such as Next get the
+ * span of the algorithm's name. Generated subexpressions such as UNCHANGED keep their spans in the translation.
+ */
 function unitsOf(translation: Translation): FreshUnits {
   const { name, definitions, owners } = translation;
   const file = `<translation of ${name.span.file}>`;
   const { text, placeOf } = printed(definitions, file);
   const parsed = parseUnits(text, "");
   const { units, diagnostics } = relocate(parsed, placeOf);
-  const wrong = hasErrors(diagnostics) ? mistakesIn(translation, file) : [];
+  const wrong = hasErrors(diagnostics) ? syntaxErrorsIn(translation, file) : [];
   const placed = <N extends { readonly span: Span }>(node: N, span = name.span): N =>
     node.span.file === file ? { ...node, span } : node;
   const steps = units.flatMap((unit, i) => {
@@ -163,8 +174,10 @@ function unitsOf(translation: Translation): FreshUnits {
   };
 }
 
-/** The findings about expressions read one by one, without what the translation puts around them. */
-function mistakesIn({ expressions, define }: Translation, file: string): readonly Diagnostic[] {
+/**
+ * Returns the syntax errors of the algorithm's expressions, each parsed alone, without the generated text around it.
+ */
+function syntaxErrorsIn({ expressions, define }: Translation, file: string): readonly Diagnostic[] {
   const findings = (
     block: Translation["define"],
     read: typeof parseUnits | typeof parseExpression,

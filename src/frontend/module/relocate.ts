@@ -1,12 +1,15 @@
 import type { Span } from "../../base/span.ts";
 
-/** A tree or a finding with other spans. Trees are plain data: objects and arrays of themselves, texts and numbers. */
+/**
+ * Returns a copy of a syntax tree or a diagnostic with each span mapped by `placeOf`. The input must be plain data:
+ * objects, arrays, strings and numbers.
+ */
 export function relocate<T>(node: T, placeOf: (start: number, end: number) => Span): T {
   const placeOfSpan = ({ start, end }: Span): Span => placeOf(start, end);
   const moved = (value: unknown): unknown => {
     if (Array.isArray(value)) return value.map(moved);
     if (typeof value !== "object" || value === null) return value;
-    const copy: Record<string, unknown> = { ...value }; // a copy as a whole keeps the layout that V8 knows
+    const copy: Record<string, unknown> = { ...value }; // a spread keeps the object's hidden class in V8
     for (const key in copy) {
       const inner = copy[key];
       if (typeof inner !== "object" || inner === null) continue;
@@ -14,5 +17,5 @@ export function relocate<T>(node: T, placeOf: (start: number, end: number) => Sp
     }
     return copy;
   };
-  return moved(node) as T; // the same shape
+  return moved(node) as T; // only spans have changed
 }

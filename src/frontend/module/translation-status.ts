@@ -28,13 +28,13 @@ export function translationStatus(
   written: WrittenTranslation,
   translateWith: (options: Partial<Options>) => Translation | null,
 ): TranslationStatus {
-  const ofAlgorithm = noted("p(?:lus)?cal", written.head);
-  const ofText = noted("tla\\+?", written.head);
-  const untouched = ofText === checksumOf(written.text.replace(/\r?\n/g, ""));
-  const edited = ofText !== null && ofText !== "any" && !untouched;
-  if (ofAlgorithm === "any") return { kind: edited ? "edited" : "current" };
-  const hasChecksum = ofAlgorithm !== null && !found.fair;
-  if (hasChecksum && (["", "weak", "strong"] as const).every((one) => fresh.checksum(one) !== ofAlgorithm))
+  const algorithmChecksum = recordedChecksum("p(?:lus)?cal", written.head);
+  const textChecksum = recordedChecksum("tla\\+?", written.head);
+  const untouched = textChecksum === checksumOf(written.text.replace(/\r?\n/g, ""));
+  const edited = textChecksum !== null && textChecksum !== "any" && !untouched;
+  if (algorithmChecksum === "any") return { kind: edited ? "edited" : "current" };
+  const hasChecksum = algorithmChecksum !== null && !found.fair;
+  if (hasChecksum && (["", "weak", "strong"] as const).every((one) => fresh.checksum(one) !== algorithmChecksum))
     return { kind: "stale" };
   if (edited) return { kind: "edited" };
   if (written.different.length === 0) return { kind: "current" };
@@ -47,8 +47,9 @@ export function translationStatus(
   const [option] = candidates.find(([, options]) => differences(options).length === 0) ?? [];
   if (option !== undefined) return { kind: "option", option };
   if (untouched) return { kind: "stale" };
-  if (hasChecksum) return { kind: ofText === "any" ? "current" : "edited" };
-  // No checksum tells. Keep what no translator writes: dropping a disjunct that was added to Next would hide behaviours.
+  if (hasChecksum) return { kind: textChecksum === "any" ? "current" : "edited" };
+  // No checksum decides. Keep anything that a translator would not write: dropping a disjunct that was added to Next
+  // would hide behaviours.
   const ownNext =
     sameSteps && [true, false].every((stutterWhenDone) => differences({ stutterWhenDone }).includes("Next"));
   const ownSpec = written.units.some((u) => u.kind === "operator" && u.name.text === "Spec" && !isGenerated(u.body));
@@ -80,8 +81,11 @@ function isGenerated(e: ExprNode): boolean {
   return e.kind === "fairness" || isName(e, "Init");
 }
 
-/** "12ab" for `chksum(what) = "12ab"`, "any" for `chksum(what) \in STRING`; null where there is neither. */
-function noted(what: string, head: string): string | null {
+/**
+ * Reads a checksum from the BEGIN TRANSLATION line: "12ab" for `chksum(what) = "12ab"`, "any" for
+ * `chksum(what) \in STRING`, and null if there is neither.
+ */
+function recordedChecksum(what: string, head: string): string | null {
   const found = new RegExp(`ch(?:ec)?ksum\\(${what}\\)\\s*(?:=\\s*"([0-9a-f]+)"|\\\\in)`, "i").exec(head);
   return found === null ? null : (found[1]?.toLowerCase() ?? "any");
 }

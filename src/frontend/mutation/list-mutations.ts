@@ -8,7 +8,7 @@ import { sameExpression } from "../../core/ir/same-expression.ts";
 import { isAssertion, keyOf, mutableParts, type Mutation, type MutationOperator, replacementsOf } from "./operators.ts";
 
 export interface ListedMutation extends Mutation {
-  /** "drop the guard", "leave x unchanged". */
+  /** For example "drop the guard" or "leave x unchanged". */
   readonly description: string;
 }
 
@@ -94,7 +94,7 @@ function guardTest(program: Program, meanings: Meanings): (conjunct: Expr) => bo
   return (e) => e.kind !== "literal" && ![...reachable(e, named)].some((part) => acts(program, part));
 }
 
-/** `x' = e` or `x' \in S` for a variable, or a name for one; not `x' = x`. */
+/** Whether `e` is `x' = e` or `x' \in S`, for a variable or a name for one, and is not `x' = x`. */
 function isUpdate(e: Expr): boolean {
   const [left, right] = children(e);
   return left.kind === "prime" && children(left.body).length === 0 && !sameExpression(left.body, right, new Map());

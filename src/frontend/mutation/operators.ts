@@ -44,9 +44,9 @@ export function replacementsOf(e: Expr, parent: Argument | null): readonly (Muta
   return results.map(([operator, result]) => ({ operator, span, result }));
 }
 
-/** An assertion is a property, although it stands in an action: nothing in it is mutated. */
+/** An assertion is a property although it occurs in an action, so nothing in it is mutated. */
 export const isAssertion = (e: Argument): boolean => e.kind === "builtin" && e.operator === "Assert";
 
-/** Returns the parts of an expression in which a mutation may stand. */
+/** Returns the subexpressions that may be mutated. */
 export const mutableParts = (e: Argument, program: Program): readonly Argument[] =>
   isAssertion(e) ? [] : evaluatedParts(e, program);

@@ -3,9 +3,12 @@ import { plusCalDiagnostic } from "./catalogue.ts";
 import { Refusal } from "./reader.ts";
 import { type Algorithm, allStatements, mapParts, type Statement } from "./tree.ts";
 
-/** Gives a label to every statement that has to begin a step (section "Labels" of the PlusCal manuals): the first of a
- *  body, `while`, what follows `call`, `return`, `goto` and statements with labels inside, and a second assignment to a
- *  variable. `missing` has a finding for each. Throws a `Refusal` for a step that would end inside of `with`. */
+/**
+ * Adds a label to every statement that must begin a step (section "Labels" of the PlusCal manuals): the first statement
+ * of a body, a `while`, the statement after a `call`, `return`, `goto` or a statement that contains a label, and a
+ * second assignment to a variable. `missing` has a diagnostic for each. Throws a `Refusal` if a step would end inside a
+ * `with`.
+ */
 export function addLabels(
   algorithm: Algorithm,
   root: string,
@@ -23,7 +26,7 @@ export function addLabels(
   };
 }
 
-/** What a list of statements does to the step that it begins in. */
+/** A labelled list of statements, and its effect on the current step. */
 interface Labelled {
   readonly statements: readonly Statement[];
   /** Why the statement after the list has to begin a step; null if it need not. */
@@ -39,7 +42,7 @@ class Labeller {
   readonly missing: Diagnostic[] = [];
   readonly #root: string;
   readonly #used: ReadonlySet<string>;
-  readonly #locals: readonly string[]; // of all procedures
+  readonly #locals: readonly string[]; // the variables of all procedures
   #procedure: string | null = null;
   #number = 1;
 
@@ -49,7 +52,7 @@ class Labeller {
     this.#locals = procedures.flatMap((p) => [...p.parameters, ...p.variables].map(({ name }) => name.text));
   }
 
-  /** The body of a procedure, a process or the algorithm. */
+  /** Labels the body of a procedure, a process or the algorithm. */
   label(body: readonly Statement[], procedure: string | null): readonly Statement[] {
     this.#procedure = procedure;
     return this.#list(body, "it is the first statement of a body", false, none).statements;
@@ -63,7 +66,7 @@ class Labeller {
       let own = statement;
       if (own.label !== null && inWith) throw refusal("a label", own);
       if (reason !== null && inWith) throw refusal(`a statement that needs a label (${reason})`, own);
-      if (reason !== null) own = this.#needs(own, reason);
+      if (reason !== null) own = this.#requireLabel(own, reason);
       if (own.label !== null) assigned = none;
       const done = this.#statement(own, inWith, before, assigned);
       labelled ||= done.statement.label !== null;
@@ -73,7 +76,10 @@ class Labeller {
     return { statements, next: labelled ? (reason ?? afterLabels) : reason, assigned };
   }
 
-  /** `before`: what was assigned before the list of the statement; `assigned`: before the statement. */
+  /**
+   * Labels one statement. `before` has the variables assigned before its list, and `assigned` those before the
+   * statement.
+   */
   #statement(
     statement: Statement,
     inWith: boolean,
@@ -93,7 +99,7 @@ class Labeller {
       }
       case "while": {
         if (inWith) throw refusal("'while'", statement);
-        const own = this.#needs(statement, "it is a 'while' statement");
+        const own = this.#requireLabel(statement, "it is a 'while' statement");
         return {
           statement: mapParts(own, (part) => this.#list(part, null, false, none).statements),
           next: null,
@@ -105,7 +111,7 @@ class Labeller {
         const own = { ...statement, body: statements };
         const twice = inWith ? undefined : [...inside].find((name) => before.has(name));
         if (twice === undefined) return { statement: own, next, assigned: inside };
-        return { statement: this.#needs(own, assignedTwice(twice)), next, assigned: none };
+        return { statement: this.#requireLabel(own, assignedTwice(twice)), next, assigned: none };
       }
       default: {
         const names = this.#assignedBy(statement);
@@ -113,7 +119,7 @@ class Labeller {
         const twice = names.find((name) => assigned.has(name));
         if (twice === undefined) return { statement, next, assigned: new Set([...assigned, ...names]) };
         if (inWith) throw refusal(`a second assignment to '${twice}'`, statement);
-        return { statement: this.#needs(statement, assignedTwice(twice)), next, assigned: new Set(names) };
+        return { statement: this.#requireLabel(statement, assignedTwice(twice)), next, assigned: new Set(names) };
       }
     }
   }
@@ -126,7 +132,7 @@ class Labeller {
     return ["stack", ...(ofThis ? this.#locals : [])];
   }
 
-  #needs(statement: Statement, reason: string): Statement {
+  #requireLabel(statement: Statement, reason: string): Statement {
     if (statement.label !== null) return statement;
     const { span } = statement.calledAt ?? statement.at;
     this.missing.push(plusCalDiagnostic("E148", { reason }, span));

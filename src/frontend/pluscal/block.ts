@@ -1,17 +1,20 @@
 import type { Span } from "../../base/span.ts";
 
-/** A piece of text at its place in a block. "own" marks the `pc` and `stack` of the process that takes the step. */
+/**
+ * A token with its position in a block. The kind "own" marks the `pc` and `stack` of the process that takes the step.
+ */
 export interface Token {
   readonly kind: "word" | "string" | "sign" | "own";
-  readonly text: string; // strings with their quotes
+  readonly text: string; // a string includes its quotes
   readonly row: number; // rows and columns from 0
   readonly column: number;
-  /** The part of the algorithm that it stands for. */
+  /** The part of the algorithm that it comes from. */
   readonly span: Span;
 }
 
-/** Text in rows, because the columns of bullets carry meaning in TLA+. Tokens are in the order of reading; there is at
- *  least one, but for the empty block. */
+/**
+ * Two-dimensional text, as tokens in reading order. Columns are kept because the alignment of bullets matters in TLA+.
+ */
 export type Block = readonly Token[];
 
 /** A block of one token. */
@@ -19,7 +22,7 @@ export function word(text: string, span: Span, kind: Token["kind"] = "sign"): Bl
   return [{ kind, text, row: 0, column: 0, span }];
 }
 
-/** The tokens moved so that the block begins in row 0, and its leftmost row in column 0. */
+/** Moves the tokens so that the block begins in row 0, and its leftmost row in column 0. */
 export function normalized(tokens: Block): Block {
   if (tokens.length === 0) return tokens;
   const left = Math.min(...tokens.filter((t, i) => t.row !== tokens[i - 1]?.row).map(({ column }) => column));
@@ -37,12 +40,12 @@ function moved(block: Block, rows: number, columns: number): Block {
   }));
 }
 
-/** Each block begins where the one before ends. */
+/** Concatenates blocks, each starting where the previous one ends. */
 export function beside(...blocks: readonly Block[]): Block {
   return inOneRow(blocks, 0);
 }
 
-/** Each block begins one column after the one before. */
+/** Concatenates blocks with a space between them. */
 export function spaced(...blocks: readonly Block[]): Block {
   return inOneRow(blocks, 1);
 }
@@ -56,7 +59,7 @@ function inOneRow(blocks: readonly Block[], gap: number): Block {
   return all;
 }
 
-/** Each block begins in a new row, in column 0. */
+/** Stacks blocks, each starting in column 0 of a new row. */
 export function below(...blocks: readonly Block[]): Block {
   const all: Token[] = [];
   for (const block of blocks) {
@@ -70,8 +73,10 @@ function endOf(token: Token): number {
   return token.column + token.text.length;
 }
 
-/** Puts other blocks in place of some tokens; null keeps one. What follows in the same row moves along, and so does each
- *  row that begins below or right of a token that has moved: bullets stay aligned. */
+/**
+ * Replaces tokens by the blocks that `change` returns; null keeps a token. The rest of the row shifts, and so does each
+ * later row that is aligned with a shifted token, so that bullets stay aligned.
+ */
 export function rewrite(block: Block, change: (token: Token, index: number) => Block | null): Block {
   const result: Token[] = [];
   const shifts: number[] = []; // of each token of `block`, in columns
@@ -90,8 +95,10 @@ export function rewrite(block: Block, change: (token: Token, index: number) => B
   return result;
 }
 
-/** The token that the row beginning at `index` is aligned with: the last one at or left of its column in the nearest row
- *  above that begins there; -1 for none. */
+/**
+ * Returns the token with which the row starting at `index` is aligned, or -1: the last token at or left of its column,
+ * in the nearest row above that is not indented further.
+ */
 function anchorOf(block: Block, index: number): number {
   const { column } = block[index];
   for (let start = index; start > 0; ) {
@@ -112,7 +119,9 @@ export function isField(block: Block, index: number): boolean {
   return before === "." || ((before === "[" || before === ",") && (after === ":" || after === "|->" || after === "↦"));
 }
 
-/** The block with expressions in place of the names in `values`, in parentheses where more than one token meets more. */
+/**
+ * Replaces the names in `values` by their expressions, in parentheses unless the expression or the block is one token.
+ */
 export function substitute(block: Block, values: ReadonlyMap<string, Block>): Block {
   return rewrite(block, (token, i) => {
     const value = token.kind === "word" && !isField(block, i) ? values.get(token.text) : undefined;

@@ -1,6 +1,6 @@
 import { type Catalogue, diagnosticsOf } from "../../core/diagnostic/diagnostic.ts";
 
-/** Everything that can be wrong with a PlusCal algorithm, but for its expressions, which are read as TLA+. */
+/** The diagnostics of PlusCal algorithms. Their expressions are parsed as TLA+, which has its own. */
 export const plusCalCatalogue = {
   E140: {
     text: (p: { expected: string; found: string }) => `expected ${p.expected} in this algorithm, found ${p.found}`,

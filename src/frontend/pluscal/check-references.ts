@@ -3,11 +3,11 @@ import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import { plusCalDiagnostic } from "./catalogue.ts";
 import { type Algorithm, allStatements, type Statement, type Variable } from "./tree.ts";
 
-/** What the statements of an algorithm name and no declaration gives: labels, procedures, variables. Macros are expanded. */
+/** Reports undeclared labels, procedures and variables in an algorithm. Precondition: its macros are expanded. */
 export function checkReferences(algorithm: Algorithm): readonly Diagnostic[] {
   const { procedures, processes, body, variables } = algorithm;
   const shared = ["pc", ...(procedures.length > 0 ? ["stack"] : []), ...namesOf(variables)];
-  // the translator takes any variable of the algorithm for declared, wherever it is
+  // the standard translator accepts any variable of the algorithm, whatever its scope
   const declared = [
     ...shared,
     ...procedures.flatMap((p) => [...namesOf(p.parameters), ...namesOf(p.variables)]),

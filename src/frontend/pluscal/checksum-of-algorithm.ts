@@ -13,9 +13,11 @@ import {
 } from "./tree.ts";
 import { sortedByName } from "./write-step.ts";
 
-/** What the PlusCal translator notes as `chksum(pcal)`. It is the sum of a record in TLA+ that describes the algorithm after
- *  the translation, which has put assignments to `pc` and `stack` in place of jumps in some lists and not in others. Comments
- *  and places are not part of it. All of a fair algorithm counts as the word "fair". */
+/**
+ * Computes `chksum(pcal)` as the standard PlusCal translator does. It is the checksum of a TLA+ record that describes
+ * the syntax tree after translation, when jumps have become assignments to `pc` and `stack` in some statement lists but
+ * not in others. Comments and locations are not included. A `--fair` algorithm is described by the word "fair" alone.
+ */
 export function checksumOfAlgorithm(algorithm: Algorithm, withPc: boolean): string {
   return checksumOf(algorithm.fair ? "fair" : new Describer(algorithm, withPc).algorithm());
 }
@@ -24,12 +26,12 @@ const quoted = (names: readonly string[]): string => `<<${names.map((name) => `"
 const relations = { "=": '"="', "\\in": '"\\\\in"' } as const;
 const fairness = { none: "unfair", weak: "wf", strong: "sf" } as const;
 
-/** Writes records. `left` is the column that the rows after the first begin in. */
+/** Prints the record. In each method, `left` is the column at which continuation lines begin. */
 class Describer {
   readonly #algorithm: Algorithm;
   readonly #withPc: boolean;
   #splitter: Splitter;
-  #caller = ""; // the procedure that is described
+  #caller = ""; // the procedure being described
 
   constructor(algorithm: Algorithm, withPc: boolean) {
     this.#algorithm = algorithm;
@@ -66,7 +68,7 @@ class Describer {
     this.#caller = name.text;
     const { plus, minus } = labelsOf(body);
     const { procedures, processes } = this.#algorithm;
-    // without processes, the calls of the body after the procedures count for the last of them
+    // without processes, the translator attributes the calls of the main body to the last procedure
     const after = processes === null && procedure === procedures[procedures.length - 1] ? this.#algorithm.body : [];
     const called =
       processes === null ? [...new Set([...procedure.calls, ...callsOf(after)])] : this.#reached(procedure.calls);
@@ -94,7 +96,7 @@ class Describer {
     ]);
   }
 
-  /** Procedures that are called by those of `names`, directly or not, in the order of their definition. */
+  /** Returns the procedures in `names` and all that they call transitively, in definition order. */
   #reached(names: readonly string[]): readonly string[] {
     const reached = new Set(names);
     const { procedures } = this.#algorithm;
@@ -113,7 +115,7 @@ class Describer {
     );
   }
 
-  /** A list that the translation has left as it was, but for branches inside of its last statement. */
+  /** Prints a list that the translator leaves unchanged, except for the branches of its last statement. */
   #list(statements: readonly Statement[], next: string, label: string, left: number): string {
     return sequence(statements, left, (statement, at, i) => {
       if (statement.kind === "while") return this.#while(statement, label, at);
@@ -235,7 +237,7 @@ class Describer {
   }
 }
 
-/** A row of a record: finished, or a key, its value, which knows its column, and what follows. */
+/** A row of a record: either finished text, or a key, a function that prints the value at a column, and a suffix. */
 type Row = string | readonly [string, (left: number) => string, string];
 
 function record(left: number, rows: readonly Row[]): string {
@@ -264,7 +266,7 @@ function assignment(
   return record(left, [`[lhs |-> [var |-> "${text}", sub |-> ${expression(part)}],`, ` rhs |-> ${expression(value)}]`]);
 }
 
-/** An expression as the sequence of its tokens. Bullets have their columns. */
+/** Prints an expression as the sequence of its tokens. Bullets include their columns. */
 function expression(block: Block): string {
   let written = "<< ";
   block.forEach(({ text, kind, row, column }, i) => {

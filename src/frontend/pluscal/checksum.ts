@@ -1,5 +1,6 @@
-/** The CRC-32 of the text in UTF-8, as hexadecimal digits without leading zeros: the form of the checksums that the
- *  PlusCal translator notes. */
+/**
+ * Returns the CRC-32 of the text in UTF-8, in hexadecimal without leading zeros, as the PlusCal translator writes it.
+ */
 export function checksumOf(text: string): string {
   let sum = -1;
   for (const byte of new TextEncoder().encode(text)) sum = (sum >>> 8) ^ table[(sum ^ byte) & 255];

@@ -13,7 +13,7 @@ import {
   type Statement,
 } from "./tree.ts";
 
-/** The algorithm with the bodies of macros in place of their calls. A macro may call those before it. */
+/** Replaces each macro call by the macro's body. A macro may call the macros defined before it. */
 export function expandMacros(algorithm: Algorithm): Algorithm {
   const macros = new Map<string, Macro>();
   for (const macro of algorithm.macros) {
@@ -65,7 +65,7 @@ function instantiate(statement: Statement, values: ReadonlyMap<string, Block>, c
   return mapParts(own, (part) => part.map((inner) => instantiate(inner, values, calledAt)));
 }
 
-/** The left side of an assignment to a parameter: `x[i]` given for `p` makes `x[i][j]` of `p[j]`. */
+/** Substitutes into the left side of an assignment: with the argument `x[i]` for `p`, `p[j]` becomes `x[i][j]`. */
 function assigned({ variable, part, value }: Assignment, values: ReadonlyMap<string, Block>): Assignment {
   const given = values.get(variable.text);
   const inner = part.length === 0 ? part : substitute(part, values);

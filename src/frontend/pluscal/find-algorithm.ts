@@ -1,6 +1,6 @@
 import { scan } from "./scan.ts";
 
-/** Where a file has its algorithm, and the TLA+ that some translator made of it. Offsets are those of the text. */
+/** The offsets of a PlusCal algorithm in a file, and of its existing translation. */
 export interface Found {
   readonly fair: boolean;
   /** After `--algorithm`. */
@@ -17,18 +17,18 @@ export interface FoundTranslation {
   readonly body: { readonly start: number; readonly end: number } | null;
 }
 
-/** What may follow the name of an algorithm. */
+/** The tokens that may follow the name of an algorithm. */
 const afterName: ReadonlySet<string> = new Set(
   "{ variable variables define macro procedure process fair begin".split(" "),
 );
 
-/** A file has one algorithm. Texts about PlusCal mention the word before it comes, but not forever. */
-const mostMentions = 100;
+/** The maximum number of `--algorithm` mentions to examine. A text about PlusCal may have a few before the real one. */
+const maxMentions = 100;
 
-/** The algorithm of a file; null where there is none. A text that only mentions one is not taken for one. */
+/** Finds the algorithm of a file; null if there is none. A mere mention of `--algorithm` does not count. */
 export function findAlgorithm(text: string): Found | null {
   const mentions = /--(fair\s+)?algorithm(?=[\s(])/g;
-  for (let i = 0; i < mostMentions; i++) {
+  for (let i = 0; i < maxMentions; i++) {
     const found = mentions.exec(text);
     if (found === null) return null;
     const start = mentions.lastIndex;
@@ -38,7 +38,7 @@ export function findAlgorithm(text: string): Found | null {
   return null;
 }
 
-/** Whether there is a translation between the lines that are for it. */
+/** Whether there is anything but comments between BEGIN TRANSLATION and END TRANSLATION. */
 export function hasTranslation(text: string, { translation }: Found): boolean {
   const body = translation?.body ?? null;
   return (
@@ -50,7 +50,7 @@ export function hasTranslation(text: string, { translation }: Found): boolean {
   );
 }
 
-/** The offset after the comment that is open at `start`; the end of the text where it is never closed. */
+/** Returns the offset after the comment that is open at `start`, or the end of the text if it is never closed. */
 function endOfComment(text: string, start: number): number {
   const marks = /\(\*|\*\)/g;
   marks.lastIndex = start;

@@ -2,14 +2,14 @@ import type { Span } from "../../base/span.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import { plusCalDiagnostic } from "./catalogue.ts";
 
-/** What `PlusCal options (...)` asks for, anywhere in the file. */
+/** The settings of `PlusCal options (...)`, which may appear anywhere in the file. */
 export interface Options {
-  /** Fairness of processes that say nothing themselves; "next" is that of the whole next-state relation. */
+  /** The fairness of processes that declare none; "next" is weak fairness of the whole next-state relation. */
   readonly fairness: "" | "none" | "weak" | "strong" | "next";
   /** Missing labels are added, not reported. */
   readonly addLabels: boolean;
   readonly labelRoot: string;
-  /** Whether the end of the algorithm is a step that repeats itself, and so no deadlock. */
+  /** Whether the algorithm stutters after it has terminated, so that termination is not a deadlock. */
   readonly stutterWhenDone: boolean;
   /** Whether `fair` may stand before the body of an algorithm without processes, as in PlusCal 1.5. */
   readonly fairBody: boolean;
@@ -22,8 +22,8 @@ const fairness: ReadonlyMap<string, Options["fairness"]> = new Map([
   ["nof", "none"],
 ]);
 
-/** Options that change how a translation looks, or what the translator of TLA+ writes besides. */
-const ofNoMeaning: ReadonlySet<string> = new Set(["noold", "nocfg"]);
+/** Options that only concern the other files that the standard translator writes. */
+const ignoredOptions: ReadonlySet<string> = new Set(["noold", "nocfg"]);
 const withValue: ReadonlySet<string> = new Set(["lineWidth", "spec", "myspec"]);
 
 /** Reads the options of a file. An unknown one is a warning (W140). */
@@ -49,7 +49,7 @@ export function readOptions(
     else if (name === "labelRoot") options.labelRoot = words[++i]?.[0] ?? options.labelRoot;
     else if (name === "version") options.fairBody = words[++i]?.[0] === "1.5";
     else if (withValue.has(name)) i++;
-    else if (!ofNoMeaning.has(name)) {
+    else if (!ignoredOptions.has(name)) {
       const span: Span = { file, start: start + index, end: start + index + word.length };
       diagnostics.push(plusCalDiagnostic("W140", { option: word }, span));
     }

@@ -5,9 +5,11 @@ import { plusCalDiagnostic } from "./catalogue.ts";
 import { Refusal, TokenReader } from "./reader.ts";
 import { type Algorithm, callsOf, type Macro, type Procedure, type Process, type Variable } from "./tree.ts";
 
-/** Reads an algorithm from its name on; `tokens` may go on behind it. `end` is the place of what follows them; `fairBody`
- *  is that of the options. Throws a `Refusal` at the first mistake. Source: the grammars of the PlusCal manuals (p-syntax
- *  and c-syntax). */
+/**
+ * Parses an algorithm, starting at its name; `tokens` may continue after its end. `end` is the span after the last
+ * token, and `fairBody` comes from the options. Throws a `Refusal` at the first syntax error. Source: the grammars of
+ * the PlusCal manuals (p-syntax and c-syntax).
+ */
 export function parseAlgorithm(tokens: readonly Token[], fair: boolean, end: Span, fairBody = false): Algorithm {
   const reader = new TokenReader(tokens, end);
   const name = reader.name("the name of the algorithm");
@@ -77,7 +79,7 @@ function parseDefinitions({ reader, braces }: Syntax): Algorithm["definitions"] 
   return definitions;
 }
 
-/** Whether there was a `fair` or `fair+` that does not belong to a process. */
+/** Consumes a `fair` or `fair+` that does not belong to a process, and returns whether there was one. */
 function skipFair(reader: TokenReader): boolean {
   const isOfProcess = reader.peek(reader.peek(1) === "+" ? 2 : 1) === "process";
   if (isOfProcess || !reader.skip("fair")) return false;
@@ -85,7 +87,9 @@ function skipFair(reader: TokenReader): boolean {
   return true;
 }
 
-/** `begin ... end WORD`, or `{ ... }`; `word` is null for the body of an algorithm, whose end the caller reads. */
+/**
+ * Parses `begin ... end WORD` or `{ ... }`. `word` is null for the algorithm's own body, whose end the caller parses.
+ */
 function parseBody(syntax: Syntax, word: string | null): Algorithm["body"] {
   const { reader, braces } = syntax;
   reader.take(braces ? "{" : "begin");

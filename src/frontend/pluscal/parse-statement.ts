@@ -4,10 +4,10 @@ import type { Block, Token } from "./block.ts";
 import { Refusal, type TokenReader } from "./reader.ts";
 import type { Action, Assignment, Label, Statement } from "./tree.ts";
 
-/** The syntax of an algorithm, which its first lines decide, and where in it we are. */
+/** The parser's context: the tokens, the syntax that the algorithm uses, and whether a macro is being parsed. */
 export interface Syntax {
   readonly reader: TokenReader;
-  /** `{ }` in place of `begin` and `end`. */
+  /** C-syntax: `{ }` instead of `begin` and `end`. */
   readonly braces: boolean;
   readonly inMacro?: boolean;
 }
@@ -16,7 +16,7 @@ const statementWords: ReadonlySet<string> = new Set(
   "while if assert print else elsif either or end with when await skip call return goto".split(" "),
 );
 
-/** Statements up to what ends their list: `}`, or `end`, `else`, `elsif`, `or`. */
+/** Parses statements up to the end of their list: `}`, or `end`, `else`, `elsif` or `or`. */
 export function parseStatements(syntax: Syntax): readonly Statement[] {
   const { reader, braces } = syntax;
   const ends = braces ? ["}"] : ["end", "else", "elsif", "or"];
@@ -26,7 +26,7 @@ export function parseStatements(syntax: Syntax): readonly Statement[] {
   return statements;
 }
 
-/** One statement, or with braces the statements of a `{ }`. */
+/** Parses one statement, or in C-syntax the statements of a `{ }`. */
 function parseStatement(syntax: Syntax): readonly Statement[] {
   const { reader, braces } = syntax;
   const label = parseLabel(syntax);
@@ -34,7 +34,7 @@ function parseStatement(syntax: Syntax): readonly Statement[] {
     const at = reader.next("a statement");
     const action = parseAction(syntax, at);
     const span = reader.spanFrom(at);
-    // `if`, `either`, `while` and `with` end with what ends the last statement inside
+    // a compound statement ends with its last inner statement, which has consumed the ';'
     if (!braces || !["if", "either", "while", "with"].includes(action.kind)) reader.semicolon();
     return [{ label, at, calledAt: null, span, ...action }];
   }
@@ -59,7 +59,7 @@ function parseLabel({ reader, inMacro }: Syntax): Label | null {
   return { name, span, fairness: reader.skip("+") ? "+" : reader.skip("-") ? "-" : "" };
 }
 
-/** The statement that begins with `first`, which is read, up to the ';' after it. */
+/** Parses the rest of the statement whose first token was `first`, without the ';' after it. */
 function parseAction(syntax: Syntax, first: Token): Action {
   const { reader } = syntax;
   switch (first.text) {
@@ -98,7 +98,7 @@ function condition({ reader, braces }: Syntax): Block {
   return test;
 }
 
-/** `do ... end while`, or one statement or `{ }` with braces. */
+/** Parses `do ... end while`, or in C-syntax one statement or a `{ }`. */
 function block(syntax: Syntax, first: Token): readonly Statement[] {
   const { reader, braces } = syntax;
   if (braces) return parseStatement(syntax);
@@ -109,7 +109,7 @@ function block(syntax: Syntax, first: Token): readonly Statement[] {
   return statements;
 }
 
-/** After `if` or `elsif`. */
+/** Parses the rest of an `if` or `elsif`. */
 function parseIf(syntax: Syntax, first: Token): Action {
   const { reader, braces } = syntax;
   const test = condition(syntax);
@@ -142,7 +142,7 @@ function parseEither(syntax: Syntax, first: Token): Action {
   return { kind: "either", branches };
 }
 
-/** The bindings of `with` one in the other. */
+/** Parses the rest of a `with`. Several bindings become nested statements. */
 function parseWith(syntax: Syntax, first: Token): Action {
   const { reader, braces } = syntax;
   const variable = reader.name("a name to bind");
@@ -160,7 +160,7 @@ function parseWith(syntax: Syntax, first: Token): Action {
   return { kind: "with", variable: variable.text, relation, value, body };
 }
 
-/** `=` or `\in` */
+/** Parses `=` or `\in`. */
 export function parseRelation(reader: TokenReader): "=" | "\\in" {
   return reader.take("=", "\\in", "∈").text === "=" ? "=" : "\\in";
 }
@@ -175,7 +175,7 @@ function parseArguments(reader: TokenReader): readonly Block[] {
   return values;
 }
 
-/** After `call`. A `return` or `goto` that follows at once belongs to the same step. */
+/** Parses the rest of a `call`. A `return` or `goto` directly after it belongs to the same step. */
 function parseCall({ reader }: Syntax): Action {
   const procedure = reader.name("a procedure").text;
   const call = { kind: "call", procedure, arguments: parseArguments(reader) } as const;
@@ -189,7 +189,7 @@ function parseCall({ reader }: Syntax): Action {
   };
 }
 
-/** A label, which may stand in quotes. */
+/** Parses the target of a `goto`: a label, which may be quoted. */
 function parseTarget(reader: TokenReader): Token {
   const quoted = /^"(\w+)"$/.exec(reader.peek());
   return quoted === null ? reader.name("a label") : { ...reader.next("a label"), text: quoted[1] };
@@ -199,7 +199,7 @@ function parseAssignments(reader: TokenReader, first: Token): readonly Assignmen
   const assignments: Assignment[] = [];
   for (let variable = first; ; variable = reader.name("a variable")) {
     const part = reader.expression(true);
-    let depth = 0; // an index may compare
+    let depth = 0; // an `=` inside an index is a comparison
     const equals = part.find(({ text }) => {
       depth += text === "[" ? 1 : text === "]" ? -1 : 0;
       return text === "=" && depth === 0;

@@ -1,7 +1,7 @@
 import { noSpan, type Span } from "../../base/span.ts";
 import type { Block, Token } from "./block.ts";
 
-/** The block as text, one string a row. */
+/** Prints a block, one string per row. */
 export function linesOf(block: Block): readonly string[] {
   const lines: string[] = [];
   for (const { text, row, column } of block) {
@@ -11,17 +11,19 @@ export function linesOf(block: Block): readonly string[] {
   return lines;
 }
 
-/** The block as text, and what a part of this text stands for: a part of the algorithm, or itself, in `file`, where it
- *  begins with something that the algorithm does not say. */
+/**
+ * Prints a block. `placeOf` maps a range of the text to its span in the algorithm, or to a span in `file` if the range
+ * begins with generated text.
+ */
 export function printed(
   block: Block,
   file: string,
 ): { readonly text: string; readonly placeOf: (start: number, end: number) => Span } {
   const lines = linesOf(block);
-  const starts = [0]; // of rows
+  const starts = [0]; // the offset of each row
   for (const line of lines) starts.push(starts[starts.length - 1] + line.length + 1);
   const offsetOf = ({ row, column }: Token): number => starts[row] + column;
-  /** The index of the last token that begins at or before an offset. */
+  /** Returns the index of the last token that begins at or before an offset. */
   const indexAt = (offset: number): number => {
     let low = 0;
     for (let high = block.length; low + 1 < high; ) {
@@ -35,7 +37,7 @@ export function printed(
     const from = indexAt(start);
     const first = block[from].span;
     if (first === noSpan) return { file, start, end };
-    // up to the last token that stands for a part of the algorithm; a macro may stand elsewhere
+    // end at the last token that comes from the algorithm; one from a macro may lie earlier in the file
     let to = indexAt(Math.max(start, end - 1));
     while (to > from && block[to].span === noSpan) to--;
     const last = block[to].span;

@@ -3,7 +3,7 @@ import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import { type Block, normalized, type Token } from "./block.ts";
 import { plusCalDiagnostic } from "./catalogue.ts";
 
-/** Ends the reading of an algorithm; caught in `translate`. */
+/** Aborts the translation of an algorithm with a diagnostic; `translate` catches it. */
 export class Refusal extends Error {
   readonly diagnostic: Diagnostic;
   constructor(diagnostic: Diagnostic) {
@@ -12,13 +12,13 @@ export class Refusal extends Error {
   }
 }
 
-/** Words and signs that end an expression. */
+/** Keywords and symbols that end an expression. */
 const delimiters: ReadonlySet<string> = new Set(
   `; := ≔ || ‖ do then begin variable variables end else elsif if either or while with call return goto print assert skip
   procedure define process fair`.split(/\s+/),
 );
 
-/** What may follow a statement without a ';'. */
+/** Tokens that may follow a statement without a ';'. */
 const closers: ReadonlySet<string> = new Set(
   "end begin else elsif or do macro procedure process fair define { }".split(" "),
 );
@@ -26,7 +26,7 @@ const closers: ReadonlySet<string> = new Set(
 const opening: ReadonlySet<string> = new Set(["(", "[", "{", "<<", "⟨"]);
 const closing: ReadonlySet<string> = new Set([")", "]", "}", ">>", "⟩", "]_", ">>_", "⟩_"]);
 
-/** Reads tokens one after the other. Every method that finds another token than it needs throws a `Refusal`. */
+/** A cursor over tokens. Every method throws a `Refusal` if it finds an unexpected token. */
 export class TokenReader {
   readonly #tokens: readonly Token[];
   readonly #end: Span;
@@ -34,18 +34,18 @@ export class TokenReader {
   /** The statements that `close` has ended. */
   readonly #closed: { readonly first: Token; readonly end: Token }[] = [];
 
-  /** `end` is the place of what follows the last token. */
+  /** `end` is the span after the last token. */
   constructor(tokens: readonly Token[], end: Span) {
     this.#tokens = tokens;
     this.#end = end;
   }
 
-  /** The text of a token to come; empty after the end. */
+  /** Returns the text of an upcoming token; empty beyond the end. */
   peek(ahead = 0): string {
     return this.#tokens[this.#at + ahead]?.text ?? "";
   }
 
-  /** From the first character of `first` to the end of the token read last. */
+  /** Returns the span from `first` to the last consumed token. */
   spanFrom(first: Token): Span {
     const last = this.#tokens[this.#at - 1] ?? first;
     return { file: first.span.file, start: first.span.start, end: Math.max(first.span.end, last.span.end) };
@@ -58,22 +58,25 @@ export class TokenReader {
     return token;
   }
 
-  /** The next token, which has to be one of `texts`. */
+  /** Consumes the next token, which must be one of `texts`. */
   take(...texts: readonly string[]): Token {
     return texts.includes(this.peek())
       ? this.next("")
       : this.refuse(texts.flatMap((text) => (/^[\u0000-\u007f]+$/.test(text) ? [`'${text}'`] : [])).join(" or "));
   }
 
-  /** Whether the next token was `text`, which is then read. */
+  /** Consumes the next token if it is `text`, and returns whether it was. */
   skip(text: string): boolean {
     if (this.peek() !== text) return false;
     this.#at += 1;
     return true;
   }
 
-  /** Reads the `end if` or the like of the statement that begins with `first`. If it is missing, a statement of the same
-   *  kind inside may have taken it: the one whose `end` is aligned with `first`, and not with itself. */
+  /**
+   * Consumes the `end if`, or the like, of the statement that begins with `first`. If it is missing, a nested statement
+   * of the same kind may have consumed it, so the error blames the one whose `end` is aligned with `first` rather than
+   * with itself.
+   */
   close(first: Token): void {
     const word = first.text;
     if (this.peek() === "end" && this.peek(1) === word) {
@@ -101,7 +104,7 @@ export class TokenReader {
     return /^\w*[A-Za-z]/.test(this.peek()) ? this.next(expected) : this.refuse(expected);
   }
 
-  /** The ';' after a statement, which may be missing before a word that ends a list of statements. */
+  /** Consumes the ';' after a statement. It is optional before a token that ends a list of statements. */
   semicolon(): void {
     if (closers.has(this.peek()) || this.skip(";")) return;
     throw new Refusal(plusCalDiagnostic("E141", { found: this.#found() }, this.#place()));
@@ -111,7 +114,7 @@ export class TokenReader {
     if (!this.skip(",")) this.semicolon();
   }
 
-  /** The tokens up to a word or sign that no expression contains; at least one, unless `mayBeEmpty`. */
+  /** Consumes an expression: the tokens up to the next delimiter. It must not be empty, unless `mayBeEmpty`. */
   expression(mayBeEmpty = false): Block {
     const start = this.#at;
     const open: Token[] = [];

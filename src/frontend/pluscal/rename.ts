@@ -12,7 +12,7 @@ import {
   type Variable,
 } from "./tree.ts";
 
-/** In the order in which names are kept: of two equal names, the one of the later kind changes. */
+/** The kinds of names, by priority: if two names clash, the one of the later kind is renamed. */
 const kinds = [
   "Global variable",
   "Label",
@@ -32,18 +32,20 @@ interface Entry {
   name: string; // in the translation
 }
 
-/** The algorithm with one name for one thing, since all names share one module in TLA+. `report` has a comment for each
- *  name that changed. Two declarations of one name in one place are errors (E150). With `asNoted`, the label in
- *  `call P(); goto L` keeps its name: the translator of TLA+ forgets it, and its checksums depend on that. */
+/**
+ * Makes the names of an algorithm unique, since they all share one TLA+ module. `report` has a comment for each
+ * renaming. Two declarations of a name in one scope are an error (E150). With `forChecksum`, the label in
+ * `call P(); goto L` is not renamed: the standard translator overlooks it, and its checksums depend on that.
+ */
 export function rename(
   algorithm: Algorithm,
-  asNoted = false,
+  forChecksum = false,
 ): {
   readonly algorithm: Algorithm;
   readonly report: readonly string[];
   readonly diagnostics: readonly Diagnostic[];
 } {
-  const table = new NameTable(asNoted);
+  const table = new NameTable(forChecksum);
   const { procedures, processes, variables } = algorithm;
   table.add("Global variable", "pc", "", null);
   if (procedures.length > 0) table.add("Global variable", "stack", "", null);
@@ -78,11 +80,11 @@ export function rename(
 class NameTable {
   readonly diagnostics: Diagnostic[] = [];
   readonly #entries: Entry[] = [];
-  readonly #asNoted: boolean;
-  #changed: readonly Entry[] = []; // those with another name now
+  readonly #forChecksum: boolean;
+  #changed: readonly Entry[] = []; // the entries that were renamed
 
-  constructor(asNoted: boolean) {
-    this.#asNoted = asNoted;
+  constructor(forChecksum: boolean) {
+    this.#forChecksum = forChecksum;
   }
 
   add(kind: Entry["kind"], id: string, scope: string, at: Token | null): void {
@@ -107,7 +109,10 @@ class NameTable {
     for (const { label, at } of allStatements(body)) if (label !== null) this.add("Label", label.name, scope, at);
   }
 
-  /** Gives names of their own to all entries, as the translator does: '_' and letters of the scope are added one by one. */
+  /**
+   * Makes all names unique as the standard translator does: it appends '_', and then the letters of the scope one by
+   * one.
+   */
   separate(procedures: ReadonlySet<string>): readonly string[] {
     const uses = new Map<string, number>();
     const count = (name: string, by: number): void => void uses.set(name, (uses.get(name) ?? 0) + by);
@@ -192,7 +197,7 @@ class NameTable {
       if (named.kind !== "call") return named;
       const { after } = named;
       const procedure = this.#nameOf(named.procedure, "", "Procedure");
-      if (after.kind !== "goto" || this.#asNoted) return { ...named, procedure };
+      if (after.kind !== "goto" || this.#forChecksum) return { ...named, procedure };
       return { ...named, procedure, after: { ...after, target: goto(after.target) } };
     });
   }

@@ -1,7 +1,7 @@
 import { columnCounter, symbols } from "../syntax/index.ts";
 import type { Token } from "./block.ts";
 
-/** Comments, strings, words, numbers, operators by name, operators and punctuation; anything else by character. */
+/** Matches one token: a comment delimiter, a string, a word, a number, an operator, or else a single character. */
 const pattern = new RegExp(
   [
     String.raw`\\\*[^\r\n]*|\(\*|\*+\)`,
@@ -13,22 +13,25 @@ const pattern = new RegExp(
   "gu",
 );
 
-/** The tokens of `text` from `start` to the end of the comment around it; comments inside are left out. Rows and columns
- *  are those of the file, from 0, and a tab goes to the next multiple of 8. At most `most` tokens are read. Cost: linear. */
-export function scan(text: string, file: string, start: number, most = Infinity): readonly Token[] {
+/**
+ * Tokenizes `text` from `start` to the end of the enclosing comment, skipping nested comments, in linear time. Rows and
+ * columns are those of the file, counted from 0, with tab stops every 8 columns. Stops after `maxTokens` tokens.
+ */
+export function scan(text: string, file: string, start: number, maxTokens = Infinity): readonly Token[] {
   const tokens: Token[] = [];
   const columnOf = columnCounter(text);
   let row = lineBreaks(text.slice(0, start));
-  let from = start; // what comes before is counted in `row`
+  let from = start; // `row` counts the line breaks before this offset
   let depth = 0;
   pattern.lastIndex = start;
-  for (let found = pattern.exec(text); found !== null && tokens.length < most; found = pattern.exec(text)) {
+  for (let found = pattern.exec(text); found !== null && tokens.length < maxTokens; found = pattern.exec(text)) {
     const { 0: image, index } = found;
     const closes = /^\*+\)$/.test(image);
     if (closes && depth === 0) break;
     if (depth > 0 || image === "(*") {
       depth += image === "(*" ? 1 : closes ? -1 : 0;
-      // Signs and strings mean nothing in a comment. Half a character would be read again and again.
+      // In a comment, operators and strings mean nothing, so advance by one code point. Half of one would be matched
+      // forever.
       const [first] = image;
       if (!closes && image !== "(*") pattern.lastIndex = index + first.length;
       continue;

@@ -14,8 +14,10 @@ import {
   type Variable,
 } from "./tree.ts";
 
-/** One atomic step: what happens from a label to the next. Its statements no longer jump, call, return or loop; they
- *  assign `pc` and `stack` instead. */
+/**
+ * One atomic step, from one label to the next. Its statements no longer jump, call, return or loop; they assign `pc`
+ * and `stack` instead.
+ */
 export interface Step {
   readonly label: Label;
   readonly statements: readonly Statement[];
@@ -23,8 +25,10 @@ export interface Step {
   readonly span: Span;
 }
 
-/** Statements without jumps, and the steps that begin inside of them. `falls`: the end can be reached without `pc`
- *  having been assigned. */
+/**
+ * Statements without jumps, and the `later` steps that begin inside them. `falls`: control can fall through to the end
+ * without assigning `pc`.
+ */
 interface Flow {
   readonly statements: readonly Statement[];
   readonly falls: boolean;
@@ -42,7 +46,7 @@ export function hasLabels(statement: Statement): boolean {
   return partsOf(statement).some((part) => allStatements(part).some(({ label }) => label !== null));
 }
 
-/** The statements before the first label, and the groups that labels begin. */
+/** Splits statements into those before the first label, and one group per label. */
 export function groups(statements: readonly Statement[]): {
   readonly head: readonly Statement[];
   readonly tail: readonly Group[];
@@ -56,7 +60,10 @@ export function groups(statements: readonly Statement[]): {
   return { head, tail };
 }
 
-/** Splits the body of `caller`, of a process or of the algorithm. Without `pc` there is a single step, which repeats. */
+/**
+ * Splits the body of a procedure (`caller`), a process or the algorithm into steps. Without `pc` there is a single
+ * step, which repeats.
+ */
 export class Splitter {
   readonly #procedures: Algorithm["procedures"];
   readonly #withPc: boolean;
@@ -68,7 +75,7 @@ export class Splitter {
     this.#caller = caller;
   }
 
-  /** `next` is the label after the last group. */
+  /** Returns the steps of the groups. `next` is the label after the last group. */
   steps(list: readonly Group[], next: string): readonly Step[] {
     return list.flatMap((group, i) => this.#step(group, list[i + 1]?.label.name ?? next));
   }
@@ -78,7 +85,7 @@ export class Splitter {
     const last = statements[statements.length - 1];
     const span = { ...label.span, end: Math.max(label.span.end, last.calledAt === null ? last.span.end : 0) };
     const here = spaced(word("pc", noSpan, "own"), word("=", noSpan), quoted(label.name, noSpan));
-    const check = this.#withPc ? [made(noSpan, { kind: "await", value: here })] : [];
+    const check = this.#withPc ? [generated(noSpan, { kind: "await", value: here })] : [];
     if (first.kind !== "while") {
       const flow = this.closed(statements, next, span);
       return [{ label, statements: [...check, ...flow.statements], span }, ...flow.later];
@@ -89,17 +96,22 @@ export class Splitter {
     if (isTrue(first.test))
       return [{ label, statements: [...check, ...round.statements], span }, ...inside, ...round.later];
     const after = this.closed(rest, next, span);
-    const test = made(first.span, { kind: "if", test: first.test, then: round.statements, else: after.statements });
+    const test = generated(first.span, {
+      kind: "if",
+      test: first.test,
+      then: round.statements,
+      else: after.statements,
+    });
     return [{ label, statements: [...check, test], span }, ...inside, ...round.later, ...after.later];
   }
 
-  /** A list without labels in a step that ends at `next`: `pc` is assigned on each way through. */
+  /** Translates an unlabelled list so that every path assigns `pc`; one that falls through goes to `next`. */
   closed(statements: readonly Statement[], next: string, at: Span): Flow {
     const flow = this.flow(statements, next, at);
     return flow.falls ? { ...flow, statements: [...flow.statements, setPc(next, at)], falls: false } : flow;
   }
 
-  /** A list without labels. Only its last statement can leave it. */
+  /** Translates an unlabelled list. Only its last statement can jump. */
   flow(list: readonly Statement[], next: string, at: Span): Flow {
     const last = list[list.length - 1];
     const flow = last === undefined ? null : this.#last(last, next, at);
@@ -119,14 +131,14 @@ export class Splitter {
       case "with":
       case "if":
       case "either":
-        return hasLabels(last) ? this.#broken(last, next, at) : this.#whole(last, next, at);
+        return hasLabels(last) ? this.#withLabels(last, next, at) : this.#withoutLabels(last, next, at);
       default:
         return null;
     }
   }
 
-  /** A statement without labels: `pc` is assigned after it where all of its branches reach the end. */
-  #whole(last: Statement, next: string, at: Span): Flow {
+  /** Translates a compound statement without labels. If all its branches fall through, `pc` is assigned after it. */
+  #withoutLabels(last: Statement, next: string, at: Span): Flow {
     const flows = partsOf(last).map((part) => this.flow(part, next, at));
     const falls = flows.every((flow) => flow.falls);
     let i = 0;
@@ -137,7 +149,7 @@ export class Splitter {
     return { statements: [statement], falls, later: [] };
   }
 
-  #broken(last: Statement, next: string, at: Span): Flow {
+  #withLabels(last: Statement, next: string, at: Span): Flow {
     const parts = partsOf(last).map((part) => {
       const { head, tail } = groups(part);
       return { ...this.closed(head, tail[0]?.label.name ?? next, at), inside: this.steps(tail, next) };
@@ -163,14 +175,14 @@ export class Splitter {
       const back = quoted(after.kind === "goto" ? after.target.text : next, span);
       saved.push(assignment("stack", below(frame(target, back, span), spaced(word("\\o", span), stack)), span));
     } else if (this.#caller !== null && this.#caller.name.text !== call.procedure) {
-      // the frame of the caller goes, and the new one returns to where it would have
+      // a tail call pops the caller's frame, and the new frame returns to where that one would have
       saved.push(...this.#caller.variables.map(({ name }) => restored(name.text, span)));
       const rest = spaced(word("\\o", span), applied("Tail", stack));
       saved.push(assignment("stack", below(frame(target, fromFrame("pc", span), span), rest), span));
     }
     const given = target.parameters.map(({ name }, i) => assignment(name.text, call.arguments[i], span));
     return [
-      made(span, { kind: "assign", assignments: [...saved, ...given] }),
+      generated(span, { kind: "assign", assignments: [...saved, ...given] }),
       ...target.variables.map((variable) => assign(assignment(variable.name.text, initialValue(variable), span))),
       setPc(first.name, span),
     ];
@@ -189,7 +201,7 @@ export class Splitter {
   }
 }
 
-/** `while TRUE`, which the translation need not leave. */
+/** Whether the statement is `while TRUE`, which needs no exit branch. */
 export function isForever(statement: Statement): boolean {
   return statement.kind === "while" && statement.test.length === 1 && isTrue(statement.test);
 }
@@ -198,17 +210,17 @@ function isTrue(test: Block): boolean {
   return /^(?:TRUE|\(TRUE\))$/.test(test.map(({ text }) => text).join(""));
 }
 
-/** The value that a variable has at first. */
+/** Returns the initial value of a variable. */
 export function initialValue({ name, value }: Variable): Block {
   return value ?? word("defaultInitValue", name.span);
 }
 
-function made(span: Span, action: Action): Statement {
+function generated(span: Span, action: Action): Statement {
   return { label: null, at: word("", span)[0], calledAt: null, span, ...action };
 }
 
 function assign(one: Assignment): Statement {
-  return made(one.variable.span, { kind: "assign", assignments: [one] });
+  return generated(one.variable.span, { kind: "assign", assignments: [one] });
 }
 
 function assignment(name: string, value: Block, span: Span): Assignment {
@@ -228,7 +240,7 @@ function applied(operator: string, argument: Block): Block {
   return beside(word(operator, span, "word"), word("(", span), argument, word(")", span));
 }
 
-/** `Head(stack).name` */
+/** Builds `Head(stack).name`. */
 function fromFrame(name: string, span: Span): Block {
   return beside(applied("Head", word("stack", span, "own")), word(".", span), word(name, span, "word"));
 }
@@ -237,7 +249,7 @@ function restored(name: string, span: Span): Assignment {
   return assignment(name, fromFrame(name, span), span);
 }
 
-/** What a call puts on the stack: where to return to, and the values that its variables have now. */
+/** Builds the stack frame of a call: the return label, and the current values of the procedure's variables. */
 function frame({ name, variables, parameters }: Procedure, back: Block, span: Span): Block {
   const field = (key: string, value: Block): Block => spaced(word(key, span, "word"), word("|->", span), value);
   const fields = [

@@ -16,14 +16,14 @@ import { scan } from "./scan.ts";
 import { type Algorithm, allStatements, expressionsOf, type Variable } from "./tree.ts";
 import { formOf, writeAlgorithm } from "./write-algorithm.ts";
 
-/** What an algorithm means in TLA+. */
+/** The TLA+ translation of an algorithm. */
 export interface Translation {
   /** The name of the algorithm. */
   readonly name: { readonly text: string; readonly span: Span };
-  /** Comments about names that had to change; they precede the definitions. */
+  /** Comments about renamed identifiers; they precede the definitions. */
   readonly report: readonly string[];
   readonly definitions: Block;
-  /** Whose the variables are, by the names that they have in the translation. */
+  /** The processes that own the variables, by their names in the translation. */
   readonly owners: Pick<Owners, "ofAll" | "processes">;
   /** The expressions of the algorithm as written, and the text of `define`. */
   readonly expressions: readonly Block[];
@@ -32,14 +32,20 @@ export interface Translation {
   readonly statesFairness: boolean;
   /** Whether Next is the algorithm's only step, and not a disjunction of named steps. */
   readonly nextIsStep: boolean;
-  /** What the translator of TLA+ notes as `chksum(pcal)`, where it is called with this fairness; that of the options if left
-   *  out. Cost: half of the translation. */
+  /**
+   * Returns the `chksum(pcal)` that the standard translator writes when it is run with this fairness; by default, that
+   * of the options. It costs half as much as the translation.
+   */
   readonly checksum: (fairness?: Options["fairness"]) => string;
 }
 
-/** Translates the algorithm of a file. `commandLine` counts before the options in the file. `translation` is null where it has errors (E14x, E15x); warnings are W14x.
- *  The state graph is that of the translation by TLA+'s own translator, including the faults that `knownTraps` reports.
- *  Precondition, as there: process identifiers are distinct. Cost: linear in the length of the algorithm. */
+/**
+ * Translates the algorithm of a file, in linear time. `commandLine` takes precedence over the options in the file.
+ * `translation` is null if there are errors (E14x, E15x); warnings are W14x.
+ *
+ * The state graph is that of the standard translation, including the faults that `knownTraps` reports. Precondition, as
+ * there: process identifiers are distinct.
+ */
 export function translate(
   text: string,
   file: string,
@@ -85,7 +91,7 @@ export function translate(
   }
 }
 
-/** The algorithm of a file as written; null where it has mistakes. */
+/** Parses the algorithm of a file as written; null if it has syntax errors. */
 export function readAlgorithm(text: string, file: string, found: Found): Algorithm | null {
   try {
     return parsedAlgorithm(text, file, found, readOptions(text, file).options);
@@ -100,7 +106,7 @@ function parsedAlgorithm(text: string, file: string, found: Found, { fairBody }:
   return parseAlgorithm(scan(text, file, found.start), found.fair, end, fairBody);
 }
 
-/** Options speak for the processes that do not say `fair` themselves. */
+/** Applies the fairness option to the processes that are not declared `fair`. */
 function withFairness(algorithm: Algorithm, fairness: Options["fairness"]): Algorithm {
   if (fairness !== "weak" && fairness !== "strong") return algorithm;
   const processes = algorithm.processes?.map((one) => (one.fairness === "none" ? { ...one, fairness } : one)) ?? null;

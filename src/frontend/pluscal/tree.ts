@@ -1,12 +1,12 @@
 import type { Span } from "../../base/span.ts";
 import type { Block, Token } from "./block.ts";
 
-/** A PlusCal algorithm as written; or, after the passes of this folder, without macros and with all labels. */
+/** A PlusCal algorithm. The passes of this folder expand its macros and add its missing labels. */
 export interface Algorithm {
   readonly name: Token;
   /** `--fair algorithm` */
   readonly fair: boolean;
-  /** `fair` before the body; means the same. */
+  /** `fair` before the body, which means the same. */
   readonly fairBody: boolean;
   readonly variables: readonly Variable[];
   /** The text of `define`; empty where there is none. */
@@ -18,7 +18,7 @@ export interface Algorithm {
   readonly body: readonly Statement[];
 }
 
-/** `x = e`, `x \in S`, or `x` alone, which begins with `defaultInitValue`. */
+/** `x = e`, `x \in S`, or a bare `x`, whose initial value is `defaultInitValue`. */
 export interface Variable {
   readonly name: Token;
   readonly relation: "=" | "\\in";
@@ -47,7 +47,7 @@ export interface Process {
   readonly at: Token;
   readonly name: Token;
   readonly fairness: "none" | "weak" | "strong";
-  /** Whether `id` is one process or the set of all of this name. */
+  /** "=": `id` identifies one process. "\in": it is a set of processes. */
   readonly relation: "=" | "\\in";
   readonly id: Block;
   readonly variables: readonly Variable[];
@@ -71,7 +71,7 @@ export interface Assignment {
 
 export type Statement = {
   readonly label: Label | null;
-  /** The first token; that of the outermost call where it comes from a macro is `calledAt`. */
+  /** The first token. For a statement from a macro, `calledAt` is the first token of the outermost call. */
   readonly at: Token;
   readonly calledAt: Token | null;
   readonly span: Span;
@@ -96,7 +96,7 @@ export type Action =
   | { readonly kind: "while"; readonly test: Block; readonly body: readonly Statement[] }
   | { readonly kind: "await" | "print" | "assert"; readonly value: Block }
   | { readonly kind: "skip" }
-  /** `after` is what follows the call at once, in the same step. */
+  /** `after` is the `return` or `goto` that directly follows the call, in the same step. */
   | {
       readonly kind: "call";
       readonly procedure: string;
@@ -107,7 +107,7 @@ export type Action =
   | { readonly kind: "goto"; readonly target: Token }
   | { readonly kind: "macro"; readonly macro: Token; readonly arguments: readonly Block[] };
 
-/** The lists of statements inside a statement, in the order of the text. */
+/** Returns the statement lists directly inside a statement, in source order. */
 export function partsOf(statement: Statement): readonly (readonly Statement[])[] {
   switch (statement.kind) {
     case "if":
@@ -122,7 +122,7 @@ export function partsOf(statement: Statement): readonly (readonly Statement[])[]
   }
 }
 
-/** The statement with `change` applied to the lists inside. */
+/** Returns the statement with `change` applied to each list directly inside it. */
 export function mapParts(
   statement: Statement,
   change: (part: readonly Statement[]) => readonly Statement[],
@@ -140,7 +140,10 @@ export function mapParts(
   }
 }
 
-/** The statement with `change` applied to its own expressions, and to the left sides of its assignments. */
+/**
+ * Returns the statement with `change` applied to its own expressions, and `assigned` to the left sides of its
+ * assignments.
+ */
 export function mapExpressions(
   statement: Statement,
   change: (expression: Block) => Block,
@@ -171,7 +174,7 @@ export function mapExpressions(
   }
 }
 
-/** The expressions of an algorithm, but for those of `define`. */
+/** Returns all expressions of an algorithm, except those of `define`. */
 export function expressionsOf({ variables, macros, procedures, processes, body }: Algorithm): readonly Block[] {
   const declared = [
     ...variables,
@@ -189,12 +192,12 @@ export function expressionsOf({ variables, macros, procedures, processes, body }
   return all;
 }
 
-/** All statements of a list, those inside of others after them. */
+/** Returns all statements of a list, including nested ones, in preorder. */
 export function allStatements(statements: readonly Statement[]): readonly Statement[] {
   return statements.flatMap((statement) => [statement, ...partsOf(statement).flatMap(allStatements)]);
 }
 
-/** The names of the procedures that statements call, each once. */
+/** Returns the distinct names of the procedures that the statements call. */
 export function callsOf(statements: readonly Statement[]): readonly string[] {
   return [...new Set(allStatements(statements).flatMap((s) => (s.kind === "call" ? [s.procedure] : [])))];
 }

@@ -8,15 +8,15 @@ import { type Algorithm, allStatements, type Procedure, type Process, type State
 import { writeFairness } from "./write-fairness.ts";
 import { bullets, type StepContext, inParentheses, inStep, wrapped, writeStep } from "./write-step.ts";
 
-/** What the form of a whole algorithm decides about its translation. */
+/** Properties of the whole algorithm that shape its translation. */
 export interface Form {
   /** Without `pc`, each process is one step that repeats forever. */
   readonly withPc: boolean;
-  /** Whether all processes can come to an end, after which the algorithm does nothing forever. */
+  /** Whether all processes can terminate, after which the algorithm stutters. */
   readonly ends: boolean;
 }
 
-/** Macros count as they are written, used or not. */
+/** Determines the form of an algorithm. Macros count as written, whether or not they are used. */
 export function formOf(written: Algorithm, labelled: Algorithm): Form {
   const { procedures, processes, body } = labelled;
   const bodies = processes?.map((process) => process.body) ?? [body];
@@ -35,17 +35,17 @@ export function formOf(written: Algorithm, labelled: Algorithm): Form {
   return { withPc, ends: jumps.includes("Done") || !forever.includes(true) };
 }
 
-/** The translation of an algorithm without macros, with all labels, and with one name for one thing. */
+/** Prints the translation. Precondition: macros are expanded, all labels are present, and names are unique. */
 export function writeAlgorithm(algorithm: Algorithm, form: Form, options: Options): Block {
   return new Writer(algorithm, form, options).write();
 }
 
-/** One definition after the other, with an empty line between them. */
+/** Prints the definitions, separated by blank lines. */
 class Writer {
   readonly #algorithm: Algorithm;
   readonly #form: Form;
   readonly #options: Options;
-  readonly #at = noSpan; // of what no part of the algorithm says
+  readonly #at = noSpan; // the span of generated text
   readonly #shared: readonly Token[];
   readonly #ofProcesses: readonly Token[];
   readonly #local: ReadonlySet<string>;
@@ -182,7 +182,7 @@ class Writer {
     return below(...rows, beside(this.#text("/\\ pc = [self \\in ProcSet |-> "), below(...cases), this.#text("]")));
   }
 
-  /** The first values of a variable that each process of a set has for itself. */
+  /** Prints the initial condition of a variable that has one value per process in `set`. */
   #function(variable: Variable, set: Block): Block {
     const { relation } = variable;
     const one =
@@ -197,7 +197,7 @@ class Writer {
         );
   }
 
-  /** The definitions of the steps of a body; `alone` names the only one of an algorithm without `pc`. */
+  /** Prints the definitions of a body's steps. `alone` is the name of the only step if the algorithm has no `pc`. */
   #steps(
     body: readonly Statement[],
     next: string,
@@ -236,7 +236,10 @@ class Writer {
     return this.#define(`${name.text}${parameter}`, this.#disjunction(actions), name.span);
   }
 
-  /** In rows of about 60 columns that do not begin in the column of the first, so that this is not a list with bullets. */
+  /**
+   * Prints a disjunction in rows of about 60 columns. Continuation rows are indented, so that it is not a bulleted
+   * list.
+   */
   #disjunction(actions: readonly Block[]): Block {
     const rows: Block[] = [];
     for (const action of actions) {

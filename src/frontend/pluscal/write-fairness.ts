@@ -4,7 +4,10 @@ import type { Options } from "./options.ts";
 import { type Algorithm, allStatements, type Procedure, type Process } from "./tree.ts";
 import { bullets } from "./write-step.ts";
 
-/** The formula `Spec`: Init, Next, and the fairness that the algorithm, its processes, labels and options ask for. */
+/**
+ * Prints the body of `Spec`: Init, Next, and the fairness from the algorithm, its processes, its labels and the
+ * options.
+ */
 export function writeFairness(algorithm: Algorithm, options: Options): Block {
   const { fair, fairBody, processes } = algorithm;
   const text = (words: string): Block => word(words, noSpan);
@@ -13,15 +16,17 @@ export function writeFairness(algorithm: Algorithm, options: Options): Block {
   if (fairness === "none" && !(fair && processes === null)) return safety;
   const whole = fair || fairness === "next" || (processes === null && fairness !== "");
   const ofProcesses = (processes ?? []).flatMap((process) =>
-    process.fairness === "none" ? [] : [ofProcess(process, process.fairness, algorithm.procedures)],
+    process.fairness === "none" ? [] : [processFairness(process, process.fairness, algorithm.procedures)],
   );
   const conjuncts = [safety, ...(whole ? [text("WF_vars(Next)")] : []), ...ofProcesses];
   return conjuncts.length === 1 ? safety : bullets("/\\", conjuncts, noSpan);
 }
 
-/** Fairness of a process, and of the procedures that it may call. Labels with '-' are left out; those with '+' are strongly
- *  fair. */
-function ofProcess(process: Process, strength: "weak" | "strong", procedures: readonly Procedure[]): Block {
+/**
+ * Prints the fairness of a process and of the procedures that it may call. Labels with '-' are excluded; those with '+'
+ * are strongly fair.
+ */
+function processFairness(process: Process, strength: "weak" | "strong", procedures: readonly Procedure[]): Block {
   const { relation, id } = process;
   const text = (words: string): Block => word(words, noSpan);
   const inSet = relation === "\\in";
@@ -60,7 +65,7 @@ function ofProcess(process: Process, strength: "weak" | "strong", procedures: re
   return inSet ? spaced(text("\\A self \\in"), id, text(":"), body) : body;
 }
 
-/** The procedures that a process calls in its own text, and those that they call, and so on. */
+/** Returns the procedures that a process calls, directly or transitively. */
 function calledBy({ calls }: Process, procedures: readonly Procedure[]): readonly Procedure[] {
   const reached = new Set(calls);
   for (const name of reached)

@@ -6,17 +6,17 @@ import { Refusal } from "./reader.ts";
 import type { Step } from "./steps.ts";
 import type { Assignment, Statement } from "./tree.ts";
 
-/** What the statements of one process or procedure mean in TLA+. */
+/** The context for translating the statements of one process or procedure. */
 export interface StepContext {
   /** All variables, in the order of their declaration. */
   readonly variables: readonly string[];
-  /** Those that are functions of the process. */
+  /** The variables that are indexed by the process. */
   readonly local: ReadonlySet<string>;
   /** The process that takes the step, as an expression; null for an algorithm without processes. */
   readonly self: Block | null;
 }
 
-/** Variables that the step has assigned so far, so that what follows reads their primes. */
+/** The variables that the step has assigned so far. Later statements read them primed. */
 type Assigned = ReadonlySet<string>;
 
 interface Written {
@@ -24,8 +24,7 @@ interface Written {
   readonly assigned: Assigned;
 }
 
-/** The action of a step: a list of conjuncts.
- *  Throws a `Refusal` for a variable that is assigned twice (E154). */
+/** Prints the action of a step as a conjunction. Throws a `Refusal` if a variable is assigned twice (E154). */
 export function writeStep({ statements, span }: Step, context: StepContext): Block {
   const { conjuncts, assigned } = writeList(statements, new Set(), context);
   const rest = unchanged(context.variables.filter((name) => !assigned.has(name)));
@@ -48,7 +47,7 @@ function writeList(statements: readonly Statement[], before: Assigned, context: 
     assigned = after;
     return conjunct;
   });
-  // a procedure without variables that calls itself at its end assigns nothing but pc
+  // a tail-recursive call of a procedure without variables assigns nothing but pc
   return { conjuncts: conjuncts.filter((conjunct) => conjunct.length > 0), assigned };
 }
 
@@ -85,7 +84,7 @@ function write(statement: Statement, before: Assigned, context: StepContext): re
   }
 }
 
-/** Each branch leaves unchanged what others assign. */
+/** Prints an `if` or `either`. Each branch gets UNCHANGED for the variables that only other branches assign. */
 function writeBranches(
   statement: Extract<Statement, { kind: "if" | "either" }>,
   before: Assigned,
@@ -107,7 +106,7 @@ function writeBranches(
   return [below(spaced(sign("IF"), test), beside(sign("   "), arms)), assigned];
 }
 
-/** `x' = x`, `UNCHANGED name`, `UNCHANGED << a, b >>`, or nothing. */
+/** Prints `x' = x`, `UNCHANGED name`, `UNCHANGED << a, b >>`, or nothing. */
 function unchanged(names: readonly string[], span = noSpan): readonly Block[] {
   const [name] = names;
   if (names.length > 1)
@@ -116,7 +115,7 @@ function unchanged(names: readonly string[], span = noSpan): readonly Block[] {
   return [word(name.length > 5 ? `UNCHANGED ${name}` : `${name}' = ${name}`, span)];
 }
 
-/** Names with commas between them, in rows of about `width` columns. */
+/** Prints comma-separated names in rows of about `width` columns. */
 export function wrapped(names: readonly string[], width: number, span: Span | ((name: string) => Span)): Block {
   const rows: Block[][] = [[]];
   let used = 0;
@@ -132,8 +131,9 @@ export function wrapped(names: readonly string[], width: number, span: Span | ((
   return below(...rows.map((row) => spaced(...row)));
 }
 
-/** An expression of the algorithm as it reads in a step: variables with primes once they are assigned, and those of a
- *  process with its name. */
+/**
+ * Translates an expression within a step: assigned variables are primed, and process-local ones are indexed by `self`.
+ */
 export function inStep(expression: Block, assigned: Assigned, { local, self }: StepContext): Block {
   return rewrite(expression, (token, i) => {
     const own = token.kind === "own";
@@ -153,7 +153,7 @@ function indexed(index: Block, span: Span): Block {
   );
 }
 
-/** Assignments that happen at once: their right sides read the values from before all of them. */
+/** Prints simultaneous assignments, whose right sides all read the values from before them. */
 function writeAssignments(
   assignments: readonly Assignment[],
   before: Assigned,
@@ -176,7 +176,7 @@ export function sortedByName(assignments: readonly Assignment[]): readonly Assig
   return [...assignments].sort((a, b) => (name(a) < name(b) ? -1 : name(a) > name(b) ? 1 : 0));
 }
 
-/** `x' = e`, or `x' = [x EXCEPT ![i] = e, ![j] = f]`. */
+/** Prints `x' = e` or `x' = [x EXCEPT ![i] = e, ![j] = f]`. */
 function writeAssignment(parts: readonly Assignment[], before: Assigned, context: StepContext): Block {
   const { text: name, span } = parts[0].variable;
   const sign = (text: string): Block => word(text, span);
@@ -192,7 +192,7 @@ function writeAssignment(parts: readonly Assignment[], before: Assigned, context
   return spaced(sign(`${name}' = [${name} EXCEPT`), below(...updates));
 }
 
-/** The expression in parentheses if it has an operator outside of all brackets that may bind weaker than '='. */
+/** Parenthesizes an expression that has a top-level operator which may bind more weakly than '='. */
 export function inParentheses(expression: Block): Block {
   let depth = 0;
   const weak = expression.some(({ kind, text }) => {
@@ -206,7 +206,7 @@ export function inParentheses(expression: Block): Block {
   return weak ? beside(word("(", span), expression, word(")", span)) : expression;
 }
 
-/** Where the statement is, in the words of the translator; the message of an assertion has it. */
+/** Describes a statement's location as the standard translator does in the message of an assertion. */
 function placeOf({ at, calledAt }: Statement): string {
   const place = ({ row, column }: Token): string => `line ${row + 1}, column ${column + 1}`;
   return calledAt === null ? place(at) : `${place(at)} of macro called at ${place(calledAt)}`;

@@ -23,7 +23,7 @@ export const line = (indent = 0): Doc => ({ kind: "line", indent, width: 1 });
 /** A line that breaks every group around it. */
 export const hardLine = (indent = 0): Doc => ({ kind: "line", indent, width: Infinity });
 
-/** No text; `render` tells `note` its offset in the result. */
+/** Prints nothing; `render` calls `note` with its offset in the result. */
 export const mark = (note: (offset: number) => void): Doc => ({ kind: "mark", note, width: 0 });
 
 /** `flat` on one line if it fits; otherwise `broken`, with all of its own lines broken. */

@@ -18,14 +18,14 @@ export interface Piece {
 
 export const parenthesized = ({ doc }: Piece): Doc => concat("(", doc, ")");
 
-/** The piece where a `:`, `->` or `[]` follows that does not belong to it. */
+/** Returns the piece for use before a `:`, `->` or `[]`, which it must not absorb. */
 export const closed = (piece: Piece): Doc => (piece.isOpen === true ? parenthesized(piece) : piece.doc);
 
-/** The piece directly after `{` or `[`. */
+/** Returns the piece for use directly after `{` or `[`, where it must not look like a binding. */
 export const unlikeBinding = (piece: Piece): Piece =>
   piece.isLikeBinding === true ? { doc: parenthesized(piece) } : piece;
 
-/** The piece as the set of a binding, which in `{x \in S : P}` is parsed as an operand of `\in`. */
+/** Returns the piece for use as the set of a binding, which in `{x \in S : P}` is parsed as an operand of `\in`. */
 export const bindingSet = (piece: Piece): Doc =>
   (piece.operator?.low ?? 60) < 60 ? parenthesized(piece) : closed(piece);
 
@@ -53,7 +53,7 @@ function operand(piece: Piece, parent: OperatorSymbol, position: "first" | "midd
   const { operator, isOpen } = piece;
   const isChain = position === "first" && operator === parent && parent.fixity === "infix" && parent.leftAssociative;
   const isNested = parent.fixity === "prefix" && operator?.fixity === "prefix" && operator.low >= parent.low;
-  // as are `~a = b` and `1..n + 1`
+  // `~a = b` and `1..n + 1` parse correctly, but mislead readers
   const isMisleading = operator?.fixity === "infix" && (parent.fixity === "prefix" || parent.text === "..");
   const isTight =
     operator === undefined ||

@@ -15,7 +15,7 @@ import {
   valuesOf,
 } from "./flow.ts";
 
-/** The flows of the letters in the signature of an operator. */
+/** The flows of the type variables in an operator's signature. */
 export type Letters = { a?: Flow; b?: Flow };
 
 /** Operators whose result their signature does not determine. A constant without a value is an `Assert`. */

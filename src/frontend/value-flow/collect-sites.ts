@@ -23,7 +23,7 @@ export interface Comparison {
   readonly isAlternative: boolean;
 }
 
-/** Where a subformula stands. `alternative` is positive polarity under a disjunction; `operand` has no polarity. */
+/** The polarity of a subformula. "alternative" is positive polarity under a disjunction; "operand" has no polarity. */
 type Polarity = "positive" | "alternative" | "negative" | "operand";
 
 export interface Context {

@@ -3,7 +3,7 @@ import { anyValue, type Atom, type Fields, type Flow, isString, noValue } from "
 
 const maxListed = 8;
 
-/** The values of a flow in words, such as `"idle", "busy" or an integer`. Those in `first` are always listed. */
+/** Describes the values of a flow, as in `"idle", "busy" or an integer`. Those in `first` are always listed. */
 export function describeFlow(flow: Flow, first: readonly Atom[] = []): string {
   const atoms = [...new Set([...first, ...[...flow.atoms].sort()])].map(describeAtom);
   const all = [...atoms, ...composites(flow, describeRecord)];

@@ -36,7 +36,7 @@ export function missingStrings(
   return missing.flatMap(([, tests]) => diagnose(interpreter, tests, uses, sources));
 }
 
-/** `tests` are those of one quoted string. */
+/** Returns the warning, if any, for one quoted string; `tests` are all its comparisons. */
 function diagnose(
   interpreter: Interpreter,
   tests: readonly TestedString[],
@@ -77,8 +77,10 @@ function isOneEditFrom(a: string, b: string): boolean {
   return Math.max(x.length, y.length) >= 3 && stem(x) !== stem(y) && editDistance(x, y) === 1;
 }
 
-/** Tells pairs such as "ack" and "nack" from typos: the spec also uses the tested string as a value, and quotes the
- *  other more than once. */
+/**
+ * Distinguishes pairs such as "ack" and "nack" from typos: the spec also uses the tested string as a value, and quotes
+ * the other one more than once.
+ */
 function areBothInUse(text: readonly StringUse[], other: readonly StringUse[], tested: Span): boolean {
   return text.some(({ role, span }) => role !== "test" && keyOf(span) !== keyOf(tested)) && other.length > 1;
 }

@@ -3,7 +3,7 @@ import type { Obligation, ObligationKind, ObligationResult } from "../../eval/ve
 import { absurd } from "../../base/invariant.ts";
 import { restrictionText } from "../../eval/verdict/restriction.ts";
 import { temporalOf, type Verdict } from "../../eval/verdict/verdict.ts";
-import { isOfFirstSteps } from "../../frontend/model/first-steps.ts";
+import { isFirstStepsRestriction } from "../../frontend/model/first-steps.ts";
 
 /** The part of one engine's answer that results are read from. Stored answers of every release have it. */
 export type Evidence = Pick<Checked, "verdict" | "others" | "details"> & Partial<Pick<Checked, "command">>;
@@ -95,7 +95,7 @@ function isPastAssumptions(verdict: Verdict): boolean {
 
 function claimOf(claim: Claim): ObligationResult {
   const within = [
-    ...(claim.within ?? []).filter((one) => !isOfFirstSteps(one)).map((one) => restrictionText([one])),
+    ...(claim.within ?? []).filter((one) => !isFirstStepsRestriction(one)).map((one) => restrictionText([one])),
     ...(claim.kind === "holds" && claim.except !== undefined ? ["the generated values"] : []),
     ...(claim.kind !== "proved" && claim.sampled !== undefined ? ["the visited states"] : []),
   ];

@@ -1,6 +1,6 @@
 import { nodeKind, not, type Term, type TermTable } from "./term-table.ts";
 
-/** Terms of which one is true wherever `t` is, as far as `t` is a disjunction; else `t` alone. */
+/** Flattens nested disjunctions into their distinct disjuncts. Returns `[t]` if `t` is not a disjunction. */
 export function disjuncts(table: TermTable, t: Term): readonly Term[] {
   const found = new Set<Term>();
   const seen = new Set<Term>();
