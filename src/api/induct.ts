@@ -36,7 +36,7 @@ import { begin, type Run } from "../portfolio/run/options.ts";
 import { provedSizes } from "../portfolio/proof/proved-sizes.ts";
 import { refused } from "../portfolio/run/refused.ts";
 import { theoremOf } from "../portfolio/proof/theorem-of.ts";
-import { solversFor } from "../portfolio/run/workers.ts";
+import { solversFor, workersFor } from "../portfolio/run/workers.ts";
 import type { OptionsOf } from "./options.ts";
 
 export interface InductOptions
@@ -196,6 +196,7 @@ async function decide(
           solver,
           encoding,
           workers: solversFor(options.workers),
+          firstOrderWorkers: workersFor(options.workers),
           secondsAlone: options.workers === undefined ? tuning.secondsAlone : 0,
         },
         run.reporter,

@@ -404,8 +404,10 @@ export const tuning = {
     searchSize: 2,
     /** Sampled steps that the first-order encoding must admit: each is a satisfiable quantified query. */
     admittedSteps: 3,
-    /** A first-order obligation that assumes only the types and its own conjunct: most are easy, or need more. */
-    ownQuery: 0.3,
+    /** The first attempts at a first-order obligation: most are easy, or need more lemmas. */
+    shortQuery: 0.3,
+    /** Between two partial results of a first-order proof. */
+    progress: 1,
     /** The last attempt at a first-order obligation of `induct`. Quorum arguments take a few million steps of Z3. */
     longQuery: 20,
     /** The search for larger counterexamples before those attempts. It is completed after them. */

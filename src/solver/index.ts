@@ -4,6 +4,7 @@ export type { Answer, CheckLimits, Solver } from "./solver.ts";
 export { createSolver, type SolverOptions } from "./create.ts";
 export { isProgram, isSolverName, type SolverName, solverNames } from "./names.ts";
 export { quantifiedSolver } from "./quantified.node.ts";
+export { QuantifiedPool } from "./quantified-pool.ts";
 export type { QuantifiedSolver } from "./quantified.ts";
 export { z3Solver } from "./threads.node.ts";
 export { satSolver } from "./sat-solver.ts";

@@ -44,6 +44,12 @@ export async function quantifiedSolver(signal: AbortSignal, options: Z3Options =
   return {
     refutes: async (lines, maxSeconds = tuning.z3.quantifiedQuery) =>
       (await solve([...lines, "(check-sat)"], twoSlices, maxSeconds)) === "unsat",
+    async unsatCore(lines, assumed, maxSeconds) {
+      const check = [`(check-sat-assuming (${assumed.join(" ")}))`, "(get-unsat-core)"];
+      const answer = await solve(["(set-option :produce-unsat-cores true)", ...lines, ...check], twoSlices, maxSeconds);
+      const core = /^unsat\s+\(([^()]*)\)$/.exec(answer)?.[1].split(/\s+/);
+      return core === undefined ? null : assumed.filter((name) => core.includes(name));
+    },
     async solveHorn(lines, maxSeconds) {
       const answer = await solve([...lines, "(check-sat)", "(get-model)"], new Slices(), maxSeconds);
       return answer.startsWith("sat") ? answer.slice("sat".length) : null;

@@ -277,6 +277,7 @@ function obligationsJson({ candidate, obligations }: Induction): readonly unknow
       answer: o.answer,
       status: statusOf(o),
       ...(o.size === undefined ? {} : { size: o.size }),
+      ...(o.support === undefined ? {} : { support: o.support }),
       seconds: Math.round(o.seconds * 1000) / 1000,
       counterexamples: o.counterexamples.length,
       reason: o.reason,

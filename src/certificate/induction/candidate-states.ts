@@ -111,16 +111,19 @@ export function untypedVariables(program: Program, candidate: NamedExpr): Progra
   return program.variables.filter((v) => !typed.has(v.id));
 }
 
-/** Returns the conjuncts of a candidate: those that can assign a variable, in the order in which they do, and the others. */
+/** Returns the conjuncts of a candidate: those that can assign a variable, in the order in which they do, and the others.
+ *  `written` is the expression that `splitConjuncts` has for it. */
 export function assignmentsAndTests(
   program: Program,
   candidate: NamedExpr,
-): { readonly assignments: readonly Expr[]; readonly tests: readonly Expr[] } {
+): Readonly<Record<"assignments" | "tests", readonly { readonly written: Expr; readonly expr: Expr }[]>> {
   const conjuncts = classified(program, candidate);
-  const found = conjuncts.flatMap((c) => c.assignment ?? []);
+  const found = conjuncts.flatMap((c) => (c.assignment === null ? [] : [{ ...c.assignment, written: c.expr }]));
   return {
-    assignments: found.toSorted((a, b) => Number(b.constant) - Number(a.constant)).map(({ expr }) => expr),
-    tests: conjuncts.filter((c) => c.assignment === null).map((c) => withGreatestWitness(program, c.expr)),
+    assignments: found.toSorted((a, b) => Number(b.constant) - Number(a.constant)),
+    tests: conjuncts
+      .filter((c) => c.assignment === null)
+      .map((c) => ({ written: c.expr, expr: withGreatestWitness(program, c.expr) })),
   };
 }
 
@@ -130,7 +133,8 @@ interface AssignmentConjunct {
   readonly constant: boolean; // the right side mentions no variable
 }
 
-/** The conjuncts, each with its assignment. A quantified one assigns only a variable that nothing else does. */
+/** The conjuncts, each with its assignment. A quantified one assigns only a variable that nothing else does, and one that
+ *  reads variables, such as `chosen \subseteq proposed`, only a variable without a constant type. */
 function classified(
   program: Program,
   candidate: NamedExpr,
@@ -140,7 +144,10 @@ function classified(
     assignment: assignmentOf(program, expr),
   }));
   const assigned = new Set(conjuncts.map((c) => c.assignment?.variable));
+  const typed = new Set(conjuncts.flatMap((c) => (c.assignment?.constant === true ? [c.assignment.variable] : [])));
   return conjuncts.map((conjunct) => {
+    if (conjunct.assignment?.constant === false && typed.has(conjunct.assignment.variable))
+      return { ...conjunct, assignment: null };
     const assignment = quantifiedAssignment(program, conjunct.expr);
     if (assignment === null || assigned.has(assignment.variable)) return conjunct;
     assigned.add(assignment.variable);

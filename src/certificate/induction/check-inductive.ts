@@ -48,6 +48,8 @@ export interface InductOptions {
   readonly isProving?: boolean;
   /** Threads that answer obligations, beside the one that writes them; absent: 1. */
   readonly workers?: number;
+  /** The same for first-order obligations; absent: 1. */
+  readonly firstOrderWorkers?: number;
   /** For so many work seconds one thread works alone; absent: 0. */
   readonly secondsAlone?: number;
   /** Decides these obligations only; absent: all. */

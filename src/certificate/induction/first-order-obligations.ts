@@ -1,37 +1,68 @@
 import { invariant } from "../../base/invariant.ts";
 import { call, literal } from "../../core/ir/build.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
-import type { Expr, NamedExpr, Problem } from "../../core/ir/ir.ts";
+import type { Expr, NamedExpr, Problem, Program, VariableId } from "../../core/ir/ir.ts";
+import { mentionedVariables } from "../../core/ir/mentioned-variables.ts";
 import { splitNext } from "../../core/ir/split-next.ts";
 import { noSpan as span } from "../../base/span.ts";
 import type { Value } from "../../core/value/index.ts";
 import type { Evaluator } from "../../eval/explicit/index.ts";
 import { NotLifted } from "../../eval/first-order/lifted.ts";
-import { type Claimed, SizeQuestions } from "../../eval/first-order/size-questions.ts";
+import { type Claimed, type Known, SizeQuestions } from "../../eval/first-order/size-questions.ts";
 import { splitConjuncts } from "../../eval/problem/split-conjuncts.ts";
-import { stopwatch, tuning } from "../../runtime/index.ts";
+import { tuning } from "../../runtime/index.ts";
 import { coveringPaths, Disagreement, pathsIn } from "../cross-check/index.ts";
 import { assignmentsAndTests, assumedBy, untypedVariables } from "./candidate-states.ts";
 import type { InductOptions } from "./check-inductive.ts";
 import { withGreatestWitness } from "./greatest-witness.ts";
-import { describe, noDeadlock, type Obligation, type Question } from "./obligation.ts";
+import { nextIsEvaluable, noDeadlock, type Question } from "./obligation.ts";
+import { readsOnlyState } from "./reads-only-state.ts";
 
-/** Obligations that one first-order query can prove together. */
-export interface ObligationGroup {
-  readonly section: "initiation" | "deadlock" | "steps";
-  readonly obligations: readonly { readonly question: Question; readonly claim: Claimed }[];
-  /** Whether all the claims are proved. Throws `NotLifted`. */
-  proves(claims: readonly Claimed[], attempt: Attempt): Promise<boolean>;
+/** A conjunct of the candidate that a query may assume or omit. */
+export interface Lemma extends NamedExpr {
+  readonly variables: readonly VariableId[];
 }
 
-/** "own" assumes only the types and the claims, and gives up early; "long" has a larger budget than "usual". */
-export type Attempt = "own" | "usual" | "long";
+/** The part of the candidate that can be encoded. Omitting the rest only weakens the hypothesis. */
+export interface Hypothesis {
+  /** Every query assumes them. */
+  readonly types: readonly Expr[];
+  readonly lemmas: readonly Lemma[];
+}
+
+/** A first-order obligation. */
+export interface Goal {
+  readonly question: Question;
+  /** The predicate to prove; null where the goal is about the action alone. */
+  readonly claim: Expr | null;
+  /** The action whose steps it is about, if any. */
+  readonly action: NamedExpr | null;
+  /** Whether it follows from the types and these lemmas, each under its selector if it has one. Throws `NotLifted`. */
+  proves(queries: SizeQuestions, assumed: Assumed): Promise<boolean>;
+}
+
+/** The hypothesis of one query. */
+export interface Assumed extends Hypothesis {
+  readonly selectors: readonly string[] | null;
+}
+
+/** Goals that one query can prove together. */
+export interface ObligationGroup {
+  readonly section: "initiation" | "deadlock" | "steps";
+  /** That the action can be evaluated. The other goals count only if this one is proved. */
+  readonly evaluable: Goal | null;
+  readonly goals: readonly Goal[];
+  /** Proves `evaluable` and all `goals`. */
+  readonly together: Goal["proves"];
+}
 
 /** The obligations of an induction of length 1. The sections are independent proofs, and `steps` includes safety. */
 export interface FirstOrderObligations {
   readonly groups: readonly ObligationGroup[];
+  /** Throws `NotLifted` if the types cannot be encoded. */
+  hypothesis(): Promise<Hypothesis>;
   /** Throws `Disagreement` if the encoding proves that a sampled step is impossible. */
-  crossCheck(): Promise<void>;
+  crossCheck(queries: SizeQuestions): Promise<void>;
 }
 
 const truth = literal(true);
@@ -40,7 +71,11 @@ const and = (items: readonly Expr[]): Expr => ({ kind: "and", items, span });
 /** Under an implication, a disjunction is not split into branches. */
 const asTest = (e: Expr): Expr => call("=>", truth, e);
 
-type Hypothesis = ReturnType<typeof assignmentsAndTests>;
+function knownOf({ types, lemmas, selectors }: Assumed, more: readonly Expr[] = []): Known {
+  if (selectors === null) return and([...types, ...lemmas.map(({ expr }) => asTest(expr)), ...more]);
+  const selected = new Map(lemmas.map(({ expr }, i) => [selectors[i], expr]));
+  return { kind: "selected", always: and([...types, ...more]), selected };
+}
 
 /** Lists the obligations without running a query. The preconditions are those of `holdForAll`, but a CONSTRAINT is
  *  assumed, and an ACTION_CONSTRAINT is only evaluated. */
@@ -48,29 +83,12 @@ export function firstOrderObligations(
   problem: Problem,
   options: InductOptions,
   evaluator: Evaluator,
-  queries: Readonly<Record<Attempt, SizeQuestions>>,
 ): FirstOrderObligations {
   const { program, next } = problem;
   const { candidate, safety, complete } = options;
   invariant(next !== null, "there is a next-state relation");
-  let encodable: Promise<Hypothesis> | undefined;
-  const known = async (claims: readonly Claimed[] = [], attempt: Attempt = "usual"): Promise<Expr> => {
-    encodable ??= hypothesis(problem, evaluator, assumedBy(options));
-    const { assignments, tests } = await encodable;
-    const used = tests.filter((test) => attempt !== "own" || claims.some(({ expr }) => expr === test));
-    return and([...assignments, ...used.map(asTest)]);
-  };
   const constraints = checksOf(problem, "restriction", "state");
-  const expanded = async (claims?: readonly Claimed[], attempt?: Attempt): Promise<Expr> =>
-    and([await known(claims, attempt), ...constraints.map((c) => asTest(c.expr))]);
-  const evaluable = (c: NamedExpr): NamedExpr => ({
-    ...c,
-    name: `${c.name} can be evaluated`,
-    expr: call("=>", c.expr, truth),
-  });
-  const listed = (kind: Question["kind"], claims: readonly NamedExpr[], action: string | null, primed = false) =>
-    claims.map((conjunct) => ({ question: { kind, conjunct, action, steps: 0 }, claim: { ...conjunct, primed } }));
-  const joined = (claims: readonly Claimed[]): NamedExpr => ({ ...candidate, expr: and(claims.map((c) => c.expr)) });
+  const within = constraints.map((c) => asTest(c.expr));
   const conjuncts = splitConjuncts(program, candidate).map((c) => ({
     ...c,
     expr: withGreatestWitness(program, c.expr),
@@ -79,89 +97,110 @@ export function firstOrderObligations(
     ...checksOf(problem, "restriction", "step").map(evaluable),
     ...(complete ? checksOf(problem, "required", "step") : []),
   ];
-  const initiation: ObligationGroup = {
-    section: "initiation",
-    obligations: listed("initiation", conjuncts, null),
-    proves: (claims, attempt) => queries[attempt].holdsAtFirst(joined(claims)),
-  };
-  const deadlock: ObligationGroup = {
-    section: "deadlock",
-    obligations: listed("safety", [{ ...candidate, name: noDeadlock }], null),
-    proves: async (_, attempt) => queries[attempt].hasSuccessor(await expanded()),
-  };
-  const implied = [...safety.map((p) => splitConjuncts(program, p)), ...constraints.map((c) => [evaluable(c)])].map(
-    (parts): ObligationGroup => ({
-      section: "steps",
-      obligations: listed("safety", parts, null),
-      proves: async (claims, attempt) => queries[attempt].follows(await known(claims, attempt), joined(claims)),
-    }),
-  );
-  const actions = splitNext(program, next).map(
-    ({ name, expr }): ObligationGroup => ({
-      section: "steps",
-      obligations: [...listed("consecution", conjuncts, name, true), ...listed("safety", ofSteps, name)],
-      proves: async (claims, attempt) => queries[attempt].holdsAfter(await expanded(claims, attempt), expr, claims),
-    }),
-  );
+  const successor = [{ ...candidate, name: noDeadlock, expr: { kind: "enabled", body: next, span } } as const];
+  const groups = [
+    stateGroup("initiation", conjuncts, (queries, _, claim) => queries.holdsAtFirst(claim)),
+    ...(complete && problem.checkDeadlock
+      ? [stateGroup("deadlock", successor, (queries, assumed) => queries.hasSuccessor(knownOf(assumed, within)))]
+      : []),
+    ...[...safety.map((p) => splitConjuncts(program, p)), ...constraints.map((c) => [evaluable(c)])].map((parts) =>
+      stateGroup("steps", parts, (queries, assumed, claim) => queries.follows(knownOf(assumed), claim)),
+    ),
+    ...splitNext(program, next).map((action) => actionGroup(program, action, conjuncts, ofSteps, within)),
+  ];
+  let encodable: Promise<Hypothesis> | undefined;
+  const hypothesis = (): Promise<Hypothesis> => (encodable ??= hypothesisOf(problem, options, evaluator));
   return {
-    groups: [initiation, ...(complete && problem.checkDeadlock ? [deadlock] : []), ...implied, ...actions],
-    crossCheck: () =>
+    groups,
+    hypothesis,
+    crossCheck: (queries) =>
       crossCheck(problem, options, async (from, claim) =>
-        queries.usual.holdsAfter(and([await expanded(), from]), next, [claim]),
+        queries.holdsAfter(knownOf({ ...(await hypothesis()), selectors: null }, [...within, from]), next, [claim]),
       ),
   };
 }
 
-/** Yields each obligation of the group, as `holds` or `unknown`. They are tried together first, then one by one. */
-export async function* proveGroup(group: ObligationGroup, options: InductOptions): AsyncGenerator<Obligation> {
-  const { obligations } = group;
-  const together = await proveTogether(group, obligations, ["usual"], options);
-  const isDecided = together.answer === "holds" || obligations.length === 1;
-  const attempts: readonly Attempt[] = group.section === "steps" ? ["own", "usual"] : ["usual"];
-  for (const one of obligations)
-    yield { ...one.question, ...(isDecided ? together : await proveTogether(group, [one], attempts, options)) };
+const evaluable = (c: NamedExpr): NamedExpr => ({
+  ...c,
+  name: `${c.name} can be evaluated`,
+  expr: call("=>", c.expr, truth),
+});
+
+function stateGroup(
+  section: ObligationGroup["section"],
+  claims: readonly NamedExpr[],
+  proves: (queries: SizeQuestions, assumed: Assumed, claim: NamedExpr) => Promise<boolean>,
+): ObligationGroup {
+  const kind = section === "initiation" ? "initiation" : "safety";
+  const goals = claims.map(
+    (conjunct): Goal => ({
+      question: { kind, conjunct, action: null, steps: 0 },
+      claim: conjunct.expr,
+      action: null,
+      proves: (queries, assumed) => proves(queries, assumed, conjunct),
+    }),
+  );
+  const all = { ...claims[0], expr: and(claims.map((c) => c.expr)) };
+  return { section, evaluable: null, goals, together: (queries, assumed) => proves(queries, assumed, all) };
 }
 
-/** Returns the common result of some obligations of the group, by the first attempt that proves them. */
-export async function proveTogether(
-  group: ObligationGroup,
-  asked: ObligationGroup["obligations"],
-  attempts: readonly Attempt[],
-  { budget, candidate }: InductOptions,
-): Promise<Omit<Obligation, keyof Question>> {
-  const elapsed = stopwatch();
-  const claims = asked.map(({ claim }) => claim);
-  let reason = `Z3 did not prove ${describe(asked[0].question, candidate.name)}`;
-  try {
-    for (const attempt of attempts)
-      if (budget.spent() === null && (await group.proves(claims, attempt)))
-        return { answer: "holds", seconds: elapsed() / asked.length, counterexamples: [], reason: null };
-  } catch (error) {
-    if (!(error instanceof NotLifted)) throw error;
-    reason = error.message;
-  }
-  return { answer: "unknown", seconds: elapsed(), counterexamples: [], reason: budget.spent() ?? reason };
+function actionGroup(
+  program: Program,
+  action: NamedExpr,
+  conjuncts: readonly NamedExpr[],
+  ofSteps: readonly NamedExpr[],
+  within: readonly Expr[],
+): ObligationGroup {
+  const claims: readonly Claimed[] = [
+    ...conjuncts.map((c) => ({ ...c, primed: true, ...frameOf(program, c.expr) })),
+    ...ofSteps.map((c) => ({ ...c, primed: false })),
+  ];
+  const proves =
+    (some: readonly Claimed[], orFails: boolean): Goal["proves"] =>
+    (queries, assumed) =>
+      queries.holdsAfter(knownOf(assumed, within), action.expr, some, orFails);
+  const goals = claims.map((claim): Goal => {
+    const { name, expr, span: at, primed } = claim;
+    const conjunct = { name, expr, span: at };
+    const question = { kind: primed ? "consecution" : "safety", conjunct, action: action.name, steps: 0 } as const;
+    return { question, claim: expr, action, proves: proves([claim], false) };
+  });
+  const question = { kind: "safety", conjunct: { ...action, name: nextIsEvaluable }, action: null, steps: 0 } as const;
+  const evaluated = { question, claim: null, action, proves: proves([], true) };
+  return { section: "steps", evaluable: evaluated, goals, together: proves(claims, true) };
 }
 
-/** Returns the conjuncts that can be encoded, assignments first. Omitting the others only weakens the hypothesis. */
-async function hypothesis(problem: Problem, evaluator: Evaluator, assumed: NamedExpr): Promise<Hypothesis> {
-  const { assignments, tests } = assignmentsAndTests(problem.program, assumed);
+/** A conjunct of the candidate holds before the step, and is a function of its variables if it reads nothing else. */
+const frameOf = (program: Program, e: Expr): Pick<Claimed, "frame"> =>
+  readsOnlyState(program, e) ? { frame: [...mentionedVariables(program, e)] } : {};
+
+async function hypothesisOf(problem: Problem, options: InductOptions, evaluator: Evaluator): Promise<Hypothesis> {
+  const { program } = problem;
+  const assumed = assumedBy(options);
+  const { assignments, tests } = assignmentsAndTests(program, assumed);
   const dryRun = new SizeQuestions(problem, "arithmetic", evaluator, () => Promise.resolve(true));
-  const kept: Expr[] = [];
-  for (const e of [...assignments, ...tests]) {
-    const formula = assignments.includes(e) ? e : asTest(e);
+  const types: Expr[] = [];
+  const isEncodable = async (e: Expr): Promise<boolean> => {
     try {
-      await dryRun.follows(and([...kept.filter((k) => assignments.includes(k)), formula]), { ...assumed, expr: truth });
-      kept.push(e);
+      await dryRun.follows(and([...types, e]), { ...assumed, expr: truth });
+      return true;
     } catch (error) {
-      const isNeeded = untypedVariables(problem.program, { ...assumed, expr: and([truth, ...kept]) }).length > 0;
+      const isNeeded = untypedVariables(program, { ...assumed, expr: and([truth, ...types]) }).length > 0;
       if (!(error instanceof NotLifted) || isNeeded) throw error;
+      return false;
     }
-  }
-  return {
-    assignments: kept.filter((e) => assignments.includes(e)),
-    tests: kept.filter((e) => !assignments.includes(e)),
   };
+  for (const { expr } of assignments) if (await isEncodable(expr)) types.push(expr);
+  const conjuncts = splitConjuncts(program, options.candidate);
+  const lemmas: Lemma[] = [];
+  const ofConstants: Expr[] = [];
+  for (const { written, expr } of tests) {
+    if (!(await isEncodable(asTest(expr)))) continue;
+    const conjunct = conjuncts.find((c) => c.expr === written);
+    if (conjunct === undefined) ofConstants.push(asTest(expr));
+    else lemmas.push({ ...conjunct, expr, variables: [...mentionedVariables(program, expr)] });
+  }
+  return { types: [...types, ...ofConstants], lemmas };
 }
 
 async function crossCheck(

@@ -1,6 +1,16 @@
 import type { Parts } from "./check-inductive.ts";
 import type { ObligationGroup } from "./first-order-obligations.ts";
-import { infiniteSet, isOpen, isSpent, keyOf, noDeadlock, type Obligation, undecided } from "./obligation.ts";
+import {
+  infiniteSet,
+  isOpen,
+  isSpent,
+  jointSupport,
+  keyOf,
+  nextIsEvaluable,
+  noDeadlock,
+  type Obligation,
+  undecided,
+} from "./obligation.ts";
 
 /** The first-order obligations of each section that was tried. The reason is null for one that was not tried. */
 export type FirstOrderResults = { readonly [S in ObligationGroup["section"]]?: readonly Obligation[] };
@@ -42,10 +52,12 @@ function joinSection(
 ): readonly Obligation[] {
   if (results === undefined) return listed;
   const hasProgress = results.some((o) => o.answer === "holds");
+  // an open one shows in the obligations of its action
+  const isWorthARow = (o: Obligation): boolean => o.conjunct.name !== nextIsEvaluable || (o.support?.length ?? 0) > 0;
   const shown = hasProgress ? listed.filter((o) => o.isPlaceholder !== true) : listed;
   const entered = shown.map((o) => (isOpen(o) ? enter(o, results) : o));
   const keys = new Set(shown.map(keyOf));
-  const missing = isPartial && hasProgress ? results.filter((o) => !keys.has(keyOf(o))) : [];
+  const missing = isPartial && hasProgress ? results.filter((o) => !keys.has(keyOf(o)) && isWorthARow(o)) : [];
   const joined = [...entered, ...missing];
   const obstacle = results.find((o) => o.answer !== "holds");
   if (obstacle === undefined || joined.some(isOpen) || !(isPartial || listed.some(isOpen))) return joined;
@@ -59,7 +71,7 @@ function enter(o: Obligation, results: readonly Obligation[]): Obligation {
   const seconds = own.reduce((sum, result) => sum + result.seconds, o.seconds);
   if (isProved(needed)) {
     const { size, ...rest } = o;
-    return { ...rest, answer: "holds", seconds, reason: null };
+    return { ...rest, answer: "holds", seconds, reason: null, support: jointSupport(needed) };
   }
   const reason = needed.find((result) => result.reason !== null)?.reason ?? null;
   if (reason === null || isSpent(reason)) return { ...o, seconds, reason: reason ?? o.reason };

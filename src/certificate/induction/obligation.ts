@@ -18,6 +18,9 @@ export interface Obligation {
   readonly reason: string | null; // of "unknown"
   /** Of "unknown": it holds for sets and sequences of up to so many elements. */
   readonly size?: number | undefined;
+  /** Of a proved or bounded one: the conjuncts of the candidate that its proof assumes besides the types, by name. A step
+   *  may also assume the conjunct that it preserves. It need not be minimal. Absent: not known. */
+  readonly support?: readonly string[] | undefined;
   /** It stands for all the obligations of its kind that could not be encoded. */
   readonly isPlaceholder?: true;
 }
@@ -64,6 +67,17 @@ export function firstOpen(obligations: readonly Obligation[]): Obligation | unde
 /** Returns a key that is equal for obligations with the same description. */
 export const keyOf = (o: Question): string => JSON.stringify([o.kind, o.conjunct.name, o.action, o.steps]);
 
+/** Returns the `support` of an obligation whose proof assumes these conjuncts. */
+export function supportOf({ kind, conjunct }: Question, assumed: readonly NamedExpr[]): readonly string[] {
+  return assumed.map(({ name }) => name).filter((name) => kind !== "consecution" || name !== conjunct.name);
+}
+
+/** Returns the support of a conjunction of obligations; undefined if that of one is not known. */
+export function jointSupport(obligations: readonly Pick<Obligation, "support">[]): readonly string[] | undefined {
+  if (obligations.some((o) => o.support === undefined)) return undefined;
+  return [...new Set(obligations.flatMap((o) => o.support ?? []))];
+}
+
 /** Returns the status that the report shows: "bounded" is proved up to `size`. */
 export function statusOf({ answer, size }: Obligation): "proved" | "bounded" | "failed" | "undecided" {
   if (answer !== "unknown") return answer === "holds" ? "proved" : "failed";
@@ -72,6 +86,9 @@ export function statusOf({ answer, size }: Obligation): "proved" | "bounded" | "
 
 /** The name of the obligation that excludes deadlock. */
 export const noDeadlock = "there is a successor";
+
+/** The name of the obligation that excludes an evaluation error in a step. */
+export const nextIsEvaluable = "Next can be evaluated";
 
 /** `text` of an obligation for people. */
 export function describe(o: Question, invariantName: string): string {

@@ -1,18 +1,18 @@
 import type { Problem } from "../../core/ir/ir.ts";
 import { createEvaluator } from "../../eval/explicit/index.ts";
 import { NotLifted } from "../../eval/first-order/lifted.ts";
-import { SizeQuestions } from "../../eval/first-order/size-questions.ts";
 import { mentionsWideSet } from "../../eval/first-order/unenumerated.ts";
 import { type Budget, tuning } from "../../runtime/index.ts";
-import { quantifiedSolver } from "../../solver/index.ts";
+import { QuantifiedPool } from "../../solver/index.ts";
 import { assumedBy, untypedVariables } from "./candidate-states.ts";
 import type { InductOptions, Part, Parts } from "./check-inductive.ts";
-import { firstOrderObligations, type ObligationGroup, proveGroup, proveTogether } from "./first-order-obligations.ts";
-import { type FirstOrderResults, joinProofs, needsSteps } from "./join-proofs.ts";
-import { isOpen, keyOf, noDeadlock, type Obligation, undecided } from "./obligation.ts";
+import { firstOrderObligations, type ObligationGroup } from "./first-order-obligations.ts";
+import { GoalProver } from "./goal-prover.ts";
+import { joinProofs, needsSteps } from "./join-proofs.ts";
+import { isOpen, keyOf, noDeadlock, type Obligation } from "./obligation.ts";
 
 /** Returns the obligations of the parts, with those that are undecided, or decided only up to a size, proved in
- *  first-order logic with arithmetic. At the first one without such a proof, `partsWith` looks for larger
+ *  first-order logic with arithmetic. Where such a proof is not found soon, `partsWith` looks for larger
  *  counterexamples. The proof has its own list of obligations, because a truncated part omits the actions and errors that
  *  need larger values. */
 export async function decideUnbounded(
@@ -46,35 +46,25 @@ export async function decideUnbounded(
   if (isRefuted()) await enlarge();
   if (isRefuted()) return listed();
   if (isOver()) return listed().map((o) => (isOpen(o) ? { ...o, reason: budget.spent() } : o));
-  const solver = await quantifiedSolver(budget.signal);
+  const pool = new QuantifiedPool(budget.signal, options.firstOrderWorkers ?? 1, options.secondsAlone ?? 0);
   try {
-    const within = (seconds?: number): SizeQuestions =>
-      new SizeQuestions(problem, "arithmetic", evaluator, (lines) => solver.refutes(lines, seconds), isOver);
-    const { ownQuery, longQuery, earlySearch } = tuning.integerProofs;
-    const queries = { own: within(ownQuery), usual: within(), long: within(longQuery) };
-    const proof = firstOrderObligations(problem, options, evaluator, queries);
+    const proof = firstOrderObligations(problem, options, evaluator);
     const groups = proof.groups.filter(({ section }) => isNeeded(section, parts, length));
-    const found = new Map<ObligationGroup, Obligation[]>(groups.map((group) => [group, []]));
-    const joined = (): readonly Obligation[] => joinProofs(parts, resultsOf(found, budget.spent()), length);
-    let isComplete = true;
-    for (const [group, results] of found) {
-      if (!isOver()) onDecided?.(joined());
-      for await (const result of proveGroup(group, options)) {
-        results.push(result);
-        if (result.answer === "holds" || !isComplete) continue;
-        isComplete = false;
-        await enlarge(options.triesAll === true ? earlySearch : undefined);
-        if (isRefuted() || options.triesAll !== true) return joined();
-      }
+    const prover = new GoalProver({ problem, options, evaluator, pool, proof, groups });
+    const joined = (): readonly Obligation[] => joinProofs(parts, prover.results(), length);
+    if (options.triesAll === true) {
+      const onProgress = (): void => onDecided?.(joined());
+      await prover.round("short", onProgress);
+      if (!prover.isComplete()) await enlarge(tuning.integerProofs.earlySearch);
+      if (isRefuted()) return joined();
+      await prover.round("usual", onProgress);
+      await prover.round("long", onProgress);
+    } else if (!(await prover.untilFailure())) {
+      await enlarge();
+      return joined();
     }
-    for (const [group, results] of found)
-      for (const [i, result] of results.entries()) {
-        if (result.answer === "holds" || isOver()) continue;
-        onDecided?.(joined());
-        results[i] = { ...result, ...(await proveTogether(group, [group.obligations[i]], ["long"], options)) };
-      }
-    const steps = [...found].flatMap(([{ section }, results]) => (section === "steps" ? results : []));
-    if (steps.length > 0 && steps.every((o) => o.answer === "holds")) await proof.crossCheck();
+    const { steps = [] } = prover.results();
+    if (steps.length > 0 && steps.every((o) => o.answer === "holds")) await prover.crossCheck();
     else await enlarge();
     return joined();
   } catch (error) {
@@ -83,7 +73,7 @@ export async function decideUnbounded(
     const reason = budget.spent() ?? error.message;
     return listed().map((o) => (isOpen(o) ? { ...o, reason } : o));
   } finally {
-    solver.dispose();
+    pool.dispose();
   }
 }
 
@@ -92,19 +82,6 @@ function isNeeded(section: ObligationGroup["section"], parts: Parts, length: num
   if (section === "initiation") return first.length > 0;
   if (section === "deadlock" || parts.some((part) => part.isTruncated)) return true;
   return others.flat().some((o) => o.conjunct.name !== noDeadlock) || (first.length > 0 && needsSteps(parts, length));
-}
-
-/** Completes the results by the obligations that have not been tried. */
-function resultsOf(
-  found: ReadonlyMap<ObligationGroup, readonly Obligation[]>,
-  reason: string | null,
-): FirstOrderResults {
-  const results: { -readonly [S in keyof FirstOrderResults]: Obligation[] } = {};
-  for (const [{ section, obligations }, tried] of found) {
-    const rest = obligations.slice(tried.length).map(({ question }) => ({ ...question, ...undecided, reason }));
-    results[section] = [...(results[section] ?? []), ...tried, ...rest];
-  }
-  return results;
 }
 
 /** Returns the larger part, but keeps what only the smaller one has decided. */

@@ -62,7 +62,7 @@ export async function inductivePart(
 /** Returns the conjuncts that assign a variable; all of them if another one may bound a sequence or assign the rest. */
 function typesAmong(program: Program, conjuncts: readonly Expr[]): readonly Expr[] {
   const all = conjunction(conjuncts);
-  const tests = new Set(assignmentsAndTests(program, all).tests);
+  const tests = new Set(assignmentsAndTests(program, all).tests.map(({ expr }) => expr));
   const types = conjuncts.filter((conjunct) => !tests.has(conjunct));
   const hasSequences = types.flatMap(children).some((side) => mentionsSequences(program, side));
   return hasSequences || untypedVariables(program, all).length > 0 ? conjuncts : types;

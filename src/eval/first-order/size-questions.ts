@@ -1,8 +1,8 @@
 import { remember } from "../../base/remember.ts";
 import type { Evaluator } from "../explicit/index.ts";
-import type { Expr, NamedExpr, Problem } from "../../core/ir/ir.ts";
+import type { Expr, NamedExpr, Problem, VariableId } from "../../core/ir/ir.ts";
 import { failures } from "./failures.ts";
-import { any, type Formula, not } from "./formula.ts";
+import { all, any, type Formula, no, not } from "./formula.ts";
 import type { FreeSet } from "./free-sets.ts";
 import { Lifter, type Scope } from "./lifter.ts";
 import { type Refuted, Vocabulary } from "./sorts.ts";
@@ -13,7 +13,13 @@ const nothing: Scope = { locals: new Map(), now: [], next: [], primed: false };
 /** A predicate of a state, or of a step: `primed`: of the state after it. */
 export interface Claimed extends NamedExpr {
   readonly primed: boolean;
+  /** Set only if the claim holds before the step: the variables that it reads. A step that changes none preserves it. */
+  readonly frame?: readonly VariableId[];
 }
+
+/** A hypothesis. Each predicate of `selected` is assumed only where its formula is true, which yields unsat cores. */
+export type Known =
+  Expr | { readonly kind: "selected"; readonly always: Expr; readonly selected: ReadonlyMap<Formula, Expr> };
 
 /** Questions about a problem with sets of any size, at least one element each, for a solver of quantified formulas. Each
  *  is whether something is shown; false also where that is not known. Throws `NotLifted` for an expression without a counterpart in logic. */
@@ -63,23 +69,24 @@ export class SizeQuestions {
   }
 
   /** Does it hold wherever `known` does? */
-  follows(known: Expr, claim: NamedExpr): Promise<boolean> {
+  follows(known: Known, claim: NamedExpr): Promise<boolean> {
     return this.#isRefuted((l) => assumed(l, known, (states) => breaks(l, claim, at(states))));
   }
 
-  /** Do all of them hold of the steps of `action` from where `known` holds? */
-  holdsAfter(known: Expr, action: Expr, claims: readonly Claimed[]): Promise<boolean> {
+  /** Do all of them hold of the steps of `action` from where `known` holds? `orFails`: it is also shown that the action
+   *  can be evaluated there. Without it, the answer counts only if another query has shown that. */
+  holdsAfter(known: Known, action: Expr, claims: readonly Claimed[], orFails = true): Promise<boolean> {
     return this.#isRefuted((l) =>
       assumed(l, known, (before) =>
-        take(l, action, at(before), { assigns: "next", orFails: true, isAsked: true }, (states) =>
-          any(claims.map((claim) => breaks(l, claim, { ...at(states), primed: claim.primed }))),
+        take(l, action, at(before), { assigns: "next", orFails, isAsked: true }, (states) =>
+          any(claims.map((c) => (isFramed(c, states) ? no : breaks(l, c, { ...at(states), primed: c.primed })))),
         ),
       ),
     );
   }
 
   /** Is there a successor wherever `known` holds? */
-  hasSuccessor(known: Expr): Promise<boolean> {
+  hasSuccessor(known: Known): Promise<boolean> {
     const { next } = this.#problem;
     const taking = { assigns: "next", orFails: false, isAsked: false } as const;
     return this.#isRefuted((l) =>
@@ -103,5 +110,13 @@ const breaks = (lifter: Lifter, { expr }: NamedExpr, scope: Scope): Formula =>
 
 const at = (states: States): Scope => ({ ...nothing, ...states });
 
-const assumed = (lifter: Lifter, known: Expr, then: (states: States) => Formula): Formula =>
-  take(lifter, known, nothing, { assigns: "now", orFails: false, isAsked: true }, then);
+const isFramed = ({ frame }: Claimed, { now, next }: States): boolean =>
+  frame?.every((v) => now[v] !== undefined && now[v] === next[v]) ?? false;
+
+function assumed(lifter: Lifter, known: Known, then: (states: States) => Formula): Formula {
+  if (known.kind !== "selected")
+    return take(lifter, known, nothing, { assigns: "now", orFails: false, isAsked: true }, then);
+  return assumed(lifter, known.always, (states) =>
+    all([...[...known.selected].map(([on, e]) => any([not(on), lifter.truth(e, at(states))])), then(states)]),
+  );
+}

@@ -1,0 +1,199 @@
+import type { Argument, Problem, Program, VariableId } from "../../core/ir/ir.ts";
+import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
+import type { Evaluator } from "../../eval/explicit/index.ts";
+import { NotLifted } from "../../eval/first-order/lifted.ts";
+import { SizeQuestions } from "../../eval/first-order/size-questions.ts";
+import { every, stopwatch, tuning } from "../../runtime/index.ts";
+import type { QuantifiedPool, QuantifiedSolver } from "../../solver/index.ts";
+import type { InductOptions } from "./check-inductive.ts";
+import type { FirstOrderObligations, Goal, Hypothesis, Lemma, ObligationGroup } from "./first-order-obligations.ts";
+import type { FirstOrderResults } from "./join-proofs.ts";
+import { describe, jointSupport, type Obligation, type Question, supportOf, undecided } from "./obligation.ts";
+
+/** What a `GoalProver` works with. */
+export interface GoalContext {
+  readonly problem: Problem;
+  readonly options: InductOptions;
+  readonly evaluator: Evaluator;
+  readonly pool: QuantifiedPool;
+  readonly proof: FirstOrderObligations;
+  /** Those of `proof` that are needed. */
+  readonly groups: readonly ObligationGroup[];
+}
+
+/** One query for a goal. `lemmas`: "own" is the claim itself, and "related" are those that read no variable but those of
+ *  the claim and the action. `hasCore`: the lemmas have selectors, which keeps Z3 from simplifying with them. */
+interface Attempt {
+  readonly lemmas: "own" | "related" | "all";
+  readonly seconds: number;
+  readonly hasCore: boolean;
+}
+
+const { shortQuery, longQuery } = tuning.integerProofs;
+const usualQuery = tuning.z3.quantifiedQuery;
+const own: Attempt = { lemmas: "own", seconds: shortQuery, hasCore: false };
+const plain: Attempt = { lemmas: "all", seconds: usualQuery, hasCore: false };
+const rounds = {
+  short: [
+    own,
+    { lemmas: "related", seconds: shortQuery, hasCore: true },
+    { lemmas: "all", seconds: shortQuery, hasCore: true },
+  ],
+  usual: [{ lemmas: "related", seconds: usualQuery, hasCore: true }, plain],
+  long: [
+    { lemmas: "related", seconds: longQuery / 2, hasCore: true },
+    { lemmas: "all", seconds: longQuery, hasCore: false },
+  ],
+} as const satisfies Record<string, readonly Attempt[]>;
+
+type Outcome = Omit<Obligation, keyof Question>;
+
+/** Proves first-order goals, each from few lemmas first. Invariant: the outcome of a goal depends only on its own
+ *  queries, and on whether its action can be evaluated; not on the order in which the pool serves them. */
+export class GoalProver {
+  readonly #cx: GoalContext;
+  readonly #outcomes = new Map<Goal, Outcome>();
+
+  constructor(context: GoalContext) {
+    this.#cx = context;
+  }
+
+  /** Tries all open goals in parallel. `onProgress` is called now and then. */
+  async round(name: keyof typeof rounds, onProgress: () => void): Promise<void> {
+    const { groups, pool, options } = this.#cx;
+    const isDue = every(tuning.integerProofs.progress);
+    const tryAll = (goals: readonly Goal[]): Promise<void> =>
+      pool.each(
+        goals.filter((goal) => !this.#isProved(goal) && options.budget.spent() === null),
+        async (goal, solver) => {
+          this.#outcomes.set(goal, await this.#prove(goal, rounds[name], solver));
+          if (isDue() && options.budget.spent() === null) onProgress();
+        },
+      );
+    if (options.budget.spent() === null) onProgress();
+    await tryAll(groups.flatMap((group) => group.evaluable ?? []));
+    await tryAll(groups.flatMap((group) => (this.#isProved(group.evaluable) ? group.goals : [])));
+  }
+
+  /** Tries each group as a whole, then goal by goal. Returns false at the first goal without a proof. */
+  async untilFailure(): Promise<boolean> {
+    let isComplete = true;
+    await this.#cx.pool.each([this.#cx.groups], async (groups, solver) => {
+      for (const group of groups) {
+        const goals = goalsOf(group);
+        const whole = await this.#prove({ ...goals[0], proves: group.together }, [plain], solver);
+        const isDecided = whole.answer === "holds" || goals.length === 1;
+        for (const goal of goals) {
+          const shared = { ...whole, seconds: whole.seconds / goals.length };
+          this.#outcomes.set(goal, isDecided ? shared : await this.#prove(goal, [own, plain], solver));
+          isComplete = this.#isProved(goal);
+          if (!isComplete) return;
+        }
+      }
+    });
+    return isComplete;
+  }
+
+  isComplete(): boolean {
+    return this.#cx.groups.flatMap(goalsOf).every((goal) => this.#isProved(goal));
+  }
+
+  /** See `FirstOrderObligations`. */
+  crossCheck(): Promise<void> {
+    const { pool, proof } = this.#cx;
+    return pool.each([proof], (_, solver) => proof.crossCheck(this.#queries((lines) => solver.refutes(lines))));
+  }
+
+  /** Returns the obligations so far. That the actions can be evaluated is one of them. */
+  results(): FirstOrderResults {
+    const { groups, options } = this.#cx;
+    const spent = options.budget.spent();
+    const outcome = (goal: Goal): Outcome => {
+      const found = this.#outcomes.get(goal) ?? { ...undecided, reason: null };
+      return found.answer === "holds" ? found : { ...found, reason: spent ?? found.reason };
+    };
+    const results: { -readonly [S in keyof FirstOrderResults]: Obligation[] } = {};
+    for (const { section, evaluable, goals } of groups) {
+      const obstacle = evaluable === null || this.#isProved(evaluable) ? null : { ...outcome(evaluable), seconds: 0 };
+      (results[section] ??= []).push(...goals.map((goal) => ({ ...goal.question, ...(obstacle ?? outcome(goal)) })));
+    }
+    const actions = groups.flatMap((group) => group.evaluable ?? []);
+    if (actions.length === 0) return results;
+    const outcomes = actions.map(outcome);
+    const all = outcomes.find((o) => o.answer !== "holds") ?? { ...outcomes[0], support: jointSupport(outcomes) };
+    results.steps?.push({ ...actions[0].question, ...all, seconds: outcomes.reduce((sum, o) => sum + o.seconds, 0) });
+    return results;
+  }
+
+  #isProved(goal: Goal | null): boolean {
+    return goal === null || this.#outcomes.get(goal)?.answer === "holds";
+  }
+
+  async #prove(goal: Goal, attempts: readonly Attempt[], solver: QuantifiedSolver): Promise<Outcome> {
+    const { problem, proof, options } = this.#cx;
+    const elapsed = stopwatch();
+    const seconds = (): number => elapsed() + (this.#outcomes.get(goal)?.seconds ?? 0);
+    let reason = `Z3 did not prove ${describe(goal.question, options.candidate.name)}`;
+    if (goal.claim === null) reason += ` for ${goal.action?.name}`;
+    try {
+      const hypothesis = goal.question.kind === "initiation" ? { types: [], lemmas: [] } : await proof.hypothesis();
+      const posed = attempts.map((attempt) => ({
+        attempt,
+        lemmas: lemmasFor(problem.program, goal, hypothesis, attempt),
+      }));
+      for (const [i, { attempt, lemmas }] of posed.entries()) {
+        // the sets of lemmas are nested, and a later attempt has at least the budget of an earlier one
+        const isRepeated = posed[i + 1]?.lemmas.length === lemmas.length;
+        if (isRepeated || options.budget.spent() !== null) continue;
+        const support = await this.#ask(goal, { ...hypothesis, lemmas }, attempt, solver);
+        if (support !== null)
+          return { answer: "holds", seconds: seconds(), counterexamples: [], reason: null, support };
+      }
+    } catch (error) {
+      if (!(error instanceof NotLifted)) throw error;
+      reason = error.message;
+    }
+    return { ...undecided, seconds: seconds(), reason };
+  }
+
+  /** Returns the names of the lemmas that prove the goal; null without a proof. */
+  async #ask(
+    goal: Goal,
+    { types, lemmas }: Hypothesis,
+    { seconds, hasCore }: Attempt,
+    solver: QuantifiedSolver,
+  ): Promise<readonly string[] | null> {
+    const selectors = hasCore && lemmas.length > 0 ? lemmas.map((_, i) => `lemma${i}`) : null;
+    let used = selectors === null ? lemmas : []; // the formula may be false as it stands
+    const queries = this.#queries(async (lines) => {
+      if (selectors === null) return solver.refutes(lines, seconds);
+      const declared = selectors.map((name) => `(declare-const ${name} Bool)`);
+      const core = await solver.unsatCore([...declared, ...lines], selectors, seconds);
+      used = lemmas.filter((_, i) => core?.includes(selectors[i]));
+      return core !== null;
+    });
+    const isProved = await goal.proves(queries, { types, lemmas, selectors });
+    return isProved ? supportOf(goal.question, used) : null;
+  }
+
+  #queries(refutes: (lines: readonly string[]) => Promise<boolean>): SizeQuestions {
+    const { problem, evaluator, options } = this.#cx;
+    return new SizeQuestions(problem, "arithmetic", evaluator, refutes, () => options.budget.spent() !== null);
+  }
+}
+
+const goalsOf = ({ evaluable, goals }: ObligationGroup): readonly Goal[] =>
+  evaluable === null ? goals : [evaluable, ...goals];
+
+function lemmasFor(program: Program, goal: Goal, { lemmas }: Hypothesis, attempt: Attempt): readonly Lemma[] {
+  if (attempt.lemmas === "all") return lemmas;
+  if (attempt.lemmas === "own") return lemmas.filter(({ name }) => name === goal.question.conjunct.name);
+  const read = new Set([goal.claim, goal.action?.expr].flatMap((e) => (e == null ? [] : readVariables(program, e))));
+  return lemmas.filter(({ variables }) => variables.every((v) => read.has(v)));
+}
+
+/** The variables that `e` mentions outside UNCHANGED. */
+function readVariables(program: Program, e: Argument): readonly VariableId[] {
+  const parts = reachable(e, (part) => (part.kind === "unchanged" ? [] : evaluatedParts(part, program)));
+  return [...parts].flatMap((part) => (part.kind === "variable" ? [part.variable] : []));
+}

@@ -1,0 +1,14 @@
+import { builtin, type BuiltinName } from "../../core/ir/builtins.ts";
+import type { Argument, Program } from "../../core/ir/ir.ts";
+import { reaches } from "../../core/ir/reaches.ts";
+
+const onlyWrite: readonly BuiltinName[] = ["Print", "PrintT", "Assert"];
+
+const readsMore = reaches(
+  (e) =>
+    e.kind === "builtin" &&
+    (e.operator === "OutsideValue" || (builtin(e.operator).effect !== undefined && !onlyWrite.includes(e.operator))),
+);
+
+/** Whether the value depends on nothing but the definitions and variables: on no file, register, clock or chance. */
+export const readsOnlyState = (program: Program, e: Argument): boolean => !readsMore(program, e);
