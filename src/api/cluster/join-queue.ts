@@ -51,12 +51,12 @@ export interface Queued extends Runner {
   readonly end: () => Promise<void>;
 }
 
-/** Connects to the queue and registers a run. `tell` receives later status notes, such as an outage. Throws `NoQueue`
+/** Connects to the queue and registers a run. `note` receives later status notes, such as an outage. Throws `NoQueue`
  *  if the server is unreachable or has no worker of this build. */
 export async function joinQueue(
   url: string,
   bundle: Bundle,
-  tell: (text: string) => void,
+  note: (text: string) => void,
   pollMilliseconds: number = defaultPollMilliseconds,
 ): Promise<Queued> {
   const connection = await connect(url);
@@ -64,7 +64,7 @@ export async function joinQueue(
   try {
     const places = await replyTo(countSlots(connection));
     const run = randomUUID().slice(0, 8);
-    const queued = new PendingJobs(connection, bundle, run, tell);
+    const queued = new PendingJobs(connection, bundle, run, note);
     await replyTo(queued.begin());
     queued.poll(pollMilliseconds);
     return {
@@ -81,17 +81,17 @@ export async function joinQueue(
   }
 }
 
-/** Like `joinQueue`, but returns `NoQueue` instead of throwing it, and reports its reason through `tell`. */
+/** Like `joinQueue`, but returns `NoQueue` instead of throwing it, and reports its reason through `note`. */
 export async function joinOrReason(
   url: string,
   bundle: Bundle,
-  tell: (text: string) => void,
+  note: (text: string) => void,
 ): Promise<Queued | NoQueue> {
   try {
-    return await joinQueue(url, bundle, tell);
+    return await joinQueue(url, bundle, note);
   } catch (error) {
     if (!(error instanceof NoQueue)) throw error;
-    tell(`Running locally: ${error.message}.`);
+    note(`Running locally: ${error.message}.`);
     return error;
   }
 }
@@ -116,19 +116,19 @@ class PendingJobs {
   readonly #connection: Connection;
   readonly #bundle: Bundle;
   readonly #run: string;
-  readonly #tell: (text: string) => void;
+  readonly #note: (text: string) => void;
   readonly #pending = new Map<string, Pending>();
   readonly #queue: InstanceType<Connection["Queue"]>;
   readonly #events: InstanceType<Connection["QueueEvents"]>;
   #cancelPoll: () => void = () => {};
   #isOver = false;
 
-  constructor(connection: Connection, bundle: Bundle, run: string, tell: (text: string) => void) {
+  constructor(connection: Connection, bundle: Bundle, run: string, note: (text: string) => void) {
     this.#connection = connection;
     this.#bundle = bundle;
     this.#run = run;
-    this.#tell = tell;
-    this.availability = new Availability(tell);
+    this.#note = note;
+    this.availability = new Availability(note);
     const options = { connection: connection.redis, prefix };
     this.#queue = new connection.Queue(queueName, options);
     this.#events = new connection.QueueEvents(queueName, options);
@@ -193,7 +193,7 @@ class PendingJobs {
     } catch (error) {
       if (this.#connection.redis.status !== "ready") return; // `poll` posts it again after a reconnect
       const reason = reasonOf(error);
-      this.#tell(`The queue is not accepting jobs: ${reason}. Continuing locally.`);
+      this.#note(`The queue is not accepting jobs: ${reason}. Continuing locally.`);
       this.#settle(id, unanswered("incomplete", `the queue is not accepting jobs: ${reason}`));
     }
   }

@@ -29,23 +29,27 @@ import { Availability } from "./availability.ts";
 import { renewExpiry } from "./renew-expiry.ts";
 
 export interface WorkOptions {
-  /** Jobs to answer at a time. */
+  /** The number of jobs to run in parallel. */
   readonly places: number;
   readonly answer: (job: Job, bundle: Bundle, signal: AbortSignal) => Promise<PlainAnswer>;
-  /** Ends the work; jobs under way go back to the queue. */
+  /** Stops the worker; running jobs go back to the queue. */
   readonly signal: AbortSignal;
-  /** Told when the worker waits for jobs, and of each answer that somebody wants. */
+  /**
+   * `onReady` is called once the worker waits for jobs, and `onAnswered` with each answer that a client still wants.
+   */
   readonly onReady?: () => void;
   readonly onAnswered?: (job: Job, answer: PlainAnswer) => void;
-  /** Told when the server becomes unavailable, and when it is back. */
+  /** Called when the server becomes unavailable, and when it is back. */
   readonly onNote?: (text: string) => void;
-  /** Milliseconds after which the jobs of a worker that says nothing go to others. Default 15,000. */
+  /** Milliseconds after which the jobs of an unresponsive worker go to others. Default 15,000. */
   readonly lockMilliseconds?: number;
 }
 
-/** Answers jobs of a queue until the signal. Throws `NoQueue` where there is no server, or it refuses the user.
- *  A job is plain data about texts that the queue has; nothing else is read, and nothing from
- *  the queue is executed but the spec. */
+/**
+ * Runs the jobs of a queue until `signal` is aborted. Throws `NoQueue` if the server is unreachable or denies access. A
+ * job is plain data that refers to source texts on the queue; no other file is read, and nothing from the queue is
+ * executed except the spec.
+ */
 export async function work(url: string, options: WorkOptions): Promise<void> {
   const denied = new AbortController();
   const signal = AbortSignal.any([options.signal, denied.signal]);
@@ -56,7 +60,7 @@ export async function work(url: string, options: WorkOptions): Promise<void> {
   const active: Active = new Map();
   const worker = consumerOf(connection, active, { ...options, signal });
   const listener = redis.duplicate();
-  // after other errors the connection comes back by itself, or the job is another worker's
+  // after any other error, the connection recovers by itself or the job goes to another worker
   const onError = (error: unknown): void => {
     if (isDenial(error)) denied.abort(error);
   };
@@ -85,7 +89,7 @@ export async function work(url: string, options: WorkOptions): Promise<void> {
   await stopped;
   stopHeartbeat();
   await leave(async () => {
-    const paused = worker.pause(true); // it must not take again what it gives back
+    const paused = worker.pause(true); // pause first, so that it does not take again the jobs that it returns
     for (const ended of active.values()) ended.abort();
     await Promise.allSettled([paused, redis.zrem(keys.workers, self)]);
     await worker.close();
@@ -155,10 +159,10 @@ function consumerOf(connection: Connection, active: Active, options: WorkOptions
       concurrency: places,
       lockDuration: lockMilliseconds,
       stalledInterval: lockMilliseconds / 2,
-      maxStalledCount: 20, // a job outlives many workers, but may not end all of them
+      maxStalledCount: 20, // a job survives the death of many workers, but must not be able to crash them all
     },
   );
 }
 
-/** The run of a job, by the name of the job in the queue. */
+/** Returns the run's id, which is the prefix of a job's id in the queue. */
 const runOf = (id: string): string => id.slice(0, id.indexOf("-"));

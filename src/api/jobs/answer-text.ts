@@ -44,7 +44,8 @@ export function answerIn(text: string): PlainAnswer | null {
     const read: unknown = JSON.parse(text, (_, value: unknown) => {
       if (!isObject(value)) return value;
       if (typeof value["$integer"] === "string") return BigInt(value["$integer"]);
-      if (Array.isArray(value["$map"])) return new Map(value["$map"] as [unknown, unknown][]); // see above
+      // written by `answerToText`
+      if (Array.isArray(value["$map"])) return new Map(value["$map"] as [unknown, unknown][]);
       return value;
     });
     return isObject(read) && read["kind"] === "checked" && isAnswer(read)

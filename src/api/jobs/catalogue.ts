@@ -1,6 +1,6 @@
 import { type Catalogue, diagnosticsOf } from "../../core/diagnostic/diagnostic.ts";
 
-/** Names of some jobs, and how many there are. */
+/** The names of the first few jobs, and the total count. */
 interface Jobs {
   readonly names: readonly string[];
   readonly count: number;
@@ -8,7 +8,7 @@ interface Jobs {
 
 const listed = ({ names, count }: Jobs): string => `${names.join(", ")}${count > names.length ? ", ..." : ""}`;
 
-/** Findings about jobs in files. */
+/** Diagnostics about job folders and queues. */
 export const jobCatalogue = {
   E750: {
     text: (p: { path: string; reason: string }) => `'${p.path}' ${p.reason}`,

@@ -14,7 +14,7 @@ import {
   readRun,
   jobFile,
 } from "./job-files.ts";
-import { hasReachedItsLimit } from "./join-answers.ts";
+import { hasTimedOut } from "./join-answers.ts";
 import { smallerJobs, splitterOf, withTwiceTheTime } from "./split-job.ts";
 
 /** Subdivides the folder's timed-out jobs, and returns the new job files and the updated `run.json`. A job that cannot
@@ -32,7 +32,7 @@ export function continueRun(read: ReadFile): readonly OutFile[] | Diagnostic {
   const taken = new Set(run.jobs.map(({ of }) => of));
   const added = run.jobs.flatMap(({ job, combination }, i): readonly ListedJob[] => {
     const stored = taken.has(i) ? null : readAnswer(jobFile(i + 1), job, read);
-    if (stored === null || !hasReachedItsLimit(stored.answer)) return [];
+    if (stored === null || !hasTimedOut(stored.answer)) return [];
     const parts = smallerJobs(job, splitters[combination]);
     return (parts.length === 0 ? [withTwiceTheTime(job)] : parts).map((part) => ({ job: part, combination, of: i }));
   });

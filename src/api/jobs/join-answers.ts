@@ -47,7 +47,7 @@ export function joinAnswers(parts: readonly Answered[]): PlainAnswer {
 }
 
 /** Whether the job timed out, so that more time could help. */
-export const hasReachedItsLimit = ({ verdict }: PlainAnswer): boolean =>
+export const hasTimedOut = ({ verdict }: PlainAnswer): boolean =>
   verdict.kind === "unknown" && verdict.reason === "timeout";
 
 /** Combines the partial answer of a timed-out job with the merged answer of its parts. */

@@ -17,7 +17,7 @@ import { bundleHost } from "./bundle.ts";
 import { jobDiagnostic } from "./catalogue.ts";
 import { jobFile, type ListedJob, type ReadFile, readAnswer, readBundle, readRun, runFile } from "./job-files.ts";
 import { concludeInduction } from "./conclude-induction.ts";
-import { type Answered, hasReachedItsLimit, joinAnswers, strongerOf } from "./join-answers.ts";
+import { type Answered, hasTimedOut, joinAnswers, strongerOf } from "./join-answers.ts";
 import { disagreementIn } from "./disagreement-in.ts";
 import { unanswered } from "./run-job.ts";
 import type { Job } from "./job.ts";
@@ -113,6 +113,6 @@ function openJobs(jobs: readonly ListedJob[], answers: readonly (PlainAnswer | n
   };
   return [
     ...find("W750", (answer) => answer === null),
-    ...find("W752", (answer) => answer !== null && hasReachedItsLimit(answer)),
+    ...find("W752", (answer) => answer !== null && hasTimedOut(answer)),
   ];
 }

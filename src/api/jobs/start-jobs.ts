@@ -5,7 +5,7 @@ import { strengthOf } from "../../portfolio/rank.ts";
 import type { StartEngine } from "../../portfolio/remote-executor.ts";
 import type { LastEvent } from "../../portfolio/strategy.ts";
 import { disagreementIn } from "./disagreement-in.ts";
-import { hasReachedItsLimit, joinAnswers, ofPart, strongerOf } from "./join-answers.ts";
+import { hasTimedOut, joinAnswers, ofPart, strongerOf } from "./join-answers.ts";
 import { type Job, newJob, optionsFor } from "./job.ts";
 import { smallerJobs, splitterOf, spread } from "./split-job.ts";
 import { tuning } from "../../runtime/tuning.ts";
@@ -34,7 +34,7 @@ export const firstAttemptSeconds = 20;
 export function jobStarter(model: Model, bundle: string, runner: Runner, left: TimeLeft = () => null): StartEngine {
   const split = splitterOf(model);
   const found = new AbortController();
-  return (engine, options, tell, awaited) => {
+  return (engine, options, emit, awaited) => {
     const ended = new AbortController();
     const signal = AbortSignal.any([found.signal, ended.signal]);
     setMaxListeners(0, signal); // every job listens
@@ -42,7 +42,7 @@ export function jobStarter(model: Model, bundle: string, runner: Runner, left: T
     const end = (event: LastEvent): void => {
       if (isReported || ended.signal.aborted) return;
       isReported = true;
-      tell(event);
+      emit(event);
     };
     const finish = (answer: PlainAnswer): void => end({ kind: "answer", answer });
     const ask = async (job: Job): Promise<PlainAnswer> => {
@@ -80,7 +80,7 @@ export async function settle(
   left: TimeLeft,
 ): Promise<PlainAnswer> {
   const answer = await ask(job);
-  if (signal.aborted || !hasReachedItsLimit(answer)) return answer;
+  if (signal.aborted || !hasTimedOut(answer)) return answer;
   const obligations = answer.details.induction?.obligations.filter(({ reason }) => reason !== leftToOthers);
   const parts = obligations?.length === 1 ? [] : smallerJobs(job, split);
   if (parts.length > 0)
@@ -101,7 +101,7 @@ async function walk(job: Job, places: number, ask: Ask, signal: AbortSignal): Pr
   const go = async (): Promise<PlainAnswer> => {
     for (;;) {
       const answer = await ask({ ...job, options: { ...job.options, seed: seed++ } });
-      if (signal.aborted || !hasReachedItsLimit(answer)) return answer;
+      if (signal.aborted || !hasTimedOut(answer)) return answer;
     }
   };
   const [answer] = await Promise.all(Array.from({ length: places }, go));

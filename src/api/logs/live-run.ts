@@ -13,8 +13,10 @@ import { checkLogOptions } from "./log-options.ts";
 import { StepReader } from "./step-reader.ts";
 import type { Options } from "../options.ts";
 
-/** Whether the spec allows a step after those before it. `reason`: a sentence; `refusal`: the same as values. Each warning
- *  comes once, with the first step that causes it. */
+/**
+ * Whether the spec allows a step after the previous ones. `reason` explains a rejection as a sentence, and `refusal` as
+ * data. Each warning is given once, with the first step that causes it.
+ */
 export type Accepted =
   | { readonly accepted: true; readonly warnings?: readonly string[] }
   | {
@@ -28,7 +30,7 @@ export type LiveOptions = FollowOptions & Pick<Options, "fields">;
 
 export const rejected = (reason: string): Accepted => ({ accepted: false, reason, refusal: null });
 
-/** Starts a run, or says why the model allows none. */
+/** Starts a live validation, or returns why the model cannot be used for one. */
 export function startLiveRun(
   model: Model,
   options: LiveOptions,
@@ -56,7 +58,7 @@ export class LiveRun {
     this.follower = new Follower(problem, { sources: model.sources, ...options });
   }
 
-  /** Takes the line, if the spec allows it. Null is a skipped line. */
+  /** Consumes a line if the spec allows it. Null stands for a skipped line. */
   accepts(line: LogLine | null): Accepted {
     const answer: Accepted = line === null ? { accepted: true } : this.#take(line);
     const clashes = [...this.reader.fields.clashes].map(([field, role]) =>

@@ -3,7 +3,7 @@ import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import type { FileHost, TextStream } from "../../frontend/module/loaded.ts";
 import { runDiagnostic } from "../../portfolio/run/catalogue.ts";
 
-/** Ends a pass over logs of which one is unreadable or malformed. */
+/** Aborts a pass over the logs because one is unreadable or malformed. */
 export class LogError extends Error {
   readonly diagnostic: Diagnostic;
 
@@ -17,7 +17,9 @@ export interface LogFile extends TextStream {
   readonly path: string;
 }
 
-/** A log that is opened when it is first read, as a stream if the host can. Reading throws `LogError` (E715). */
+/**
+ * Returns a log that is opened when it is first read, as a stream if the host can. Reading throws `LogError` (E715).
+ */
 export function logFile(host: FileHost, path: string): LogFile {
   let stream: TextStream | null | undefined;
   return {

@@ -6,7 +6,7 @@ import { reachable } from "../../core/ir/reachable.ts";
 import { runDiagnostic } from "../../portfolio/run/catalogue.ts";
 import type { Options } from "../options.ts";
 
-/** E770 for each name in the options that the spec lacks. */
+/** Returns E770 for each variable, action or parameter that the options name and the spec lacks. */
 export function checkLogOptions(program: Program, { fields = {}, actors = {} }: Options): readonly Diagnostic[] {
   const ofFields = Object.entries(fields)
     .filter(([field, role]) => role === "variable" && !program.variables.some(({ name }) => name === field))

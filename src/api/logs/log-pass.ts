@@ -19,7 +19,7 @@ interface Stamped extends TimedLine {
   readonly clock: Clock;
 }
 
-/** One reading of the logs. It checks their clocks, and counts every line that it does not pass on. */
+/** One pass over the logs. It validates their clocks, and counts the lines that it skips. */
 export class LogPass {
   readonly warnings: Diagnostic[] = [];
   skipped = 0;
@@ -92,7 +92,7 @@ export class LogPass {
   }
 }
 
-/** E716 for a log of `count` lines of which none states an action or a variable. */
+/** Returns E716 for a log of `count` lines, none of which states an action or a variable. */
 export function nothingChecked(path: string, count: number, reader: StepReader): Diagnostic {
   const ignored = reader.ignored().join(", ");
   const problem = `no line names an action or a variable (${countLines(count)} skipped${ignored && `; ignored fields: ${ignored}`})`;

@@ -47,19 +47,19 @@ export class StepReader {
     return isInitial ? { ...read, action: "Init" } : read;
   }
 
-  /** E770 if no line has had a field that the options name: a misspelling there would turn its check off. */
+  /** Returns E770 if no line had a field that the options name: a misspelled name would silently disable its check. */
   missingField(): Diagnostic | null {
     const field = this.#required.find((name) => !this.fields.compared.has(name));
     if (field === undefined) return null;
     return runDiagnostic("E770", { option: "--field", problem: `no checked line has the field '${field}'` }, noSpan);
   }
 
-  /** The fields that no line has used so far, sorted. */
+  /** Returns the fields that no line has used so far, sorted. */
   ignored(): readonly string[] {
     return [...this.fields.ignored].filter((field) => !this.fields.compared.has(field)).sort();
   }
 
-  /** The assumptions that reading the lines and matching them by `follower` has made, apart from name clashes. */
+  /** Warns about the assumptions made while reading and matching the lines, except name clashes. */
   warnings({ unclearActors }: Follower): readonly Diagnostic[] {
     return [
       ...[...unclearActors].map(([action, parameters]) =>

@@ -36,7 +36,7 @@ export interface Validation {
 
 /** Validates the logs under one assignment of roles to their fields. */
 export async function validateLogs(task: LogTask, options: Options): Promise<Validation> {
-  // most logs fit, and where they say little, some of the states are enough to show it
+  // try cheap searches first: most logs are valid, and even for a sparse log a subset of the states usually shows it
   const limits: readonly FollowOptions[] = options.unlogged ? [{ width: 300 }] : [{ most: 5_000 }, { width: 1_000 }];
   for (const limit of limits) {
     const found = await validateOnce(task, { ...options, ...limit });
@@ -103,7 +103,7 @@ async function followOne(follower: Follower, log: AsyncIterable<TimedLine>, paus
   return { lines, answer: { kind: "accepted" }, isPartial: false };
 }
 
-/** Reports progress now and then, and says whether a limit is reached. */
+/** Returns a callback that reports progress periodically, and tells whether a limit was reached. */
 function pauseOf(run: Run): Pause {
   let count = 0;
   return async (depth) => {

@@ -3,7 +3,7 @@ import type { ModelRequest } from "../../frontend/model/index.ts";
 import type { CaseRun } from "./run-case.ts";
 
 /** The request that the worker of one model receives. */
-export interface CaseOrder {
+export interface CaseRequest {
   readonly request: ModelRequest;
   /** Null means `explore`, followed by `bounded` if that does not finish. */
   readonly engine: EngineName | null;

@@ -4,7 +4,7 @@ import { diskHost } from "../../frontend/model/disk-host.ts";
 import { readModel } from "../../frontend/model/read-model.ts";
 import { engines } from "../../portfolio/commands/engines.ts";
 import { proveAgain } from "../../portfolio/proof/prove-again.ts";
-import type { CaseOrder, CaseResult } from "./case-messages.ts";
+import type { CaseRequest, CaseResult } from "./case-messages.ts";
 import { foundOf, withSize } from "./found-of.ts";
 import { inputsOf, WatchedEnvironment } from "./inputs.ts";
 import type { CaseRun } from "./run-case.ts";
@@ -12,7 +12,7 @@ import { serveSupervisor } from "../../runtime/serve-supervisor.node.ts";
 
 // Entry of the supervised worker of one model: reads it and runs an engine. It emits the result to use if time or memory
 // runs out later.
-serveSupervisor<CaseOrder, CaseRun, CaseResult>(async (order, { emit }) => {
+serveSupervisor<CaseRequest, CaseRun, CaseResult>(async (order, { emit }) => {
   const host = diskHost();
   const environment = new WatchedEnvironment();
   for (const [name, value] of host.environment ?? []) environment.set(name, value);

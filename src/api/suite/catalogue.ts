@@ -1,6 +1,6 @@
 import { type Catalogue, diagnosticsOf } from "../../core/diagnostic/diagnostic.ts";
 
-/** Findings about the expectations of models. */
+/** Diagnostics about `talus.json` and the models of a suite. */
 export const suiteCatalogue = {
   E740: {
     text: (p: { paths: readonly string[] }) => `there is no model in ${p.paths.join(", ")}`,

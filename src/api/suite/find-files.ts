@@ -7,8 +7,10 @@ export const isSearched = (entry: Dirent): boolean => entry.isDirectory() && !/^
 /** Names of folders that tools usually write. */
 export const isToolFolder = (name: string): boolean => /^(?:\..*|node_modules|states|dist|build|target)$/.test(name);
 
-/** The files in a folder and below it, sorted, as paths that begin with that of the folder. Links to folders are not
- *  followed, and folders that cannot be read are left out. */
+/**
+ * Lists the files of a folder, recursively if `deep`, as sorted paths that begin with the folder's. Links to folders
+ * are not followed, and unreadable folders are skipped.
+ */
 export function filesBelow(folder: string, { deep }: { readonly deep: boolean }): readonly string[] {
   return entriesOf(folder)
     .flatMap((entry) => {
@@ -40,8 +42,10 @@ export function foldersAround(path: string): readonly string[] {
   return resolve(path, "..") === resolve(path) ? [] : [folder, ...foldersAround(folder)];
 }
 
-/** The shortest spelling of a path, with slashes: in `specs`, `../specs/A.cfg` is `A.cfg` and `.` is "". An absolute path
- *  stays absolute unless `asRelative`. */
+/**
+ * Returns the shortest spelling of a path, with slashes: in `specs`, `../specs/A.cfg` is `A.cfg` and `.` is "". An
+ * absolute path stays absolute unless `asRelative`.
+ */
 export function canonical(path: string, asRelative = !isAbsolute(path)): string {
   return (asRelative ? relative("", path) : resolve(path)).replaceAll("\\", "/");
 }

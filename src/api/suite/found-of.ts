@@ -9,7 +9,7 @@ import { checkedLines } from "./checked-lines.ts";
 import { countReachable } from "./count-reachable.ts";
 import { type Found, foundVerdicts, type Place, vacuities } from "./found.ts";
 
-/** An answer in the form that expectations are compared with. */
+/** Converts an answer to the form that expectations are compared with. */
 export function foundOf(answer: Checked): Found {
   const { model, verdict, details } = answer;
   const report = toJson(answer);
@@ -57,7 +57,7 @@ export async function withSize(found: Found, { model, problem, warnings }: Check
   return { ...found, reachable, bounds: boundLines(model, problem), vacuous: vacuitiesIn([...warnings, ...more]) };
 }
 
-/** Only the first reason: without states there is no fair behaviour either. */
+/** Returns only the first reason for vacuity: a model without states has no fair behaviour either. */
 function vacuitiesIn(warnings: readonly Diagnostic[]): readonly string[] {
   return Object.entries(vacuities)
     .flatMap(([code, reason]) => (warnings.some((d) => d.code === code) ? [reason] : []))

@@ -58,7 +58,7 @@ export const foundVerdicts = [
 
 export type FoundVerdict = (typeof foundVerdicts)[number];
 
-/** Lines count from 1. */
+/** A source location. Lines count from 1. */
 export interface Place {
   readonly file: string;
   readonly line: number;

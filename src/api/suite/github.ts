@@ -1,12 +1,12 @@
 import type { Suite } from "./suite.ts";
-import { countsText, isRed, resultWords } from "./suite-text.ts";
+import { countsText, failsRun, resultWords } from "./suite-text.ts";
 import { escapeGithubCommand, escapeMarkdown } from "../../base/escape.ts";
 
 /** Returns GitHub workflow commands that annotate each difference at its source line. */
 export function githubAnnotations({ models }: Suite): string {
   const property = (text: string): string => escapeGithubCommand(text, "property");
   return models
-    .filter(isRed)
+    .filter(failsRun)
     .flatMap(({ config, differences }) =>
       differences.map(({ message, place }) => {
         const { file, line } = place ?? { file: config, line: 1 };
@@ -18,7 +18,7 @@ export function githubAnnotations({ models }: Suite): string {
 
 /** Returns the job summary in Markdown: the counts, and a table of the failed and undecided models. */
 export function markdownSummary({ models }: Suite): string {
-  const red = models.filter(isRed);
+  const red = models.filter(failsRun);
   const rows = red.map(({ config, status, found, differences }) => {
     const why = differences.map(({ message }) => message).join("\n");
     return `| ${[config, status, resultWords(found), why].map(escapeMarkdown).join(" | ")} |`;

@@ -2,7 +2,7 @@ import { version } from "../report/index.ts";
 import type { Suite, Tested } from "./suite.ts";
 import { escapeXml } from "../../base/escape.ts";
 
-/** The suite as JUnit XML: a test suite for each folder, a test case for each model. */
+/** Renders the suite as JUnit XML: a test suite for each folder, and a test case for each model. */
 export function junitXml({ models }: Suite): string {
   const folders = [...new Set(models.map(folderName))];
   const counts = (list: readonly Tested[]): string => {

@@ -1,7 +1,7 @@
 import type { EngineName } from "../../answer/index.ts";
 import { version } from "../report/index.ts";
 import type { FileHost } from "../../frontend/module/loaded.ts";
-import type { CaseOrder } from "./case-messages.ts";
+import type { CaseRequest } from "./case-messages.ts";
 import { areSame, hashOf } from "./inputs.ts";
 import { isObject, jsonIn } from "./read-expectations.ts";
 import type { CaseRun } from "./run-case.ts";
@@ -39,7 +39,7 @@ export class KnownResults {
     );
   }
 
-  /** Seconds of the last run of a model; null for a new one. */
+  /** Returns the duration of a model's last run; null for a new model. */
   secondsOf(config: string): number | null {
     return this.#known.get(config)?.seconds ?? null;
   }
@@ -47,7 +47,7 @@ export class KnownResults {
   /** Returns the cached result of the same request on unchanged files, or null. The caller must validate a proof's
    *  certificate again. A result is reused under any time limit, except that an "unknown" is not reused under a longer
    *  one. */
-  find(config: string, order: CaseOrder, host: FileHost): CaseRun | null {
+  find(config: string, order: CaseRequest, host: FileHost): CaseRun | null {
     const answered = this.#known.get(config)?.answered ?? null;
     if (answered === null) return null;
     const { run, question, limit } = answered;
@@ -58,7 +58,7 @@ export class KnownResults {
   }
 
   /** Records a run. If `isEnough` is false, only its time is kept: the run was undecided, and another may do better. */
-  add(config: string, order: CaseOrder, run: CaseRun, seconds: number, isEnough: boolean): void {
+  add(config: string, order: CaseRequest, run: CaseRun, seconds: number, isEnough: boolean): void {
     const isFinal = isEnough && run.inputs !== null;
     this.#known.set(config, {
       seconds: Math.round(seconds * 1000) / 1000,
@@ -66,14 +66,14 @@ export class KnownResults {
     });
   }
 
-  /** All results as one JSON object. */
+  /** Serializes all results as one JSON object. */
   toText(): string {
     const results = Object.fromEntries([...this.#known].sort(([a], [b]) => (a < b ? -1 : 1)));
     return `${json({ formatVersion: formatVersions.results, talus: this.#talus, hash: hashOf(json(results)), results })}\n`;
   }
 }
 
-function questionOf({ request, length, walks }: CaseOrder, engine: EngineName): string {
+function questionOf({ request, length, walks }: CaseRequest, engine: EngineName): string {
   return JSON.stringify([request, engine, length, walks]);
 }
 

@@ -9,13 +9,15 @@ import { canonical, entriesOf, filesBelow, folderOf, isSearched, isToolFolder } 
 /** Limits the search for models below a skipped folder, since a link may lead to a whole disk. */
 const maxFolders = 1_000;
 
-/** W740: a file or folder is not checked. */
+/** Returns W740 for a file or folder that is not checked. */
 export function leftOut(path: string, reason: string): Diagnostic {
   return suiteDiagnostic("W740", { path: canonical(path), reason }, noSpan);
 }
 
-/** W740 for each folder below `folder` that `filesBelow` does not enter although it has, or may have, models that are not
- *  among the `checked` configurations. */
+/**
+ * Returns W740 for each folder below `folder` that `filesBelow` skips although it has, or may have, models other than
+ * the `checked` configurations.
+ */
 export function leftOutFolders(folder: string, checked: ReadonlySet<string>): readonly Diagnostic[] {
   try {
     accessSync(folder || ".", constants.R_OK | constants.X_OK);

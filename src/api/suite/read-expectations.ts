@@ -48,7 +48,9 @@ export function readExpectations(
   return answer(...diagnostics);
 }
 
-/** E741 at the first syntax error. JSON.parse, which has thrown `original`, gives a position for only some errors. */
+/**
+ * Returns E741 at the first syntax error. JSON.parse, which threw `original`, gives a position for only some errors.
+ */
 function syntaxError(file: string, text: string, original: unknown): Diagnostic {
   const message = original instanceof Error ? original.message : String(original);
   const [, known = message, position] = /^(.*?)(?: in JSON)? at position (\d+)/.exec(message) ?? [];

@@ -3,7 +3,7 @@ import type { Certificate } from "../../certificate/invariant/certificate-module
 import { invariant } from "../../base/invariant.ts";
 import { supervise } from "../../runtime/supervise.node.ts";
 import type { CutReason } from "../../runtime/supervised-messages.ts";
-import type { CaseOrder, CaseResult } from "./case-messages.ts";
+import type { CaseRequest, CaseResult } from "./case-messages.ts";
 import { type Found, nothingFound } from "./found.ts";
 import type { Inputs } from "./inputs.ts";
 
@@ -29,7 +29,7 @@ const causes: Readonly<Record<CutReason, string>> = {
 
 /** Checks one model in a supervised process. A time or memory limit gives `unknown`, as does a bug in Talus, so that
  *  the other models still run. Returns `order.earlier` if its certificate is still valid. */
-export async function runCase(order: CaseOrder, signal: AbortSignal): Promise<CaseRun> {
+export async function runCase(order: CaseRequest, signal: AbortSignal): Promise<CaseRun> {
   const unanswered = (why: string, isCut: boolean): CaseRun => ({
     found: nothingFound(why, isCut),
     engine: order.engine ?? "explore",

@@ -4,17 +4,17 @@ import { exitCodeOfErrors } from "../../answer/exit-code.ts";
 import { errorReport, reportOf } from "../report/report.ts";
 import { diagnosticToJson } from "../../core/diagnostic/index.ts";
 import { allWarnings, type Suite } from "./suite.ts";
-import { countsText, isRed } from "./suite-text.ts";
+import { countsText, failsRun } from "./suite-text.ts";
 
 /** Returns 0 if every model is as expected. Otherwise, invalid expectations take precedence over a failed model, and
  *  that over an undecided one. */
 export function exitCodeOfSuite({ models, diagnostics }: Suite): number {
   if (diagnostics.length > 0) return exitCodeOfErrors(diagnostics);
   if (models.some(({ status }) => status === "failed")) return exitCodes.disagree.code;
-  return models.some(isRed) ? exitCodes.unknown.code : exitCodes.ok.code;
+  return models.some(failsRun) ? exitCodes.unknown.code : exitCodes.ok.code;
 }
 
-/** The suite as the object that `--json` prints, with an entry for each model. */
+/** Returns the object that `--json` prints, with an entry for each model. */
 export function suiteJson(suite: Suite): Report {
   const { models, diagnostics, sources } = suite;
   const warnings = [...diagnostics, ...allWarnings(suite)].map((d) => diagnosticToJson(d, sources));

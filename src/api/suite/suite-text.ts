@@ -13,7 +13,7 @@ export interface SuiteTextOptions {
 /** Renders a table of the models, the details of each failure, and the counts. The text ends with a line break. */
 export function suiteText({ models }: Suite, { color, brief }: SuiteTextOptions): string {
   const paint = paintFor(color);
-  const shown = brief ? models.filter(isRed) : models;
+  const shown = brief ? models.filter(failsRun) : models;
   const width = (of: (model: Tested) => string): number => Math.max(0, ...shown.map((model) => of(model).length));
   const [names, results] = [width(({ config }) => config), width(({ found }) => resultWords(found))];
   const rows = shown.map((model) => {
@@ -22,13 +22,13 @@ export function suiteText({ models }: Suite, { color, brief }: SuiteTextOptions)
     const row = `${config.padEnd(names)}  ${resultWords(found).padEnd(results)}  ${time.padStart(7)}`;
     return `${marks(paint)[status](status.padEnd(7))}  ${row}`.trimEnd();
   });
-  const details = models.filter(isRed).map((model) => detailsOf(model, paint));
+  const details = models.filter(failsRun).map((model) => detailsOf(model, paint));
   const parts = [rows.join("\n"), ...details, countsText(models)].filter((part) => part !== "");
   return `${parts.join("\n\n")}\n`;
 }
 
 /** Whether a model failed or is undecided, either of which fails the run. */
-export const isRed = ({ status }: Tested): boolean => status === "failed" || status === "unknown";
+export const failsRun = ({ status }: Tested): boolean => status === "failed" || status === "unknown";
 
 const marks = (paint: Paint): Readonly<Record<Tested["status"], (text: string) => string>> => ({
   passed: paint.good,
@@ -37,7 +37,7 @@ const marks = (paint: Paint): Readonly<Record<Tested["status"], (text: string) =
   skipped: paint.faint,
 });
 
-/** The result in a few words. */
+/** Summarizes a result in a few words. */
 export function resultWords({ verdict, property, steps, states, headline, text }: Found): string {
   const after = steps === 0 ? "in the initial state" : `after ${steps} ${steps === 1 ? "step" : "steps"}`;
   switch (verdict) {

@@ -31,7 +31,7 @@ export interface Suite {
   readonly sources: Sources;
 }
 
-/** The warnings of a suite and of its models. */
+/** Returns the warnings of a suite and of its models. */
 export function allWarnings({ warnings = [], models }: Suite): readonly Diagnostic[] {
   return [...warnings, ...models.flatMap((model) => model.warnings ?? [])];
 }

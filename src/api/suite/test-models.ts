@@ -3,7 +3,7 @@ import { processors } from "../../base/platform.node.ts";
 import { type Diagnostic, hasErrors } from "../../core/diagnostic/index.ts";
 import { diskHost } from "../../frontend/model/disk-host.ts";
 import { workerFile } from "../../runtime/worker-file.ts";
-import type { CaseOrder } from "./case-messages.ts";
+import type { CaseRequest } from "./case-messages.ts";
 import { type Difference, differences, isUndecided } from "./differences.ts";
 import { type Case, findCases } from "./find-cases.ts";
 import { kindOf } from "./find-files.ts";
@@ -45,9 +45,9 @@ export async function testModels(options: TestOptions = {}): Promise<Suite> {
     tested.push(model);
     options.onTested?.(model, cases.length);
   };
-  const toRun: (Case & { readonly order: CaseOrder })[] = [];
+  const toRun: (Case & { readonly order: CaseRequest })[] = [];
   for (const one of cases) {
-    const order = orderFor(one, options, workers);
+    const order = requestFor(one, options, workers);
     if (order === null) finish(unrun(one));
     else {
       const run = known.find(one.config, order, host);
@@ -79,7 +79,7 @@ export async function testModels(options: TestOptions = {}): Promise<Suite> {
 }
 
 /** Builds the worker's request; null if the model is skipped, or its module or configuration is missing. */
-function orderFor({ config, spec, expected }: Case, options: TestOptions, workers: number): CaseOrder | null {
+function requestFor({ config, spec, expected }: Case, options: TestOptions, workers: number): CaseRequest | null {
   if (spec === null || expected?.skip !== undefined || kindOf(config) === null) return null;
   const { libraries = [], timeoutSeconds = 60, memoryMegabytes } = options;
   return {

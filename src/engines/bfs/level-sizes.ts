@@ -64,12 +64,12 @@ export class LevelSizes {
     return Math.max(1, Math.round(this.#count * tuning.forecast.window));
   }
 
-  /** The mean size of the window that ends after so many levels. */
+  /** Returns the mean size of the window that ends after `end` levels. */
   #mean(end: number): number {
     return (this.#totals[end] - this.#totals[end - this.#width]) / this.#width;
   }
 
-  /** The logarithm of the growth per level, from the window before to this one. */
+  /** Returns the logarithm of the growth per level, between the previous window and the one that ends at `end`. */
   #rate(end: number): number {
     return Math.log(this.#mean(end) / this.#mean(end - this.#width)) / this.#width;
   }

@@ -22,11 +22,11 @@ export class Moments {
     const graph = this.#graph;
     if (this.#known.length < graph.size) {
       const known = new Int32Array(graph.size);
-      let most = graph.initial;
+      let discovered = graph.initial;
       for (let at = 0; at < known.length; at++) {
         for (let edge = graph.firstEdge(at); edge < graph.firstEdge(at + 1); edge++)
-          most = Math.max(most, graph.targetOf(edge) + 1);
-        known[at] = most;
+          discovered = Math.max(discovered, graph.targetOf(edge) + 1);
+        known[at] = discovered;
       }
       this.#known = known;
     }

@@ -14,10 +14,10 @@ import type { Edges } from "./state-graph.ts";
 import type { StateStore } from "./state-store.ts";
 import type { Violation } from "./violations.ts";
 
-/** A level with fewer states is not worth telling other threads. */
-const worthSharing = 1_000;
+/** A level with fewer states is not worth sharing with other threads. */
+const minSharedLevel = 1_000;
 
-/** Calls from the threads to their search. */
+/** Callbacks from the threads to their search. */
 export interface SearchHooks {
   /** Returns the memory of the whole search. */
   readonly bytes: () => number;
@@ -32,7 +32,7 @@ export interface SearchHooks {
 export class SearchThreads {
   readonly explorer: Explorer;
   readonly helpers: Helpers;
-  /** Replaces counting from the start of the helpers on. */
+  /** The flat rate that replaces work counting once the helpers start. */
   rate: FlatRate | null = null;
   /** A limit that ended the last round between states. One that leaves a state half expanded is thrown instead. */
   limit: LimitReached | null = null;
@@ -46,9 +46,9 @@ export class SearchThreads {
   #initialStates = 0;
   /** The work seconds before the first state was expanded. */
   #initialWork = 0;
-  /** Helpers in this round; null if its level is too small to share. */
+  /** The number of helpers in this round; null if its level is too small to share. */
   #sharers: number | null = null;
-  #lateLooks = 0;
+  #overdueChecks = 0;
   #attemptsAtRoom = 0;
   #unmute = (): void => {};
 
@@ -67,7 +67,7 @@ export class SearchThreads {
         while (!this.#tryToMakeRoom() && ++this.#attemptsAtRoom > tuning.bfs.maxOverfill);
         if (this.#failure !== null) throw this.#failure;
       },
-      look: () => this.#look(),
+      look: () => this.#checkBudget(),
       pathTo: (position) => store.pathTo(position),
       maxViolations: settings.maxViolations,
       eagerThreads: settings.eagerThreads,
@@ -99,7 +99,7 @@ export class SearchThreads {
 
   /** Returns the threads that a level of this size can keep busy. */
   threadsFor(size: number): number {
-    return size >= worthSharing && this.#settings.startHelper !== undefined ? this.#settings.workers : 1;
+    return size >= minSharedLevel && this.#settings.startHelper !== undefined ? this.#settings.workers : 1;
   }
 
   /** Expands states from the front of the queue, which are `steps` from an initial state; returns the errors that end
@@ -107,7 +107,7 @@ export class SearchThreads {
   async expandRound(steps: number, edges: Edges[]): Promise<readonly Finding[]> {
     const [shared, store, helpers] = [this.#shared, this.#store, this.helpers];
     const { eagerThreads = false } = this.#settings;
-    const isLarge = eagerThreads || store.current.size >= worthSharing;
+    const isLarge = eagerThreads || store.current.size >= minSharedLevel;
     helpers.learn(0, store.codec.news());
     if (isLarge) this.#beginSharing();
     if (eagerThreads) await helpers.whenReady();
@@ -190,7 +190,7 @@ export class SearchThreads {
   }
 
   /** Checks the budget while the successors of one state, or the initial states, are enumerated. */
-  #look(): void {
+  #checkBudget(): void {
     const { budget, checkpoints } = this.#settings;
     if (this.explorer.outputBytes >= this.#store.maxOutputBytes) {
       this.#store.add(this.explorer.takeStates());
@@ -200,7 +200,7 @@ export class SearchThreads {
       budget.look(this.#hooks.bytes());
     } catch (error) {
       // a half-expanded state cannot be saved, so it gets a little time to finish
-      const mayFinish = checkpoints !== undefined && this.#lateLooks++ < tuning.disk.slicesToFinish;
+      const mayFinish = checkpoints !== undefined && this.#overdueChecks++ < tuning.disk.slicesToFinish;
       if (!mayFinish || !(error instanceof LimitReached)) throw error;
     }
     this.#hooks.progress();
@@ -213,14 +213,17 @@ export class SearchThreads {
     return this.rate === null ? this.#isSharingDue : this.helpers.ready > this.#sharers;
   }
 
-  /** Under a grant the rate decides the search's share of a portfolio, so it must come from expanding states. */
+  /**
+   * Whether to start helpers now. Under a grant, the flat rate determines the search's share of a portfolio, so it must
+   * be measured on expanded states alone.
+   */
   get #isSharingDue(): boolean {
     const { workers, startHelper, secondsAlone = 0, grant, eagerThreads } = this.#settings;
     const sample = this.#worked() - (grant === undefined ? 0 : this.#initialWork);
     return startHelper !== undefined && workers > 1 && (eagerThreads === true || sample >= secondsAlone);
   }
 
-  /** Changes to the flat rate at a counted point, whether or not a helper may work yet. */
+  /** Switches to the flat rate at a deterministic point, whether or not a helper may work yet. */
   #beginSharing(): void {
     if (this.rate === null) {
       if (!this.#isSharingDue) return;

@@ -22,7 +22,7 @@ export class StateGraph {
   readonly #memory = new BytePages();
   readonly #pages: Uint8Array[] = [];
   readonly #page = new IntList();
-  readonly #place = new IntList(); // of the values in the page
+  readonly #place = new IntList(); // the offset of a node's values in its page
   readonly #first = new IntList();
   readonly #target = new IntList();
   readonly #seenFrom = new IntList(); // the node whose edge to this node was added last
@@ -89,12 +89,12 @@ export class StateGraph {
     while (this.#first.length < this.size) this.#connect(stays);
   }
 
-  /** The first edge of a node; of node `size`, the number of edges. */
+  /** Returns the index of a node's first edge; for node `size`, the number of edges. */
   firstEdge(node: number): number {
     return node < this.#first.length ? this.#first.at(node) : this.#target.length;
   }
 
-  /** Whether a step leads from the node to another one. */
+  /** Whether the node has an edge to a different node. */
   leads(node: number): boolean {
     return this.firstEdge(node + 1) - this.firstEdge(node) > 1;
   }

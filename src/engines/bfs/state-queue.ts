@@ -24,13 +24,13 @@ export class StateQueue {
     this.#count(batch, 1);
   }
 
-  /** Returns batches to the front. */
+  /** Puts batches back at the front. */
   putBack(batches: readonly QueuedBatch[]): void {
     if (batches.length > 0) this.#entries = [...batches, ...this.#entries];
     for (const batch of batches) this.#count(batch, 1);
   }
 
-  /** Removes batches of about so many bytes from the front. */
+  /** Removes batches of about `bytes` bytes from the front. */
   take(bytes: number, disk: Disk | undefined): readonly QueuedBatch[] {
     let end = 0;
     for (let left = bytes; left > 0 && end < this.#entries.length; end++) {

@@ -100,7 +100,7 @@ export class StateStore {
     return this.current.spill(disk, fileBytes) + this.next.spill(disk, fileBytes);
   }
 
-  /** Doubles the fingerprint table, or else spills it. `mayGrow`: the budget as a whole has room for twice the table. */
+  /** Doubles the fingerprint table, or else spills it. `mayGrow`: the total budget has room for twice the table. */
   makeRoom(mayGrow: boolean): void {
     const { set } = this;
     spend(Math.min(set.bytes, 2 ** 30) / 4);

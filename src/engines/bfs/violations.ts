@@ -1,12 +1,12 @@
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 import type { Claim } from "../../search/finding.ts";
 
-/** A violation that the search continues after. */
+/** A violation after which the search continues. */
 export interface Violation {
   /** The position of the state before it; -1 for an initial state. */
   readonly parent: number;
   readonly claim: Extract<Claim, { kind: "violated" }>;
-  /** The hash of the violating state, which tells it from the parent's other successors. */
+  /** The hash of the violating state, which distinguishes it from the parent's other successors. */
   readonly hash: number;
 }
 

@@ -14,17 +14,18 @@ import { SharedSearch } from "../../search/shared-search.ts";
 import { vacuityOf } from "../../search/vacuity-of.ts";
 
 export interface DepthFirstOptions {
-  /** Greatest number of steps. */
+  /** The maximum number of steps. */
   readonly length: number;
   readonly budget: Budget;
   /** Seconds since 1970, for JavaTime. */
   readonly now: () => number;
 }
 
-/** Searches all behaviours of up to `length` steps depth first: an error far from the initial states is often found after
- *  a few states, and only the way to the present state is kept besides the set of states seen. The trace is seldom a
- *  shortest one. A state is expanded again where it is reached in fewer steps than before, so the bound leaves nothing
- *  out. Cost: one text a state. */
+/**
+ * Searches all behaviours of up to `length` steps depth first. A deep error is often found after only a few states, but
+ * its trace is seldom a shortest one. A state is expanded again if it is reached in fewer steps than before, so the
+ * search is exhaustive up to the bound. Memory: the current path, and one string per visited state.
+ */
 export async function searchDepthFirst(
   problem: Problem,
   options: DepthFirstOptions,
@@ -70,44 +71,46 @@ class DepthFirstSearch implements Visitor {
   readonly expander: Expander;
   readonly #tools: SearchTools;
   readonly #length: number;
-  /** In how few steps each state was reached, by its fingerprint. */
+  /** The smallest depth at which each state was reached, by its fingerprint. */
   readonly #seen = new Map<string, number>();
-  readonly #way: State[] = [];
-  /** Of each state of the way the successors that are still to be expanded, the next one last; the first are the initial
-   *  states. */
-  readonly #open: State[][] = [];
+  readonly #path: State[] = [];
+  /**
+   * The stack: first the unexpanded initial states, then the unexpanded successors of each state of the path. The last
+   * one of each list is expanded next.
+   */
+  readonly #stack: State[][] = [];
   #deepest = 0;
-  #isCut = false; // by the bound
+  #isCut = false; // whether the bound has cut off a path
 
-  constructor(tools: SearchTools, length: number, look: () => void) {
-    this.expander = new Expander(tools, this, look);
+  constructor(tools: SearchTools, length: number, poll: () => void) {
+    this.expander = new Expander(tools, this, poll);
     this.#tools = tools;
     this.#length = length;
   }
 
-  /** Steps from an initial state to the last one that was expanded. */
+  /** The depth of the state that was expanded last. */
   get steps(): number {
-    return Math.max(0, this.#way.length - 1);
+    return Math.max(0, this.#path.length - 1);
   }
 
   get waiting(): number {
-    return this.#open.reduce((n, states) => n + states.length, 0);
+    return this.#stack.reduce((n, states) => n + states.length, 0);
   }
 
-  /** Finds the initial states; the verdict if something is wrong with them. */
+  /** Generates the initial states. Returns a verdict if one of them has an error. */
   start(): Verdict | null {
-    return this.#list(() => this.expander.start());
+    return this.#generate(() => this.expander.start());
   }
 
-  /** Expands one more state; the verdict when the search is over. */
+  /** Expands one more state. Returns a verdict when the search is over. */
   next(): Verdict | null {
-    while (this.#open.at(-1)?.length === 0) this.#open.pop();
-    const state = this.#open.at(-1)?.pop();
+    while (this.#stack.at(-1)?.length === 0) this.#stack.pop();
+    const state = this.#stack.at(-1)?.pop();
     if (state === undefined) return this.#holds();
     if (isExitRequested(this.#tools.evaluator)) return exitVerdict(-1);
-    this.#way.length = this.#open.length - 1;
-    this.#way.push(state);
-    if (this.steps < this.#length) return this.#list(() => this.expander.expand(state, this.#way.length));
+    this.#path.length = this.#stack.length - 1;
+    this.#path.push(state);
+    if (this.steps < this.#length) return this.#generate(() => this.expander.expand(state, this.#path.length));
     this.#isCut = true;
     return null;
   }
@@ -115,11 +118,11 @@ class DepthFirstSearch implements Visitor {
   enter(state: State): boolean {
     const { facts } = this.#tools;
     const key = this.#key(state);
-    const steps = this.#way.length;
+    const steps = this.#path.length;
     const known = this.#seen.get(key);
     if (known !== undefined && known <= steps) return false;
     this.#seen.set(key, steps);
-    this.#open[this.#open.length - 1].push(state.slice());
+    this.#stack[this.#stack.length - 1].push(state.slice());
     this.#deepest = Math.max(this.#deepest, steps);
     facts.diameter = this.#deepest + 1;
     if (known === undefined) facts.shared.countDistinct();
@@ -129,7 +132,7 @@ class DepthFirstSearch implements Visitor {
   keep(): void {}
 
   way(): readonly State[] {
-    return this.#way;
+    return this.#path;
   }
 
   #key(state: State): string {
@@ -138,11 +141,11 @@ class DepthFirstSearch implements Visitor {
     return identity.words.join();
   }
 
-  #list(search: () => Claim | null): Verdict | null {
-    this.#open.push([]);
+  #generate(search: () => Claim | null): Verdict | null {
+    this.#stack.push([]);
     const claim = search();
-    this.#open[this.#open.length - 1].reverse();
-    return claim === null ? null : concludePath(this.#way, claim, this.#tools);
+    this.#stack[this.#stack.length - 1].reverse();
+    return claim === null ? null : concludePath(this.#path, claim, this.#tools);
   }
 
   #holds(): Verdict {

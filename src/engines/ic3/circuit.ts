@@ -3,7 +3,7 @@ import { PacketWriter } from "../../solver/packet-writer.ts";
 import type { BadTerm, TransitionSystem } from "../../transforms/finite-domains/transition-system.ts";
 import type { Term } from "../../solver/term/term-table.ts";
 
-/** What IC3 knows of a transition system. */
+/** The parts of a transition system that IC3 needs. */
 export interface Circuit
   extends Pick<TransitionSystem, "table" | "initial" | "next" | "inputs" | "step" | "kept" | "wellFormed" | "bad"> {
   readonly bits: readonly { readonly term: Term }[];
@@ -32,7 +32,10 @@ export function packCircuit({ table, bits, initial, bad, ...rest }: Circuit): Pa
   };
 }
 
-/** The circuit in a table of this thread. Of what is wrong in its bad states, only the place in the list is known. */
+/**
+ * Rebuilds the circuit in a table of this thread. Its bad terms get a placeholder error, and are identified by their
+ * index.
+ */
 export function unpackCircuit({ packet, lists, bad }: PackedCircuit): Circuit {
   const reader = new PacketReader();
   reader.read(packet);

@@ -9,25 +9,27 @@ export interface LogEntry {
   readonly isOrbit: boolean;
 }
 
-/** Words for the entries of one thread; the system gives those that are written. */
+/** The words reserved for the entries of one thread. The operating system commits only the pages that are written. */
 const capacity = 2 ** 22;
 
-/** Words of an entry before its cubes: its size, which is written last, and its epoch, level, and kind. */
+/** The words in an entry's header: its size, which is written last, and its epoch, level and kind. */
 const head = 4;
 
 type Clock = Pick<Lockstep, "thread" | "threads" | "now" | "horizon">;
 
-/** The clauses that several searches for one proof have learned, in shared memory, as one of them sees it. Each thread
- *  appends to a segment of its own, and shares nothing more once that is full.
+/**
+ * One thread's view of the clauses that parallel IC3 searches share, in shared memory. Each thread appends to its own
+ * segment, and stops sharing once that is full.
  *
- *  NOTE(frames): a search proves a clause of level k with its own frame k - 1, so another one may add it only to frames
- *  that imply that one. An entry relies on earlier entries of its thread and on entries of earlier epochs, and all add
- *  every entry in that order. So the frames of each search remain inductive relative to one another (Chaki and Karimi,
- *  VMCAI'16). */
+ * NOTE(frames): a search proves a clause of level k relative to its own frame k - 1, so another search may add the
+ * clause only to frames that imply that one. An entry relies on earlier entries of its thread and on entries of earlier
+ * epochs, and every search adds all entries in that order. So the frames of each search remain inductive relative to
+ * one another (Chaki and Karimi, VMCAI'16).
+ */
 export class ClauseLog {
   readonly memory: SharedArrayBuffer;
   readonly #clock: Clock;
-  /** `next`: where this thread reads, or in its own segment writes. */
+  /** `next` is this thread's read position, or in its own segment the write position. */
   readonly #segments: readonly { readonly words: Int32Array; next: number }[];
 
   constructor(clock: Clock, memory: SharedArrayBuffer = new SharedArrayBuffer(4 * capacity * clock.threads)) {

@@ -5,13 +5,13 @@ import { Lockstep } from "../../runtime/lockstep.ts";
 import { unpackCircuit } from "./circuit.ts";
 import { ClauseLog } from "./clause-log.ts";
 import { Ic3 } from "./ic3.ts";
-import type { SearchEnd, SearchOrder, SentResult } from "./search-together.ts";
+import type { SearchEnd, SearchRequest, SentResult } from "./search-together.ts";
 import { imagesOf } from "../../transforms/symmetry/symmetry-of.ts";
 
-// The thread of a further search for a proof; it is ended when one of them has a result.
+// The entry of an additional IC3 thread. It is terminated when any thread has a result.
 const port = parentPort;
 invariant(port !== null, "this is the entry of a thread");
-const { circuit, preferred, exchanges, log, clocks, thread } = workerData as SearchOrder; // written by search-together.ts
+const { circuit, preferred, exchanges, log, clocks, thread } = workerData as SearchRequest; // written by search-together.ts
 const lockstep = new Lockstep(clocks, thread);
 const system = unpackCircuit(circuit);
 const kept = new Set(preferred);
@@ -19,7 +19,7 @@ void new Ic3(system, {
   images: (cube) => imagesOf(exchanges, cube),
   preferred: (bit) => kept.has(bit),
   log: new ClauseLog(lockstep, log),
-  // below 1: an occurrence in a clause counts more
+  // a tie-breaker below 1, so that an occurrence in a clause counts more
   bias: (literal) => ((literal + 1) * thread * 0.618034) % 1,
   stop: async () => !(await lockstep.advance(tuning.ic3.lag, () => Promise.resolve(false))),
 })

@@ -7,39 +7,41 @@ import { Ic3, type Ic3Options, type Ic3Progress, type Ic3Result } from "./ic3.ts
 import { startSearch } from "./start-search.node.ts";
 import type { Exchanges, Symmetry } from "../../transforms/symmetry/symmetry-of.ts";
 
-/** What a further search is started with. */
-export interface SearchOrder {
+/** The input of an additional IC3 thread. */
+export interface SearchRequest {
   readonly circuit: PackedCircuit;
   readonly preferred: readonly number[];
   readonly exchanges: Exchanges;
   readonly log: SharedArrayBuffer;
   readonly clocks: Int32Array;
-  /** Its number, from 1 on: each search takes another order. */
+  /** Its number, from 1. Each thread uses a different literal order. */
   readonly thread: number;
 }
 
-/** A result that another thread has sent; bad states are known by their place. */
+/** A result that another thread has sent; a bad term is identified by its index. */
 export type SentResult =
   | Exclude<Ic3Result, { kind: "reachable" }>
   | (Omit<Extract<Ic3Result, { kind: "reachable" }>, "bad"> & { readonly bad: number });
 
-/** How a further search has ended. */
+/** How an additional IC3 thread has ended. */
 export type SearchEnd =
   | { readonly kind: "result"; readonly result: SentResult; readonly epoch: number }
   | { readonly kind: "memory" }
   | { readonly kind: "crash"; readonly error: unknown };
 
 export interface TogetherOptions extends Omit<Ic3Options, "images" | "log" | "bias"> {
-  /** Threads, with this one. */
+  /** The number of threads, including this one. */
   readonly workers: number;
-  /** Work seconds in which this one searches alone. */
+  /** The work seconds before the other threads start. */
   readonly secondsAlone: number;
   readonly note?: (text: string) => void;
 }
 
-/** IC3 in several threads, in lockstep. Each takes another order, and all learn what one does; the result after the
- *  least work counts. The search goes on without a thread whose heap is full, and throws if one crashes. `queries`: of
- *  this thread. */
+/**
+ * Runs IC3 in several threads, in lockstep. Each uses a different literal order, and they share their clauses; the
+ * result that took the least work wins. The search continues without a thread that runs out of memory, and throws if
+ * one crashes. `queries` counts only those of this thread.
+ */
 export async function searchTogether(
   system: Circuit,
   { images, exchanges }: Pick<Symmetry, "images" | "exchanges">,
@@ -55,7 +57,7 @@ export async function searchTogether(
   }
 }
 
-/** The further searches, as thread 0 sees them. */
+/** The additional threads, as seen from thread 0. */
 class OtherSearches {
   readonly log: ClauseLog;
   /** The result that has stopped thread 0. */
@@ -66,7 +68,7 @@ class OtherSearches {
   readonly #clocks: Int32Array;
   readonly #lockstep: Lockstep;
   readonly #terminators: (() => Promise<unknown>)[] = [];
-  /** By thread, with holes. */
+  /** Indexed by thread; a thread that is still running has a hole. */
   readonly #ends: SearchEnd[] = [];
 
   constructor(system: Circuit, exchanges: Exchanges, options: TogetherOptions) {

@@ -1,6 +1,6 @@
 import { InternalError } from "../../base/invariant.ts";
 
-// A page has one thread for its engine.
+// A browser runs IC3 in one thread.
 export const startSearch = (): never => {
   throw new InternalError("a page searches in one thread");
 };

@@ -1,12 +1,12 @@
-// Starts further searches. A browser gets `start-search.browser.ts` in place of this file.
+// Starts additional IC3 threads. A browser gets `start-search.browser.ts` in place of this file.
 import { InternalError } from "../../base/invariant.ts";
 import { heapForHelper } from "../../runtime/memory.node.ts";
 import { isOutOfMemory } from "../../runtime/is-out-of-memory.ts";
 import { startWorker } from "../../runtime/start-worker.node.ts";
-import type { SearchEnd, SearchOrder } from "./search-together.ts";
+import type { SearchEnd, SearchRequest } from "./search-together.ts";
 
 /** Starts a search in a thread of its own, and returns a function that terminates it. `onEnd` is called at most once. */
-export function startSearch(order: SearchOrder, onEnd: (end: SearchEnd) => void): () => Promise<unknown> {
+export function startSearch(order: SearchRequest, onEnd: (end: SearchEnd) => void): () => Promise<unknown> {
   let hasEnded = false;
   const end = (how: SearchEnd): void => {
     if (!hasEnded) onEnd(how);

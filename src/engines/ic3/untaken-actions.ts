@@ -6,15 +6,17 @@ import { keyOf, type NamedAction, namedActions } from "../../eval/problem/named-
 import type { Untaken } from "../../eval/verdict/untaken.ts";
 import { Ic3 } from "./ic3.ts";
 
-interface Question {
+interface Query {
   readonly action: NamedAction;
   /** Holds for a step that the action takes. */
   readonly taken: BadTerm;
 }
 
-/** The actions that no reachable state allows. IC3 looks for a step of any of them until it finds none; the actions
- *  that are left are never taken. `steps` is 0 for those that are still open after `workSeconds`, or once `isOver`
- *  returns true. The steps of the system cover all reachable states. */
+/**
+ * Returns the actions that no reachable state enables. IC3 repeatedly looks for a step of any remaining action; once it
+ * proves that there is none, those actions are never taken. `steps` is 0 for the actions that are still undecided after
+ * `workSeconds`, or once `isOver` returns true. Precondition: the system's steps cover all reachable states.
+ */
 export async function untakenActions(
   { program, next }: Problem,
   system: TransitionSystem,
@@ -24,17 +26,17 @@ export async function untakenActions(
   const worked = workwatch();
   const stop = async (): Promise<boolean> => (await isOver()) || worked() > workSeconds;
   const actions = next === null ? [] : namedActions(program, next);
-  const questions = actions.map((action): Question => {
+  const queries = actions.map((action): Query => {
     const labels = system.labels.filter(({ value }) => value !== null && keyOf(value) === keyOf(action));
     const term = system.table.any(labels.map(({ guard }) => guard));
     const { name, span } = action;
     const never: Check = { name, span, expr: { kind: "literal", value: false, span }, role: "required", about: "step" };
     return { action, taken: { wrong: { kind: "violated", check: never }, about: "step", term } };
   });
-  const untaken = (some: readonly Question[], steps: 0 | null): readonly Untaken[] =>
+  const untaken = (some: readonly Query[], steps: 0 | null): readonly Untaken[] =>
     some.map(({ action: { name, span } }) => ({ name, span, steps }));
-  const impossible = questions.filter(({ taken }) => taken.term === FALSE);
-  let open = questions.filter(({ taken }) => taken.term !== FALSE);
+  const impossible = queries.filter(({ taken }) => taken.term === FALSE);
+  let open = queries.filter(({ taken }) => taken.term !== FALSE);
   while (open.length > 0) {
     const ic3 = new Ic3({ ...system, bad: open.map(({ taken }) => taken) }, { images: (cube) => [cube], stop });
     const result = await ic3.run();

@@ -9,17 +9,17 @@ import type { Certificate, CertificateSubject } from "../../certificate/invarian
 import type { RecheckOptions } from "../../certificate/validate/recheck-options.ts";
 import type { Predicate } from "../../transforms/predicates/with-predicates.ts";
 
-/** What is left of `CheckOptions` where there is no bound. */
+/** The options of a proof: those of `CheckOptions` that do not concern the bound, and these. */
 export interface ProveOptions extends Omit<CheckOptions, "length" | "maxErrors"> {
-  /** Checks the text of the certificate. Uses nothing of the search that found it. */
+  /** Validates a certificate from its text, independently of the search that found it. */
   readonly recheck: (certificate: Certificate, options: RecheckOptions) => Promise<InductReport>;
-  /** How long each way to bound the variables is tried; default `defaultTurns`. */
+  /** The budgets for the two methods of finding finite domains; default `defaultTurns`. */
   readonly turns?: readonly Turn[];
-  /** So many reachable states may give the variables their first values; absent: `mostStates`. */
+  /** The number of reachable states that are sampled to seed the domains; default `maxSampledStates`. */
   readonly states?: number;
-  /** The greatest k of the k-induction that comes before IC3; 0: none. Absent: 1. */
+  /** The maximum k of the k-induction that precedes IC3; 0 disables it. Default 1. */
   readonly induction?: number;
-  /** Names of the root module, so that the certificate's are different. */
+  /** The names of the root module, which the certificate must avoid. */
   readonly names: readonly string[];
   /** Called with the report of a complete search without an error, before the search for an invariant begins. */
   readonly onSeen?: (report: ProofResult) => void;
@@ -27,34 +27,38 @@ export interface ProveOptions extends Omit<CheckOptions, "length" | "maxErrors">
   readonly besideOthers?: boolean | undefined;
   /** Called after each round of Houdini that refutes a candidate. */
   readonly onRefuted?: (() => void) | undefined;
-  /** Threads that search; absent: 1. */
+  /** The number of IC3 threads; default 1. */
   readonly workers?: number;
-  /** What clauses may speak of besides the variables. */
+  /** Predicates that clauses may mention in addition to the variables. */
   readonly predicates?: readonly Predicate[];
-  /** Invariants that are inductive by themselves, and printable. Proofs rely on them. */
+  /** Printable invariants that are already known to be inductive. The proof assumes them. */
   readonly lemmas?: readonly NamedExpr[];
-  /** How certificates say invariants that are expressions of the request. */
+  /** The names and definitions that a certificate uses for invariants given as expressions. */
   readonly expressions?: Pick<WrittenExpressions, "definitions" | "nameOf">;
-  /** What certificates say of themselves; absent: that they are about the invariants of the spec. */
+  /** The subject stated in a certificate's header; default: the invariants of the spec. */
   readonly about?: CertificateSubject;
 }
 
 export interface ProofDetails extends EngineDetails {
-  /** The inductive invariant that was found, also where checking it again did not finish. */
+  /** The inductive invariant that was found, even if its validation did not finish. */
   readonly certificate?: Certificate;
 }
 
 export type ProofResult = Result<ProofDetails>;
 
-/** Shapes that Next alone bounds are looked for up to some limit; then shapes that what is reachable bounds, until so
- *  many queries were made. */
+/**
+ * One round of finding finite domains. It first looks for domains that are closed under Next, within `limits`. Then it
+ * widens domains by the reachable values, for up to `queries` queries.
+ */
 export interface Turn {
   readonly limits: SystemLimits;
   readonly queries: number;
 }
 
-/** Where Next bounds the variables, a few small rounds mostly show it; and where it does not, the rounds get larger and
- *  larger. So both ways take turns. */
+/**
+ * If Next bounds the variables, a few small rounds usually show it; if not, the rounds keep growing. So the two methods
+ * alternate.
+ */
 export const defaultTurns: readonly Turn[] = [
   { limits: { ...defaultSystemLimits, terms: tuning.prove.firstTurnTerms }, queries: 5000 },
   { limits: defaultSystemLimits, queries: 300_000 },

@@ -7,7 +7,7 @@ export interface Decided {
   readonly report: ProofResult;
 }
 
-/** A step out of the system's shapes is reachable. */
+/** A domain overflow: a step that leaves the finite domains is reachable. */
 export interface Escape {
   readonly kind: "escape";
   readonly excluded: readonly Cube[];

@@ -4,8 +4,10 @@ import { sampleOf, testClaim } from "../../certificate/cross-check/index.ts";
 import { type CheckOptions, type Reporter, silentReporter } from "../../eval/verdict/report.ts";
 import type { Result } from "../../eval/verdict/result.ts";
 
-/** The report where the initial states by themselves decide the problem: false assumptions, errors in Init, properties of
- *  initial states, or none of them. Null: there is something to prove. */
+/**
+ * Returns the result if the initial states alone decide the problem: a false assumption, an error in Init, a violation
+ * in an initial state, or no initial state at all. Null means that something is left to prove.
+ */
 export async function settledAtFirst(
   problem: Problem,
   options: Omit<CheckOptions, "length" | "maxErrors">,

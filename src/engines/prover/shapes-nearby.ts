@@ -11,38 +11,41 @@ import type { Result } from "../../eval/verdict/result.ts";
 import type { ProveOptions } from "./prove-options.ts";
 import { hiddenInput } from "../../search/hidden-input.ts";
 
-/** States that are looked at, within these limits. */
-export const mostStates = 150_000;
+/** The limits of the sample of reachable states. */
+export const maxSampledStates = 150_000;
 const maxBytes = 2 ** 28;
 
-/** Where states are that far away, something grows, such as a log that has all that happened. */
-const mostSteps = 300;
+/** States this deep mean that something keeps growing, such as a history log. */
+const maxSteps = 300;
 
-/** State bits of a variable with too many values for IC3, as of a counter. */
-const mostBits = 1000;
+/** A variable that needs more state bits than this, such as a counter, has too many values for IC3. */
+const maxBits = 1000;
 
 export interface Nearby {
   readonly shapes: readonly Shape[];
-  /** The shapes cover all reachable states. */
+  /** Whether the domains cover all reachable states. */
   readonly isComplete: boolean;
   /** The report of an error, or of a complete search without one; null if there is neither. */
   readonly found: Result | null;
 }
 
-/** The smallest shapes that cover `shapes` and the first reachable states, or all reachable states if there are few. Every
- *  proof has to cover all reachable values, so each of these is needed. If the later half of the states still has new values,
- *  there may be more forever, and the result is `shapes`. */
+/**
+ * Widens the finite domains `shapes` to the smallest that cover a breadth-first sample of the reachable states, or all
+ * of them if there are few. Any proof must cover all reachable values, so none of this widening is wasted. If the later
+ * half of the sample still has new values, they may never end, and `shapes` is returned unchanged.
+ */
 export async function shapesNearby(
   m: SymTable,
   problem: Problem,
   shapes: readonly Shape[],
-  { states = mostStates, seed, budget }: ProveOptions,
+  { states = maxSampledStates, seed, budget }: ProveOptions,
 ): Promise<Nearby> {
   const asGiven = { shapes, isComplete: false };
   if (states === 0) return { ...asGiven, found: null };
-  const { explore } = await import("../bfs/explore.ts"); // few proofs need it
+  const { explore } = await import("../bfs/explore.ts"); // loaded on demand: few proofs need it
   const enough = new AbortController();
-  const values = shapes.map(() => new Map<Ground, number>()); // with the number of the first state that has it
+  // each value, with the number of the first state that has it
+  const values = shapes.map(() => new Map<Ground, number>());
   let count = 0;
   const take = (state: readonly Value[]): void => {
     for (const [v, value] of state.entries()) {
@@ -59,7 +62,7 @@ export async function shapesNearby(
       budget: budget.child({ workSeconds: tuning.budgets.sampleStates, memoryBytes: maxBytes, signal: enough.signal }),
       now: () => 0,
       onState: (state, steps) => {
-        if (++count === states || steps === mostSteps) enough.abort();
+        if (++count === states || steps === maxSteps) enough.abort();
         take(state);
       },
       onLeftOut: take,
@@ -68,7 +71,8 @@ export async function shapesNearby(
   );
   const { kind } = report.verdict;
   if (kind === "violated" || kind === "deadlock") return { ...asGiven, found: report };
-  if (kind !== "holds" && kind !== "unknown") return { ...asGiven, found: null }; // perhaps a set has no list
+  // for example, a set cannot be enumerated
+  if (kind !== "holds" && kind !== "unknown") return { ...asGiven, found: null };
   const found =
     kind === "holds" &&
     hiddenInput(problem, report.details.search.generated === report.details.search.distinct) === null
@@ -81,7 +85,7 @@ export async function shapesNearby(
     for (const [value, first] of values[v]) {
       const wider = await grow(m, wide, value, TRUE, () => Promise.resolve(true));
       if (sameShape(wider, wide)) continue;
-      if (countBits(wider) > mostBits) return { ...asGiven, found };
+      if (countBits(wider) > maxBits) return { ...asGiven, found };
       grewAt = Math.max(grewAt, first);
       wide = wider;
     }

@@ -29,7 +29,7 @@ export class Abstraction {
         if (isModelValue(element)) this.#hashes.set(element, mix(id, this.#hashes.get(element) ?? 0));
   }
 
-  /** Whether the value is a record with fields, as opposed to a function on nodes that are strings. */
+  /** Whether the value is a true record, as opposed to a function on nodes that are strings. */
   isRecord(value: Value): value is Extract<Value, { kind: "record" }> {
     return typeof value === "object" && value.kind === "record" && !this.#names.has(value.fields[0]);
   }
@@ -41,7 +41,10 @@ export class Abstraction {
     return isIndexed ? 1 + this.numberedLevels(partsOf(value)[0]) : 0;
   }
 
-  /** Returns a hash that no permutation of the nodes changes. With `field`, the outermost records count by it alone. */
+  /**
+   * Returns a hash that is invariant under permutations of the nodes. With `field`, only that field of the outermost
+   * records is hashed.
+   */
   hash(value: Value, numberedLevels = 0, field: string | null = null, depth = 0): number {
     if (typeof value !== "object" || value.kind === "model") return this.#hashScalar(value);
     const parts = partsOf(value);
@@ -97,7 +100,10 @@ const keysOf = (value: Value): readonly Value[] =>
 const sameKeys = (a: readonly Value[], b: readonly Value[]): boolean =>
   a.length === b.length && a.every((key, i) => key === b[i]);
 
-/** The strings in each constant S of `[n \in S |-> e]` and `[S -> T]` in Init: as values, these functions are records. */
+/**
+ * Returns the strings in each constant S of `[n \in S |-> e]` and `[S -> T]` in Init. As values, these functions are
+ * records.
+ */
 function stringDomains({ program, init }: Problem): ReadonlySet<Value> {
   const valueOf = constantValues(program);
   const sets = [...(init === null ? [] : reachable(init, (e) => evaluatedParts(e, program)))].flatMap((e) => {

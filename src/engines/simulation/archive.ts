@@ -19,9 +19,9 @@ interface Group<Entry> {
 export class Archive<Entry extends { readonly depth: number }> {
   /** Cells ever added. */
   discovered = 0;
-  /** Those among them that were one of the first few of their feature. */
+  /** The discovered cells that were among the first few of their feature. */
   breakthroughs = 0;
-  /** Those that were added to a small group. */
+  /** The discovered cells that were added to a small group. */
   coarseCells = 0;
   size = 0;
   readonly #maxCells: number;
@@ -90,7 +90,7 @@ export class Archive<Entry extends { readonly depth: number }> {
     return best.entry;
   }
 
-  /** Drops the cells of a family, whose features get another meaning. */
+  /** Drops the cells of a family, when its features change their meaning. */
   forget(family: number): void {
     for (const { cells } of this.#families[family]?.splice(0) ?? []) this.size -= cells.length;
     this.#byFeature[family]?.splice(0);

@@ -46,7 +46,7 @@ export class Features {
   /** The hash of each component in `#state`. */
   readonly #hashes: number[] = [];
   #state: State = [];
-  /** The components that have had too many values, and those of them that count by their shape. */
+  /** The components that have had too many values, and those among them that are now hashed by their shape. */
   readonly #overflowed = new Set<number>();
   #coarse: readonly number[] = [];
 
@@ -113,7 +113,7 @@ export class Features {
     return contexts;
   }
 
-  /** Returns the components whose hash has changed. */
+  /** Updates the hashes for `state`, and returns the components whose hash has changed. */
   #moveTo(state: State): readonly number[] {
     const changed: number[] = [];
     this.#components.forEach(({ variable, field, numberedLevels }, i) => {
@@ -165,7 +165,10 @@ function membersOf(value: Value | undefined): readonly Value[] | null {
   return value.kind === "set" ? value.elements : value.kind === "function" ? value.keys : null;
 }
 
-/** All variables. A spec with few of them keeps its state in records, so their fields count as variables too. */
+/**
+ * Returns a component for each variable. A spec with few variables keeps its state in records, so their fields become
+ * components too.
+ */
 function componentsOf(initial: State, abstraction: Abstraction): readonly Component[] {
   const fieldsOf = (value: Value | undefined): readonly string[] =>
     value === undefined ? [] : abstraction.isRecord(value) ? value.fields : fieldsOf(partsOf(value).at(0));

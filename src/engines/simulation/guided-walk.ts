@@ -12,7 +12,7 @@ export class GuidedWalker {
   longest = 0;
   readonly #stepper: Stepper;
   readonly #features: Features;
-  readonly #look: () => void;
+  readonly #poll: () => void;
   readonly #untried: Uint16Array;
   #start: Path;
   /** The cells discovered after geometrically increasing numbers of walks. */
@@ -20,17 +20,19 @@ export class GuidedWalker {
   #walks = 0;
   readonly #closed = new WeakSet<Path>();
 
-  /** `start`: any initial state. `look` is called at each step, and may throw. */
-  constructor(stepper: Stepper, start: Path, look: () => void) {
+  /** `start` is any initial state. `poll` is called at each step, and may throw. */
+  constructor(stepper: Stepper, start: Path, poll: () => void) {
     this.#stepper = stepper;
     this.#features = new Features(stepper.tools.problem, start.state, this.archive);
-    this.#look = look;
+    this.#poll = poll;
     this.#untried = new Uint16Array(stepper.actions.length);
     this.#start = start;
   }
 
-  /** Whether the later half of the walks has found a noticeable share of all cells, or of the coarse ones, whose progress
-   *  a growing log would hide; or there are too many cells to tell. */
+  /**
+   * Whether coverage still grows: the later half of the walks has found a noticeable share of all cells, or of the
+   * coarse ones, whose progress a growing log would hide. Also true if there are too many cells to tell.
+   */
   get isGrowing(): boolean {
     const { hasOverflowed, discovered, coarseCells } = this.archive;
     const { factor } = tuning.guided.growth;
@@ -49,7 +51,7 @@ export class GuidedWalker {
     let at = origin ?? this.#initial(weights);
     for (let left = origin === null ? length : span; !("claim" in at); left--) {
       if (left <= 0 || at.depth >= length) return null;
-      this.#look();
+      this.#poll();
       const stepped = this.#step(at.path, weights);
       if (stepped === null) return null;
       const { breakthroughs } = this.archive;

@@ -23,7 +23,7 @@ export class MergedErrors {
     return this.#errors.size >= this.#maxErrors;
   }
 
-  /** Takes all errors of a search so far. `isMinimizing`: the last one may still get shorter. */
+  /** Records all errors that a search has found so far. `isMinimizing`: the last one may still get shorter. */
   update(search: number, found: readonly Verdict[], isMinimizing: boolean): void {
     for (const [index, verdict] of found.entries()) {
       const key = `${search} ${index}`;

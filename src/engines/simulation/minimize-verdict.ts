@@ -45,7 +45,7 @@ export async function minimizeVerdict(
   return shorter.kind === verdict.kind && propertyOf(shorter) === propertyOf(verdict) ? shorter : verdict;
 }
 
-/** `minimizeVerdict` for the first verdict of a report. */
+/** Applies `minimizeVerdict` to the first verdict of a report. */
 export async function minimizeReport<Report extends Result>(
   problem: Problem,
   report: Report,
@@ -60,7 +60,7 @@ export async function minimizeReport<Report extends Result>(
 
 const propertyOf = (verdict: Verdict): string | null => ("property" in verdict ? verdict.property : null);
 
-/** The states of a trace, with the one that closes its loop. */
+/** Returns the states of a trace, followed by the one that closes its loop. */
 const statesOf = ({ states, loop }: Trace): Trace["states"] =>
   loop === undefined ? states : [...states, states[loop]];
 

@@ -6,7 +6,7 @@ import { mix } from "./mix.ts";
 import { type Path, prefixesOf, type Step, type Violation } from "./path.ts";
 import type { Stepper } from "./stepper.ts";
 
-/** Work in small pieces, between which the caller checks its limits. */
+/** A computation that yields between small pieces of work, so that the caller can check its limits. */
 type Pieces = Generator<void, void>;
 
 const depthOf = ({ path }: Violation): number => path?.depth ?? 0;

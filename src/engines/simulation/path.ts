@@ -18,7 +18,10 @@ export interface Path extends Step {
   readonly depth: number;
 }
 
-/** An error at the end of a path; without a path, in Init. `failing`: the step on which Init or Next has no value. */
+/**
+ * An error at the end of a path, or in Init if `path` is null. `failing` is the step on which Init or Next cannot be
+ * evaluated.
+ */
 export interface Violation {
   readonly kind: "violation";
   readonly path: Path | null;

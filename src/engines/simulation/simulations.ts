@@ -12,7 +12,7 @@ import { prefixesOf, type Violation } from "./path.ts";
 import { RandomWalker } from "./random-walk.ts";
 import { type Stepped, Stepper } from "./stepper.ts";
 
-/** A way to take walks. */
+/** A strategy for taking walks: uniform or guided. */
 export interface Simulation {
   /** Takes one walk. Returns null if it met no new error, else the verdict with a minimized trace. */
   readonly walk: (length: number) => Promise<Verdict> | "no initial state" | null;
@@ -30,11 +30,11 @@ export interface SimulationSettings {
   readonly minimize: Minimization;
   /** The causes of the errors so far; the caller adds to it. */
   readonly known: ReadonlySet<Cause>;
-  /** Takes a counterexample that may still get shorter. */
+  /** Called with a counterexample that may still get shorter. */
   readonly onFound: (verdict: Verdict) => void;
 }
 
-/** Walks that begin in an initial state and choose uniformly among all successors. */
+/** Returns a simulation whose walks begin in an initial state and choose uniformly among all successors. */
 export function uniformSimulation({ tools, budget, minimize, known, onFound }: SimulationSettings): Simulation {
   const { problem, facts } = tools;
   const walker = new RandomWalker(tools, randomFrom(facts.seed), () => budget.look(0));
@@ -60,7 +60,7 @@ export function uniformSimulation({ tools, budget, minimize, known, onFound }: S
   };
 }
 
-/** Guided search; null if sampling finds no initial state, so that Init must be enumerated. */
+/** Returns a guided simulation; null if sampling finds no initial state, so that Init must be enumerated. */
 export function guidedSimulation({ tools, budget, minimize, known, onFound }: SimulationSettings): Simulation | null {
   const stepper = new Stepper(tools, tools.facts.seed);
   // a breadth-first search in parallel checks all initial states itself

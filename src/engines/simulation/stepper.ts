@@ -68,7 +68,7 @@ export class Stepper {
     return this.#extend(path, action);
   }
 
-  /** Looks for a step to `target`, or without one for an error of Next. */
+  /** Looks for a step to `target`, or for an error of Next if `target` is null. */
   towards(path: Path | null, target: State | null): Stepped {
     for (let action = 0; action < (path === null ? 1 : this.actions.length); action++) {
       this.sampler.begin(tuning.guided.maxChoices);

@@ -47,7 +47,7 @@ export function lassoTest(
   };
 }
 
-/** Stuttering in the first state if no state repeats. */
+/** Returns the lasso with the longest cycle in a walk; if no state repeats, stuttering in the first state. */
 function longestCycle(walk: readonly State[]): Lasso {
   const firsts = new StateMap<number>();
   let [loop, end] = [0, 1];

@@ -8,12 +8,15 @@ import type { Evaluator } from "./evaluator.ts";
 
 type State = readonly Value[];
 
-/** Is told each check that is not as it should be: it is false, or has no value because of `error`. May throw, to end a
- *  search. */
+/**
+ * Called with each failing check: it is false, or cannot be evaluated because of `error`. It may throw to end a search.
+ */
 export type Tell = (check: Check, error: EvaluationError | null) => void;
 
-/** Whether a predicate is true of a state, or of the step from it to `next`; an error where it has no boolean value.
- *  `witnesses`: see `Evaluator.state`. */
+/**
+ * Evaluates a predicate in a state, or over the step from it to `next`. Returns an error if it has no Boolean value.
+ * For `witnesses`, see `Evaluator.state`.
+ */
 export function truthOf(
   evaluator: Evaluator,
   { name, expr, span }: NamedExpr,
@@ -32,7 +35,7 @@ export function truthOf(
   }
 }
 
-/** Judges states and steps by the checks of a problem, each kind in its order. */
+/** Evaluates the checks of a problem on states and steps, each kind in its declared order. */
 export class Judge {
   readonly #evaluator: Evaluator;
   readonly #invariants: readonly Check[];
@@ -50,41 +53,41 @@ export class Judge {
     this.#actionConstraints = checksOf(problem, "restriction", "step");
   }
 
-  /** Tells what is required of every state and is not so here. */
-  state(state: State, tell: Tell): void {
-    for (const check of this.#invariants) this.#require(check, state, null, tell);
+  /** Reports the invariants that fail in a state. */
+  state(state: State, onFailure: Tell): void {
+    for (const check of this.#invariants) this.#require(check, state, null, onFailure);
   }
 
-  /** The same for what is required of initial states besides. */
-  initialState(state: State, tell: Tell): void {
-    for (const check of this.#initialProperties) this.#require(check, state, null, tell);
+  /** Reports the properties of initial states that fail in a state. */
+  initialState(state: State, onFailure: Tell): void {
+    for (const check of this.#initialProperties) this.#require(check, state, null, onFailure);
   }
 
-  /** The same for steps. */
-  step(state: State, next: State, tell: Tell): void {
-    for (const check of this.#actionProperties) this.#require(check, state, next, tell);
+  /** Reports the action properties that fail on a step. */
+  step(state: State, next: State, onFailure: Tell): void {
+    for (const check of this.#actionProperties) this.#require(check, state, next, onFailure);
   }
 
-  /** Whether a search may go on from a state: it is within all restrictions. Tells one that has no value. */
-  allowsState(state: State, tell: Tell): boolean {
-    return this.#constraints.every((check) => this.holds(check, state, null, tell));
+  /** Whether a state satisfies all constraints. Reports a constraint that cannot be evaluated. */
+  allowsState(state: State, onFailure: Tell): boolean {
+    return this.#constraints.every((check) => this.holds(check, state, null, onFailure));
   }
 
-  /** Whether a search may go on from where a step leads. */
-  allowsStep(state: State, next: State, tell: Tell): boolean {
-    return this.#actionConstraints.every((check) => this.holds(check, state, next, tell));
+  /** Whether a step satisfies all action constraints. Reports a constraint that cannot be evaluated. */
+  allowsStep(state: State, next: State, onFailure: Tell): boolean {
+    return this.#actionConstraints.every((check) => this.holds(check, state, next, onFailure));
   }
 
-  /** Whether a check is true. Tells if it has no value. */
-  holds(check: Check, state: State, next: State | null, tell: Tell): boolean {
+  /** Whether a check is true. Reports it if it cannot be evaluated. */
+  holds(check: Check, state: State, next: State | null, onFailure: Tell): boolean {
     const truth = truthOf(this.#evaluator, check, state, next);
     if (typeof truth === "boolean") return truth;
-    tell(check, truth);
+    onFailure(check, truth);
     return false;
   }
 
-  #require(check: Check, state: State, next: State | null, tell: Tell): void {
+  #require(check: Check, state: State, next: State | null, onFailure: Tell): void {
     const truth = truthOf(this.#evaluator, check, state, next);
-    if (truth !== true) tell(check, truth === false ? null : truth);
+    if (truth !== true) onFailure(check, truth === false ? null : truth);
   }
 }

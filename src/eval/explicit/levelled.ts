@@ -2,23 +2,27 @@ import type { Program } from "../../core/ir/ir.ts";
 import { createEvaluator, type Evaluator, type EvaluatorOptions } from "./evaluator.ts";
 import { type SearchConfig, searchConfig } from "./search-config.ts";
 
-/** An evaluator that knows what TLCGet("level") is: 0 where no state is, as in Init and ASSUME, then the number of the
- *  state, from 1; of a step that of its first state. */
+/**
+ * An evaluator that supports TLCGet("level"). The level is 0 without a state, as in Init and ASSUME, and otherwise the
+ * state's position in the behaviour, from 1. A step has the level of its first state.
+ */
 export interface Levelled {
   readonly evaluator: Evaluator;
-  /** Tells the level of what is evaluated next; before the first call it is 0. */
+  /** Sets the level for the following evaluations; initially it is 0. */
   readonly atLevel: (level: number) => void;
 }
 
-/** What a search knew about itself when it was done with a state, as TLCGet tells it to a property of whole behaviours. */
+/** The statistics of a search just after it expanded a state, as TLCGet returns them in a temporal property. */
 export interface Moment {
   readonly level: number;
-  /** States that waited; absent where no search has counted them. */
+  /** The length of the queue; absent if no search has counted it. */
   readonly queue?: number;
 }
 
-/** Makes an evaluator that is told the level. No two share registers (TLCSet). `momentOf`: where a search has found the
- *  states, what it knew at each, numbered from 1; `atLevel` is told these numbers then. */
+/**
+ * Creates an evaluator whose level can be set. Each has its own registers (TLCSet). If a search has found the states,
+ * `momentOf` gives its statistics at each, numbered from 1, and `atLevel` takes these numbers.
+ */
 export function createLevelled(
   program: Program,
   options: Omit<EvaluatorOptions, "statistic"> & Pick<SearchConfig, "deadlock"> = {},

@@ -1,7 +1,7 @@
 import { makeRecord } from "../../core/value/construct.ts";
 import type { Value } from "../../core/value/value.ts";
 
-/** How a search runs, as far as a spec may ask. */
+/** The settings of a search that a spec can read with TLCGet("config"). */
 export interface SearchConfig {
   readonly mode?: "bfs" | "dfs" | "generate";
   readonly workers?: number;
@@ -19,8 +19,10 @@ export interface SimulationConfig {
   readonly taken: () => number;
 }
 
-/** The value of TLCGet("config"). What is not given is as in a breadth-first search by one thread, which is what trace
- *  specs ask for. */
+/**
+ * Returns the value of TLCGet("config"). The defaults are those of a single-threaded breadth-first search, which trace
+ * specs require.
+ */
 export function searchConfig({
   mode = "bfs",
   workers = 1,

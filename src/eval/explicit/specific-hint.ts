@@ -42,14 +42,14 @@ function unassignedHint(stack: readonly Span[], { definitions }: Program): strin
     : null;
 }
 
-/** The expression that `e` would assign as a conjunct of an action. */
+/** Returns the expression that `e` would assign as a conjunct of an action. */
 function assignedBy(e: Argument): Argument | null {
   if (e.kind === "unchanged") return e;
   const isRelation = e.kind === "builtin" && (e.operator === "=" || e.operator === "\\in");
   return isRelation && e.arguments[0].kind === "prime" ? e.arguments[0] : null;
 }
 
-/** The operands that are only evaluated for their truth value. */
+/** Returns the operands that are only evaluated for their truth value. */
 function testsOf(e: Argument): readonly Argument[] {
   if (e.kind === "if") return [e.condition];
   if (e.kind === "case") return e.arms.map(({ guard }) => guard);

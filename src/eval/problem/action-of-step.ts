@@ -4,7 +4,10 @@ import type { ActionLabel } from "../../core/trace/trace.ts";
 import { equalValues } from "../../core/value/compare.ts";
 import type { Value } from "../../core/value/value.ts";
 
-/** The action of `next` that takes one state to the other; null where none does, or where that has no value. */
+/**
+ * Returns the action of `next` that leads from `before` to `after`; null if there is none, or if Next cannot be
+ * evaluated.
+ */
 export function actionOfStep(
   next: Expr | null,
   evaluator: Evaluator,

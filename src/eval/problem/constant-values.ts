@@ -5,11 +5,13 @@ import type { Expr, Program } from "../../core/ir/ir.ts";
 import { Profiler } from "../../core/profile/index.ts";
 import type { Value } from "../../core/value/value.ts";
 
-/** Expressions that the explicit evaluator evaluates for one program, all questions together: some seconds. */
+/** The total number of evaluations for one program, which take a few seconds. */
 const evaluations = 20_000_000;
 
-/** The value of an expression that has the same one in the whole run, by the explicit evaluator; null where it depends on
- *  a state or on chance, cannot be evaluated, or takes too long. */
+/**
+ * Returns a function that evaluates constant expressions with the explicit evaluator. It gives null for an expression
+ * that depends on the state or on random values, cannot be evaluated, or takes too long.
+ */
 export function constantValues(program: Program, limit = evaluations): (e: Expr) => Value | null {
   const analysis = new Analysis(program);
   const budget = new Budget(limit);
@@ -30,7 +32,7 @@ export function constantValues(program: Program, limit = evaluations): (e: Expr)
 /** Thrown when a `Budget` runs out. */
 export class Spent extends Error {}
 
-/** Ends the evaluation after so many expressions. */
+/** Aborts the evaluation after a given number of expressions. */
 export class Budget extends Profiler {
   #left: number;
 

@@ -3,8 +3,10 @@ import type { NamedExpr } from "../../core/ir/ir.ts";
 import type { Value } from "../../core/value/value.ts";
 import { splitConjuncts } from "./split-conjuncts.ts";
 
-/** The first conjunct of a predicate that is false in a state (or over the step to `next`); null where none is, or the
- *  predicate has only one. */
+/**
+ * Returns the first conjunct of a predicate that is false in a state, or over the step to `next`; null if there is
+ * none, or if the predicate has only one conjunct.
+ */
 export function falseConjunct(
   evaluator: Evaluator,
   predicate: NamedExpr,

@@ -1,8 +1,11 @@
 import { type Part, unfoldFully } from "../../frontend/config/part.ts";
 import type { Expr, Program, VariableId } from "../../core/ir/ir.ts";
 
-/** Whether every step of the spec that changes a state is `<<action>>_subscript`, as with WF_vars(Next): the action is
- *  `next` by the same names, and the subscript is a tuple of all variables. May say no where it is so. */
+/**
+ * Whether every non-stuttering step of the spec is a `<<action>>_subscript` step, as in WF_vars(Next): the action
+ * unfolds to `next`, and the subscript is a tuple of all variables. The test is syntactic, so it may wrongly return
+ * false.
+ */
 export function isEveryChange(program: Program, next: Expr, action: Part, subscript: Part): boolean {
   const [one, other] = [unfoldFully(program, action), unfoldFully(program, { expr: next, frames: [] })];
   // the same text may mean different things under parameters

@@ -15,16 +15,21 @@ import type { StateStore } from "../state-store.ts";
 import type { Violation } from "../violations.ts";
 import type { Disk, StoredFile } from "./disk.ts";
 
-/** Covers the manifest, the encoding of links, batches and values, and the fingerprint functions. Format 1 differs in
- *  those functions, and has no builds. */
+/**
+ * The version of the checkpoint format. It covers the manifest, the encoding of links, batches and values, and the
+ * fingerprint functions. Format 1 has other fingerprint functions, and records no builds.
+ */
 export const checkpointFormat = 2;
 
-/** A search between two rounds, as plain data. It depends on neither the memory budget nor the number of threads. */
+/**
+ * The state of a search between two rounds, as plain data. It depends on neither the memory budget nor the number of
+ * threads.
+ */
 export interface Checkpoint {
   readonly aspect: Aspect;
   /** The search began in format 1. States are not stored, so it keeps those fingerprints to its end. */
   readonly hasLegacyFingerprints: boolean;
-  /** From an initial state to the states of the current level. */
+  /** The depth of the current level, in steps. */
   readonly steps: number;
   readonly diameter: number;
   readonly queue: number;
@@ -91,7 +96,7 @@ export function* restoreStore(
   }
 }
 
-/** References to dictionaries depend on the threads of a run, so the queue is encoded again. */
+/** Re-encodes a queued batch, because its references to dictionaries depend on the threads of the run that wrote it. */
 function recode(batch: QueuedBatch, old: StateCodec, writer: BatchWriter, state: Value[]): readonly QueuedBatch[] {
   const reader = new BatchReader();
   for (reader.open(batch); reader.left > 0; writer.add(0, state)) {

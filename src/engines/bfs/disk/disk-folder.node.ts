@@ -76,7 +76,7 @@ export class DiskFolder implements Disk {
     this.#sizes.delete(name);
   }
 
-  /** Takes over the files of a checkpoint, and removes all others that a killed run has left. */
+  /** Takes ownership of the files of a checkpoint, and removes all other files that a killed run has left. */
   adopt(files: readonly StoredFile[]): void {
     this.#pinned = new Set(files.map(({ name }) => name));
     for (const { name, bytes } of files) this.#count(name, bytes);
@@ -158,7 +158,7 @@ export function canSpill(): boolean {
   }
 }
 
-/** Many Linux systems keep /tmp in memory, where spilling would gain nothing. */
+/** Returns the default parent folder. Many Linux systems keep /tmp in memory, where spilling would gain nothing. */
 function defaultParent(): string {
   const tmpfs = 0x01021994;
   const isInMemory = tmpdir() === "/tmp" && accessing("/tmp", () => fs.statfsSync("/tmp")).type === tmpfs;

@@ -18,7 +18,7 @@ export interface FileReader {
 
 /** The folder that a search spills to. All methods throw `DiskFailure`. */
 export interface Disk {
-  /** The most bytes that it has held at one time. */
+  /** The peak disk usage. */
   readonly peakBytes: number;
   /** Names the folder and its limit. */
   describe(): string;
@@ -28,7 +28,7 @@ export interface Disk {
   read(file: StoredFile): Uint8Array;
   pathOf(file: StoredFile): string;
   readonly open: (path: string) => FileReader;
-  /** A file of the last checkpoint stays until the next one is complete. */
+  /** Removes a file. One that belongs to the last checkpoint stays until the next checkpoint is complete. */
   remove(file: StoredFile): void;
   /** Removes all files, and the checkpoint. */
   clear(): void;

@@ -2,10 +2,12 @@ import { spend, ticks } from "../../../runtime/index.ts";
 import { sharedBuffer } from "../../../search/shared-buffer.ts";
 import type { Disk, FileReader, StoredFile } from "./disk.ts";
 
-/** All that a thread needs to search the file. */
+/** The in-memory index that a thread needs to search the file. */
 export interface FingerprintIndex {
   readonly path: string;
-  /** The position of each bucket's first fingerprint, then the number of all. Buckets divide the high word evenly. */
+  /**
+   * The position of each bucket's first fingerprint, followed by the total count. Buckets divide the high word evenly.
+   */
   readonly starts: Float64Array;
   /** A blocked Bloom filter (Putze, Sanders and Singler, 2007): a fingerprint sets three bits of one word. */
   readonly filter: Int32Array;
@@ -70,7 +72,7 @@ export class FingerprintFile {
 
   #read(first: number, count: number): Uint32Array {
     if (2 * count > this.#words.length) this.#words = new Uint32Array(4 * count);
-    // not before: an idle thread may hear of a file that has been replaced since
+    // open lazily: an idle thread may be told about a file that has since been replaced
     this.#reader ??= this.#open(this.index.path);
     this.#reader.read(this.#words, 8 * count, 8 * first);
     return this.#words;

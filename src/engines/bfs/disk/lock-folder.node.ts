@@ -16,7 +16,7 @@ export function lockFolder(folder: string): () => void {
   return () => fs.rmSync(path, { force: true });
 }
 
-/** Null for a process that has ended. */
+/** Identifies a process by its id, host and start time; null if it has ended. */
 function identityOf(pid: number): string | null {
   const startTime = startTimeOf(pid);
   return startTime === null ? null : `${pid} ${hostname()} ${startTime}`;

@@ -14,10 +14,10 @@ export interface Manifest {
   readonly search: Checkpoint;
 }
 
-/** The message is the reason. */
+/** Thrown if a checkpoint cannot be resumed; the message gives the reason. */
 export class CannotResume extends Error {}
 
-/** Returns all files of a checkpoint but its manifest. */
+/** Returns all files of a checkpoint except its manifest. */
 export function filesOf({ files }: Checkpoint): readonly StoredFile[] {
   return [...files.links, ...files.current, ...files.next, files.values];
 }

@@ -38,7 +38,10 @@ export function identify(
   return { inputs: inputsOf(model, problem, request), dataFiles: [...dataFiles], modelValues };
 }
 
-/** Returns the names of all that differs from `saved`. Creates its model values, so that they get the same order. */
+/**
+ * Returns the names of all inputs that differ from `saved`. It also creates the saved model values, so that they get
+ * the same order.
+ */
 export function changesSince(
   saved: ModelIdentity,
   model: Model,

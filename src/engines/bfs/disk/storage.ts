@@ -32,7 +32,7 @@ export interface StorageRequest extends StorageOptions {
   readonly seed: number;
   readonly depth?: number;
   readonly continue?: boolean;
-  /** The user has not asked for this search in particular, so without a writable disk it stays in memory. */
+  /** The search is one strategy of a portfolio, so without a writable disk it stays in memory instead of failing. */
   readonly besideOthers?: boolean;
   readonly onNote?: (text: string) => void;
 }
@@ -43,9 +43,9 @@ export interface Storage {
   readonly problem: Problem;
   readonly disk?: Disk;
   readonly checkpoints?: Checkpoints;
-  /** Why the checkpoint lacks reachable states, if it does: the search can then only find errors. */
+  /** Why the checkpoint lacks some reachable states, if it does. The search can then only find errors. */
   readonly gap?: string;
-  /** An error refuses the search. */
+  /** An error among these prevents the search. */
   readonly diagnostics: readonly Diagnostic[];
   /** Removes the files, except for the checkpoint of an unfinished search; returns whether one is left. */
   readonly close?: (isFinished: boolean) => boolean;

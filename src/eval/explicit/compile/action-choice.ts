@@ -6,7 +6,7 @@ import { within } from "./context.ts";
 import { bindVariable, compileBounds, loopOver, openLoop } from "./loops.ts";
 import { assignmentTo } from "../../../core/ir/positive-binders.ts";
 
-/** ENABLED has to see every choice, or its FALSE would be wrong. */
+/** Whether choices are sampled. ENABLED must see every choice, or its FALSE would be wrong. */
 const isSampled = ({ unit, target }: ActionContext): boolean => unit.base.sampled && target !== "enabled";
 
 /** Returns a block for each disjunct of an action. They run in the order of the text, or in the sampler's. */

@@ -8,14 +8,16 @@ type Choose = Extract<Expr, { kind: "choose" }>;
 type Let = Extract<Expr, { kind: "let" }>;
 type Select = Extract<Expr, { kind: "select" }>;
 
-/** CHOOSE where values may be exchanged: all candidates are looked at. See `runtime/interchange.ts`. */
+/** Compiles CHOOSE under symmetry reduction, where all candidates must be examined. See `runtime/interchange.ts`. */
 export function compileWatchedChoose(e: Choose & { readonly set: Expr }, context: CompileContext): Piece {
   const from = compile(e.set, context);
   return call(context, "chosen", ["R", from.code, testOf(e, context)], e.span, "value");
 }
 
-/** `LET x == CHOOSE y \in S : p IN e`, where `e` may come to the same whatever is chosen, as a sum does that takes one
- *  element after the other; null for other LETs. */
+/**
+ * Compiles `LET x == CHOOSE y \in S : p IN e` under symmetry reduction. The value of `e` may be the same for every
+ * choice, as in a sum that takes one element at a time. Returns null for any other LET.
+ */
 export function compileLetOfChoice(e: Let, context: CompileContext): Piece | null {
   const { analysis, base } = context.unit;
   const at = base.watched
@@ -34,11 +36,11 @@ export function compileLetOfChoice(e: Let, context: CompileContext): Piece | nul
   return withChoice(id, choice, rest, context);
 }
 
-/** `(CHOOSE x \in S : p).field`: what is asked of the choice may be the same for all candidates. */
+/** Compiles `(CHOOSE x \in S : p).field` under symmetry reduction: the field may be the same for all candidates. */
 export function compileSelectOfChoice(e: Select, context: CompileContext): Piece | null {
   const { function: choice } = e;
   if (!context.unit.base.watched || !isChoice(choice)) return null;
-  const { id, name } = choice.variable; // free once the choice is made
+  const { id, name } = choice.variable; // the id can be reused once the choice is made
   return withChoice(id, choice, { ...e, function: { kind: "local", id, name, span: choice.span } }, context);
 }
 
@@ -46,7 +48,7 @@ function isChoice(e: Expr): e is Choose & { readonly set: Expr } {
   return e.kind === "choose" && e.set !== null;
 }
 
-/** Whether it means the same under a prime. */
+/** Whether the choice has the same value under a prime. */
 function isRigid(choice: Choose, { unit: { analysis }, environment }: CompileContext): boolean {
   return (
     !analysis.mentionsVariable(choice) &&

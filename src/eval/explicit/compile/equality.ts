@@ -4,8 +4,10 @@ import type { Value } from "../../../core/value/value.ts";
 import { call, type CompileContext, keep, type Piece } from "./context.ts";
 import { compile } from "./expr.ts";
 
-/** a = b. Comparisons with a literal are decided in place where that is sound: an untyped model value is equal to itself
- *  only, and never refuses. */
+/**
+ * Compiles `a = b`. A comparison with a literal is inlined where that is sound: an untyped model value equals only
+ * itself, and comparing it is never an error.
+ */
 export function compileEquality(a: Expr, b: Expr, at: Expr, context: CompileContext): Piece {
   const left = compile(a, context);
   const right = compile(b, context);
@@ -28,7 +30,7 @@ export function compileEquality(a: Expr, b: Expr, at: Expr, context: CompileCont
   return call(context, "eq", [left.code, right.code], at.span, "bool");
 }
 
-/** The value of a literal, or of a constant that the config gave one. */
+/** Returns the value of a literal, or of a constant that the configuration sets to one. */
 function literalOf(e: Expr, context: CompileContext): Value | null {
   if (e.kind === "literal") return e.value;
   if (e.kind !== "apply" || e.arguments.length > 0) return null;

@@ -2,9 +2,11 @@ import { children } from "../../../core/ir/children.ts";
 import type { Argument, DefId, LocalId, Parameter, Program } from "../../../core/ir/ir.ts";
 import { reachable } from "../../../core/ir/reachable.ts";
 
-/** Parameters and LET definitions whose value may be a function that is written [x \in S |-> e], or have one in it:
- *  what it is depends on who asks first, see NOTE(demand). The least solution: starts from none and adds until nothing
- *  changes, because definitions pass their parameters on to each other. */
+/**
+ * Returns the parameters and LET definitions whose value may be, or contain, a function written `[x \in S |-> e]`. Such
+ * a value depends on the context that first evaluates it: see NOTE(demand). This is a least fixed point, because
+ * definitions pass their parameters on to each other.
+ */
 export function heldFunctions(program: Program): ReadonlySet<LocalId> {
   const locals = new Set<LocalId>();
   const definitions = new Set<DefId>();
@@ -38,7 +40,7 @@ export function heldFunctions(program: Program): ReadonlySet<LocalId> {
   return locals;
 }
 
-/** What parameters and LET definitions may stand for. */
+/** Pairs each parameter and LET definition with the expressions that it may be bound to. */
 function boundExpressions(program: Program): readonly (readonly [LocalId, Argument])[] {
   const found: (readonly [LocalId, Argument])[] = [];
   const operators = new Map<LocalId, readonly Parameter[]>();
@@ -57,7 +59,7 @@ function boundExpressions(program: Program): readonly (readonly [LocalId, Argume
   return found;
 }
 
-/** The parts that may be in the value of `e`, or be that value. */
+/** Returns the subexpressions whose values may be, or be part of, the value of `e`. */
 function valueParts(e: Exclude<Argument, { kind: "function" }>): readonly Argument[] {
   switch (e.kind) {
     case "if":

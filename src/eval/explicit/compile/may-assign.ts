@@ -12,16 +12,18 @@ interface Operator {
   readonly recursive?: boolean;
 }
 
-/** Whether evaluating `e` as an action may give a variable a value, or, with `branching`, go on in several ways or ask
- *  in an order of its own. Names are followed to what they stand for here. A recursive operator is taken to assign
- *  whatever variable, action or operator it is given. */
+/**
+ * Whether evaluating `e` as an action may assign a variable. With `branching`, also whether it may branch or impose its
+ * own evaluation order. Names are resolved in the current context. A recursive operator is assumed to assign whenever
+ * it is passed a variable, an action or an operator.
+ */
 export function mayAssign(e: Expr, context: ActionContext, branching = false): boolean {
   return new Search(branching).expr(e, context);
 }
 
 class Search {
   readonly #branching: boolean;
-  /** Bodies that were looked at with nothing but values as arguments, which make no difference. */
+  /** The bodies already examined with only plain values as arguments, which cannot affect the result. */
   readonly #seen = new Set<Expr>();
 
   constructor(branching: boolean) {

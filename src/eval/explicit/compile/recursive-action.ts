@@ -9,23 +9,26 @@ import { bind, type CompileContext, emptyEnvironment, type Entry } from "./conte
 import { fail } from "./expr.ts";
 import { mayAssign } from "./may-assign.ts";
 
-/** A recursive definition, or one of a LET. */
+/** A recursive definition, at the top level or in a LET. */
 interface Operator {
   readonly name: string;
   readonly parameters: readonly Parameter[];
   readonly body: Expr;
 }
 
-/** Where the JavaScript functions of a recursive operator are kept. */
+/** The scope that holds the generated JavaScript functions of a recursive operator. */
 export interface Home {
-  /** The name of the function with this key; `generate` puts a new one into a block. */
+  /** Returns the name of the function with this key, calling `generate` if it does not exist yet. */
   readonly functionFor: (key: string, generate: (name: string, block: Block) => void) => string;
-  /** What the body of a function that is generated in the block sees. */
+  /** Returns the context for the body of a function that is generated in `block`. */
   readonly inside: (block: Block) => Pick<CompileContext, "block" | "frame" | "environment">;
 }
 
-/** A recursive action is a JavaScript function that is told how to go on. An argument that names a variable, an action
- *  or an operator has to be known when that function is generated: each text of such arguments has its own one. */
+/**
+ * Compiles a call of a recursive action to a JavaScript function that takes a continuation. An argument that names a
+ * variable, an action or an operator must be known at compile time, so the function is specialized for each combination
+ * of such arguments.
+ */
 export function recursiveAction(
   operator: Operator,
   e: Extract<Expr, { kind: "apply" | "apply-local" }>,
@@ -68,19 +71,19 @@ export function recursiveAction(
   context.block.line(`${name}(${[after, ...passed.flatMap((p) => p.codes())].join(", ")});`);
 }
 
-/** How an argument gets into the function: as a part of its text, or as JavaScript arguments. */
+/** How an argument is passed: inlined into the specialized function, or as JavaScript arguments. */
 interface Passed {
-  /** Tells functions apart. */
+  /** Distinguishes the specializations. */
   readonly key: string;
   readonly entry: Entry;
   readonly names: readonly string[];
   readonly codes: () => readonly string[];
 }
 
-/** Null where the argument would have to be text, and depends on where it is written. */
+/** Returns null if the argument would have to be inlined, but depends on the scope of the call. */
 function passArgument(argument: Argument, isPrimed: boolean, context: ActionContext): Passed | null {
   const isAction = argument.kind === "lambda" || targetOf(argument, context) !== null || mayAssign(argument, context);
-  const text = isAction || isPrimed || mayAssign(argument, context, true) ? textOf(argument, context) : null;
+  const text = isAction || isPrimed || mayAssign(argument, context, true) ? closedForm(argument, context) : null;
   if (text !== null)
     return {
       key: text.key,
@@ -109,14 +112,14 @@ function passArgument(argument: Argument, isPrimed: boolean, context: ActionCont
   };
 }
 
-/** What the argument stands for through names, if that means the same everywhere. */
-function textOf(
+/** Resolves an argument through names to an expression that means the same in every scope; null if there is none. */
+function closedForm(
   argument: Argument,
   context: ActionContext,
 ): { readonly argument: Argument; readonly key: string } | null {
   const { analysis, base } = context.unit;
   if (argument.kind === "prime") {
-    const body = textOf(argument.body, context);
+    const body = closedForm(argument.body, context);
     return body === null || body.argument.kind !== "variable"
       ? null
       : { argument: { ...argument, body: body.argument }, key: `${body.key}p` };
@@ -126,6 +129,6 @@ function textOf(
     return { argument: { kind: "variable", variable, span: argument.span }, key: `x${variable}` };
   const id = argument.kind === "local" ? argument.id : argument.kind === "lambda" ? passedOn(argument) : null;
   const entry = id === null ? undefined : context.environment.get(id);
-  if (entry?.kind === "inlined") return textOf(entry.argument, { ...context, environment: entry.environment });
+  if (entry?.kind === "inlined") return closedForm(entry.argument, { ...context, environment: entry.environment });
   return freeLocals(argument).size === 0 ? { argument, key: `t${base.shared(argument)}` } : null;
 }

@@ -34,7 +34,7 @@ export function operandsIn(context: CompileContext): Operands {
   };
 }
 
-/** The block for a whole search, which throws the failure of one of its branches once all are tried. */
+/** Returns the block for a whole search, which rethrows the failure of a branch once all branches are tried. */
 export function searchBlock(context: CompileContext): Block {
   return skipsUndefined(context) ? context.block.braced("R.branches.search(() =>", "});") : context.block;
 }
@@ -68,7 +68,10 @@ function ownBranch(context: ActionContext): ActionContext {
   return { ...context, block: context.block.braced("try", `} catch (thrown) { R.branches.end(thrown, ${start}); }`) };
 }
 
-/** The slots that `e` is taken to assign: in Init the variables that it mentions, elsewhere all if it has a prime. */
+/**
+ * Returns the slots that `e` is assumed to assign: in Init the variables that it mentions, elsewhere all if it has a
+ * prime.
+ */
 function assignable(e: Expr, { environment, target, unit }: ActionContext): readonly number[] {
   const { program } = unit.analysis;
   const texts = [...textsBehind(e, environment, new Set())];
@@ -79,7 +82,10 @@ function assignable(e: Expr, { environment, target, unit }: ActionContext): read
   return [...[...program.variables, ...(target === "enabled" ? program.unknowns : [])].keys()];
 }
 
-/** `e` and what its locals stand for; null for one that depends on the state under construction in an unknown way. */
+/**
+ * Yields `e` and the expressions that its locals stand for, with null for a local that depends on the state under
+ * construction in an unknown way.
+ */
 function* textsBehind(e: Argument, environment: Environment, seen: Set<Entry>): Iterable<Argument | null> {
   yield e;
   for (const id of freeLocals(e).keys()) {

@@ -13,7 +13,7 @@ interface Start {
 
 const isUndefined = (failure: Failure): boolean => isUndefinedValue(failure.diagnose(noSpan));
 
-/** Returns the first undefined operand of a connective or quantifier. Throws anything else again. */
+/** Returns the first undefined operand of a connective or quantifier. Rethrows any other error. */
 export function excused(thrown: unknown, first: Failure | null, applied: boolean): Failure {
   if (!(thrown instanceof Failure && isUndefined(thrown))) throw thrown;
   demand.applied = applied;
@@ -45,7 +45,7 @@ export class Branches {
     return { next: this.#next.slice(), applied: demand.applied };
   }
 
-  /** Takes back what a failed branch has assigned. Throws again what is not a failure. */
+  /** Undoes the assignments of a failed branch. Rethrows anything that is not a `Failure`. */
   end(thrown: unknown, { next, applied }: Start): void {
     if (!(thrown instanceof Failure)) throw thrown;
     this.#next.splice(0, Infinity, ...next);

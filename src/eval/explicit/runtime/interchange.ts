@@ -22,23 +22,24 @@ import {
 import type { Machine } from "./machine.ts";
 import { Thunk } from "./thunk.ts";
 
-/** Which values may be exchanged for each other, and so stand in another order. Code that is generated with it refuses
- *  whatever depends on their order: everything else that TLA+ has treats exchanged values alike. */
+/**
+ * The symmetry of a search: the permutations that can reorder values. Code that is generated with it rejects every
+ * construct whose result depends on that order; all other TLA+ constructs commute with the permutations.
+ */
 export interface Interchange {
-  /** Whether some exchange changes the value. */
+  /** Whether some permutation changes the value. */
   moves(value: Value): boolean;
-  /** The values that come first in one order or another; the one that comes first as things are is the first. */
+  /** Returns the values that come first under some permutation, starting with the first in the current order. */
   firsts(values: readonly Value[]): readonly Value[];
-  /** The values in all their orders, as things are at first. */
+  /** Returns the values in every order that a permutation gives, starting with the current one. */
   orders(values: readonly Value[]): readonly (readonly Value[])[];
 }
 
-/** Thrown where an expression tells values apart that may be exchanged. `construct`: what does so, as in "the
- *  CHOOSE". */
+/** Thrown when an expression breaks symmetry. `construct` names the culprit, as in "the CHOOSE". */
 export class Asymmetry extends Error {
   readonly construct: string;
   readonly span: Span;
-  /** The operators on the way, innermost first, where the code keeps track of them. */
+  /** The call stack, innermost first, if the generated code tracks it. */
   readonly frames: OperatorCall[] = [];
   constructor(construct: string, span: Span) {
     super(`${construct} breaks symmetry`);
@@ -47,30 +48,32 @@ export class Asymmetry extends Error {
   }
 }
 
-/** The asymmetry as the user meets it: what an operator of a library does is said of its call. */
+/** Attributes an asymmetry inside a library operator to the user's call of that operator. */
 export function asCalled(asymmetry: Asymmetry): Asymmetry {
   const isBuiltIn = ({ file }: Span): boolean => file.startsWith("<");
   const call = isBuiltIn(asymmetry.span) ? asymmetry.frames.find(({ span }) => !isBuiltIn(span)) : undefined;
   return call === undefined ? asymmetry : new Asymmetry(call.name, call.span);
 }
 
-type Watched = Machine & { readonly interchange: Interchange };
+type SymmetricMachine = Machine & { readonly interchange: Interchange };
 type Test = (value: Value) => boolean;
 
-/** So many candidates of one CHOOSE are compared; with more it counts as depending on their order. */
-const mostCandidates = 100_000;
+/** The maximum number of candidates that one CHOOSE compares; with more, it counts as breaking symmetry. */
+const maxCandidates = 100_000;
 
-/** CHOOSE, if it chooses alike in every order. */
-export function chosen(machine: Watched, from: Outcome, test: Test, site: Site): Value {
+/** Evaluates a CHOOSE, and rejects it unless it gives the same element under every permutation. */
+export function chosen(machine: SymmetricMachine, from: Outcome, test: Test, site: Site): Value {
   const [first, ...others] = candidatesOf(machine, from, test, site);
   if (first === undefined) throw withoutWitness(from, site);
   return others.length === 0 ? first : machine.refuse("the CHOOSE", site);
 }
 
-/** The value of `body` for what CHOOSE chooses, if it is the same for all that it would choose in another order. A
- *  choice that fails does so only where `body` asks for it. */
+/**
+ * Evaluates `body` on the result of a CHOOSE, and rejects it unless the value is the same for the choices under all
+ * permutations. If the CHOOSE fails, the error is raised only when `body` uses it.
+ */
 export function withChosen(
-  machine: Watched,
+  machine: SymmetricMachine,
   set: () => Outcome,
   test: Test,
   body: (choice: Value | Thunk) => Outcome,
@@ -94,12 +97,12 @@ export function withChosen(
   const value = body(found[0]);
   if (found.length === 1) return value;
   const others = found.slice(1).map((other) => () => body(other));
-  return same(machine, value, others, "the CHOOSE", site);
+  return requireSameResult(machine, value, others, "the CHOOSE", site);
 }
 
-/** FoldSet, if it comes to the same in every order. */
+/** Evaluates FoldSet, and rejects it unless the result is the same under every permutation. */
 export function foldInAnyOrder(
-  machine: Watched,
+  machine: SymmetricMachine,
   step: (element: Value, accumulator: Value) => Outcome,
   base: Outcome,
   elements: Outcome,
@@ -111,7 +114,7 @@ export function foldInAnyOrder(
   const listed = finiteSet(elements, "FoldSet", site);
   if (!machine.interchange.moves(listed)) return fold(listed.elements);
   const [order, ...others] = machine.interchange.orders(listed.elements);
-  return same(
+  return requireSameResult(
     machine,
     fold(order),
     others.map((other) => () => fold(other)),
@@ -120,13 +123,13 @@ export function foldInAnyOrder(
   );
 }
 
-/** The value, if it stays what it is in every exchange: its text tells values apart. */
-export function unmoved(machine: Watched, value: Value, operator: string, site: Site): Value {
+/** Returns the value, and rejects it if a permutation changes it, since its text would then break symmetry. */
+export function unmoved(machine: SymmetricMachine, value: Value, operator: string, site: Site): Value {
   return machine.interchange.moves(value) ? machine.refuse(operator, site) : value;
 }
 
-function same(
-  machine: Watched,
+function requireSameResult(
+  machine: SymmetricMachine,
   outcome: Outcome,
   others: readonly (() => Outcome)[],
   construct: string,
@@ -138,9 +141,11 @@ function same(
   });
 }
 
-/** Runs evaluations that a search without symmetry would not perform here. Their errors and effects are not the
- *  spec's, so they refuse the construct, and the search starts again without symmetry. */
-function speculate<T>(machine: Watched, construct: string, site: Site, run: () => T): T {
+/**
+ * Runs evaluations that a search without symmetry would not perform here. Their errors and effects are not the spec's,
+ * so either rejects the construct, and the search restarts without symmetry.
+ */
+function speculate<T>(machine: SymmetricMachine, construct: string, site: Site, run: () => T): T {
   const { writes } = machine;
   try {
     const result = run();
@@ -151,8 +156,8 @@ function speculate<T>(machine: Watched, construct: string, site: Site, run: () =
   return machine.refuse(construct, site);
 }
 
-/** What CHOOSE chooses, and then what it would choose in other orders; empty if there is no witness. */
-function candidatesOf(machine: Watched, from: Outcome, test: Test, site: Site): readonly Value[] {
+/** Returns the result of a CHOOSE, followed by its results under other permutations; empty if there is no witness. */
+function candidatesOf(machine: SymmetricMachine, from: Outcome, test: Test, site: Site): readonly Value[] {
   const elements = set(from, "CHOOSE", site);
   const list = elements instanceof LazySet ? cursor(elements, null, site) : new Cursor(elements.elements);
   for (let piece = list.next(); piece !== null; piece = list.next()) {
@@ -169,7 +174,7 @@ function candidatesOf(machine: Watched, from: Outcome, test: Test, site: Site): 
 /** Returns the first witness in each order. `start` begins with the first in the present order, and `list` continues it.
  *  CHOOSE stops at a witness or at an error, so an error matters only if some order has it before all witnesses. */
 function inAllOrders(
-  machine: Watched,
+  machine: SymmetricMachine,
   start: readonly Value[],
   list: Cursor,
   test: Test,
@@ -180,7 +185,7 @@ function inAllOrders(
   let seen = 0;
   for (let piece: readonly Value[] | null = start.slice(1); piece !== null; piece = list.next()) {
     for (const element of piece) {
-      if (++seen > mostCandidates) machine.refuse("the CHOOSE", site);
+      if (++seen > maxCandidates) machine.refuse("the CHOOSE", site);
       const isWitness = attempt<boolean | null>(
         () => test(element),
         () => null,
@@ -197,7 +202,9 @@ function withoutWitness(from: Outcome, site: Site): Failure {
   return new Failure(site, (span) => evaluationDiagnostic("E506", { set: showOutcome(from) }, span));
 }
 
-/** Whether some exchange may change an element of the set; a lazy one is judged by the sets that it is made of. */
+/**
+ * Whether some permutation may change an element of the set. A lazy set is decided from the sets that it is built from.
+ */
 function mayMove(from: Value | LazySet, interchange: Interchange): boolean {
   const some = (parts: readonly (Value | LazySet)[]): boolean => parts.some((part) => mayMove(part, interchange));
   if (!(from instanceof LazySet)) return interchange.moves(from);

@@ -33,19 +33,24 @@ export const createMemoTable = (): MemoTable => ({
 const mayGrow = (result: Outcome): boolean =>
   typeof result === "object" && (result.kind === "lazy-function" || (result.kind === "lazy-set" && !result.finite));
 
-/** An estimate in elements: what an evaluation has read or built, and what a lazy result may list later. */
+/**
+ * Estimates an entry's size in elements: what its evaluation has read or built, and what a lazy result may enumerate
+ * later.
+ */
 function sizeOf({ ticks: cost, result }: Entry): number {
   const lazy = typeof result === "object" && result.kind === "lazy-set" ? result.size : 0;
   const visited = Math.min(cost / ticks.explicitStep, typeof result === "object" ? Infinity : tuning.memo.maxKeySize);
   return tuning.memo.entrySize + Math.ceil(Math.min(visited + lazy, tuning.memo.size / 4));
 }
 
-/** Hashing a part that is not listed may fail, unless it was done before. */
+/** Whether a value can be a key. Hashing a value with a lazy part may fail, unless its hash is already known. */
 const isKey = (value: Value | undefined): value is Value =>
   value !== undefined && (!anyUnlisted || typeof value !== "object" || knownHash(value) !== 0);
 
-/** The results of one expression, by the values of the variables that it reads. It pauses, ever longer, while its hits
- *  save less work than its lookups cost. */
+/**
+ * Caches the results of one expression by the values of the variables that it reads. It disables itself, for ever
+ * longer periods, while its hits save less work than its lookups cost.
+ */
 export class Memo {
   /** Evaluations that generated code still runs without a lookup. */
   pause = 0;

@@ -10,7 +10,7 @@ import { Interval } from "./lazy-sets.ts";
  *  occur only positively. Then TRUE, a successor and an error are real, while FALSE says nothing if `hasSkipped`. */
 export class Pins {
   hasSkipped = false;
-  /** The witnesses that have stood for a set. */
+  /** The witnesses that were used in place of a set. */
   readonly used = new Set<Value>();
   readonly #binders: ReadonlySet<Chooser>;
   readonly #witnessesOf: (binder: Chooser) => readonly Value[] | undefined;
@@ -26,7 +26,7 @@ export class Pins {
     this.#maxEnumerated = maxEnumerated;
   }
 
-  /** Returns the elements to try; null: all. */
+  /** Returns the elements to try; null means all of them. */
   inSet(binder: Chooser, set: LazySet, site: Site): Cursor | null {
     const witnesses = typeof binder === "string" || this.#binders.has(binder) ? this.#witnessesOf(binder) : undefined;
     if (witnesses === undefined || set.size <= this.#maxEnumerated) return null;

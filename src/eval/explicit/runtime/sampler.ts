@@ -93,7 +93,7 @@ export class Sampler {
     }
   }
 
-  /** Undefined: this attempt found no member. */
+  /** Draws one member of the set; undefined if this attempt found none. */
   #draw(set: AnySet, site: Site): Value | undefined {
     spend(ticks.explicitStep);
     if (set.kind === "set" || set.size === 0) return this.#pick(elementsOf(set, site));
@@ -138,12 +138,12 @@ export class Sampler {
     return values.length === sets.length ? make(values) : undefined;
   }
 
-  /** Mostly small, because guards compare with small constants. */
+  /** Draws a natural number, usually a small one, because guards compare with small constants. */
   #magnitude(): number {
     return this.below(this.below(4) > 0 ? 4 : 2 ** this.below(this.#range.bits));
   }
 
-  /** Two thirds of the draws are at or near a bound. Zero counts as one. */
+  /** Draws from an interval. Two thirds of the draws are at or near a bound, and zero counts as a bound. */
   #between(low: bigint, high: bigint): Value {
     if (low < 0n && high > 0n) return this.below(2) === 0 ? this.#between(low, 0n) : this.#between(0n, high);
     const size = high - low + 1n;
@@ -157,7 +157,7 @@ export const isNarrow = (set: AnySet): boolean => set.kind === "set" || set.size
 
 export const elementsOf = (set: AnySet, site: Site): readonly Value[] => finiteSet(set, "\\in", site).elements;
 
-/** Sets whose union includes `set`; empty where none are known. */
+/** Returns sets whose union includes `set`; empty if none are known. */
 function coverOf(set: AnySet): readonly AnySet[] {
   if (set instanceof FilteredSet) return [set.base];
   if (set instanceof UnionSet) return set.parts;

@@ -31,7 +31,7 @@ export class StepSampler extends Sampler {
     super(seed, tuning.guided.sampleRange);
   }
 
-  /** The next search tries up to so many random elements, over all its sets. */
+  /** Makes the next search try up to `maxChoices` random elements, over all its sets. */
   begin(maxChoices: number): void {
     this.#values = [];
     this.#branches = [];
@@ -41,13 +41,15 @@ export class StepSampler extends Sampler {
     this.#isStopped = false;
   }
 
-  /** The next search makes these choices where it can, and similar ones elsewhere. */
+  /** Makes the next search use these choices where it can, and similar ones elsewhere. */
   imitate(choices: Choices, maxChoices: number): void {
     this.begin(maxChoices);
     this.#given = choices;
   }
 
-  /** The next search tries all disjuncts in order with exactly these elements; `maxChoices` is for sets beyond them. */
+  /**
+   * Makes the next search try all disjuncts in order with exactly these elements; `maxChoices` is for any further sets.
+   */
   repeat(choices: Choices, maxChoices: number): void {
     this.imitate(choices, maxChoices);
     this.#isExact = true;
