@@ -212,6 +212,19 @@ export interface Induction {
   readonly missing: readonly string[];
   /** The names of the assumptions that could not be decided. The induction does not use them. */
   readonly uncheckedAssumptions?: readonly string[];
+  readonly suggestions?: Suggestions | undefined;
+}
+
+/** Conjectured lemmas. Each holds in all sampled reachable states, and is not proved. */
+export interface Suggestions {
+  readonly sampledStates: number;
+  readonly lemmas: readonly {
+    /** A name that the spec does not use, and the lemma in TLA+. */
+    readonly name: string;
+    readonly text: string;
+    /** The obligations whose first counterexample it excludes. */
+    readonly excludes: readonly { readonly conjunct: string; readonly action: string | null }[];
+  }[];
 }
 
 /** Whether a trace is a behaviour of the spec. */

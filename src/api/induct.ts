@@ -33,6 +33,8 @@ import { checked } from "../portfolio/run/checked.ts";
 import { crossChecked } from "../portfolio/proof/cross-checked.ts";
 import { givenFor, including } from "../frontend/model/read-model.ts";
 import { begin, type Run } from "../portfolio/run/options.ts";
+import { hasWideIntegers } from "../portfolio/proof/integers/has-wide-integers.ts";
+import { suggestLemmas, suggestTypes } from "../portfolio/proof/lemmas/suggest-lemmas.ts";
 import { provedSizes } from "../portfolio/proof/proved-sizes.ts";
 import { refused } from "../portfolio/run/refused.ts";
 import { theoremOf } from "../portfolio/proof/theorem-of.ts";
@@ -97,7 +99,8 @@ export async function induct(given: Model, options: InductOptions): Promise<Chec
   const isWhole = options.share === undefined;
   const isOpen = isWhole && obligations.some((o) => o.answer === "unknown");
   const missing = isOpen ? await missingTypes(model, task, run) : [];
-  const induction: Induction = { ...stated, obligations, empty, missing };
+  const suggestions = isWhole ? await suggestLemmas(model, problem, candidate, obligations, run.budget) : undefined;
+  const induction: Induction = { ...stated, obligations, empty, missing, suggestions };
   const verdict = verdictOf(induction, problem);
   const isProved = verdict.kind === "proved";
   const isGeneral = isProved && constantInit === null && length === 1 && task.isEquivalent && unchecked.length === 0;
@@ -226,11 +229,14 @@ function emptyFindings({ hasInitialState, impossible }: InductReport, problem: P
 }
 
 /** What the candidate leaves out about the values of variables. */
-async function missingTypes({ lowered }: Model, { problem, candidate }: Task, run: Run): Promise<readonly string[]> {
+async function missingTypes(model: Model, { problem, candidate }: Task, run: Run): Promise<readonly string[]> {
+  const { lowered } = model;
   const untyped = untypedVariables(problem.program, candidate).map((v) => v.id);
   if (untyped.length === 0 || lowered === null) return [];
   const budget = run.budget.child({ workSeconds: tuning.budgets.types });
-  return typeConjuncts(problem, untyped, lowered.names, () => budget.spent() !== null);
+  const isOver = (): boolean => budget.spent() !== null;
+  const finite = hasWideIntegers(problem) ? [] : await typeConjuncts(problem, untyped, lowered.names, isOver);
+  return finite.length > 0 || run.budget.spent() !== null ? finite : suggestTypes(model, problem, untyped);
 }
 
 function verdictOf({ candidate, safety, obligations }: Induction, problem: Problem): Verdict {

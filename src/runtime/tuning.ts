@@ -441,6 +441,19 @@ export const tuning = {
     deepSearch: { length: 200, seconds: 90 },
   },
 
+  lemmas: {
+    /** Steps of a sampled behaviour: several rounds of an election and its writes. */
+    length: 60,
+    /** The sample is complete after so many walks in a row without a new state. */
+    idleWalks: 200,
+    /** Sampled states that fill the truth tables at first; others join when they refute a lemma. */
+    seeds: 60,
+    /** Mutations of a counterexample to induction: enough to change each irrelevant part of a small state. */
+    mutations: 40,
+    /** The suggestions of `induct`: the sample, all work, the obligations that get some, and the lemmas for each. */
+    suggest: { sample: 0.25, states: 4000, seconds: 1.5, obligations: 3, count: 2 },
+  },
+
   /** The test whether the invariants are inductive as written. Houdini repeats it later, with a large budget. */
   asWritten: {
     /** Encoding Init and one step: a quarter of a work second. */

@@ -46,6 +46,7 @@ const layers: readonly (string | readonly string[])[] = [
   "src/transforms/symmetry",
   "src/transforms/predicates",
   "src/transforms/integers",
+  "src/transforms/lemmas",
   "src/transforms/liveness-to-safety",
   "src/transforms/resize",
   "src/certificate/cross-check",

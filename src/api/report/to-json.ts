@@ -217,6 +217,7 @@ function detailFields({ details, model }: Checked): Partial<Report> {
     ...(fair === undefined ? {} : { fairness: fairnessSentences(fair) }),
     ...(details.starvation === undefined ? {} : { starvation: starvationJson(details.starvation) }),
     ...(induction === undefined ? {} : { obligations: obligationsJson(induction), missing: induction.missing }),
+    ...(induction?.suggestions === undefined ? {} : { suggestions: induction.suggestions }),
     ...(explanation === undefined || "refused" in explanation
       ? {}
       : { explanation: explanationJson(explanation.explained, explanation.choices, sources) }),

@@ -16,6 +16,14 @@ export interface Literal {
   readonly isUnguarded?: boolean;
 }
 
+/** An atomic formula over the operands of a scope, with its negation. */
+export interface Test {
+  readonly expr: Expr;
+  readonly negated: Expr;
+  readonly uses: number;
+  readonly holds: (row: Row) => boolean;
+}
+
 /** An integer operand, with its value in each row. */
 export interface Column {
   readonly expr: Expr;
@@ -48,11 +56,18 @@ export function columnsOf({ binders, operands, rows }: Scope): readonly Column[]
 }
 
 /** Returns the tests of finite operands, each followed by its negation. */
-export function finiteLiterals(scope: Scope, { sets }: Glossary): readonly Literal[] {
-  const found: Literal[] = [];
+export function finiteLiterals(scope: Scope, glossary: Glossary): readonly Literal[] {
+  return finiteTests(scope, glossary).flatMap(({ expr, negated, uses, holds }) => [
+    { expr, uses, rows: rowsWhere(scope, holds) },
+    { expr: negated, uses, rows: rowsWhere(scope, (row) => !holds(row)) },
+  ]);
+}
+
+/** Returns the equalities and memberships among the finite operands, and their comparisons with constants. */
+export function finiteTests(scope: Pick<Scope, "operands">, { sets }: Glossary): readonly Test[] {
+  const found: Test[] = [];
   const add = (expr: Expr, negated: Expr, uses: number, holds: (row: Row) => boolean): void => {
-    found.push({ expr, uses, rows: rowsWhere(scope, holds) });
-    found.push({ expr: negated, uses, rows: rowsWhere(scope, (row) => !holds(row)) });
+    found.push({ expr, negated, uses, holds });
   };
   const compare = (a: Operand, expr: Expr, uses: number, at: (row: Row) => Value): void =>
     add(call("=", a.expr, expr), call("#", a.expr, expr), a.uses | uses, (row) => equalValues(a.at(row), at(row)));

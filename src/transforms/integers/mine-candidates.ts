@@ -50,7 +50,7 @@ export function mineCandidates(
 }
 
 interface Clause {
-  readonly literals: readonly Literal[];
+  readonly literals: readonly Pick<Literal, "expr">[];
   readonly conclusion: Expr;
 }
 
@@ -157,7 +157,12 @@ function equalitiesUnder(
 }
 
 /** Returns the clause under the binders from `first` on; `pending` are the premises of earlier ones. */
-function clauseOf(scope: Scope, clause: Clause, first = 0, pending: readonly Expr[] = []): Expr {
+export function clauseOf(
+  scope: Pick<Scope, "binders">,
+  clause: Clause,
+  first = 0,
+  pending: readonly Expr[] = [],
+): Expr {
   if (first === scope.binders.length)
     return implication([...pending, ...clause.literals.map(({ expr }) => expr)], clause.conclusion);
   const { bound, premises, uses } = scope.binders[first];

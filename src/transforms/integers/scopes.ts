@@ -42,7 +42,7 @@ export interface Scope {
   readonly rows: readonly Row[];
 }
 
-interface Binder {
+export interface Binder {
   /** Equal for binders over the same values. */
   readonly key: string;
   /** Null: it only narrows an operand to one variant of its type. */
@@ -63,8 +63,13 @@ const maxBound = 4;
 const natural: StateType = [{ kind: "integers", isNatural: true }];
 
 /** Returns the scopes with up to two binders, and more where each depends on all earlier ones; smallest first.
- *  Precondition: the states have these types. */
-export function scopesOf(types: readonly StateType[], states: readonly Row[], glossary: Glossary): readonly Scope[] {
+ *  `isAlsoAllowed` admits further binders. Precondition: the states have these types. */
+export function scopesOf(
+  types: readonly StateType[],
+  states: readonly Row[],
+  glossary: Glossary,
+  isAlsoAllowed: (binder: Binder, outer: readonly Binder[]) => boolean = () => false,
+): readonly Scope[] {
   const roots = types.map((type, v): Operand => ({ expr: glossary.variables[v], type, uses: 0, at: (row) => row[v] }));
   const scopes: Scope[] = [{ binders: [], operands: closure(roots), rows: states }];
   const seen = new Set<string>();
@@ -78,7 +83,10 @@ export function scopesOf(types: readonly StateType[], states: readonly Row[], gl
         .join();
       const isRepeated = scope.binders.some((b) => b.key === binder.key);
       const isAllowed =
-        length < 2 || binder.uses === 2 ** length - 1 || (isRepeated && binder.uses === 2 ** (length - 1) - 1);
+        length < 2 ||
+        binder.uses === 2 ** length - 1 ||
+        (isRepeated && binder.uses === 2 ** (length - 1) - 1) ||
+        isAlsoAllowed(binder, scope.binders);
       if (binders.filter((b) => b.bound !== null).length > maxBound) continue;
       if (!isAllowed || seen.has(key) || (isRepeated && binder.bound === null) || scopes.length >= maxScopes) continue;
       seen.add(key);
@@ -111,7 +119,7 @@ function valueAt(f: Value, key: Value): Value {
   return value;
 }
 
-function bindersOver(whole: Operand, scope: Scope, glossary: Glossary): readonly Binder[] {
+export function bindersOver(whole: Operand, scope: Scope, glossary: Glossary): readonly Binder[] {
   const index = scope.binders.length;
   const at = (row: Row): Value => row[glossary.variables.length + index];
   const outer = scope.binders.flatMap((b) => b.bound?.variable ?? []);
@@ -156,7 +164,7 @@ function bindersOver(whole: Operand, scope: Scope, glossary: Glossary): readonly
 }
 
 /** Adds the fields, lengths, sizes and sums of the operands, and the values of functions at the others. */
-function closure(roots: readonly Operand[]): readonly Operand[] {
+export function closure(roots: readonly Operand[]): readonly Operand[] {
   const expand = (operand: Operand, keys: readonly Operand[]): readonly Operand[] => [
     operand,
     ...partsOf(operand, keys).flatMap((part) => expand(part, keys)),

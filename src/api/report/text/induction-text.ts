@@ -14,6 +14,7 @@ import { traceOf } from "../to-json.ts";
 import { trustedProgram, trustLines } from "../trusted-program.ts";
 import { sizesLines } from "./sizes-lines.ts";
 import type { Style } from "./style.ts";
+import { suggestionLines } from "./suggestion-lines.ts";
 import { displayedTrace, traceText } from "./trace-text.ts";
 
 /** Of more obligations, only those are listed that do not hold, if there are any. */
@@ -38,6 +39,7 @@ export function inductionText(answer: Checked, induction: Induction, style: Styl
     ...(others === 0 ? [] : [`  The other ${others} hold.`]),
     ...missingLines(induction),
     ...failed.flatMap((o) => counterexampleLines(o, candidate.name, answer, style)),
+    ...suggestionLines(induction.suggestions),
     "",
   ].join("\n");
 }

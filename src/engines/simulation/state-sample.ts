@@ -1,0 +1,65 @@
+import { sampleOf } from "../../certificate/cross-check/index.ts";
+import { statesWithin } from "../../certificate/cross-check/sample.ts";
+import { withoutChecks } from "../../core/ir/checks-of.ts";
+import type { Problem } from "../../core/ir/ir.ts";
+import { StateMap } from "../../core/value/state-map.ts";
+import { silentReporter } from "../../eval/verdict/report.ts";
+import { metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
+import type { State } from "../../search/expander.ts";
+import { GuidedWalker } from "./guided-walk.ts";
+import { isResumable } from "./is-resumable.ts";
+import { toolsFor } from "./simulate.ts";
+import { Stepper } from "./stepper.ts";
+
+/** Distinct reachable states within the constraints: those of the cross-check's walks, and then those of guided search
+ *  where it applies. They are the same in every run. */
+export class StateSample {
+  readonly states: State[] = [];
+  readonly #problem: Problem;
+  readonly #seen = new StateMap<true>();
+  #walker: GuidedWalker | null = null;
+  #idleWalks = 0;
+
+  constructor(problem: Problem) {
+    this.#problem = { ...withoutChecks(problem, "required"), checkDeadlock: false, liveness: [] };
+    for (const { values } of sampleOf(problem).walks.flatMap(statesWithin)) this.#add(values);
+    if (this.states.length === 0 || !isResumable(this.#problem)) this.#idleWalks = Infinity;
+  }
+
+  /** Whether further walks are unlikely to find a new state. */
+  get isExhausted(): boolean {
+    return this.#idleWalks >= tuning.lemmas.idleWalks;
+  }
+
+  /** Takes walks for about so many work seconds, or until the sample has `maxStates`. */
+  grow(seconds: number, maxStates: number): void {
+    const limit = seconds * ticksPerSecond;
+    for (let left = limit; left > 0 && this.states.length < maxStates && !this.isExhausted; ) {
+      this.#idleWalks++;
+      const { result, ticks } = metered(limit, () => this.#walk());
+      if (result !== true) this.#idleWalks = Infinity;
+      left -= ticks;
+    }
+  }
+
+  /** Returns false if there is no initial state to start from. */
+  #walk(): boolean {
+    if (this.#walker === null) {
+      const tools = toolsFor(this.#problem, { seed: 1, now: () => 0 }, silentReporter, [], { walks: 0 });
+      const stepper = new Stepper(tools, 1, ({ state }) => this.#add(state));
+      const start = stepper.random(null, 0, tuning.guided.maxChoices);
+      if (start?.kind !== "path") return false;
+      this.#walker = new GuidedWalker(stepper, start, () => undefined);
+    }
+    this.#walker.walk(tuning.lemmas.length);
+    return true;
+  }
+
+  #add(state: State): null {
+    if (this.#seen.get(state) !== undefined) return null;
+    this.#seen.set(state, true);
+    this.states.push(state);
+    this.#idleWalks = 0;
+    return null;
+  }
+}

@@ -1,0 +1,74 @@
+import { namedValues } from "../../../certificate/invariant/named-values.ts";
+import type { Expr, Problem } from "../../../core/ir/ir.ts";
+import { domainList, equalValues, isFunction, isInteger, makeSet, type Value } from "../../../core/value/index.ts";
+import { type Model, takenNames } from "../../../frontend/model/index.ts";
+import { printExpression } from "../../../frontend/print/index.ts";
+import type { StateType } from "../../../frontend/types/state-type.ts";
+import type { Glossary } from "../../../transforms/integers/glossary.ts";
+import type { Row } from "../../../transforms/integers/scopes.ts";
+import { statedCandidates } from "../../../transforms/integers/stated-candidates.ts";
+import { typeOf } from "../../../transforms/integers/type-of.ts";
+import { type Conjecture, LemmaMiner } from "../../../transforms/lemmas/lemma-miner.ts";
+import { specLanguage } from "../../../transforms/lemmas/spec-language.ts";
+import { spread } from "../../../transforms/lemmas/vocabulary.ts";
+import { effectLemmas } from "../../../transforms/predicates/effect-lemmas.ts";
+import { statedPredicates } from "../../../transforms/predicates/stated-predicates.ts";
+import { NameSupply } from "../../../transforms/text/name-supply.ts";
+import type { ProofModule } from "../integers/proof-module.ts";
+
+/** Prints a closed expression on one line, for the spec's own module. Null if that lacks a name or a module for it. */
+export type SpecPrinter = (e: Expr) => string | null;
+
+export function specPrinter(model: Model, { program }: Problem): SpecPrinter {
+  const { names, made } = namedValues(program, namesFor(model, program));
+  const nameOf = (v: Value): string | null => {
+    const name = names(v, "scalar");
+    return made().some(({ value }) => value === v) ? null : name;
+  };
+  return (e) => {
+    const printed = printExpression(program, e, { width: Infinity, nameOf });
+    return printed.kind === "printed" && printed.modules.length === 0 ? printed.text : null;
+  };
+}
+
+/** Returns a supply of names that the spec does not use. */
+export const namesFor = (model: Model, { variables }: Problem["program"]): NameSupply =>
+  new NameSupply(new Set([...takenNames(model), ...variables.map(({ name }) => name)]));
+
+/** Returns the types of the states. Integers are finite only where they index a variable, as process numbers do. */
+export function sampledTypes(glossary: Glossary, states: readonly Row[]): readonly StateType[] {
+  const some = spread(states, 20);
+  const isDomain = (set: Value): boolean =>
+    glossary.variables.some((_, v) =>
+      some.every(({ [v]: f }) => isFunction(f) && equalValues(makeSet(domainList(f)), set)),
+    );
+  const sets = glossary.sets.filter((set) => !set.elements.some(isInteger) || isDomain(set));
+  return glossary.variables.map((_, v) =>
+    typeOf(
+      states.map((state) => state[v]),
+      sets,
+    ),
+  );
+}
+
+/** A predicate that the spec's author wrote beats any mined one; one that is derived from an action does not. */
+const costs = { stated: 0.5, effect: 3.5 };
+
+/** Returns a miner whose clauses compete with the spec's own predicates, the effects of its actions and `more`. */
+export function minerFor(
+  { model, problem, glossary }: ProofModule,
+  types: readonly StateType[],
+  samples: readonly Row[],
+  canPrint: (e: Expr) => boolean,
+  more: readonly Conjecture[] = [],
+): LemmaMiner {
+  const stated = statedCandidates(problem, model.lowered === null ? [] : statedPredicates(model.lowered, problem));
+  const effects = problem.next === null ? [] : effectLemmas(problem.program, problem.next);
+  const given = [
+    ...stated.map((expr) => ({ expr, cost: costs.stated })),
+    ...effects.map((expr) => ({ expr, cost: costs.effect })),
+    ...more,
+  ];
+  const language = specLanguage(problem, glossary, spread(samples, 12), canPrint);
+  return new LemmaMiner({ language, types, samples, given, canPrint });
+}

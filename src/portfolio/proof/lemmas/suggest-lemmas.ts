@@ -1,0 +1,132 @@
+import type { Suggestions } from "../../../answer/answer.ts";
+import { Probe } from "../../../certificate/cross-check/probe.ts";
+import type { Obligation } from "../../../certificate/induction/obligation.ts";
+import type { Expr, NamedExpr, Problem } from "../../../core/ir/ir.ts";
+import { mentionedVariables } from "../../../core/ir/mentioned-variables.ts";
+import { StateSample } from "../../../engines/simulation/state-sample.ts";
+import type { Model } from "../../../frontend/model/index.ts";
+import { type Budget, checkpoint, metered, ticksPerSecond, tuning } from "../../../runtime/index.ts";
+import { mineCandidates } from "../../../transforms/integers/mine-candidates.ts";
+import type { Row } from "../../../transforms/integers/scopes.ts";
+import { typeInvariant } from "../../../transforms/integers/type-invariant.ts";
+import { badVariants } from "../../../transforms/lemmas/bad-variants.ts";
+import type { LemmaMiner } from "../../../transforms/lemmas/lemma-miner.ts";
+import { spread } from "../../../transforms/lemmas/vocabulary.ts";
+import { proofModule } from "../integers/proof-module.ts";
+import { minerFor, namesFor, sampledTypes, specPrinter } from "./lemma-module.ts";
+
+/** The linear templates ignore sorts, so they win only where no clause of two literals does as well. */
+const linearCost = 2.6;
+const maxLiterals = 4;
+
+/** Returns conjectures that exclude the first states of the counterexamples to induction, and hold in a sample of the
+ *  reachable states; undefined if it finds none within `tuning.lemmas.suggest`. */
+export async function suggestLemmas(
+  model: Model,
+  problem: Problem,
+  candidate: NamedExpr,
+  obligations: readonly Obligation[],
+  budget: Budget,
+): Promise<Suggestions | undefined> {
+  const limits = tuning.lemmas.suggest;
+  const failed = obligations.flatMap((obligation) => {
+    const state = firstState(obligation, problem);
+    return state === null ? [] : [{ obligation, state }];
+  });
+  if (failed.length === 0 || budget.spent() !== null) return undefined;
+  const samples = sampled(problem);
+  if (samples.length === 0) return undefined;
+  const print = specPrinter(model, problem);
+  let left = limits.seconds * ticksPerSecond;
+  const limited = <T>(run: () => T): T | undefined => {
+    const { result, ticks } = left > 0 && budget.spent() === null ? metered(left, run) : { ticks: 0 };
+    left -= ticks;
+    return result;
+  };
+  const miner = limited(() => {
+    const module = proofModule(model, problem);
+    const types = sampledTypes(module.glossary, [...samples, ...failed.map(({ state }) => state)]);
+    const linear = mineCandidates(types, spread(samples, 2 * tuning.lemmas.seeds), [], module.glossary, 0);
+    const more = linear.slice(0, tuning.integerProofs.candidates).map((expr) => ({ expr, cost: linearCost }));
+    return minerFor(module, types, samples, (e) => print(e) !== null, more);
+  });
+  if (miner === undefined) return undefined;
+  const probe = new Probe(problem);
+  const found: Expr[] = [];
+  let served = 0;
+  for (const { obligation, state } of failed) {
+    await checkpoint(budget.signal);
+    limited(() => {
+      if (served === limits.obligations || found.some((lemma) => !miner.holds(lemma, state))) return;
+      // no lemma makes a false conjunct inductive
+      if (samples.some((sample) => miner.fails(obligation.conjunct.expr, sample))) return;
+      served++;
+      const isBad = badness(problem, candidate, obligation, miner, probe);
+      const bad = badVariants(state, samples, isBad, (limit) => probe.sampler.below(limit));
+      // lemmas about the same variables are mostly rewordings of each other
+      const subjects = new Set<string>();
+      let tried = 0;
+      for (const { expr } of miner.against(bad, maxLiterals)) {
+        const subject = [...mentionedVariables(problem.program, expr)].sort().join();
+        if (!subjects.has(subject)) found.push(expr);
+        if (subjects.add(subject).size === limits.count || ++tried === 2 * limits.count) break;
+      }
+    });
+  }
+  const names = namesFor(model, problem.program);
+  let number = 0;
+  const nextName = (): string => (names.mayBind(`Lemma${++number}`) ? `Lemma${number}` : nextName());
+  const lemmas = found.map((expr) => ({
+    name: nextName(),
+    text: print(expr) ?? "",
+    excludes: failed
+      .filter(({ state }) => miner.fails(expr, state))
+      .map(({ obligation: { conjunct, action } }) => ({ conjunct: conjunct.name, action })),
+  }));
+  return lemmas.length === 0 ? undefined : { sampledStates: samples.length, lemmas };
+}
+
+/** Returns type conjuncts for these variables that hold in a sample of the reachable states; none if one of them cannot
+ *  be written in the spec. Unlike finite domains, they exist for counters. */
+export function suggestTypes(model: Model, problem: Problem, variables: readonly number[]): readonly string[] {
+  const samples = sampled(problem);
+  if (samples.length === 0) return [];
+  const { glossary } = proofModule(model, problem);
+  const types = sampledTypes(glossary, samples);
+  const open = { ...glossary, variables: variables.map((v) => glossary.variables[v]) };
+  const texts = typeInvariant(
+    variables.map((v) => types[v]),
+    open,
+  ).map(specPrinter(model, problem));
+  return texts.every((text) => text !== null) ? texts : [];
+}
+
+function sampled(problem: Problem): readonly Row[] {
+  const sample = new StateSample(problem);
+  sample.grow(tuning.lemmas.suggest.sample, tuning.lemmas.suggest.states);
+  return sample.states;
+}
+
+function firstState({ kind, answer, counterexamples: [verdict] }: Obligation, { program }: Problem): Row | null {
+  if (kind === "initiation" || answer !== "fails" || verdict === undefined || !("trace" in verdict)) return null;
+  const { variables, states } = verdict.trace;
+  const values = program.variables.flatMap(({ name }) => states[0]?.values[variables.indexOf(name)] ?? []);
+  return values.length === program.variables.length ? values : null;
+}
+
+/** Returns a test whether a state is a counterexample to the obligation too, by any action. */
+function badness(
+  { next }: Problem,
+  candidate: NamedExpr,
+  { kind, conjunct }: Obligation,
+  miner: LemmaMiner,
+  probe: Probe,
+): (state: Row) => boolean {
+  const fails = (state: Row): boolean => miner.fails(conjunct.expr, state);
+  return (state) => {
+    if (!miner.holds(candidate.expr, state)) return false;
+    if (kind === "safety" || next === null) return fails(state);
+    const successors = probe.successors(next, state);
+    return successors !== undefined && "states" in successors && successors.states.some(fails);
+  };
+}

@@ -1,0 +1,47 @@
+import {
+  applyFunction,
+  domainList,
+  equalValues,
+  isFunction,
+  makeFunction,
+  makeSet,
+  type Value,
+} from "../../core/value/index.ts";
+import { tuning } from "../../runtime/index.ts";
+import type { Row } from "../integers/scopes.ts";
+
+/** States that are returned; each costs a valuation of all atoms. */
+const maxVariants = 10;
+
+/** Returns a bad state followed by variants that are bad too, each with one more part taken from a sample. A lemma that
+ *  excludes them all addresses the cause, and not an irrelevant part. `below` draws a random number. */
+export function badVariants(
+  state: Row,
+  samples: readonly Row[],
+  isBad: (state: Row) => boolean,
+  below: (limit: number) => number,
+): readonly Row[] {
+  const found = [state];
+  for (let i = 0; i < tuning.lemmas.mutations; i++) {
+    const [last, v] = [found[found.length - 1], i % state.length];
+    const value = mixed(last[v], samples[below(samples.length)][v], below);
+    if (!equalValues(value, last[v]) && isBad(last.with(v, value))) found.push(last.with(v, value));
+  }
+  const step = Math.ceil(found.length / maxVariants);
+  return found.filter((_, i) => i === 0 || (found.length - 1 - i) % step === 0);
+}
+
+/** Returns `own` with a random part replaced by that of `other`. */
+function mixed(own: Value, other: Value, below: (limit: number) => number): Value {
+  if (typeof own !== "object" || below(3) === 0) return other;
+  if (own.kind === "set" && own.elements.length > 0)
+    return makeSet(own.elements.toSpliced(below(own.elements.length), 1));
+  if (!isFunction(own) || !isFunction(other) || domainList(own).length === 0) return other;
+  const keys = domainList(own);
+  if (!equalValues(makeSet(keys), makeSet(domainList(other)))) return other;
+  const chosen = keys[below(keys.length)];
+  const at = (f: typeof own, key: Value): Value => applyFunction(f, key) ?? f;
+  return makeFunction(
+    keys.map((key) => [key, key === chosen ? mixed(at(own, key), at(other, key), below) : at(own, key)] as const),
+  );
+}

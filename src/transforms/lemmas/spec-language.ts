@@ -1,0 +1,131 @@
+import { noSpan as span } from "../../base/span.ts";
+import { literal, reference, variable } from "../../core/ir/build.ts";
+import { builtin } from "../../core/ir/builtins.ts";
+import { freeLocals } from "../../core/ir/free-locals.ts";
+import type { Definition, Expr, LocalId, Problem, VariableId } from "../../core/ir/ir.ts";
+import { mentionsPrime } from "../../core/ir/mentions-prime.ts";
+import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
+import { reaches } from "../../core/ir/reaches.ts";
+import { substitute } from "../../core/ir/substitute.ts";
+import { isElement, makeSet, printValue, type SetValue, type Value } from "../../core/value/index.ts";
+import { createEvaluator, EvaluationError } from "../../eval/explicit/index.ts";
+import { metered, spend, ticks } from "../../runtime/index.ts";
+import type { Glossary } from "../integers/glossary.ts";
+import { elementsIn, type Row, type Scope } from "../integers/scopes.ts";
+import { Sorts } from "./sorts.ts";
+
+/** A set of quorums that the spec names, such as `Majority` or `Quorums(config[i])`. */
+export interface Quorums {
+  readonly expr: Expr;
+  /** The free local of `expr`, a member; null if it has none. */
+  readonly owner: LocalId | null;
+  readonly members: SetValue;
+}
+
+/** The parts of a spec from which lemmas are written, beyond those of the glossary. */
+export interface SpecLanguage {
+  readonly glossary: Glossary;
+  readonly sorts: Sorts;
+  readonly quorums: readonly Quorums[];
+  /** The spec's own operators on one or two values. */
+  readonly operators: readonly Definition[];
+  /** Compiles an expression over the binders of a scope. Its result is undefined after an error or too much work. */
+  readonly compile: (e: Expr, scope: Pick<Scope, "binders">) => (row: Row) => Value | undefined;
+}
+
+/** The binders of a scope, and those within an atom. */
+const maxBinders = 10;
+const maxOperators = 24;
+const maxQuorums = 2;
+/** Ticks of one evaluation: more than any lemma takes on a small state. */
+const maxTicks = 200_000;
+
+const hasEffect = reaches((e) => e.kind === "builtin" && builtin(e.operator).effect !== undefined);
+
+/** `states`: a few reachable states. `canPrint` tells whether a closed expression can be written in the spec. */
+export function specLanguage(
+  problem: Problem,
+  glossary: Glossary,
+  states: readonly Row[],
+  canPrint: (e: Expr) => boolean,
+): SpecLanguage {
+  const { program } = problem;
+  const first = program.variables.length;
+  // a row holds the binders after the variables, so the evaluator takes them for further variables
+  const slots = Array.from({ length: maxBinders }, (_, i) => ({ id: (first + i) as VariableId, name: `_${i}`, span }));
+  const evaluator = createEvaluator({ ...program, variables: [...program.variables, ...slots] });
+  const compile: SpecLanguage["compile"] = (e, { binders }) => {
+    const bound = binders.flatMap((b, i) => (b.bound ? [[b.bound.variable.id, variable(slots[i])] as const] : []));
+    const closed = substitute(e, new Map(bound));
+    spend(ticks.compilation);
+    let isCheap: boolean | null = null;
+    const evaluate = (row: Row): Value | undefined => {
+      spend(ticks.state);
+      try {
+        return evaluator.state(closed, row);
+      } catch (error) {
+        if (error instanceof EvaluationError) return undefined;
+        throw error;
+      }
+    };
+    return (row) => {
+      isCheap ??= metered(maxTicks, () => [evaluate(row)]).result !== undefined;
+      return isCheap ? evaluate(row) : undefined;
+    };
+  };
+  const isUsable = (e: Expr): boolean => !hasEffect(program, e) && canPrint(e);
+  const operators = program.definitions.filter(
+    (d) =>
+      d.level <= 1 &&
+      [1, 2].includes(d.parameters.length) &&
+      d.parameters.every(({ arity }) => arity === 0) &&
+      !d.recursive &&
+      !d.span.file.startsWith("<") &&
+      program.namespace.definitions.has(d.id) &&
+      isUsable({ kind: "apply", definition: d.id, arguments: d.parameters.map(() => literal(0)), span }),
+  );
+  const quorums = quorumsOf(problem, glossary, states, isUsable, (e) => compile(e, { binders: [] }));
+  return { glossary, sorts: new Sorts(problem), quorums, operators: operators.slice(0, maxOperators), compile };
+}
+
+/** Returns the sets that Next chooses from or tests, or that the spec defines, whose elements intersect pairwise. */
+function quorumsOf(
+  { program, next }: Problem,
+  { sets }: Glossary,
+  states: readonly Row[],
+  isUsable: (e: Expr) => boolean,
+  compile: (e: Expr) => (state: Row) => Value | undefined,
+): readonly Quorums[] {
+  const parts = next === null ? [] : [...reachable(next, (e) => evaluatedParts(e, program))];
+  const used = parts.flatMap((e) => {
+    if (e.kind === "exists" || e.kind === "forall") return e.bindings.map(({ set }) => set);
+    return e.kind === "builtin" && e.operator === "\\in" ? [e.arguments[1]] : [];
+  });
+  const defined = program.definitions.filter((d) => d.level === 0 && !d.parameters.length && d.body.kind === "filter");
+  const found = new Map<string, Quorums>(); // by their values, since a spec may write the same in several ways
+  for (const expr of [...used, ...defined.map(reference)]) {
+    if (expr.kind !== "apply" || freeLocals(expr).size > 1 || mentionsPrime(program, expr)) continue;
+    const [owner = null] = freeLocals(expr).keys();
+    for (const members of sets.filter(({ elements }) => elements.length > 1)) {
+      const at = (v: Value): Expr => (owner === null ? expr : substitute(expr, new Map([[owner, literal(v)]])));
+      if (found.size >= maxQuorums || !isUsable(at(0))) break;
+      const evaluate = compile(at(members.elements[0]));
+      if (!areQuorums(evaluate(states[0]), members)) continue;
+      const values = states.flatMap((state) => evaluate(state) ?? []);
+      const key = values.map((v) => printValue(v)).join();
+      const covered = makeSet(values.flatMap(elementsIn).flatMap(elementsIn));
+      if (covered.elements.length > 1 && !found.has(key)) found.set(key, { expr, owner, members });
+    }
+  }
+  return [...found.values()];
+}
+
+function areQuorums(family: Value | undefined, members: SetValue): boolean {
+  const quorums = family === undefined ? [] : elementsIn(family).map(elementsIn);
+  spend(quorums.length ** 2 * ticks.element);
+  return (
+    quorums.length > 0 &&
+    quorums.every((q) => q.every((v) => isElement(v, members))) &&
+    quorums.every((q) => quorums.every((other) => q.some((v) => other.includes(v))))
+  );
+}

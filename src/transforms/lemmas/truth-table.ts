@@ -1,0 +1,119 @@
+import { spend } from "../../runtime/index.ts";
+
+export const bitOf = (bits: Int32Array, i: number): number => (bits[i >> 5] >>> i) & 1;
+
+/** Separators of one row, and rows that are inspected for the one with the fewest branches. */
+const maxFound = 200;
+const maxInspected = 200;
+
+/** The distinct valuations of some atoms in the states that every lemma must admit, by rows and by columns. */
+export class TruthTable {
+  readonly #atoms: number;
+  readonly #rows: Int32Array[] = [];
+  readonly #known = new Set<string>();
+  #columns: Int32Array[];
+  #capacity = 32;
+
+  constructor(atoms: number) {
+    this.#atoms = atoms;
+    this.#columns = Array.from({ length: atoms }, () => new Int32Array(1));
+  }
+
+  /** Returns the distinct ones among the rows that the table lacks. */
+  novel(rows: readonly Int32Array[]): readonly Int32Array[] {
+    spend(rows.length * (20 + (this.#atoms >> 3)));
+    return [...new Map(rows.map((row) => [row.join(), row]))].flatMap(([key, row]) =>
+      this.#known.has(key) ? [] : [row],
+    );
+  }
+
+  add(rows: readonly Int32Array[]): void {
+    for (const row of this.novel(rows)) {
+      const r = this.#rows.push(row) - 1;
+      this.#known.add(row.join());
+      if (r === this.#capacity) this.#grow();
+      spend(this.#atoms >> 2);
+      for (let a = 0; a < this.#atoms; a++) this.#columns[a][r >> 5] |= bitOf(row, a) << r;
+    }
+  }
+
+  #grow(): void {
+    this.#capacity *= 2;
+    this.#columns = this.#columns.map((column) => {
+      const larger = new Int32Array(this.#capacity >> 5);
+      larger.set(column);
+      return larger;
+    });
+  }
+
+  /** Returns sets of `size` atoms on which no row agrees with `bad`: hitting sets of the differences. The search
+   *  branches on a row that differs in few atoms. `lastOf` gives the atoms that may complete a set. */
+  separators(
+    bad: Int32Array,
+    size: number,
+    lastOf: (chosen: readonly number[]) => Int32Array,
+  ): readonly (readonly number[])[] {
+    const width = (this.#rows.length + 31) >> 5;
+    const agreeing = Array.from({ length: size }, () => new Int32Array(width));
+    agreeing[0].fill(-1);
+    if (this.#rows.length % 32 !== 0) agreeing[0][width - 1] = (1 << this.#rows.length) - 1;
+    const found: (readonly number[])[] = [];
+    const extend = (chosen: readonly number[], allowed: Int32Array): void => {
+      const rows = agreeing[chosen.length];
+      if (found.length >= maxFound || (chosen.length > 0 && rows.every((word) => word === 0))) return;
+      const isLast = chosen.length === size - 1;
+      const branches = isLast ? this.#common(rows, bad, allowed, lastOf(chosen)) : this.#fewest(rows, bad, allowed);
+      const left = isLast ? allowed : allowed.slice();
+      for (let w = 0; w < branches.length; w++)
+        for (let rest = branches[w]; rest !== 0; rest &= rest - 1) {
+          const atom = 32 * w + lowest(rest);
+          if (isLast) {
+            if (atom < this.#atoms) found.push([...chosen, atom]);
+            continue;
+          }
+          left[w] &= ~(1 << atom);
+          const [flip, column, into] = [bitOf(bad, atom) - 1, this.#columns[atom], agreeing[chosen.length + 1]];
+          spend(10 + (width >> 3));
+          for (let i = 0; i < width; i++) into[i] = rows[i] & (column[i] ^ flip);
+          extend([...chosen, atom], left);
+        }
+    };
+    extend([], new Int32Array(bad.length).fill(-1));
+    return found;
+  }
+
+  /** Returns the atoms of both masks in which all these rows differ from `bad`. */
+  #common(rows: Int32Array, bad: Int32Array, allowed: Int32Array, wanted: Int32Array): Int32Array {
+    const common = allowed.map((word, k) => word & wanted[k]);
+    for (let w = 0; w < rows.length; w++)
+      for (let rest = rows[w]; rest !== 0; rest &= rest - 1) {
+        const row = this.#rows[32 * w + lowest(rest)];
+        let any = 0;
+        spend(1 + (bad.length >> 3));
+        for (let k = 0; k < bad.length; k++) {
+          common[k] &= row[k] ^ bad[k];
+          any |= common[k];
+        }
+        if (any === 0) return common;
+      }
+    return common;
+  }
+
+  /** Returns the allowed atoms in which one of these rows differs from `bad`, for a row with few of them. */
+  #fewest(rows: Int32Array, bad: Int32Array, allowed: Int32Array): Int32Array {
+    let [best, min, inspected] = [bad, Infinity, 0];
+    for (let w = 0; w < rows.length && inspected < maxInspected; w++)
+      for (let rest = rows[w]; rest !== 0; rest &= rest - 1) {
+        const row = this.#rows[32 * w + lowest(rest)];
+        let count = 0;
+        for (let k = 0; k < bad.length && count < min; k++)
+          for (let x = (row[k] ^ bad[k]) & allowed[k]; x !== 0; x &= x - 1) count++;
+        if (count < min) [best, min] = [row, count];
+        inspected++;
+      }
+    spend(inspected * (1 + (bad.length >> 2)));
+    return allowed.map((word, k) => word & (best[k] ^ bad[k]));
+  }
+}
+
+const lowest = (word: number): number => 31 - Math.clz32(word & -word);

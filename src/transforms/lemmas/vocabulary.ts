@@ -1,0 +1,153 @@
+import { bind, local } from "../../core/ir/build.ts";
+import type { Expr } from "../../core/ir/ir.ts";
+import { substitute } from "../../core/ir/substitute.ts";
+import { equalValues } from "../../core/value/index.ts";
+import type { StateType } from "../../frontend/types/state-type.ts";
+import { spend, ticks } from "../../runtime/index.ts";
+import { type Binder, closure, elementsIn, type Row, type Scope, scopesOf } from "../integers/scopes.ts";
+import { type Atom, atomsOf } from "./atoms.ts";
+import type { Quorums, SpecLanguage } from "./spec-language.ts";
+
+/** A quantifier prefix with the atoms that a lemma under it may use. */
+export interface Vocabulary {
+  readonly binders: readonly Binder[];
+  readonly atoms: readonly Formula[];
+  /** Returns a bit vector over the atoms for each instance of the binders in a state. */
+  readonly valuations: (state: Row) => readonly Int32Array[];
+}
+
+type Formula = Pick<Atom, "expr" | "negated" | "uses" | "cost">;
+
+/** Some atoms, and a function that gives their truth values in a row. */
+interface Group {
+  readonly atoms: readonly Formula[];
+  readonly truths: (row: Row) => readonly boolean[];
+}
+
+/** Instances of a scope in one state. A lemma is also tested on the whole state, so the others are not lost. */
+const maxRows = 400;
+const maxAtoms = 400;
+/** Rows in which the result of an operator is inspected. */
+const trialRows = 24;
+const quorumCost = 0.6;
+
+/** Returns the vocabularies, smallest prefix first. Precondition: the `states`, a few reachable ones, have the types. */
+export function vocabulariesOf(
+  types: readonly StateType[],
+  states: readonly Row[],
+  language: SpecLanguage,
+): readonly Vocabulary[] {
+  return scopesOf(types, states, language.glossary, isOverParts).map((scope) => {
+    const { binders } = scope;
+    const rows = spread(scope.rows, trialRows);
+    const plain = atomsOf(scope, rows, language).slice(0, maxAtoms);
+    const groups: readonly Group[] = [
+      { atoms: plain, truths: (row) => plain.map(({ holds }) => holds(row)) },
+      ...(binders.length > 2 ? [] : language.quorums.map((quorums) => quorumAtoms(scope, rows, quorums, language))),
+    ];
+    const atoms = groups.flatMap((group) => group.atoms);
+    const valuation = (row: Row): Int32Array => {
+      spend(atoms.length * ticks.element);
+      const bits = new Int32Array((atoms.length + 31) >> 5);
+      let i = 0;
+      for (const group of groups) for (const truth of group.truths(row)) bits[i >> 5] |= Number(truth) << i++;
+      return bits;
+    };
+    const instances = (state: Row): readonly Row[] =>
+      binders.reduce<readonly Row[]>(
+        (outer, { values }) =>
+          spread(
+            outer.flatMap((row) => values(row).map((v) => [...row, v])),
+            maxRows,
+          ),
+        [state],
+      );
+    return { binders, atoms, valuations: (state) => instances(state).map(valuation) };
+  });
+}
+
+/** Returns at most `count` of the items, evenly spaced. */
+export const spread = <T>(items: readonly T[], count: number): readonly T[] =>
+  items.length <= count
+    ? items
+    : Array.from({ length: count }, (_, i) => items[Math.floor((i * items.length) / count)]);
+
+/** A third or fourth binder may range over a part of an earlier one, as an index does over the log of one of two nodes.
+ *  Of two binders over the same set, the first gets one first. */
+function isOverParts({ uses, bound }: Binder, outer: readonly Binder[]): boolean {
+  const [first, second] = outer;
+  const before = outer.reduce((all, binder) => all | binder.uses, 0);
+  if (bound === null || uses === 0) return false;
+  return first.key === second.key ? (outer.length === 2 ? uses === 1 : before === 1 && uses === 2) : outer.length === 2;
+}
+
+/** Returns `\E Q \in Quorum : \A n \in Q : atom` for the atoms about a further binder `n`. */
+function quorumAtoms(scope: Scope, rows: readonly Row[], quorums: Quorums, language: SpecLanguage): Group {
+  const { glossary, compile } = language;
+  const { binders } = scope;
+  const { elements } = quorums.members;
+  const outer = binders.flatMap(({ bound }) => bound?.variable ?? []);
+  const named = glossary.bound("q", outer);
+  const quorum = { ...named, name: named.name.toUpperCase() };
+  const member = { variable: glossary.bound("n", [...outer, named]), set: local(quorum) };
+  const [bit, slot] = [1 << binders.length, glossary.variables.length + binders.length];
+  const type: StateType = [{ kind: "finite", values: quorums.members }];
+  const operands = [
+    { expr: local(member.variable), type, uses: bit, at: (row: Row) => row[slot], isKey: true as const },
+  ];
+  const binder: Binder = { key: "", bound: member, premises: [], operands, values: () => elements, uses: 0 };
+  const roots = scope.operands.filter(({ expr }) => expr.kind === "variable");
+  const inner = {
+    binders: [...binders, binder],
+    operands: closure([
+      ...roots.slice(0, glossary.variables.length),
+      ...[...binders, binder].flatMap((b) => b.operands),
+    ]),
+  };
+  const tests = atomsOf(
+    inner,
+    rows.map((row, i) => [...row, elements[i % elements.length]]),
+    { ...language, glossary: { ...glossary, bound: (after, within) => glossary.bound(after, [...within, named]) } },
+  ).filter(({ uses, expr }) => (uses & bit) !== 0 && !isIdentity(expr));
+  const signed = tests
+    .flatMap((test, i) => [{ test, i, isNegated: false }, ...(test.isTwoSided ? [{ test, i, isNegated: true }] : [])])
+    .slice(0, maxAtoms / 2);
+  const isMember = ({ type: [t], expr }: Scope["operands"][number]): boolean =>
+    expr.kind === "local" && t?.kind === "finite" && equalValues(t.values, quorums.members);
+  const { owner } = quorums;
+  const families = (owner === null ? [null] : scope.operands.filter(isMember)).map((one) => {
+    const set = one === null || owner === null ? quorums.expr : substitute(quorums.expr, new Map([[owner, one.expr]]));
+    return { set, uses: one?.uses ?? 0, at: compile(set, scope) };
+  });
+  const atoms = families.flatMap(({ set, uses }) =>
+    signed.map(({ test, isNegated }): Formula => {
+      const [body, opposite] = isNegated ? [test.negated, test.expr] : [test.expr, test.negated];
+      return {
+        expr: bind("exists", [{ variable: quorum, set }], bind("forall", [member], body)),
+        negated: bind("forall", [{ variable: quorum, set }], bind("exists", [member], opposite)),
+        uses: (uses | test.uses) & ~bit,
+        cost: test.cost + quorumCost,
+      };
+    }),
+  );
+  const truths = (row: Row): readonly boolean[] => {
+    if (families.length === 0) return [];
+    spend(tests.length * elements.length * ticks.element);
+    const masks = new Int32Array(tests.length);
+    for (const [n, v] of elements.entries()) {
+      const extended = [...row, v];
+      for (let i = 0; i < tests.length; i++) if (tests[i].holds(extended)) masks[i] |= 1 << n;
+    }
+    return families.flatMap(({ at }) => {
+      const sets = elementsIn(at(row) ?? false).map((q) =>
+        elementsIn(q).reduce((mask: number, v) => mask | (1 << elements.indexOf(v)), 0),
+      );
+      return signed.map(({ i, isNegated }) => sets.some((q) => (q & (isNegated ? masks[i] : ~masks[i])) === 0));
+    });
+  };
+  return { atoms, truths };
+}
+
+/** Whether the atom compares two bound variables, which says nothing of a whole quorum. */
+const isIdentity = (e: Expr): boolean =>
+  e.kind === "builtin" && e.operator === "=" && e.arguments.every(({ kind }) => kind === "local");
