@@ -92,6 +92,15 @@ const rows: readonly (readonly [init: string, inv: string, ...expected: string[]
   ["x = <<Entry(1), Entry(2)>>", "x[1].n + 1 # x[2].n", "violated 0", "Int"],
   ["x = [k \\in {1, 2} |-> Entry(k)]", "x[2].id = 2 /\\ x[1].n * 0 = 0", "holds 2", "Int"],
   ["x \\in {0} \\cup Gen(2)", "x # 7", "violated 0", "{x \\in SUBSET Int : Cardinality(x) <= 2}"],
+  // a choice from a generated set
+  [
+    "x \\in Gen(9)",
+    "Len(x) < 2 \\/ x[1] < x[2]",
+    "violated 0",
+    "{x \\in SUBSET {x \\in Seq(Int) : Len(x) <= 9} : Cardinality(x) <= 9}",
+  ],
+  ["\\E g \\in Gen(2) : x = g + 1", "x # 7", "violated 0", "{x \\in SUBSET Int : Cardinality(x) <= 2}"],
+  ["x = 1 \\/ x \\in Gen(0)", "x = 1", "holds 2", "{x \\in SUBSET Int : Cardinality(x) <= 0}"],
   // few elements of a large set
   ["x \\in {s \\in SUBSET ((1..20) \\X (1..20)) : Cardinality(s) <= 3}", "Cardinality(x) < 4", "holds 2"],
   [
@@ -174,6 +183,24 @@ test.each([
   "(*\n\\* @type: Set(\n\\*   Int);\n*)",
 ])("every command takes the type of Gen from %j", async (comment) => {
   expect(await annotated(comment, "x = Gen(2)", "Cardinality(x) < 2")).toBe("violated");
+});
+
+const oldRecords = "\\* @type: Set([kind: Str, n: Int, ok: Bool]);";
+const messages = '[kind : {"ask"}, n : Int] \\cup [kind : {"answer"}, ok : BOOLEAN]';
+
+test.each([
+  [`x \\subseteq ${messages}`, 'x # {[kind |-> "ask", n |-> 700], [kind |-> "answer", ok |-> TRUE]}', "violated"],
+  [`x \\subseteq ${messages}`, '\\A m \\in x : m.kind = "ask" => m.n < m.n + 1', "holds"],
+  [`x \\subseteq ${messages}`, "Cardinality(x) < 3", "holds"],
+  [
+    'x # {[kind |-> "ask", n |-> 1], [kind |-> "answer", ok |-> TRUE]}',
+    '\\A m \\in x : m.kind = "ask" => m.n * 0 = 0',
+    "holds",
+  ],
+  ["TRUE", `x \\subseteq ${messages}`, "violated"],
+  ["TRUE", 'x # {[kind |-> "ask", n |-> 700]}', "violated"],
+])("a generated set has records with different fields: %s, where %s", async (typed, inv, expected) => {
+  expect(await annotated(oldRecords, `x = Gen(2) /\\ ${typed}`, inv)).toBe(expected);
 });
 
 test("nested sets of narrow integers are chosen, not enumerated", async () => {

@@ -18,6 +18,10 @@ const files = {
     "EXTENDS Integers, Sequences",
     "VARIABLE (* @type: Int; *) n",
     "Init == n = 0",
+    "Put(v, k) == v' = k",
+    "Primed == \\E k \\in {0, 1} : Put(n, k) /\\ n' > 0 /\\ ENABLED (n' = 5)",
+    "Again == Put(n, n + 1)",
+    "Kept == UNCHANGED n",
     "Never == n \\in {}",
     "Next == n < 3 /\\ n' = n + 1",
     "Trap == n >= 0 /\\ n' \\in {-1, n + 1}",
@@ -55,6 +59,8 @@ test.each<[string, number, string]>([
   ["check --next=Narrow --length=45", 0, "NoError"],
   ["check --next=Narrow --length=50", 12, "Deadlock"],
   ["check --init=Never", 12, "No state satisfies the initial predicate"],
+  ["check --init=Primed --next=Again --inv=Tiny", 12, "State 1: state invariant 2 violated."],
+  ["check --init=Kept", 255, "E323"],
   ["check --no-deadlock", 0, "The outcome is: ExecutionsTooShort"],
   ["check --config=Ends.cfg", 0, "ExecutionsTooShort"],
   ["check --config=Ends.cfg --no-deadlock=false", 12, "Deadlock"],
@@ -122,6 +128,12 @@ test("Gen takes its shape from the annotation, and a success names its limits", 
   enterFolder({ "G.tla": module("G", ...lines, "Next == x' = x", "Short == Len(x) # 2") });
   expect((await apalache("check --inv=Short G.tla")).code).toBe(12);
   expect((await apalache("check --length=1 G.tla")).output).toContain("length 1 (not checked: values of Gen");
+});
+
+test("--cinit chooses constants from and inside values of Gen", async () => {
+  const lines = ["EXTENDS Apalache, Integers", "CONSTANTS A, B", "VARIABLE x", "C == A \\in Gen(1) /\\ B = <<Gen(1)>>"];
+  enterFolder({ "G.tla": module("G", ...lines, "Init == x = A + B[1]", "Next == x' = x", "I == x # 7 \\/ A # 9") });
+  expect((await apalache("check --cinit=C --inv=I G.tla")).code).toBe(12);
 });
 
 test("both directories get the files, and a trace with parameters replays", async () => {

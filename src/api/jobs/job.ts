@@ -93,6 +93,7 @@ const requestFields: Readonly<Record<keyof ModelRequest, Kind>> = {
   first: "strings",
   typedItf: "boolean",
   unrestricted: "boolean",
+  primedInit: "boolean",
   mutation: "string",
   comparesSteps: "boolean",
   deterministicGuess: "boolean",

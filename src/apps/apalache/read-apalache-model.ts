@@ -18,7 +18,7 @@ export function readApalacheModel(request: ApalacheRequest): Model {
   const [init, next] =
     config === undefined ? [request.init ?? "Init", request.next ?? "Next"] : [request.init, request.next];
   const checks = { init, next, constantInit, invariants, properties, deadlock: false };
-  const model = readModel({ ...files, ...checks, typedItf: true, unrestricted: true }, host);
+  const model = readModel({ ...files, ...checks, typedItf: true, unrestricted: true, primedInit: true }, host);
   const configured = model.config?.invariants.map(({ text }) => text) ?? [];
   // only a request can name action and trace invariants
   return { ...model, request: { ...model.request, invariants: invariants ?? configured } };

@@ -15,6 +15,7 @@ import { nearest } from "../../base/nearest.ts";
 import { nonBooleanKind } from "./non-boolean.ts";
 import { splitSpecification } from "./split-specification.ts";
 import { isTraceInvariant, withTraceInvariants } from "./trace-invariants.ts";
+import { unprimeInit } from "./unprime-init.ts";
 
 /** Init and Next, and the fairness that came with them. */
 interface Behaviour {
@@ -228,8 +229,14 @@ class Assembler {
   }
 
   #action(role: string, name: Name, level: 1 | 2): Expr | null {
-    const [found] = this.#named(role, [name]).flatMap((one) => this.#ofLevel(role, one, level));
-    return found?.expr ?? null;
+    const [named] = this.#named(role, [name]);
+    if (named === undefined) return null;
+    const { program } = this.#lowered;
+    if (level === 1 && named.definition.level === 2 && this.#overrides.primedInit === true) {
+      const unprimed = unprimeInit(program, named.definition.body);
+      if (levelOf(program, unprimed) <= 1) return unprimed;
+    }
+    return this.#ofLevel(role, named, level)[0]?.expr ?? null;
   }
 
   #optional(role: string, name: Name | null, level: 0 | 1 | 2): NamedExpr | null {

@@ -46,6 +46,8 @@ export interface ConstantReplacement {
 
 /** What the command line puts in place of the config's; undefined: keep the config's. */
 export interface Overrides {
+  /** `x'` in the initial predicate means `x`. */
+  readonly primedInit?: boolean;
   readonly init?: string;
   readonly next?: string;
   readonly invariants?: readonly string[];

@@ -1,3 +1,4 @@
+import { call, conditional, literal } from "../../core/ir/build.ts";
 import type { Argument, DefId, Expr, LocalDefinition, Program } from "../../core/ir/ir.ts";
 
 /** Is this definition `Gen` of the built-in module Apalache? A `Gen` of the user's own, or one that the configuration
@@ -37,6 +38,8 @@ export function replaceGenerators(
     }
     case "exists": {
       const bindings = e.bindings.map((b) => {
+        const whole = generatorOf(program, b.set);
+        if (whole !== null) return { ...b, set: elementsOf(whole, replace(whole, null)) };
         const [only, ...others] = b.set.kind === "set" ? b.set.elements : [];
         const generator = only === undefined || others.length > 0 ? null : generatorOf(program, only);
         return generator === null ? b : { ...b, set: replace(generator, null) };
@@ -91,7 +94,7 @@ function replaceInLet(
   return kept.length === 0 ? body : { ...e, definitions: kept.reverse(), body };
 }
 
-/** `x = Gen(n)`, also written with the operator `:=` of Apalache. */
+/** `x \in Gen(n)`, and `x = Gen(n)`, also written with the operator `:=` of Apalache. */
 function equation(
   program: Program,
   e: Extract<Expr, { kind: "builtin" | "apply" }>,
@@ -104,11 +107,29 @@ function equation(
   const isChoice = e.kind === "builtin" && e.operator === "\\in";
   if (!(isEquation || isChoice) || e.arguments.length !== 2 || left.kind === "lambda" || right.kind === "lambda")
     return e;
-  const generator = isEquation ? generatorOf(program, right) : null;
-  if (generator !== null)
-    return { kind: "builtin", operator: "\\in", arguments: [left, replace(generator, left)], span: e.span };
-  const isAssignment = (left.kind === "prime" ? left.body : left).kind === "variable";
-  return (isAssignment ? hoist(right, (value) => ({ ...e, arguments: [left, value] })) : null) ?? e;
+  const generator = generatorOf(program, right);
+  if (generator !== null) {
+    const set = isEquation ? replace(generator, left) : elementsOf(generator, replace(generator, null));
+    return { kind: "builtin", operator: "\\in", arguments: [left, set], span: e.span };
+  }
+  return (isVariable(program, left) ? hoist(right, (value) => ({ ...e, arguments: [left, value] })) : null) ?? e;
+}
+
+/** Returns the union of the generated `sets`: a choice from a generated set needs only one of its elements. */
+function elementsOf({ arguments: [size], span }: Generator, sets: Expr): Expr {
+  const all = sets.kind === "filter" ? sets.binding.set : sets;
+  const [elements] = all.kind === "builtin" && all.operator === "SUBSET" ? all.arguments : [];
+  if (elements === undefined || elements.kind === "lambda" || size.kind === "lambda")
+    return { ...call("UNION", sets), span };
+  return { ...conditional(call("\\leq", literal(1), size), elements, { kind: "set", elements: [], span }), span };
+}
+
+/** Also through definitions: those stand for the constants of `--cinit` and for the variables of an instance. */
+function isVariable(program: Program, e: Expr): boolean {
+  if (e.kind === "prime") return isVariable(program, e.body);
+  if (e.kind !== "apply") return e.kind === "variable";
+  const { body, recursive } = program.definitions[e.definition];
+  return !recursive && isVariable(program, body);
 }
 
 function generatorOf(program: Program, e: Expr): Generator | null {

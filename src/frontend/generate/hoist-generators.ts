@@ -1,3 +1,4 @@
+import { asLet } from "../../core/ir/as-let.ts";
 import { call, local, select } from "../../core/ir/build.ts";
 import { freeLocals } from "../../core/ir/free-locals.ts";
 import type { Binding, Expr, LocalDefinition, LocalId, Program } from "../../core/ir/ir.ts";
@@ -56,7 +57,7 @@ export function hoistGenerators(
         return { ...e, definitions, body: hoist(e.body, inside()) };
       }
       case "apply": {
-        const body = inlined(program, e);
+        const body = reachesGenerator(program, program.definitions[e.definition].body) ? asLet(program, e) : null;
         return body === null
           ? mapParts(e, (part) => hoist(part, [...scopes, { kind: "branch" }]))
           : hoist(body, scopes);
@@ -87,16 +88,6 @@ export function hoistGenerators(
     (inner, b): Expr => ({ kind: "exists", bindings: [b], body: inner, span: body.span }),
     body,
   );
-}
-
-/** Inlines a call of an operator that contains a `Gen`, as a LET of its arguments; null for any other operator. */
-function inlined(program: Program, e: Extract<Expr, { kind: "apply" }>): Expr | null {
-  const { parameters, body, recursive } = program.definitions[e.definition];
-  if (recursive || !reachesGenerator(program, body)) return null;
-  const definitions = e.arguments.flatMap((a, i): LocalDefinition[] =>
-    a.kind === "lambda" ? [] : [{ ...parameters[i], parameters: [], body: a, recursive: false, span: a.span }],
-  );
-  return definitions.length === 0 ? body : { kind: "let", definitions, body, span: e.span };
 }
 
 /**

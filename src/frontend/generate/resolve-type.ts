@@ -1,5 +1,6 @@
 import { makeSet } from "../../core/value/index.ts";
-import type { StateType, Variant } from "../types/state-type.ts";
+import type { StateType } from "../types/state-type.ts";
+import { recordVariants } from "./record-variants.ts";
 import type { Unknown } from "./shape.ts";
 
 /** Deeper types are rejected, such as that of a value that would contain itself. */
@@ -12,9 +13,9 @@ const maxDepth = 10;
 export function resolveType({ shape }: Unknown, isNear: boolean, depth = 0): StateType | string {
   if (depth > maxDepth) return "its type would be recursive";
   if (shape === null) return depth === 0 ? "its type cannot be inferred" : "its element type cannot be inferred";
-  const withParts = (parts: readonly Unknown[], build: (types: StateType[]) => Variant): StateType | string => {
+  const withParts = (parts: readonly Unknown[], build: (types: StateType[]) => StateType): StateType | string => {
     const types = parts.map((part) => resolveType(part, isNear, depth + 1));
-    return types.find((type) => typeof type === "string") ?? [build(types.filter((type) => typeof type !== "string"))];
+    return types.find((type) => typeof type === "string") ?? build(types.filter((type) => typeof type !== "string"));
   };
   switch (shape.kind) {
     case "several":
@@ -25,14 +26,16 @@ export function resolveType({ shape }: Unknown, isNear: boolean, depth = 0): Sta
       return shape.values.elements.length === 0 ? "the spec has no string literals for it" : [shape];
     case "set":
     case "sequence":
-      return withParts([shape.element], ([element]) => ({ ...shape, element }));
+      return withParts([shape.element], ([element]) => [{ ...shape, element }]);
     case "record":
-      return withParts(shape.fields, (fields) => ({ ...shape, fields }));
+      return withParts(shape.fields, (fields) =>
+        recordVariants({ kind: "record", keys: shape.keys, fields }, shape.layouts ?? []),
+      );
     case "function": {
       const type = resolveType(shape.keys, true, depth + 1);
       const keys = typeof type === "string" ? null : type[0];
       if (keys?.kind !== "finite") return "the domains of its functions cannot be inferred";
-      return withParts([shape.range], ([range]) => ({ kind: "function", keys: keys.values, range, isPartial: true }));
+      return withParts([shape.range], ([range]) => [{ kind: "function", keys: keys.values, range, isPartial: true }]);
     }
   }
 }

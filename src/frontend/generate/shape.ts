@@ -1,8 +1,13 @@
-import { booleanSet, makeSet, type Value } from "../../core/value/index.ts";
+import { booleanSet, makeSet, printValue, type SetValue, type Value } from "../../core/value/index.ts";
 import { isBoolean, isTuple, type Variant } from "../types/state-type.ts";
 
 /** The variant that all uses of a value have so far, or their conflict. */
-type Shape = Variant<Unknown, Unknown> | { readonly kind: "several" };
+type Shape = (Variant<Unknown, Unknown> & { readonly layouts?: readonly Layout[] }) | { readonly kind: "several" };
+
+/** The fields of one record constructor or annotation, each with the strings that it is given there, if those are known.
+ *  Records with different fields have one shape, as in Apalache's old type system; their layouts tell them apart. */
+export type Layout = ReadonlyMap<Value, SetValue | null>;
+
 type Of<Kind> = Extract<Shape, { kind: Kind }>;
 
 /** A type variable, in a union-find structure. */
@@ -54,8 +59,8 @@ function join(p: Shape, q: Shape): Shape {
       [p.keys, q.keys],
       [p.range, q.range],
     ]);
-  if (p.kind === "record" && q.kind === "record" && isTuple(p) === isTuple(q) && admits(p, q) && admits(q, p))
-    return joinRecords(p, q);
+  if (p.kind === "record" && q.kind === "record" && isTuple(p) === isTuple(q))
+    if (!isTuple(p) || (admits(p, q) && admits(q, p))) return joinRecords(p, q);
   const [first, second] = [itemsOf(p), itemsOf(q)];
   if (first === null || second === null) return joinMixed(p, q) ?? joinMixed(q, p) ?? { kind: "several" };
   const element = new Unknown(); // tuples of different lengths are sequences
@@ -83,12 +88,17 @@ function joinRecords(p: Of<"record">, q: Of<"record">): Shape {
     Unknown.unify(p.fields[i], fields.get(key) ?? p.fields[i]);
     fields.set(key, p.fields[i]);
   });
-  return recordShape(fields, p.isOpen === true && q.isOpen === true);
+  const layouts = new Map([...(p.layouts ?? []), ...(q.layouts ?? [])].map((one) => [textOf(one), one]));
+  return recordShape(fields, p.isOpen === true && q.isOpen === true, [...layouts.values()]);
 }
 
-function recordShape(fields: ReadonlyMap<Value, Unknown>, isOpen: boolean): Shape {
+const textOf = (layout: Layout): string =>
+  [...layout].map(([key, strings]) => `${printValue(key)}:${strings === null ? "" : printValue(strings)}`).join();
+
+function recordShape(fields: ReadonlyMap<Value, Unknown>, isOpen: boolean, layouts: readonly Layout[]): Shape {
   const entries = [...fields].sort(([a], [b]) => (a < b ? -1 : 1));
-  return { kind: "record", keys: entries.map(([key]) => key), fields: entries.map(([, field]) => field), isOpen };
+  const keys = entries.map(([key]) => key);
+  return { kind: "record", keys, fields: entries.map(([, field]) => field), isOpen, layouts };
 }
 
 /** A string is a sequence, and sequences and tuples are functions. */
@@ -111,8 +121,14 @@ export const atom = (...seen: readonly Value[]): Unknown => new Unknown({ kind: 
 
 export const functionOf = (keys: Unknown, range: Unknown): Unknown => new Unknown({ kind: "function", keys, range });
 
-export const recordOf = (fields: Iterable<readonly [Value, Unknown]>, isOpen = false): Unknown =>
-  new Unknown(recordShape(new Map(fields), isOpen));
+export function recordOf(fields: readonly (readonly [Value, Unknown])[], isOpen = false): Unknown {
+  const layout = new Map(fields.map(([key, field]) => [key, stringsIn(field)]));
+  return new Unknown(recordShape(new Map(fields), isOpen, isOpen ? [] : [layout]));
+}
+
+/** Returns the strings and model values of a shape; null if it has none. */
+const stringsIn = ({ shape }: Unknown): SetValue | null =>
+  shape?.kind === "finite" && !isBoolean(shape.values) && shape.values.elements.length > 0 ? shape.values : null;
 
 export const tupleOf = (fields: readonly Unknown[], isOpen = false): Unknown =>
   new Unknown({ kind: "record", keys: fields.map((_, i) => i + 1), fields, isOpen });

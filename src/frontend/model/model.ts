@@ -50,6 +50,8 @@ export interface ModelRequest {
   readonly typedItf?: boolean;
   /** Ignore CONSTRAINT, ACTION_CONSTRAINT, SYMMETRY, VIEW, ALIAS and POSTCONDITION, as Apalache does. Default false. */
   readonly unrestricted?: boolean;
+  /** `x'` in the initial predicate means `x`, as in Apalache. Default false: it is an error. */
+  readonly primedInit?: boolean;
   /** `Guess` of the module Apalache is CHOOSE, as for TLC. Default false: it is a free choice. */
   readonly deterministicGuess?: boolean;
   /** Set by `mutate`: the key of a change to Next or fairness. */

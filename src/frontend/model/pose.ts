@@ -46,7 +46,7 @@ export function pose(model: Model, can: Abilities = {}): Posed {
   const { lowered, config, request, host, files } = model;
   const nothing = { problem: null, constantInit: null, generated: false, near: null, diagnostics: model.diagnostics };
   if (lowered === null || hasErrors(model.diagnostics)) return nothing;
-  const assembled = assemble(lowered, config, { ...overridesOf(request), ...can });
+  const assembled = assemble(lowered, config, { ...overridesOf(request), primedInit: request.primedInit, ...can });
   const unknown = resolve(lowered, "cinit", request.constantInit ?? null).diagnostics;
   const diagnostics = [...model.diagnostics, ...assembled.diagnostics, ...unknown];
   if (files.config === null && diagnostics.some((d) => missingConfigCodes.has(d.code)))

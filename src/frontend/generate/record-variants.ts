@@ -1,0 +1,40 @@
+import { makeSet, type SetValue, type Value } from "../../core/value/index.ts";
+import type { StateType, Variant } from "../types/state-type.ts";
+import type { Layout } from "./shape.ts";
+
+type RecordType = Extract<Variant, { kind: "record" }>;
+
+/** The constructors with one set of fields. */
+type Group = readonly Layout[];
+
+/** Returns the record with all fields, which is the only one that Apalache generates, and each record with fewer fields
+ *  that the spec constructs. Where a field tells the constructors apart, such a record has only its own tags. */
+export function recordVariants(whole: RecordType, layouts: readonly Layout[]): StateType {
+  const byFields = new Map<string, Group>();
+  for (const layout of layouts.filter(({ size }) => size < whole.keys.length)) {
+    const name = whole.keys.map((key) => layout.has(key)).join();
+    byFields.set(name, [...(byFields.get(name) ?? []), layout]);
+  }
+  const groups = [...byFields.values()];
+  const tag = whole.keys.find((key) => isTag(key, groups));
+  const variants = groups.map((group): Variant => {
+    const keys = whole.keys.filter((key) => group[0].has(key));
+    const fields = keys.map((key): StateType => {
+      const values = key === tag ? stringsAt(key, group) : null;
+      return values === null ? whole.fields[whole.keys.indexOf(key)] : [{ kind: "finite", values }];
+    });
+    return { kind: "record", keys, fields };
+  });
+  return [whole, ...variants];
+}
+
+function isTag(key: Value, groups: readonly Group[]): boolean {
+  const sets = groups.map((group) => stringsAt(key, group));
+  const all = sets.flatMap((set) => set?.elements ?? []);
+  return !sets.includes(null) && makeSet(all).elements.length === all.length;
+}
+
+function stringsAt(key: Value, group: Group): SetValue | null {
+  const sets = group.flatMap((layout) => layout.get(key) ?? []);
+  return sets.length < group.length ? null : makeSet(sets.flatMap(({ elements }) => elements));
+}
