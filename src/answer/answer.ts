@@ -54,92 +54,92 @@ export type CommandName =
 interface Common {
   readonly command: CommandName;
   readonly model: Model;
-  /** Findings about the model, then about the run; errors too. */
+  /** Diagnostics about the model, then about the run, including errors. */
   readonly warnings: readonly Diagnostic[];
   /** Seconds, sizes and counts, by name: `wallSeconds`, `solverSeconds`, `terms`, `distinct`, ... */
   readonly stats: Readonly<Record<string, number>>;
 }
 
-/** What is known of the states and behaviours of a model. Every trace in it was replayed by the explicit evaluator. */
+/** The result of checking a model. Every trace in it was replayed by the explicit evaluator. */
 export interface Checked extends Common, Result<Details> {
   readonly kind: "checked";
-  /** Null where the model has errors; then the verdict is "error". */
+  /** Null if the model has errors; the verdict is then "error". */
   readonly problem: Problem | null;
-  /** The trace to show for one that was found: after ALIAS. */
+  /** Applies the ALIAS, if any, to a trace for display. */
   readonly shown: (trace: Trace) => Trace;
 }
 
-/** What single commands know besides. */
+/** Further results, each specific to some commands. */
 export interface Details {
-  /** Of `prove`: the inductive invariant as a module, with its configuration. */
+  /** From `prove`: the inductive invariant as a module, with its configuration. */
   readonly certificate?: Certificate;
-  /** The same proof for TLAPS, where it holds for sets of any size. */
+  /** The same proof for TLAPS, if it holds for sets of any size. */
   readonly theorem?: TheoremModule;
-  /** Of `prove`: the proofs of properties about whole behaviours; `proves`: the name of the property. */
+  /** From `prove`: the certificates of temporal properties. `proves` is the name of the property. */
   readonly liveness?: readonly (Certificate & { readonly proves: string })[];
-  /** Of `induct`: what was asked, with the answers. */
+  /** From `induct`: the proof obligations and their results. */
   readonly induction?: Induction;
-  /** Of `explore`: what TLC prints at the end of a search; `whole`: no state is left. */
+  /** From `explore`: the statistics that TLC prints after a search. `whole` is true if no state is left. */
   readonly search?: SearchStatistics & { readonly whole: boolean };
-  /** Of `explore`, where it was asked for. */
+  /** From `explore`, if it was requested. */
   readonly graph?: StateGraph;
-  /** Of `simulate`. */
+  /** From `simulate`. */
   readonly walks?: {
     readonly walks: number;
     readonly longest: number;
     readonly generated: number;
     readonly seed: number;
   };
-  /** Of `simulate` and `check`: how much the walks have seen. */
+  /** From `simulate` and `check`: the coverage of the random walks. */
   readonly coverage?: Coverage;
-  /** Actions that were not taken, where that is known. */
+  /** The actions that were never taken, if that is known. */
   readonly untaken?: readonly Untaken[];
-  /** What holds for each of several combinations of constants. The rest of the answer is about one of them. */
+  /** The verdict for each combination of constants in a sweep. The rest of the answer is about one of them. */
   readonly sweep?: readonly {
     readonly constants: readonly string[];
     readonly verdict: Verdict;
     readonly depth: number;
     readonly obligations?: readonly Obligation[];
   }[];
-  /** Of `check` with a `length`: an error beyond that bound. It is not the verdict. */
+  /** From `check` with a `length`: an error beyond that bound. It is not the verdict. */
   readonly beyond?: Counterexample;
-  /** Of `check` with several engines: what each of them has found out. */
+  /** From `check` with several engines: the result of each. */
   readonly engines?: readonly EngineSummary[];
-  /** Of `check` with several engines, where there is a counterexample: whether none has fewer steps; false: not known. */
+  /** From `check` with several engines: whether the counterexample is known to be a shortest one. */
   readonly isShortest?: boolean;
-  /** Of an incomplete `check` with several engines and no `length`. */
+  /** From an incomplete `check` with several engines and no `length`: how to complete it. */
   readonly completion?: Completion;
-  /** Where a liveness property is violated: why the fairness allows the behaviour. */
+  /** For a violated liveness property: why the fairness conditions allow the behaviour. */
   readonly fair?: WhyFair;
   /** With `fair`: the goal that the behaviour misses, and the process that starves. */
   readonly starvation?: Starvation;
-  /** Where a property that asks for TLCGet("queue") is violated: what keeps the spec from following its log. */
+  /** For a violated property that reads TLCGet("queue"): why the spec cannot follow its log any further. */
   readonly end?: SearchEnd;
   /** Explains the first counterexample. */
   readonly explanation?: Explanation | { readonly refused: string };
-  /** Of `mutate`. The rest of the answer is about the original. */
+  /** From `mutate`. The rest of the answer is about the original. */
   readonly mutation?: MutationReport;
-  /** Of a surviving mutant: true if it was shown to change no reachable step. */
+  /** For a surviving mutant: true if it was shown to change no reachable step. */
   readonly isEquivalent?: boolean;
-  /** Of `export`. */
+  /** From `export`. */
   readonly exported?: { readonly circuit: Circuit; readonly format: ExportFormat };
-  /** Of `export`, in place of a circuit: Horn clauses in SMT-LIB over so many integer and Boolean cells. */
+  /** From `export`, instead of a circuit: Horn clauses in SMT-LIB, and their number of integer and Boolean cells. */
   readonly horn?: { readonly text: string; readonly cells: number };
-  /** Where the cost sits. */
+  /** The cost of each expression. */
   readonly profile?: Profile;
 }
 
-/** States with the steps between them. */
+/** The explored states and the steps between them. */
 export interface StateGraph {
-  /** Not a behaviour: all states, each once, the `initial` ones first. */
+  /** All distinct states, with the `initial` ones first. This is a list, not a behaviour. */
   readonly states: Trace;
   readonly initial: number;
   readonly edges: readonly GraphEdge[];
-  /** The states of the counterexample in their order; empty without one. */
+  /** The indices of the counterexample's states, in order; empty if there is none. */
   readonly path: readonly number[];
-  /** Whether all states within the constraints are there. */
+  /** Whether the graph has all states within the constraints. */
   readonly isWhole: boolean;
-  /** Where they are drawn; absent for a graph that is too large for that. */
+  /** The layout; absent if the graph is too large to draw. */
   readonly places?: GraphPlaces;
 }
 
@@ -150,7 +150,7 @@ export interface GraphEdge {
   readonly label: string;
 }
 
-/** A drawing, in pixels; `x` and `y` are centers. */
+/** The layout of a state graph, in pixels; `x` and `y` are centers. */
 export interface GraphPlaces {
   readonly width: number;
   readonly height: number;
@@ -163,7 +163,7 @@ export interface GraphPlaces {
   }[];
   /** One for all steps between two states. */
   readonly edges: readonly (GraphEdge & {
-    readonly x: number; // of the label
+    readonly x: number; // the position of the label
     readonly y: number;
     readonly points: readonly (readonly [number, number])[];
   })[];
@@ -172,43 +172,43 @@ export interface GraphPlaces {
 /** The command that is most likely to complete an answer; "check" stands for a longer run. */
 export interface Completion {
   readonly command: "explore" | "prove" | "check";
-  /** Of the whole explicit search. It errs on the low side. */
+  /** The forecast for the whole explicit search. It errs on the low side. */
   readonly forecast?: { readonly states: number; readonly seconds: number };
 }
 
-/** How far an engine came in a run of several. */
+/** The progress of one engine in a portfolio. */
 export interface EngineSummary {
   readonly engine: EngineName;
-  /** Null where the run was over before the engine had an answer. */
+  /** Null if the run ended before the engine had an answer. */
   readonly verdict: Verdict | null;
-  /** Steps up to which it found no error in any behaviour; -1 for none. */
+  /** The depth up to which it found no error in any behaviour, or -1. */
   readonly depth: number;
   readonly seconds: number;
   /** States that it has generated, and how many of them are distinct. */
   readonly states: { readonly generated: number; readonly distinct: number } | null;
   readonly walks: number | null;
-  /** Why it has ended without an answer of its own. */
+  /** Why it ended without an answer. */
   readonly failure: "memory" | "nesting" | "bug" | null;
 }
 
 export interface Explanation {
   readonly explained: Explained;
   readonly choices: ChoicesResult;
-  /** What shows the same again: the path of the trace, or the length of the search. */
+  /** How to reproduce it: the path of the trace file, or the bound of the search. */
   readonly from: { readonly trace: string } | { readonly length: number };
 }
 
 export interface Induction {
   readonly candidate: NamedExpr;
-  /** The names and expressions that it is the conjunction of. */
+  /** The names and expressions whose conjunction is the candidate. */
   readonly parts: readonly string[];
   readonly safety: readonly NamedExpr[];
-  /** States in a row that the candidate is assumed in. */
+  /** The k of k-induction: the number of consecutive states in which the candidate is assumed. */
   readonly length: number;
   readonly obligations: readonly InductionObligation[];
-  /** What the obligations say nothing about: there is no initial state, or an action is never possible. */
+  /** Vacuity warnings: there is no initial state, or an action is never enabled. */
   readonly empty: readonly Diagnostic[];
-  /** Conjuncts that the candidate needs to say what the variables may be, as TLA+ text. */
+  /** The type conjuncts that the candidate lacks, as TLA+ text. */
   readonly missing: readonly string[];
   /** The names of the assumptions that could not be decided. The induction does not use them. */
   readonly uncheckedAssumptions?: readonly string[];
@@ -227,7 +227,7 @@ export interface Suggestions {
   }[];
 }
 
-/** Whether a trace is a behaviour of the spec. */
+/** The result of replaying a trace against the spec. */
 export interface Replayed extends Common {
   readonly kind: "replayed";
   readonly replay: TraceReplay;
@@ -247,48 +247,48 @@ export interface LogSummary {
   readonly uncheckedProperties: readonly string[];
 }
 
-/** Whether the spec allows what a log says. */
+/** The result of trace validation. */
 export interface Followed extends Common {
   readonly kind: "followed";
-  /** Lines that fit. */
+  /** The number of lines that match the spec. */
   readonly lines: number;
-  /** "accepted": all lines fit. "unknown": a limit was reached; `reason` says which. */
+  /** "accepted": all lines match. "unknown": a limit was reached, and `reason` says which. */
   readonly result:
     | { readonly kind: "accepted" }
     | { readonly kind: "refused"; readonly refusal: Refusal }
     | { readonly kind: "unknown"; readonly reason: string };
   readonly summary: LogSummary;
-  /** A behaviour that fits these lines, or the last thousand of them. */
+  /** A behaviour that matches these lines, or the last thousand of them. */
   readonly trace: Trace;
 }
 
-/** Behaviours to test an implementation with. */
+/** Generated test behaviours for an implementation. */
 export interface Covered extends Common {
   readonly kind: "covered";
   readonly goal: CoverGoal;
   readonly report: CoverReport;
-  /** Goals are missing, but the search was not exhaustive, because the spec depends on this. */
+  /** Set if goals are missing but the search was not exhaustive: the hidden input that the spec depends on. */
   readonly sampled?: string;
 }
 
-/** Whether the checkers agree. */
+/** The result of comparing checkers. */
 export interface Compared extends Common {
   readonly kind: "compared";
   readonly verdict: "agree" | "disagree" | "unknown";
   readonly length: number;
   readonly solver: string;
   readonly points: readonly Point[];
-  /** Counterexamples, and the way to `lost`; `name`: whose, as a part of file names. */
+  /** The counterexamples, and the path to `lost`. `name` identifies the checker in file names. */
   readonly artefacts: readonly { readonly name: string; readonly finding: string; readonly trace: Trace }[];
-  /** The first state that only one of them has found, with a way to it; null where none is known. */
+  /** The first state that only one checker found, with a path to it; null if none is known. */
   readonly lost: { readonly state: LostState; readonly way: Trace } | null;
-  /** What none of them looked beyond. */
+  /** The constraints that restricted all checkers. */
   readonly within: readonly Restriction[];
   /** What was not compared, and why. */
   readonly notes: readonly string[];
 }
 
-/** What a spec declares and defines. */
+/** The declarations and definitions of a spec. */
 export interface Parsed extends Common {
   readonly kind: "parsed";
   readonly summary: Summary;
@@ -311,19 +311,19 @@ export interface Summary {
 export interface Evaluated extends Common {
   readonly kind: "evaluated";
   readonly expression: string;
-  /** Null where there is none; the warnings say why. */
+  /** Null if the evaluation failed; the warnings say why. */
   readonly value: Value | null;
 }
 
-/** A file that belongs to a spec: its configuration, or the spec with the translation of its algorithm. */
+/** A generated file: the configuration of a spec, or the spec with the translation of its algorithm. */
 export interface Written extends Common {
   readonly kind: "written";
   readonly verdict: "configured" | "translated";
-  /** Where it belongs. */
+  /** The path to write it to. */
   readonly path: string;
-  /** Null where none was made; the warnings say why. */
+  /** Null if nothing was generated; the warnings say why. */
   readonly text: string | null;
 }
 
-/** The answer of a command, as values. `toJson`, `headline`, `exitCodeOf` and `filesOf` write it down. */
+/** The answer of a command, as data. `toJson`, `headline`, `exitCodeOf` and `filesOf` format it. */
 export type Answer = Checked | Replayed | Followed | Covered | Compared | Parsed | Evaluated | Written;

@@ -1,5 +1,7 @@
-/** The engines that `check` runs side by side. All but "bounded" have a command of their own: `explore`, `simulate`,
- *  `prove`. */
+/**
+ * The engines that `check` runs in parallel. All but "bounded" have a command of their own: `explore`, `simulate` and
+ * `prove`.
+ */
 export const engineNames = ["bounded", "explore", "walks", "proof"] as const;
 
 export type EngineName = (typeof engineNames)[number];

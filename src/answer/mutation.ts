@@ -1,7 +1,10 @@
 import type { Verdict } from "../eval/verdict/verdict.ts";
 import type { ListedMutation } from "../frontend/mutation/list-mutations.ts";
 
-/** "equivalent": it survived, and changes no reachable step but for stuttering. "pending": the run ended before it was checked. */
+/**
+ * The statuses of a mutant. "equivalent": it survived, and changes no reachable step except stuttering. "pending": the
+ * run ended before it was checked.
+ */
 export const mutantStatuses = [
   "killed",
   "survived",

@@ -1,11 +1,11 @@
 import { isCheckable, readJson } from "../core/log/index.ts";
 import type { LiveRun } from "./logs/live-run.ts";
 
-/** The reply to a line of a log, given as soon as it comes. */
+/** The immediate reply to one line of a streamed log. */
 export interface LineReply {
   readonly line: number; // from 1
   readonly accepted: boolean;
-  /** Why not, as a sentence. */
+  /** Why the line was rejected, as a sentence. */
   readonly reason?: string;
   /** The line states neither an action nor a variable. */
   readonly skipped?: true;
@@ -14,8 +14,10 @@ export interface LineReply {
   readonly warnings?: readonly string[];
 }
 
-/** Follows an implementation that writes its log line by line. The result answers each line; null for an empty one. After a line
- *  that the spec does not allow, the run is where it was before; one with the action "Init" begins a new run. */
+/**
+ * Validates a log that an implementation writes line by line. The returned function replies to each line, or gives null
+ * for an empty one. A rejected line leaves the run unchanged, and a line with the action "Init" starts a new run.
+ */
 export function answerLines(run: LiveRun): (text: string) => LineReply | null {
   const reported = new Set<string>();
   let line = 0;

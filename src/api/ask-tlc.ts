@@ -21,11 +21,13 @@ import type { Trace } from "../core/trace/index.ts";
 
 export type RunTlc = (asked: TlcModel) => Promise<TlcAnswer>;
 
-/** What TLC gets of a model, whatever it is asked. */
+/** The parts of a model that every TLC run receives. */
 export type TlcContext = Omit<BoundedContext, "invariants" | "checkDeadlock" | "properties">;
 
-/** What TLC says of properties about whole behaviours, in a run of its own without a bound. `nameOf`: how a property is
- *  called in TLC's configuration. */
+/**
+ * Checks the temporal properties with TLC, in a separate run without a bound. `nameOf` gives a property's name in TLC's
+ * configuration.
+ */
 export function opinionsOfTlc(
   problem: Problem,
   names: readonly string[],
@@ -52,8 +54,10 @@ function traceOf({ states, loop }: TlcLasso, variables: readonly string[]): Trac
   return { variables, states: known.map((values) => ({ values, action: null })), loop };
 }
 
-/** The first state that only one of TLC and the enumeration has, where they count differently. Cost: that of TLC's run
- *  once more. */
+/**
+ * If TLC and the reference enumeration count different numbers of states, returns the first state that only one of them
+ * has. This runs TLC again.
+ */
 export async function lostByTlc(
   { distinct, open }: Party,
   problem: Problem,

@@ -51,7 +51,7 @@ async function checkAsTlc(model: Model, options: CheckOptions): Promise<Checked>
   return explained(warned(await runCheck({ model, posed, problem, run, copy }, names, own)));
 }
 
-/** The engine that reads the view may start too late to reject it. */
+/** Validates `--view` up front, since the engine that reads it may start too late to reject it. */
 async function errorsOfView(model: Model, options: Options): Promise<readonly Diagnostic[]> {
   if (options.view === undefined) return [];
   const { withView } = await import("../portfolio/commands/bounded.ts");
@@ -59,6 +59,6 @@ async function errorsOfView(model: Model, options: Options): Promise<readonly Di
   return lowered === null ? diagnostics : resolve(lowered, "view", options.view).diagnostics;
 }
 
-/** Whether an option is given that jobs do not have. */
+/** Whether an option is set that jobs do not support. */
 export const needsThisMachine = (options: Options): boolean =>
   givenOptions(options).some((name) => name !== "encoding");

@@ -5,11 +5,13 @@ import type { Value } from "../core/value/value.ts";
 
 type Values = ReadonlyMap<DefId, Value>;
 
-/** Combinations that are tried for one ASSUME. */
-const mostTries = 200;
+/** The maximum number of combinations to try for one ASSUME. */
+const maxTries = 200;
 
-/** One of the samples of each constant: the first, unless an ASSUME needs another one. An ASSUME that no try makes true
- *  is left as it is, and so is one about constants without samples. */
+/**
+ * Chooses one sample for each constant: the first, unless an ASSUME needs another. An ASSUME is skipped if no
+ * combination tried satisfies it, or if it mentions a constant without samples.
+ */
 export function chooseSamples(program: Program, samples: ReadonlyMap<DefId, readonly Value[]>): Values {
   const known = [...samples].filter(([, values]) => values.length > 0);
   let chosen: Values = new Map(known.map(([id, values]) => [id, values[0]]));
@@ -29,13 +31,16 @@ export function chooseSamples(program: Program, samples: ReadonlyMap<DefId, read
   return chosen;
 }
 
-/** Beginning with the first samples of all, the second of all, and so on: constants are often of one kind. */
+/**
+ * Yields combinations of samples. It starts with all first samples, then all second ones, and so on, because constants
+ * often have the same type.
+ */
 function* combinations(samples: readonly (readonly [DefId, readonly Value[]])[]): Iterable<Values> {
-  const most = Math.max(0, ...samples.map(([, values]) => values.length));
-  for (let i = 0; i < most; i++)
+  const maxLength = Math.max(0, ...samples.map(([, values]) => values.length));
+  for (let i = 0; i < maxLength; i++)
     yield new Map(samples.map(([id, values]) => [id, values[Math.min(i, values.length - 1)]]));
   const count = samples.reduce((product, [, values]) => product * values.length, 1);
-  for (let number = 1; number < Math.min(count, mostTries); number++) {
+  for (let number = 1; number < Math.min(count, maxTries); number++) {
     let rest = number;
     const values = new Map<DefId, Value>();
     for (const [id, list] of samples) {

@@ -22,7 +22,7 @@ import type { OptionsOf } from "./options.ts";
 
 export type CompareOptions = OptionsOf<"length" | "solver" | "encoding" | "seed" | "tlc">;
 
-/** States that the enumeration keeps at most; more than that is what `explore` is for. */
+/** The maximum number of states in the reference enumeration; larger models are for `explore`. */
 const enumeratedStates = 300_000;
 
 /** Compares the results of the symbolic and explicit engines on one model, and those of TLC if `tlc` is given. Tests
@@ -90,7 +90,7 @@ export async function compare(
   };
 }
 
-/** TLC, where a jar is given; a jar that is not there is a line, like Java that is not there. */
+/** Runs TLC if a jar is given. A missing jar, like a missing Java, only adds a note to the report. */
 async function tlcPart(
   model: Model,
   problem: Problem,

@@ -49,14 +49,14 @@ export async function configure(given: Model, options: ConfigureOptions = {}): P
   const [root] = parse(model.sources.get(files.spec) ?? "", files.spec).modules;
   if (lowered === null || config === null || root === undefined || hasErrors(model.diagnostics))
     return answer(model, null, model.diagnostics);
-  const constants = [...samplesOf(lowered), ...withoutSet(lowered)];
+  const constants = [...samplesOf(lowered), ...unboundedChoices(lowered)];
   const names = customaryNames(lowered, root, config);
   const behaviour = [names.specification, names.init, names.next].flatMap((name): Expr[] => {
     const found = name === null ? null : lowered.find(name);
     return found === null ? [] : [{ kind: "apply", definition: found.id, arguments: [], span: found.span }];
   });
   const candidates = propertyCandidates(lowered, behaviour);
-  const { draft, unfit } = await evaluable({ spec: fileName(files.spec), constants, names, candidates }, model, run);
+  const { draft, unfit } = await testDraft({ spec: fileName(files.spec), constants, names, candidates }, model, run);
   const missing = constants.filter((c) => c.value === null).map((c) => c.name);
   return answer(model, draftConfig(draft), [
     ...model.diagnostics,
@@ -68,7 +68,7 @@ export async function configure(given: Model, options: ConfigureOptions = {}): P
 
 const pathFor = ({ files }: Model): string => files.spec.replace(/(?:\.tla)?$/, ".cfg");
 
-/** The spec of the model with another configuration. */
+/** Reads the model's spec again with this configuration text. */
 function withConfig({ request, host }: Model, text: string): Model {
   const { spec, libraries = [] } = request;
   const config = `${spec}.draft.cfg`;
@@ -83,8 +83,10 @@ function samplesOf({ program, unassignedConstants, names }: Lowered): readonly C
   });
 }
 
-/** Definitions such as `None == CHOOSE v : v \notin Value`, which only a model value makes computable. */
-function withoutSet({ program }: Lowered): readonly Constant[] {
+/**
+ * Returns entries for definitions such as `None == CHOOSE v : v \notin Value`, which must be replaced by a model value.
+ */
+function unboundedChoices({ program }: Lowered): readonly Constant[] {
   const entries = program.definitions.flatMap((one) =>
     one.span.file.startsWith("<") ? [] : (modelValueEntry(one) ?? []),
   );
@@ -93,13 +95,13 @@ function withoutSet({ program }: Lowered): readonly Constant[] {
 
 interface Tried {
   readonly draft: Draft;
-  /** The ASSUME that is false of the samples. */
+  /** The ASSUME that the sample values violate. */
   readonly unfit: Span | null;
 }
 
 /** Marks as doubtful the invariants that cannot be evaluated in an initial state, and the undeclared ones that are false
  *  there: those usually describe a goal. */
-async function evaluable(draft: Draft, model: Model, run: Run): Promise<Tried> {
+async function testDraft(draft: Draft, model: Model, run: Run): Promise<Tried> {
   const invariants = draft.candidates.filter(({ kind, doubt }) => kind === "invariant" && doubt === null);
   const drafted = withConfig(model, draftConfig({ ...draft, candidates: invariants }));
   const { verdict, problem } = await bounded(drafted, {
@@ -115,7 +117,7 @@ async function evaluable(draft: Draft, model: Model, run: Run): Promise<Tried> {
   if (failed === undefined || (isFalse && failed.isDeclared)) return { draft, unfit: null };
   const doubt = isFalse ? "is false in an initial state" : "cannot be evaluated";
   const candidates = draft.candidates.map((one) => (one === failed ? { ...one, doubt } : one));
-  return evaluable({ ...draft, candidates }, model, run);
+  return testDraft({ ...draft, candidates }, model, run);
 }
 
 /** Returns an invariant that enumerates an infinite set in an initial state, which stops `explore` and TLC. */

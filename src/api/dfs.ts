@@ -10,7 +10,7 @@ import type { OptionsOf } from "./options.ts";
 
 export type DfsOptions = OptionsOf<"length">;
 
-/** Searches depth first. Traces are minimized, but not always shortest. */
+/** Runs a depth-first search. Traces are minimized, but are not always shortest. */
 export async function dfs(model: Model, options: DfsOptions = {}): Promise<Checked> {
   const run = begin(options);
   const { problem, diagnostics } = pose(model);

@@ -1,7 +1,7 @@
 import type { CustomaryNames } from "../frontend/config/customary-names.ts";
 import type { Candidate } from "../frontend/config/property-candidates.ts";
 
-/** What a new configuration says. */
+/** The content of a generated configuration. */
 export interface Draft {
   /** The file of the spec. */
   readonly spec: string;
@@ -12,11 +12,11 @@ export interface Draft {
 
 export interface Constant {
   readonly name: string;
-  /** As a configuration has it; null where no sample is known. */
+  /** In configuration syntax; null if no sample is known. */
   readonly value: string | null;
 }
 
-/** The text of a `.cfg` file, with comments that say where to look. */
+/** Returns the text of a `.cfg` file, with comments on the entries that need review. */
 export function draftConfig({ spec, constants, names, candidates }: Draft): string {
   const { specification, init, next } = names;
   const section = (title: string, lines: readonly string[]): readonly string[] =>

@@ -9,11 +9,13 @@ import { runDiagnostic } from "../portfolio/run/catalogue.ts";
 import { begin } from "../portfolio/run/options.ts";
 import type { RunOptions } from "./options.ts";
 
-/** The value of a constant expression in the scope of the root module, with the constants of the configuration. For a
- *  model without a spec (`spec: ""`) the standard modules are in scope. Its errors are the warnings of the answer. */
+/**
+ * Evaluates a constant expression in the scope of the root module, with the constants of the configuration. For a model
+ * without a spec (`spec: ""`), the standard modules are in scope. Errors are in the `warnings` of the answer.
+ */
 export async function evaluate(given: Model, expression: string, options: RunOptions = {}): Promise<Evaluated> {
   const run = begin(options);
-  const text = `${expression} `; // with a blank behind it a name is an expression, too
+  const text = `${expression} `; // a trailing space makes even a plain name count as an expression
   const model = including(given, [givenFor("expression", [text])]);
   const { value, diagnostics } = valueOf(model, text, run.reporter.note);
   return {

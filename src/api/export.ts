@@ -19,10 +19,14 @@ import type { OptionsOf } from "./options.ts";
 
 export type ExportOptions = OptionsOf<"format">;
 
-/** The finite transition system that `prove` works on, for other checkers: as a circuit in `details.exported`, as text
- *  in the files of the answer. In SMT-LIB, a system whose integers are too wide for a circuit is in `details.horn` instead.
- *  The system has the invariants, action properties and deadlock. Assumptions, errors in Init and properties of initial
- *  states are checked here, and a failure is the answer. Warnings name the rest (W304, W764). */
+/**
+ * Exports the finite transition system that `prove` works on, for other checkers: as a circuit in `details.exported`,
+ * and as text in the files of the answer. For SMT-LIB, a system whose integers are too wide for a circuit is in
+ * `details.horn` instead.
+ *
+ * The system covers the invariants, action properties and deadlock. Assumptions, errors in Init and properties of
+ * initial states are checked here, and a failure becomes the answer. Warnings list everything else (W304, W764).
+ */
 export async function exportModel(model: Model, options: ExportOptions = {}): Promise<Checked> {
   const run = begin(options);
   const { problem, diagnostics } = pose(model);
@@ -67,7 +71,7 @@ export async function exportModel(model: Model, options: ExportOptions = {}): Pr
   });
 }
 
-/** The verdict, unless Init can be evaluated and the properties of initial states hold. */
+/** Returns the verdict if Init cannot be evaluated or a property of initial states fails; otherwise null. */
 async function initialFailure(problem: Problem, run: Run): Promise<Verdict | null> {
   const checks = problem.checks.filter(({ about, role }) => about === "initial state" && role === "required");
   const initial = { ...problem, checks, liveness: [], checkDeadlock: false };
@@ -77,7 +81,9 @@ async function initialFailure(problem: Problem, run: Run): Promise<Verdict | nul
   return verdict === undefined || verdict.kind === "holds" ? null : verdict;
 }
 
-/** Null: the integers are narrow. A string says why there is no exact system. */
+/**
+ * Exports Horn clauses. Returns null if the integers are narrow, and a string if there is no exact system, saying why.
+ */
 async function withIntegers(
   model: Model,
   problem: Problem,

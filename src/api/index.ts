@@ -1,5 +1,5 @@
-// api: the commands as functions. Input: a `Model` and options, each with a default. Output: an `Answer`; a wrong model
-// or a spent limit gives an answer, too. Only a bug of Talus throws. Start reading at `check.ts`.
+// api: the commands as functions. Input: a `Model` and options, each with a default. Output: an `Answer`, even for an
+// invalid model or a spent limit. Only a bug in Talus throws. Start reading at `check.ts`.
 export { check, type CheckOptions } from "./check.ts";
 export { compare, type CompareOptions } from "./compare.ts";
 export { configure, type ConfigureOptions } from "./configure.ts";

@@ -5,7 +5,7 @@ import { withValueOrderOf } from "../frontend/model/value-order.ts";
 import * as api from "./index.ts";
 import * as report from "./report/index.ts";
 
-/** Returns the same function of a model or an answer, which runs with the model values of that model. */
+/** Wraps a function of a model or an answer so that it runs with that model's model values. */
 function inValueOrder<Subject extends Model | Answer, Rest extends unknown[], Result>(
   ask: (subject: Subject, ...rest: Rest) => Result,
 ): (subject: Subject, ...rest: Rest) => Result {

@@ -10,9 +10,12 @@ import { pastUndefined } from "../portfolio/commands/past-undefined.ts";
 /** `TLCGet("level")` in the scope of any module. */
 export const levelText = '(LET Talus_TLC == INSTANCE TLC IN Talus_TLC!TLCGet("level"))';
 
-/** Returns a behaviour of `length` steps or, if there is none, a longest one: no states if Init is unsatisfiable. Returns
- *  a verdict if that cannot be decided, or an error is in the way. A random walk usually settles it; otherwise bounded
- *  searches bisect the length. Precondition: the model has no errors, and `request.invariants` names its invariants. */
+/**
+ * Returns a behaviour of `length` steps or, if there is none, a longest one; it has no states if Init is unsatisfiable.
+ * Returns a verdict if that cannot be decided, or if an error prevents it. A random walk usually suffices; otherwise
+ * bounded searches bisect the length. Precondition: the model has no errors, and `request.invariants` names its
+ * invariants.
+ */
 export async function longestBehaviour(model: Model, length: number, options: Options): Promise<Trace | Verdict> {
   const { generated } = pose(model, { generators: true, traceInvariants: true });
   const request = { ...model.request, invariants: [], properties: [], deadlock: false };

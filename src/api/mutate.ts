@@ -85,7 +85,10 @@ export async function mutateWith(
   return { ...answer(), verdict: missed, others: [], obligations: undefined, details: { isShortest: false } };
 }
 
-/** An original that passed only up to a bound may have a deeper bug of its own, which must not count as a kill. */
+/**
+ * Returns a mutant's counterexample that the original has too. An original that passed only up to a bound may have a
+ * deeper bug of its own, which must not count as a kill.
+ */
 function bugOfOriginal(original: Problem, mutants: readonly Mutant[]): Checked["verdict"] | undefined {
   return mutants.flatMap(({ verdict }) => verdict ?? []).find(counterexampleTest(original));
 }
@@ -102,7 +105,7 @@ export function mutantModel(model: Model, mutant: Mutant): Model {
   return { ...model, request: { ...model.request, mutation: keyOf(mutant) } };
 }
 
-/** A certificate extends the spec as it is written, so that of a mutant is left out. */
+/** Checks a single mutant. Its certificate is omitted, since a certificate extends the unmutated spec. */
 async function checkOne(model: Model, mutants: readonly Mutant[], options: MutateOptions): Promise<Checked> {
   const mutant = mutants.find(({ id }) => id === options.mutant);
   if (mutant === undefined) {

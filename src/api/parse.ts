@@ -12,7 +12,7 @@ import type { RunOptions } from "./options.ts";
 export async function parse(model: Model, options: RunOptions = {}): Promise<Parsed> {
   const run = begin(options);
   const { lowered, config, request } = model;
-  // what the text of the next-state relation alone is warned of
+  // the warnings that need only the text of the next-state relation
   const aboutNext =
     lowered === null
       ? []

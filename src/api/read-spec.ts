@@ -7,7 +7,7 @@ import { readModel } from "../frontend/model/read-model.ts";
 import type { FileHost } from "../frontend/module/loaded.ts";
 import type { Options } from "./options.ts";
 
-/** A model, with the options in its own terms. */
+/** A model, with the formulas in its options translated to the model's names. */
 export interface ReadSpec {
   readonly model: Model;
   readonly options: Options;

@@ -34,7 +34,7 @@ export interface SampleOptions extends Options {
   readonly length: number;
   /** TLCGet("config").mode. */
   readonly mode: "simulate" | "generate";
-  /** Takes each walk without an error, numbered from 0. */
+  /** Called with each walk that has no error, numbered from 0. */
   readonly onWalk?: (trace: Trace, index: number) => void;
 }
 

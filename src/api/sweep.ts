@@ -8,7 +8,7 @@ import { allUnchecked, mergeObligations } from "../eval/verdict/obligation.ts";
 import { requireObligations } from "../portfolio/obligations/require-obligations.ts";
 import type { Options } from "./options.ts";
 
-/** Values of constants, as in `ModelRequest`. */
+/** One assignment of values to constants, as in `ModelRequest`. */
 export type Combination = readonly string[];
 
 /** An answer about the model with these constants. */
@@ -17,7 +17,7 @@ export interface Swept {
   readonly answer: Checked;
 }
 
-/** The same question with other values of these constants. */
+/** Returns the request with these values for the constants. */
 export function withConstants(request: ModelRequest, constants: Combination): ModelRequest {
   const nameOf = (text: string): string => /\w*/.exec(text.trim())?.[0] ?? "";
   const names = new Set(constants.map(nameOf));
@@ -26,7 +26,9 @@ export function withConstants(request: ModelRequest, constants: Combination): Mo
   return all.length === 0 ? request : { ...request, constants: all };
 }
 
-/** Asks the same of a model with each combination of constants, `atOnce` at a time. They share the time limit equally. */
+/**
+ * Runs `ask` on the model with each combination of constants, `atOnce` at a time. They share the time limit equally.
+ */
 export async function sweep<O extends Options>(
   model: Model,
   combinations: readonly Combination[],
@@ -75,7 +77,7 @@ function unfinished(other: Checked): Checked {
 
 const order: readonly Strength[] = ["violated", "unknown", "bounded", "complete"];
 
-/** The answer that says least good of the model, with all verdicts in `details.sweep`. */
+/** Returns the worst answer of a sweep, with all verdicts in `details.sweep`. */
 export function joinSweep(answers: readonly Swept[]): Checked {
   const rank = ({ answer }: Swept): number => order.indexOf(strengthOf(answer.verdict));
   const isClean = ({ answer }: Swept): number => Number(answer.details.beyond === undefined);

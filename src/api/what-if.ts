@@ -14,22 +14,25 @@ import { actionText, type Trace, type TraceState, undeclaredModelValues } from "
 import { StateMap } from "../core/value/state-map.ts";
 import type { Value } from "../core/value/value.ts";
 
-/** Questions about what else could have happened in a trace of a model. */
+/** Queries for exploring alternatives to a trace of a model. */
 export interface WhatIf {
   readonly problem: Problem;
-  /** The initial states, or the states that Next allows after `before`, each with its action. Throws `EvaluationError`. */
+  /**
+   * Returns the successors of `before`, or the initial states for null, each with its action. Throws `EvaluationError`.
+   */
   next(before: TraceState | null): readonly TraceState[];
-  /** `next`, with the innermost action of each step as its label. */
+  /** Like `next`, but labels each step with its innermost named action. */
   namedNext(before: TraceState | null): readonly TraceState[];
-  /** A behaviour that begins with all of `path` and goes on to the violation that `goal` shows, with as few steps as
-   *  possible and up to `length` more; a loop begins behind the path. Else the verdict that says how far there is none.
-   *  `path` is a behaviour. */
+  /**
+   * Extends the behaviour `path` by as few steps as possible, at most `length`, to the violation that `goal` shows. A
+   * loop begins after the path. If there is no such extension, the verdict says how far the search went.
+   */
   complete(path: Trace, goal: Trace, length: number, seconds: number): Promise<Verdict>;
-  /** The value of an expression in each state, or why it has none; primed variables are those of the next state. */
+  /** Evaluates an expression in each state, or says why it cannot; primed variables refer to the next state. */
   values(expression: string, trace: Trace): readonly (Value | { readonly error: string })[];
 }
 
-/** Null where the model has errors or no behaviour. */
+/** Returns the queries for a model; null if it has errors or no behaviour. */
 export function whatIf(model: Model): WhatIf | null {
   const { problem } = pose(model, { generators: true });
   if (problem?.init == null || problem.next === null) return null;
@@ -53,7 +56,7 @@ export function whatIf(model: Model): WhatIf | null {
         step: () => {},
         note: () => {},
       });
-      return isCounterexample(verdict) ? behind(path, verdict) : verdict;
+      return isCounterexample(verdict) ? withPrefix(path, verdict) : verdict;
     },
     values: (expression, trace) => valuesOf(model, expression, trace),
   };
@@ -85,7 +88,7 @@ function unknown(detail: string): Verdict {
   return { kind: "unknown", depth: -1, reason: "incomplete", detail };
 }
 
-/** The same violation as the goal, in behaviours that begin where the path ends. */
+/** Returns the problem of reaching the goal's violation from the last state of the path. */
 function problemFrom(problem: Problem, { states }: Trace, goal: Counterexample): Problem {
   const property = goal.kind === "violated" || goal.kind === "evaluation-error" ? goal.property : null;
   const isLive = goal.kind === "violated" && goal.of === "liveness";
@@ -99,8 +102,8 @@ function problemFrom(problem: Problem, { states }: Trace, goal: Counterexample):
   };
 }
 
-/** The path, then the steps of the verdict's trace, which begins in the last state of the path. */
-function behind({ states }: Trace, verdict: Counterexample): Counterexample {
+/** Prepends the path to the verdict's trace, which begins in the path's last state. */
+function withPrefix({ states }: Trace, verdict: Counterexample): Counterexample {
   const { trace } = verdict;
   const before = states.length - 1;
   return {
@@ -115,7 +118,7 @@ function behind({ states }: Trace, verdict: Counterexample): Counterexample {
 
 function valuesOf(given: Model, expression: string, trace: Trace): ReturnType<WhatIf["values"]> {
   const { states } = trace;
-  const text = `${expression} `; // with a blank behind it a name is an expression, too
+  const text = `${expression} `; // a trailing space makes even a plain name count as an expression
   const { lowered, diagnostics } = readModel(...withModelValues(given, trace), [givenFor("expression", [text])]);
   const definition = lowered?.find(text) ?? null;
   const wrong = diagnostics.find((d) => d.severity === "error");
@@ -136,7 +139,9 @@ function valuesOf(given: Model, expression: string, trace: Trace): ReturnType<Wh
   });
 }
 
-/** The model with the names of its model values in scope, so that `log[s1]` means what a trace shows as that. */
+/**
+ * Returns a model that also declares the trace's model values, so that an expression such as `log[s1]` can use them.
+ */
 function withModelValues({ request, name, files, lowered, host }: Model, trace: Trace): [ModelRequest, FileHost] {
   const names = undeclaredModelValues(trace, new Set(lowered?.names ?? []));
   const spec = inDirectory(directoryOf(request.spec), `${name}_Expression.tla`);

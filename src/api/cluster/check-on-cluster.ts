@@ -1,7 +1,6 @@
 import type { Checked } from "../../answer/index.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import { check, type CheckOptions, needsThisMachine } from "../check.ts";
-import { whenReady } from "./when-ready.ts";
 import { bundleOf } from "../jobs/bundle.ts";
 import { jobStarter } from "../jobs/start-jobs.ts";
 import { alone, forThisMachine } from "./alone.ts";
@@ -9,6 +8,7 @@ import { NoQueue } from "./connect.ts";
 import { joinOrReason } from "./join-queue.ts";
 import { deadlineIn } from "../../runtime/clock.ts";
 import { leaveQueue } from "./leave-queue.ts";
+import type { StartEngine } from "../../portfolio/remote-executor.ts";
 
 /** Checks a model both locally and on the workers of a queue, and returns the strongest answer. If the queue is
  *  unavailable, the check runs locally, with a warning (W751). */
@@ -22,4 +22,22 @@ export async function checkOnCluster(model: Model, options: CheckOptions, url: s
     queue instanceof NoQueue ? null : jobStarter(model, bundle.hash, queue, deadline.left),
   );
   return leaveQueue(check(model, { ...options, elsewhere: whenReady(starting) }), joining, url, deadline);
+}
+
+/** Returns a starter that defers each engine until `starting` resolves. If that gives null, the engine reports a
+ *  failure. */
+function whenReady(starting: Promise<StartEngine | null>): StartEngine {
+  return (engine, options, emit, awaited) => {
+    let isOver = false;
+    let end = async (): Promise<void> => {};
+    void starting.then((start) => {
+      if (isOver) return;
+      if (start === null) emit({ kind: "failure", failure: "memory", message: "" });
+      else end = start(engine, options, emit, awaited);
+    });
+    return async () => {
+      isOver = true;
+      await end();
+    };
+  };
 }

@@ -1,6 +1,8 @@
 import type { EngineName } from "../../answer/index.ts";
 import type { ModelRequest } from "../../frontend/model/index.ts";
-import type { CaseRun } from "./run-case.ts";
+import type { Certificate } from "../../certificate/invariant/certificate-module.ts";
+import type { Found } from "./found.ts";
+import type { Inputs } from "./inputs.ts";
 
 /** The request that the worker of one model receives. */
 export interface CaseRequest {
@@ -18,3 +20,13 @@ export interface CaseRequest {
 
 /** The worker's result; "confirmed" means that the cached proof is still valid. */
 export type CaseResult = CaseRun | "confirmed";
+
+/** The result of one model, and the files that it depends on. */
+export interface CaseRun {
+  readonly found: Found;
+  readonly engine: EngineName;
+  /** Null if the result cannot be cached, since another run on the same files may differ. */
+  readonly inputs: Inputs | null;
+  /** The certificate, if the result is a proof. */
+  readonly certificate: Certificate | null;
+}

@@ -4,10 +4,9 @@ import { diskHost } from "../../frontend/model/disk-host.ts";
 import { readModel } from "../../frontend/model/read-model.ts";
 import { engines } from "../../portfolio/commands/engines.ts";
 import { proveAgain } from "../../portfolio/proof/prove-again.ts";
-import type { CaseRequest, CaseResult } from "./case-messages.ts";
+import type { CaseRequest, CaseResult, CaseRun } from "./case-messages.ts";
 import { foundOf, withSize } from "./found-of.ts";
 import { inputsOf, WatchedEnvironment } from "./inputs.ts";
-import type { CaseRun } from "./run-case.ts";
 import { serveSupervisor } from "../../runtime/serve-supervisor.node.ts";
 
 // Entry of the supervised worker of one model: reads it and runs an engine. It emits the result to use if time or memory

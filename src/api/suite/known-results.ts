@@ -1,10 +1,9 @@
 import type { EngineName } from "../../answer/index.ts";
 import { version } from "../report/index.ts";
 import type { FileHost } from "../../frontend/module/loaded.ts";
-import type { CaseRequest } from "./case-messages.ts";
+import type { CaseRequest, CaseRun } from "./case-messages.ts";
 import { areSame, hashOf } from "./inputs.ts";
 import { isObject, jsonIn } from "./read-expectations.ts";
-import type { CaseRun } from "./run-case.ts";
 import { formatVersions, unsupportedFormat } from "../../base/stored-formats.ts";
 
 /** The last run of a model. */

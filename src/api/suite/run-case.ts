@@ -1,21 +1,8 @@
-import type { EngineName } from "../../answer/index.ts";
-import type { Certificate } from "../../certificate/invariant/certificate-module.ts";
 import { invariant } from "../../base/invariant.ts";
 import { supervise } from "../../runtime/supervise.node.ts";
 import type { CutReason } from "../../runtime/supervised-messages.ts";
-import type { CaseRequest, CaseResult } from "./case-messages.ts";
-import { type Found, nothingFound } from "./found.ts";
-import type { Inputs } from "./inputs.ts";
-
-/** The result of one model, and the files that it depends on. */
-export interface CaseRun {
-  readonly found: Found;
-  readonly engine: EngineName;
-  /** Null if the result cannot be cached, since another run on the same files may differ. */
-  readonly inputs: Inputs | null;
-  /** The certificate, if the result is a proof. */
-  readonly certificate: Certificate | null;
-}
+import type { CaseRequest, CaseResult, CaseRun } from "./case-messages.ts";
+import { nothingFound } from "./found.ts";
 
 /** Extra seconds before the process is killed, for reading the model and for the engine to notice its limit. */
 const graceSeconds = 20;

@@ -13,8 +13,10 @@ import type { Signals } from "./signals.ts";
 import type { Terminal } from "./terminal.ts";
 import { deadlineIn } from "../../runtime/clock.ts";
 
-/** `talus trace SPEC.tla --stdin`: a line of JSON for each line of the log, before the next one is read. Comes back with the
- *  exit code when the input ends, or at the time limit: that of a log that does not fit if one line was refused. */
+/**
+ * Runs `talus trace SPEC.tla --stdin`: prints a line of JSON for each log line before it reads the next. Returns the
+ * exit code at the end of the input or at the time limit; one rejected line gives the code of a rejected log.
+ */
 export async function answerInput(settings: Settings, terminal: Terminal, signals: Signals): Promise<number> {
   const { model } = await readSpec(settings.request, diskHost());
   const { diagnostics } = pose(model);

@@ -1,9 +1,11 @@
 import { UsageError } from "./usage-error.ts";
 
-const most = 1_000;
+const maxCombinations = 1_000;
 
-/** The combinations of values that `--sweep` lists: one for each choice of a value for every name. `N=2..4` stands for
- *  `N=2`, `N=3` and `N=4`. None without a sweep. */
+/**
+ * Returns the combinations that `--sweep` lists: the Cartesian product of the values of all names. `N=2..4` stands for
+ * `N=2`, `N=3` and `N=4`. Empty without a sweep.
+ */
 export function combinationsOf(values: readonly string[]): readonly (readonly string[])[] {
   const byName = new Map<string, string[]>();
   for (const text of values) {
@@ -15,7 +17,8 @@ export function combinationsOf(values: readonly string[]): readonly (readonly st
   if (byName.size === 0) return [];
   const lists = [...byName.values()];
   const count = lists.reduce((product, list) => product * list.length, 1);
-  if (count > most) throw new UsageError(`--sweep has ${count} combinations; the limit is ${most}`);
+  if (count > maxCombinations)
+    throw new UsageError(`--sweep has ${count} combinations; the limit is ${maxCombinations}`);
   return lists.reduce<readonly (readonly string[])[]>(
     (combinations, list) => combinations.flatMap((some) => list.map((one) => [...some, one])),
     [[]],
@@ -27,5 +30,5 @@ function valuesIn(text: string): readonly string[] {
   if (low === undefined) return [text];
   const length = Number(high) - Number(low) + 1;
   if (length < 1) throw new UsageError(`--sweep: ${text} has no elements`);
-  return Array.from({ length: Math.min(length, most + 1) }, (_, i) => String(Number(low) + i));
+  return Array.from({ length: Math.min(length, maxCombinations + 1) }, (_, i) => String(Number(low) + i));
 }

@@ -5,8 +5,7 @@ import { UsageError } from "./usage-error.ts";
 import { commandWord } from "./command-word.ts";
 import { listCommands } from "./list-commands.ts";
 
-/** The script that completes commands, options and their values in this shell. Throws `UsageError` for a shell that is not
- *  known. */
+/** Returns the completion script for a shell. Throws `UsageError` for an unknown shell. */
 export function completionScript(shell: string): string {
   switch (shell) {
     case "bash":
@@ -26,7 +25,7 @@ const spellings = (name: CommandName): readonly string[] => [...new Set([command
 const entries = Object.entries<OptionEntry>(options);
 const withChoices = entries.filter(([, entry]) => entry.choices !== undefined);
 
-/** Where nothing fits, `-o default` completes names of files. */
+/** If no word matches, `-o default` completes file names. */
 const bash = `_talus() {
   local word=\${COMP_WORDS[COMP_CWORD]} words=
   if [ "$COMP_CWORD" = 1 ]; then words="${words.join(" ")} help"

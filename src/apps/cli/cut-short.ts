@@ -18,11 +18,11 @@ export interface KnownSoFar {
   readonly depth: number; // last step reported as finished
   readonly terms: number;
   readonly states: StateProgress | null;
-  readonly solver: string | null; // as its steps named it
+  readonly solver: string | null; // as named in its progress reports
   readonly scope?: Scope | null;
   /** The best answer so far. */
   readonly draft?: Outcome;
-  /** With `--profile`: what it has measured. */
+  /** With `--profile`: the measurements so far. */
   readonly profile: ProfileForms | null;
 }
 
@@ -87,7 +87,7 @@ function withoutEarlySuccess(reason: LimitReason, draft: Outcome): Outcome {
   };
 }
 
-/** A partial result as the outcome, with a warning that says what ended the run. */
+/** Turns a partial result into the outcome, with a warning that says what ended the run. */
 function outcomeOfDraft(reason: LimitReason, draft: Outcome, { color, width, startedAt }: RunOrder): Outcome {
   const warning = cliDiagnostic("W705", { cause: causes[reason] }, noSpan);
   const wallSeconds = (epochMilliseconds() - startedAt) / 1000;
@@ -107,7 +107,7 @@ function outcomeOfDraft(reason: LimitReason, draft: Outcome, { color, width, sta
   };
 }
 
-/** The engine of each command where it is called otherwise, as its own reports name it. */
+/** The engine name in each command's reports, where it differs from the command's name. */
 const engines: Readonly<Partial<Record<CommandName, string>>> = {
   check: "bmc",
   prove: "ic3",

@@ -3,10 +3,10 @@ import { deadlineIn } from "../../runtime/clock.ts";
 import type { Outcome } from "./outcome.ts";
 import type { Terminal } from "./terminal.ts";
 
-/** A run that ends this soon after its first counterexample shows only its last one. */
+/** If a run ends this soon after its first counterexample, only the final one is shown. */
 const graceSeconds = 0.3;
 
-/** Shows a person the counterexample of `check` while the run still looks for a shorter one. */
+/** Prints the counterexample of `check` while the run still looks for a shorter one. */
 export class EarlyCounterexample {
   readonly #terminal: Terminal;
   #latest = "";
@@ -17,7 +17,7 @@ export class EarlyCounterexample {
     this.#terminal = terminal;
   }
 
-  /** Takes a partial result. */
+  /** Receives a partial result. */
   offer({ counterexample }: Outcome): void {
     if (counterexample === undefined) return;
     this.#latest = counterexample;
@@ -28,7 +28,7 @@ export class EarlyCounterexample {
     });
   }
 
-  /** Shows nothing from now on. */
+  /** Cancels any pending output. */
   end(): void {
     this.#cancel?.();
   }

@@ -11,8 +11,10 @@ import { isProvable } from "../../api/is-provable.ts";
 
 type Asked = Pick<Settings, "out" | "options">;
 
-/** The command that goes on from an answer, with what it is good for: `To see why: talus explain Spec.tla`. Empty where
- *  there is nothing to add. */
+/**
+ * Suggests the next command after an answer, with its purpose, as in `To see why: talus explain Spec.tla`. Empty if
+ * there is nothing to suggest.
+ */
 export function nextCommand(answer: Answer, settings: Asked): string {
   const mistake = answer.warnings.find((d) => d.severity === "error" && codeExamples.has(d.code));
   if (mistake !== undefined) return `To see an example: talus help ${mistake.code}`;
@@ -52,8 +54,10 @@ function followUp(answer: Answer, settings: Asked): string {
   return afterBound(answer, given);
 }
 
-/** The command that is most likely to complete a portfolio's answer; null if that is a longer run, or if something else
- *  than effort is missing. */
+/**
+ * Suggests the command that is most likely to complete a portfolio's answer; null if that is just a longer run, or if
+ * more effort would not help.
+ */
 function completionAdvice(answer: Checked, given: readonly GivenOption[]): string | null {
   const { verdict, model, details } = answer;
   const { command = "check", forecast } = details.completion ?? {};
@@ -72,7 +76,7 @@ function isWorthMoreTime({ command, verdict, details }: Checked): boolean {
   return isOpen && details.beyond === undefined && details.coverage?.guided?.isGrowing === true;
 }
 
-/** A command that does not take all of the options would check something else. */
+/** Whether a command accepts all these options. Without them it would check something else. */
 function takesAll(command: CommandName, given: readonly GivenOption[]): boolean {
   return given.every(([name]) => takesOption(command, name));
 }

@@ -3,7 +3,7 @@ import type { Model } from "../../frontend/model/index.ts";
 import type { RunOrder } from "./run-messages.ts";
 import type { Profile } from "../../answer/index.ts";
 
-/** What `--profile` has measured so far, in all the forms in which it is shown. */
+/** The measurements of `--profile` so far, in each output format. */
 export interface ProfileForms {
   readonly text: string;
   readonly json: readonly unknown[];

@@ -28,7 +28,7 @@ import type { Terminal } from "./terminal.ts";
 import { changeBelow, stateOf } from "./watch-files.ts";
 import { resultsFolder, writeInto } from "./write-files.ts";
 
-/** The results of earlier runs, in `resultsFolder`. */
+/** The cache of earlier results, in `resultsFolder`. */
 const resultsFile = "results.json";
 
 /** `talus test`: checks the models, prints and writes what was found, and comes back with the exit code. With `--watch`
@@ -72,7 +72,7 @@ async function runOnce(settings: Settings, terminal: Terminal, signals: Signals)
   return errors.length > 0 ? exitCodes.usage.code : exitCodeOfSuite(shown);
 }
 
-/** The expectations are wrong, so nothing was checked. */
+/** Reports invalid expectations, which prevent any model from being checked, and returns the exit code. */
 function refuse(suite: Suite, { json }: Settings, terminal: Terminal): number {
   if (json) terminal.print(`${JSON.stringify(suiteJson(suite))}\n`);
   else
@@ -82,7 +82,7 @@ function refuse(suite: Suite, { json }: Settings, terminal: Terminal): number {
   return exitCodeOfSuite(suite);
 }
 
-/** What CI reads. Comes back with what could not be written. */
+/** Writes the reports for CI. Returns a diagnostic if one could not be written. */
 function writeReports(suite: Suite, { junit, json }: Settings, terminal: Terminal): readonly Diagnostic[] {
   const { GITHUB_ACTIONS, GITHUB_STEP_SUMMARY } = process.env;
   if (GITHUB_ACTIONS === "true" && !json) terminal.printCommands(githubAnnotations(suite));
@@ -92,7 +92,7 @@ function writeReports(suite: Suite, { junit, json }: Settings, terminal: Termina
   return writeTo(dirname(junit), basename(junit), junitXml(suite));
 }
 
-/** Adds to a file that the CI has made for it. The results do not depend on it. */
+/** Appends to a file that the CI provides. A failure is ignored, since the results do not depend on it. */
 function append(path: string, text: string): void {
   try {
     appendFileSync(path, text);
@@ -101,8 +101,10 @@ function append(path: string, text: string): void {
   }
 }
 
-/** Writes what was found as what is expected. Comes back with the suite as it is then: only models without a verdict are
- *  not as expected. */
+/**
+ * Records the results as the new expectations. Returns the updated suite, in which only the models that could not be
+ * recorded still fail.
+ */
 function record(suite: Suite): {
   readonly suite: Suite;
   readonly text: string;
@@ -124,7 +126,7 @@ function record(suite: Suite): {
   };
 }
 
-/** Writes a file whole or not at all; comes back with what went wrong. */
+/** Writes a file atomically. Returns a diagnostic on failure. */
 function writeTo(directory: string, name: string, text: string): readonly Diagnostic[] {
   const error = writeInto(directory, [{ name, text }]);
   return error === null ? [] : [error];
@@ -138,7 +140,9 @@ function textOf(path: string): string | null {
   }
 }
 
-/** Says how far the run is: on one line for a person, else with a line for each model that was checked. */
+/**
+ * Returns a progress display: one updating line on a terminal, and otherwise a line for each model that was checked.
+ */
 function progressOn(terminal: Terminal): { tell(model: Tested, count: number): void; end(): void } {
   let done = 0;
   return {

@@ -1,18 +1,25 @@
 import { stopwatch } from "../../runtime/clock.ts";
 
-/** What a person wants of a run who presses Ctrl-C: that it ends soon, with a verdict of its own; then now, with what
- *  is known. */
+/**
+ * The two stages of Ctrl-C. The first aborts `soon`: the run should end with a verdict of its own. The second aborts
+ * `now`: the run is killed, and its partial result is reported.
+ */
 export interface Signals {
   readonly soon: AbortSignal;
   readonly now: AbortSignal;
 }
 
-/** Signals that come closer together are one Ctrl-C: npx passes on to its child what the terminal has sent to both. */
-const togetherMilliseconds = 150;
+/**
+ * Signals within this interval count as one Ctrl-C: npx forwards to its child a signal that the terminal has already
+ * sent to both.
+ */
+const debounceMilliseconds = 150;
 
-/** Takes over Ctrl-C, SIGTERM and SIGHUP (a terminal that was closed) for the whole life of the process, so that none
- *  of them can end it between finding something and saying so. The third one ends it when the result is out:
- *  `process.exitCode` is set by then. */
+/**
+ * Handles Ctrl-C, SIGTERM and SIGHUP (a closed terminal) for the whole life of the process, so that none of them can
+ * end it between finding a result and printing it. A third signal exits the process if the result is printed, that is,
+ * if `process.exitCode` is set.
+ */
 export function listenForSignals(): Signals {
   const soon = new AbortController();
   const now = new AbortController();
@@ -20,7 +27,7 @@ export function listenForSignals(): Signals {
   let last = -Infinity;
   const listener = (): void => {
     const time = elapsed() * 1000;
-    if (time - last < togetherMilliseconds) return;
+    if (time - last < debounceMilliseconds) return;
     last = time;
     if (!soon.signal.aborted) soon.abort();
     else if (!now.signal.aborted) now.abort();

@@ -1,10 +1,12 @@
-/** The parts of a list with commas: names and expressions. A comma inside of brackets, of a string, or between the bound
- *  variables of a quantifier, CHOOSE or LAMBDA belongs to an expression. */
+/**
+ * Splits a comma-separated list of names and expressions. A comma inside brackets, in a string, or between the bound
+ * variables of a quantifier, CHOOSE or LAMBDA does not split.
+ */
 export function splitList(text: string): readonly string[] {
   const parts: string[] = [];
   let start = 0;
   let depth = 0;
-  let binders = 0; // whose ":" is still to come, outside of brackets
+  let binders = 0; // top-level binders whose ":" is still to come
   const take = (end: number): void => {
     const part = text.slice(start, end).trim();
     if (part !== "") parts.push(part);
@@ -24,7 +26,7 @@ export function splitList(text: string): readonly string[] {
   return parts;
 }
 
-/** Strings, and symbols that contain another one, are read whole. */
+/** Strings, and symbols that contain other symbols, are matched as one token. */
 const tokens = /"(?:\\.|[^"\\])*"|<<|>>|::|:>|<:|:=|[()[\]{},:⟨⟩]|\\AA?(?!\w)|\\EE?(?!\w)|[∀∃]|\b(?:CHOOSE|LAMBDA)\b/g;
 const binding = /^(?:\\[AE]|[∀∃]|CHOOSE|LAMBDA)/;
 const opening: ReadonlySet<string> = new Set(["(", "[", "{", "<<", "⟨"]);

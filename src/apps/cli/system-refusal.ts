@@ -1,6 +1,8 @@
-/** What the operating system refused, with the file or program and the cause: "cannot open 'x.js': too many open files
- *  (EMFILE)"; null where the error is of another kind. Errors of other threads arrive as their message alone, so the
- *  message decides. */
+/**
+ * Describes an error of the operating system with its file or program and its cause, as in "cannot open 'x.js': too
+ * many open files (EMFILE)"; null for any other error. It goes by the message, since that is all that arrives from
+ * other threads.
+ */
 export function systemRefusal(error: unknown): string | null {
   const message = error instanceof Error ? error.message : String(error);
   const call = /^(E[A-Z0-9]+): (.+?), (\w+)(?: '([^]*)')?$/.exec(message);
@@ -10,7 +12,7 @@ export function systemRefusal(error: unknown): string | null {
   }
   const start = /^spawn (.*) (E[A-Z0-9]+)$/.exec(message);
   if (start !== null) return `cannot start '${start[1]}': ${start[2]}`;
-  // a name alone is how Node says that there is no thread left
+  // Node reports a failure to start a thread as a bare error code
   const thread = /^(?:Worker initialization failure: )?(E[A-Z0-9]+)$/.exec(message);
   return thread === null
     ? null

@@ -5,7 +5,7 @@ import { type Outcome, outcomeOf } from "./outcome.ts";
 import type { RunOrder } from "./run-messages.ts";
 import { epochMilliseconds } from "../../runtime/clock.ts";
 
-/** The outcome of a run that ended before its command had an answer. */
+/** Builds the outcome of a run that ended before its command had an answer. */
 export function unanswered(
   order: RunOrder,
   verdict: Verdict,

@@ -6,7 +6,7 @@ import { callAfter } from "../../runtime/timers.node.ts";
 /** Files that a model may depend on. */
 const watched = /\.(?:tla|cfg|json|ndjson|csv)$/;
 
-/** How often to look, in milliseconds. */
+/** The polling interval, in milliseconds. */
 const pause = 500;
 
 /** A text that changes with the files of these folders, and with those beside single files. */

@@ -22,7 +22,7 @@ export function findingsOf(path: string, place: Place): Findings {
   const { spec, config } = modelFiles(path, place.host);
   if (spec === null) return { diagnostics: [], sources: new Map() };
   const findings =
-    spec === path && config === null ? ofSpec(path, place, true) : modelWarningCodes(spec, config, place);
+    spec === path && config === null ? ofSpec(path, place, true) : ofModel(spec, config, place);
   // a module that another one stands in for, as MCX does for X, is right or wrong by itself
   const own = path.endsWith(".tla") && spec !== path ? ofSpec(path, place, false) : null;
   return {
@@ -51,7 +51,7 @@ function ofSpec(path: string, { host, libraries, parse }: Place, isWholeModel: b
 }
 
 /** Counts all that some command checks as known. */
-function modelWarningCodes(spec: string, config: string | null, { host, libraries, parse }: Place): Findings {
+function ofModel(spec: string, config: string | null, { host, libraries, parse }: Place): Findings {
   const model = readModel({ spec, libraries, ...(config === null ? {} : { config }) }, host, [], parse);
   const { diagnostics } = pose(model, { traceInvariants: true, checks: ["POSTCONDITION", "_POSSIBLE"] });
   return { diagnostics, sources: model.sources };

@@ -1,7 +1,7 @@
 import type { Span } from "../../base/span.ts";
 import { findAlgorithm, readAlgorithm } from "../../frontend/pluscal/index.ts";
 import { allStatements, type Statement } from "../../frontend/pluscal/tree.ts";
-import type { OutlineEntry } from "./outline.ts";
+import type { OutlineEntry } from "./outline-entry.ts";
 
 /** The PlusCal algorithm of a file with its processes, procedures, macros and labels; null where it has none, or one with
  *  mistakes. */

@@ -2,29 +2,7 @@ import { joinSpans, type Span } from "../../base/span.ts";
 import type { ModuleNode, Name, Unit } from "../../frontend/syntax/tree.ts";
 import { outlineOfAlgorithm } from "./outline-of-algorithm.ts";
 import type { View } from "./view.ts";
-
-/** A part of a text that has a name. */
-export interface OutlineEntry {
-  readonly kind:
-    | "module"
-    | "constant"
-    | "variable"
-    | "operator"
-    | "function"
-    | "instance"
-    | "theorem"
-    | "assumption"
-    | "algorithm"
-    | "process"
-    | "procedure"
-    | "macro"
-    | "label";
-  readonly name: string;
-  /** All of it, and its name alone. */
-  readonly span: Span;
-  readonly at: Span;
-  readonly children: readonly OutlineEntry[];
-}
+import type { OutlineEntry } from "./outline-entry.ts";
 
 /** The modules of a file with what they declare and define, and its PlusCal algorithm. */
 export function outlineOf({ path, text, loaded }: View): readonly OutlineEntry[] {

@@ -15,12 +15,12 @@ export interface TlcRequest {
   readonly writable: readonly string[];
   readonly invariants: readonly string[];
   readonly flags: ReadonlySet<string>;
-  /** Undefined: `auto`. */
+  /** Undefined for `-workers auto`. */
   readonly workers: number | undefined;
   readonly seed: number | undefined;
   readonly timeoutSeconds: number | undefined;
   readonly simulation: Simulation | null;
-  /** `dot`: the options of the graph; null for a list of states. */
+  /** `dot` has the options of a graph, and is null for a plain list of states. */
   readonly dump: { readonly path: string; readonly dot: readonly string[] | null } | null;
   readonly traces: readonly { readonly format: TraceFormat; readonly path: string }[];
   readonly userFile: string | undefined;
@@ -124,7 +124,7 @@ function integer(name: string, text: string | undefined, min: number): number | 
   return Number(text);
 }
 
-/** TLC's seeds have 64 bits. */
+/** Reduces a seed of TLC, which has 64 bits, to 31. */
 function seedOf(text: string | undefined): number | undefined {
   integer("-seed", text, -Infinity);
   return text === undefined ? undefined : Number(BigInt.asUintN(31, BigInt(text)));

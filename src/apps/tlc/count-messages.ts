@@ -21,7 +21,7 @@ function countsText({ generated, distinct, queue }: StateProgress, format: (n: n
   return `${format(generated)} states generated, ${format(distinct)} distinct states found, ${format(queue)} states left on queue.`;
 }
 
-/** The counts with which TLC ends a run. */
+/** Returns the statistics that TLC prints at the end of a run. */
 export function closingMessages(
   { details: { search, walks }, verdict }: Checked,
   isTool: boolean,
@@ -50,7 +50,7 @@ export function closingMessages(
   ];
 }
 
-/** `-coverage`: the distinct and the generated states of Init and of each action. */
+/** Returns the messages of `-coverage`: the distinct and the generated states of Init and of each action. */
 export function coverageMessages({ problem, model }: Checked, counted: readonly ActionCount[]): readonly TlcMessage[] {
   if (problem?.next == null) return [];
   const { program } = problem;

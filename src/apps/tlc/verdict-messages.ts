@@ -35,7 +35,7 @@ export function verdictMessages(verdict: Verdict, answer: Checked, isDiff: boole
   }
 }
 
-/** A diagnostic with its code frame, to follow "Error: " or "Warning: ". */
+/** Renders a diagnostic with its code frame, to follow "Error: " or "Warning: ". */
 export function framed(diagnostic: Diagnostic, { model }: Pick<Checked, "model">): string {
   return renderDiagnostics([diagnostic], model.sources, { color: false }).replace(/^(error|warning) /, "");
 }

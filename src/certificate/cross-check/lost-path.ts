@@ -11,7 +11,7 @@ import { Disagreement } from "./disagreement.ts";
 import { Matcher } from "./matcher.ts";
 import { type Sample, statesWithin } from "./sample.ts";
 
-/** Consecutive guarded states, with the solver that knows the steps between them. */
+/** An unrolling to test: its consecutive symbolic states, and the solver that holds the steps between them. */
 export interface Encoding {
   readonly machine: Machine;
   readonly states: readonly StateSym[];

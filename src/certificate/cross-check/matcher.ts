@@ -7,11 +7,13 @@ import { FALSE, not, type Term, TRUE } from "../../solver/term/term-table.ts";
 import { domainList, equalValues, isFunction, rangeList, type Value } from "../../core/value/index.ts";
 import { tuning } from "../../runtime/index.ts";
 
-/** Encodes that guarded values are given concrete values, after a permutation within each of `groups` that the solver
- *  chooses. It does not use the symbolic evaluator's equality, which is under test. A lazy set or function matches any
- *  value, so an unsatisfiable match is always a real difference. */
+/**
+ * Encodes that symbolic values equal given concrete values, up to a permutation within each of `groups` that the solver
+ * chooses. It does not use the symbolic evaluator's equality, which is under test. A lazy set or function matches any
+ * value, so an unsatisfiable match is always a real difference.
+ */
 export class Matcher {
-  /** The images of each group form a permutation of it. */
+  /** The constraint that the images of each group form a permutation of it. */
   readonly isPermutation: Term;
   readonly #m: SymTable;
   /** For each value of a group, the condition under which it is mapped to each other one. */
@@ -84,7 +86,9 @@ export class Matcher {
     });
   }
 
-  /** Each cell that is present is one of the values, and each value is in such a cell. Size: cells times values. */
+  /**
+   * Encodes that each present cell is one of the values, and each value is in a present cell. Size: cells times values.
+   */
   #cover<C extends { readonly guard: Term }>(
     cells: readonly C[],
     values: readonly Value[],

@@ -36,7 +36,9 @@ export class PartialEvaluator {
     return items.filter((item) => this.#truth(termOf(item), 0) !== false);
   }
 
-  /** True is a proof that no inputs which agree with `fixed` make all the terms true. Splits into a few cases. */
+  /**
+   * Returns true only if no inputs that agree with `fixed` make all the terms true. It splits into at most a few cases.
+   */
   excludes(all: readonly Term[], fixed: (node: number) => boolean | undefined = () => undefined): boolean {
     const cases = [fixed];
     for (let left: number = tuning.crossCheck.cases; left > 0; left--) {

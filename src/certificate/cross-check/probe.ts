@@ -20,7 +20,7 @@ const enough = new Error("enough states were found");
 /** Some successors of a state, in random order. */
 export interface Successors {
   readonly states: readonly State[];
-  /** There are no others. */
+  /** Whether these are all the successors. */
   readonly isComplete: boolean;
 }
 
@@ -59,7 +59,10 @@ export class Probe {
     return this.attempt(predicate.expr, () => truthOf(this.levelled.evaluator, predicate, state, next));
   }
 
-  /** Returns a random successor of `state`, or without one a random initial state; null if there certainly is no such state. */
+  /**
+   * Returns a random successor of `state`, or a random initial state if `state` is null. Null means that there
+   * certainly is none.
+   */
   successor(action: Expr, level: number, state: State | null): Probed<TraceState | null> {
     const { evaluator, atLevel } = this.levelled;
     let found: TraceState | null = null;
@@ -99,7 +102,7 @@ export class Probe {
   }
 }
 
-/** A value that doubles with each step costs one tick to make, so its size is charged too. */
+/** Charges for the size of a value. Otherwise one that doubles with each step would cost only one tick to build. */
 function spendSize(value: Value): void {
   const size =
     typeof value === "bigint" ? value.toString(32).length : typeof value === "string" ? 1 + (value.length >> 5) : 1;

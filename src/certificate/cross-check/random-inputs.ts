@@ -26,7 +26,7 @@ export function requirementsIn(terms: TermTable, constraints: readonly Term[]): 
 /** Deeper terms are evaluated without steering, which would overflow the stack. */
 const maxDepth = 400;
 
-/** Nested sums that are searched for an integer input. */
+/** The maximum depth of nested sums that are searched for an integer input. */
 const maxSumDepth = 6;
 
 /** A random assignment to the inputs of a circuit. Uniform bits hardly ever pick a valid element of each of fifty sets, so
@@ -108,7 +108,7 @@ export class RandomInputs {
     );
   }
 
-  /** Keeps a variable within its range, on which the simplification of terms relies. */
+  /** Sets a variable unless it is already set, clamped to its range, on which the simplification of terms relies. */
   #setOnce(variable: number, value: bigint): bigint {
     const { integers } = this.#terms;
     const { low, high } = integers.range(integers.variableTerm(variable));
@@ -118,7 +118,7 @@ export class RandomInputs {
     return kept;
   }
 
-  /** Mostly small, because specs compare with small constants. */
+  /** Draws a distance, usually a small one, because specs compare with small constants. */
   #distance(): bigint {
     return BigInt(this.#random.below(this.#random.below(3) > 0 ? 4 : 2 ** this.#random.below(10)));
   }

@@ -31,7 +31,7 @@ export function sampleBehaviours(problem: Problem, length = Infinity): Sample {
   return { walks, states: walks.reduce((sum, walk) => sum + walk.states.length, 0) };
 }
 
-/** The sample without a bound, taken once for all claims about a problem. */
+/** Returns the sample without a bound. It is taken once for all claims about a problem. */
 export const sampleOf: (problem: Problem) => Sample = remember(sampleBehaviours, new WeakMap<Problem, Sample>());
 
 /** A walk counts as at least this many states, since Init is often the costliest part. */

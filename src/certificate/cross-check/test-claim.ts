@@ -10,7 +10,7 @@ import type { Walk } from "./probe-walk.ts";
 import { type Sample, statesWithin } from "./sample.ts";
 import { testLassos } from "./test-lassos.ts";
 
-/** The parts of a "no error" beyond the safety checks of its problem. */
+/** The claims of a "no error" result, beyond the safety checks of its problem. */
 export interface Claim {
   /** Temporal properties that hold, by name. */
   readonly temporal?: readonly string[] | undefined;

@@ -90,7 +90,7 @@ class Comparison {
   readonly #probe: Probe;
   readonly #requirements: Requirements;
   readonly #matcher: Matcher;
-  /** For each step, when it cannot be evaluated. */
+  /** For each step, the condition under which its evaluation fails. */
   readonly #fails: readonly Term[];
   readonly #names: ReadonlyMap<Expr, NamedExpr>;
   /** The decoded states of the current round. */
@@ -199,7 +199,7 @@ class Comparison {
     }
   }
 
-  /** True is a proof that no outcome of the step leads to these values. */
+  /** Returns true only if no outcome of the step leads to these values. */
   #isLost(partial: PartialEvaluator, { state, selectors, taken }: Step, values: TraceState["values"]): boolean {
     const matches = state.map((s, v) => (s === null ? TRUE : this.#matcher.matches(s, values[v])));
     if (selectors.length === 0) return partial.excludes([taken, ...matches]);

@@ -32,7 +32,7 @@ export function testLassos(problem: Problem, { walks }: Sample, property: NamedE
   }
 }
 
-/** One lasso for each step back to an earlier state. */
+/** Returns one lasso for each step back to an earlier state. */
 function cyclesOf(walk: Walk): readonly Lasso[] {
   const states = statesWithin(walk);
   const hashes = states.map((s) => hashOf(s.values));

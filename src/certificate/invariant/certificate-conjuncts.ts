@@ -26,7 +26,7 @@ export function withOnly(certificate: Certificate, program: Program, conjuncts: 
 
 const isNamed = (name: string, text: string): boolean => new RegExp(`\\b${name}\\b`).test(text);
 
-/** The text up to the conjuncts. */
+/** Returns the certificate's text up to its conjuncts. */
 function headOf({ text, invariant: name, property }: Certificate): string {
   const title = `\n${name} ==\n`;
   invariant(property === null && text.includes(title), "a certificate ends with its invariant");

@@ -2,22 +2,22 @@ import type { Expr, LocalId, Program } from "../../core/ir/ir.ts";
 import { substitute } from "../../core/ir/substitute.ts";
 import { inlineText } from "../../frontend/print/index.ts";
 
-/** One way to take a step, as a proof assumes it. */
+/** One disjunct of Next, as a case of a proof. */
 export interface ActionCase {
-  /** `n \in Node`, for the variables that the action is taken with. */
+  /** The bindings of the action's variables, such as `n \in Node`. */
   readonly bound: readonly string[];
-  /** `SendVote(n, p)` */
+  /** The action, such as `SendVote(n, p)`. */
   readonly text: string;
   readonly expr: Expr;
 }
 
 export interface ActionCases {
   readonly cases: readonly ActionCase[];
-  /** Names of definitions that consist of these cases. */
+  /** The names of the definitions that were unfolded into these cases. */
   readonly seenThrough: ReadonlySet<string>;
 }
 
-/** A longer disjunct is better known by the name of the definition around it. */
+/** A longer disjunct is referred to by the name of its enclosing definition. */
 const maxWidth = 80;
 
 /** Returns the disjuncts of a next-state relation with their texts. One that cannot be written on a line stays a part of

@@ -3,19 +3,19 @@ import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
 import type { Argument, DefId, Definition, Expr, Program } from "../../core/ir/ir.ts";
 import type { Model } from "../../frontend/model/index.ts";
 
-/** How a module that extends the spec speaks of its behaviours. */
+/** The texts by which a module that extends the spec refers to its behaviours. */
 export interface Behaviour {
   readonly init: string;
   readonly next: string;
   /** The subscript of `[][Next]_vars`. */
   readonly subscript: string;
-  /** Definitions that the subscript consists of. */
+  /** The definitions that the subscript uses. */
   readonly parts: readonly string[];
-  /** The name of the formula for all of it; null: the configuration names Init and Next. */
+  /** The name of the specification formula; null if the configuration names Init and Next. */
   readonly spec: string | null;
 }
 
-/** Null where it cannot say them. */
+/** Returns the texts for a model; null if one of them cannot be printed. */
 export function behaviourOf(model: Model, init: Expr, next: Expr): Behaviour | null {
   const { config, lowered } = model;
   if (lowered === null) return null;
@@ -43,13 +43,13 @@ export function behaviourOf(model: Model, init: Expr, next: Expr): Behaviour | n
   return null;
 }
 
-/** All that evaluating an expression may evaluate, apart from the bodies of some definitions. */
+/** Returns all subexpressions that evaluating `e` may evaluate, without the bodies of the `closed` definitions. */
 export const partsOf = (program: Program, e: Expr, closed: ReadonlySet<DefId> = new Set()): readonly Argument[] => [
   ...reachable(e, (part) =>
     part.kind === "apply" && closed.has(part.definition) ? part.arguments : evaluatedParts(part, program),
   ),
 ];
 
-/** The definitions among these parts. */
+/** Returns the definitions that these subexpressions call. */
 export const definitionsIn = (program: Program, parts: readonly Argument[]): readonly Definition[] =>
   parts.flatMap((part) => (part.kind === "apply" ? [program.definitions[part.definition]] : []));

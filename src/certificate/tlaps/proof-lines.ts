@@ -26,7 +26,7 @@ export interface Proof {
   readonly namesOf: (action: ActionCase) => readonly string[];
 }
 
-/** The lemmas and the theorem: Init => Inv, Inv /\ [Next]_vars => Inv', and Spec => []Safety. */
+/** Prints the lemmas and the theorem: Init => Inv, Inv /\ [Next]_vars => Inv', and Spec => []Safety. */
 export function proofLines(proof: Proof): readonly string[] {
   const { init, next, vars, parts, spec, invariant, goals, facts, cases, initial, step, names } = proof;
   const goal = goals.length === 1 ? goals[0] : `(${goals.join(" /\\ ")})`;
@@ -76,7 +76,7 @@ function caseLines(
   ];
 }
 
-/** `BY <1>1, Constants DEF SendVote, Shape` */
+/** Prints a clause such as `BY <1>1, Constants DEF SendVote, Shape`. */
 function using(word: string, facts: readonly string[], names: readonly string[]): readonly string[] {
   const head = facts.length === 0 ? word : `${word} ${facts.join(", ")}`;
   return names.length === 0 ? [head] : listed(`${head} DEF `, names);

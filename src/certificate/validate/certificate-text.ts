@@ -11,18 +11,20 @@ import {
   writtenExpressions,
 } from "../../frontend/model/index.ts";
 
-/** A certificate as text, and where it belongs. */
+/** A certificate with everything that is needed to read it as a spec. */
 export interface CertificateText {
   readonly certificate: Certificate;
   readonly config: string;
   /** The posed problem, which the module and its configuration must pose too. */
   readonly problem: Problem;
-  /** What the spec was read from, with the path of its root module: the certificate is read as if it lay beside it. It
-   *  also has what the configuration cannot say. */
+  /**
+   * The spec's request, with the path of its root module. The certificate is read as if it were next to that module.
+   * The request also carries the settings that a configuration cannot express.
+   */
   readonly request: ModelRequest;
 }
 
-/** The certificate of a model with all that it takes to read it as a spec. */
+/** Prepares a model's certificate for being read as a spec. */
 export function certificateText(certificate: Certificate, problem: Problem, model: Model): CertificateText {
   const written = writtenExpressions(model);
   return {
@@ -33,7 +35,9 @@ export function certificateText(certificate: Certificate, problem: Problem, mode
   };
 }
 
-/** The configuration of a certificate, which names the expressions of the request as the certificate does. */
+/**
+ * Returns the configuration of a certificate. It refers to the request's expressions by their names in the certificate.
+ */
 function textOfConfig(
   certificate: Certificate,
   problem: Problem,
@@ -51,8 +55,10 @@ function textOfConfig(
   return certificateConfig(certificate, config, withNames(overrides, nameOf), customary);
 }
 
-/** The request of the model, as the certificate names its expressions, and with the certificate's invariant among those
- *  that replace the configuration's. */
+/**
+ * Returns the model's request with its expressions replaced by their names in the certificate. If the request overrides
+ * the invariants, the certificate's invariant is added to them.
+ */
 function requestFor(certificate: Certificate, { request, files }: Model, { nameOf }: WrittenExpressions): ModelRequest {
   const { invariants } = request;
   const { constants: _, ...others } = request; // the certificate's configuration has them
@@ -63,7 +69,7 @@ function requestFor(certificate: Certificate, { request, files }: Model, { nameO
   };
 }
 
-/** Overrides with the names that expressions have in a module. */
+/** Replaces the expressions in overrides by their names in the module. */
 function withNames<T extends Pick<ModelRequest, "init" | "next" | "invariants" | "properties" | "constantInit">>(
   overrides: T,
   nameOf: WrittenExpressions["nameOf"],

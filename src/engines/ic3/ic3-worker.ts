@@ -5,8 +5,8 @@ import { Lockstep } from "../../runtime/lockstep.ts";
 import { unpackCircuit } from "./circuit.ts";
 import { ClauseLog } from "./clause-log.ts";
 import { Ic3 } from "./ic3.ts";
-import type { SearchEnd, SearchRequest, SentResult } from "./search-together.ts";
 import { imagesOf } from "../../transforms/symmetry/symmetry-of.ts";
+import type { SearchEnd, SearchRequest, SentResult } from "./search-messages.ts";
 
 // The entry of an additional IC3 thread. It is terminated when any thread has a result.
 const port = parentPort;

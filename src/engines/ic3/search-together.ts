@@ -1,33 +1,12 @@
 import { tuning } from "../../runtime/index.ts";
 import { epochsOf, Lockstep, newClocks } from "../../runtime/lockstep.ts";
 import type { BadTerm } from "../../transforms/finite-domains/transition-system.ts";
-import { type Circuit, type PackedCircuit, packCircuit } from "./circuit.ts";
+import { type Circuit, packCircuit } from "./circuit.ts";
 import { ClauseLog } from "./clause-log.ts";
 import { Ic3, type Ic3Options, type Ic3Progress, type Ic3Result } from "./ic3.ts";
 import { startSearch } from "./start-search.node.ts";
 import type { Exchanges, Symmetry } from "../../transforms/symmetry/symmetry-of.ts";
-
-/** The input of an additional IC3 thread. */
-export interface SearchRequest {
-  readonly circuit: PackedCircuit;
-  readonly preferred: readonly number[];
-  readonly exchanges: Exchanges;
-  readonly log: SharedArrayBuffer;
-  readonly clocks: Int32Array;
-  /** Its number, from 1. Each thread uses a different literal order. */
-  readonly thread: number;
-}
-
-/** A result that another thread has sent; a bad term is identified by its index. */
-export type SentResult =
-  | Exclude<Ic3Result, { kind: "reachable" }>
-  | (Omit<Extract<Ic3Result, { kind: "reachable" }>, "bad"> & { readonly bad: number });
-
-/** How an additional IC3 thread has ended. */
-export type SearchEnd =
-  | { readonly kind: "result"; readonly result: SentResult; readonly epoch: number }
-  | { readonly kind: "memory" }
-  | { readonly kind: "crash"; readonly error: unknown };
+import type { SearchEnd, SentResult } from "./search-messages.ts";
 
 export interface TogetherOptions extends Omit<Ic3Options, "images" | "log" | "bias"> {
   /** The number of threads, including this one. */

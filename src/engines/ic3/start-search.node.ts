@@ -3,7 +3,7 @@ import { InternalError } from "../../base/invariant.ts";
 import { heapForHelper } from "../../runtime/memory.node.ts";
 import { isOutOfMemory } from "../../runtime/is-out-of-memory.ts";
 import { startWorker } from "../../runtime/start-worker.node.ts";
-import type { SearchEnd, SearchRequest } from "./search-together.ts";
+import type { SearchEnd, SearchRequest } from "./search-messages.ts";
 
 /** Starts a search in a thread of its own, and returns a function that terminates it. `onEnd` is called at most once. */
 export function startSearch(order: SearchRequest, onEnd: (end: SearchEnd) => void): () => Promise<unknown> {

@@ -1,14 +1,19 @@
 import { createMachine as createPlainMachine, type Machine } from "../symbolic/index.ts";
 import { constantValues } from "../problem/constant-values.ts";
 
-/** The symbolic evaluator of an engine: what is constant and too large for formulas has its value from the explicit
- *  evaluator. */
+/**
+ * Creates the symbolic evaluator of an engine. Constant expressions that are too large for formulas are evaluated by
+ * the explicit evaluator.
+ */
 export function createMachine(...settings: Parameters<typeof createPlainMachine>): Machine {
   const machine = createPlainMachine(...settings);
   machine.constantValue = constantValues(settings[0]);
   return machine;
 }
 
-/** Of how many possible values a record, say, is put into a set of a state as each of them, where a spec is unrolled.
- *  Others stay one element with unknown parts: each quantifier over the set would go through all of them. */
+/**
+ * In an unrolling, a composite set element such as a record is expanded into its possible values only if it has at most
+ * this many. Otherwise it stays one element with symbolic parts, because each quantifier over the set would visit all
+ * its values.
+ */
 export const mostComposites = 16;

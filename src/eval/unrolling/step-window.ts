@@ -16,7 +16,7 @@ export class StepWindow {
   readonly #table: TermTable;
   readonly #frames: Frame[] = [];
   #solver: { readonly sat: Sat; readonly cnf: CnfWriter } | null = null;
-  /** Failures in a row, by topic. */
+  /** The number of consecutive failures, by topic. */
   readonly #failures = new Map<string, number>();
 
   constructor(table: TermTable) {

@@ -2,7 +2,7 @@ import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import { engineDiagnostic } from "./catalogue.ts";
 import { type Untaken, untakenByAll } from "./untaken.ts";
 
-/** How much of a model the walks have seen. */
+/** How much of a model the random walks have covered. */
 export interface Coverage {
   readonly walks: number;
   /** States evaluated, with repetitions. */

@@ -6,8 +6,10 @@ import { limitVerdict } from "./limit-verdict.ts";
 import type { Verdict } from "./verdict.ts";
 import { placeOfError } from "./verdict-words.ts";
 
-/** The verdict for a check, or Init or Next (null), that cannot be evaluated at the end of a trace: an error, an Assert
- *  that fails, or a limit of Talus. */
+/**
+ * Returns the verdict for a check that cannot be evaluated at the end of a trace: an evaluation error, a failed Assert,
+ * or a limit of Talus. `check` is null for Init and Next.
+ */
 export function errorVerdict(
   check: Check | null,
   diagnostic: Diagnostic,

@@ -1,8 +1,10 @@
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import type { Verdict } from "./verdict.ts";
 
-/** `unknown`, where it was a limit of Talus that left an expression without a value; null for an error of the spec.
- *  `depth`: steps that were searched completely; `about` goes before the message. */
+/**
+ * Returns `unknown` if an evaluation failed because of a limit of Talus, and null if the spec has an error. `depth` is
+ * the number of steps that were searched completely, and `about` is prepended to the message.
+ */
 export function limitVerdict(
   diagnostic: Diagnostic,
   depth: number,
@@ -13,8 +15,10 @@ export function limitVerdict(
   return { kind: "unknown", depth: Math.max(-1, depth), reason: "incomplete", detail: `${about}${message}`, span };
 }
 
-/** The verdict for an expression without a value that no trace leads to: `unknown` for a limit of Talus, as
- *  `limitVerdict` says it, else the error of the spec. */
+/**
+ * Returns the verdict for a failed evaluation without a trace: `unknown` for a limit of Talus, as in `limitVerdict`,
+ * and otherwise an error of the spec.
+ */
 export function limitOrError(
   diagnostic: Diagnostic,
   depth: number,

@@ -5,7 +5,7 @@ import { noSpan } from "../../base/span.ts";
 import { engineDiagnostic } from "./catalogue.ts";
 import { constraintsOf, restrictionText } from "./restriction.ts";
 
-/** W601 where a spec has no "initial" state, W602 where its constraints let no state be "expanded". */
+/** Returns W601 if the spec has no "initial" state, or W602 if its constraints let no state be "expanded". */
 export function noStates(problem: Problem, missing: "initial" | "expanded"): Diagnostic {
   const start = problem.init?.span ?? noSpan;
   return missing === "initial"
@@ -13,7 +13,10 @@ export function noStates(problem: Problem, missing: "initial" | "expanded"): Dia
     : engineDiagnostic("W602", {}, checksOf(problem, "restriction", "state")[0]?.span ?? start);
 }
 
-/** W606: no behaviour is fair, so the properties `names` hold vacuously. `isCut`: a constraint has excluded steps. */
+/**
+ * Returns W606: no behaviour is fair, so the properties `names` hold vacuously. `isCut`: a constraint has excluded
+ * steps.
+ */
 export function nothingFair(problem: Problem, names: readonly string[], isCut = true): Diagnostic {
   if (!isCut) return engineDiagnostic("W606", { names, within: null }, problem.fairness[0].span);
   const [first] = checksOf(problem, "restriction");

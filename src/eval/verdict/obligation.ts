@@ -3,7 +3,7 @@
 export interface Obligation {
   readonly kind: ObligationKind;
   readonly name: string;
-  /** False: the configuration has it, but the command is not about it, as deadlock in `induct`. */
+  /** False if the configuration has it but the command does not check it, such as deadlock in `induct`. */
   readonly required: boolean;
   readonly result: ObligationResult;
 }
@@ -57,12 +57,12 @@ function depthOf(result: ObligationResult): number {
   return result.status === "proved" ? Infinity : result.status === "holds" ? result.depth : -1;
 }
 
-/** The obligations that stand in the way of exit code 0. */
+/** Returns the required obligations that are violated or unchecked, which prevent exit code 0. */
 export function unmet(obligations: readonly Obligation[] = []): readonly Obligation[] {
   return obligations.filter(({ required, result }) => required && depthOf(result) < 0);
 }
 
-/** The same obligations with nothing known about them. */
+/** Marks all obligations as unchecked, for this reason. */
 export function allUnchecked(obligations: readonly Obligation[], reason: string): readonly Obligation[] {
   return obligations.map((one) => ({ ...one, result: { status: "unchecked", reason } }));
 }

@@ -2,13 +2,13 @@ import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Verdict } from "./verdict.ts";
 
-/** What keeps a run from looking at every state: a section of the configuration with the name that it gives. */
+/** A section of the configuration that keeps a run from examining every state, with the name of its definition. */
 export interface Restriction {
   readonly kind: "CONSTRAINT" | "ACTION_CONSTRAINT" | "VIEW";
   readonly name: string;
 }
 
-/** The constraints of a problem: behaviours that leave them are not followed. */
+/** Returns the constraints of a problem. Behaviours that violate them are not followed further. */
 export function constraintsOf(problem: Problem): readonly Restriction[] {
   return checksOf(problem, "restriction").map(({ name, about }) => ({
     kind: about === "step" ? "ACTION_CONSTRAINT" : "CONSTRAINT",
@@ -16,8 +16,10 @@ export function constraintsOf(problem: Problem): readonly Restriction[] {
   }));
 }
 
-/** What a search through states has not looked beyond. `isCut`: a constraint has kept it from a state or a step; one that
- *  all satisfy hides nothing. With a VIEW, the others are unknown. */
+/**
+ * Returns the restrictions that may have hidden states from an explicit search. Constraints count only if one has
+ * excluded a state or a step (`isCut`), or if there is a VIEW, since the merged states were never tested.
+ */
 export function restrictionsOf(problem: Problem, isCut: boolean): readonly Restriction[] {
   const { view } = problem;
   return [
@@ -26,12 +28,12 @@ export function restrictionsOf(problem: Problem, isCut: boolean): readonly Restr
   ];
 }
 
-/** `CONSTRAINT Bound, VIEW Small`: as one reads them in a configuration. */
+/** Prints restrictions as in a configuration: `CONSTRAINT Bound, VIEW Small`. */
 export function restrictionText(restrictions: readonly Restriction[]): string {
   return restrictions.map(({ kind, name }) => `${kind} ${name}`).join(", ");
 }
 
-/** The verdict, with what its claim is restricted to where it claims that something is free of errors. */
+/** Adds the restrictions to a verdict that claims the absence of errors. Other verdicts are returned unchanged. */
 export function restricted(verdict: Verdict, within: readonly Restriction[]): Verdict {
   const claims = verdict.kind === "holds" || verdict.kind === "proved" || verdict.kind === "unknown";
   return claims && within.length > 0 ? { ...verdict, within } : verdict;

@@ -6,15 +6,15 @@ import type { Verdict } from "./verdict.ts";
 /** The result of an engine, a strategy or a command, partial or final. It is plain data, which crosses threads. Every
  *  trace in it was replayed by the explicit evaluator. `D`: the details, whose types belong to higher layers. */
 export interface Result<D = EngineDetails> {
-  /** What matters most. */
+  /** The main verdict. */
   readonly verdict: Verdict;
-  /** More counterexamples, and what is known besides. */
+  /** Further counterexamples and other verdicts. */
   readonly others: readonly Verdict[];
   /** Everything that the run was asked to check, each with its result. Commands add it, unless the model has errors. */
   readonly obligations?: readonly Obligation[];
-  /** Steps that were searched completely; -1 when not even the initial states were. */
+  /** The depth that was searched completely; -1 if not even the initial states were. */
   readonly depth: number;
-  /** The engine, "bmc", and the solver that answered, "z3-wasm"; null where none has run. */
+  /** The engine, such as "bmc", and the solver that answered, such as "z3-wasm"; null if none has run. */
   readonly engine: string | null;
   readonly solver: string | null;
   readonly warnings: readonly Diagnostic[];
@@ -25,7 +25,7 @@ export interface Result<D = EngineDetails> {
 
 /** The details that any engine may have. */
 export interface EngineDetails {
-  /** The actions that were not taken, which `warnings` tell, too; absent where the engine does not know. */
+  /** The actions that were never taken, which `warnings` also report; absent if the engine does not know. */
   readonly untaken?: readonly Untaken[] | undefined;
   /** False if a shorter counterexample was not excluded. */
   readonly isShortest?: boolean;

@@ -3,6 +3,6 @@ import type { Verdict } from "./verdict.ts";
 
 export type UndefinedValue = Extract<Verdict, { readonly kind: "evaluation-error" }>;
 
-/** Whether the verdict is an evaluation error past which `undefinedValues: "skip"` goes on. */
+/** Whether the verdict is an evaluation error that `undefinedValues: "skip"` would skip. */
 export const isAboutUndefined = (verdict: Verdict): verdict is UndefinedValue =>
   verdict.kind === "evaluation-error" && isUndefinedValue(verdict.diagnostic);

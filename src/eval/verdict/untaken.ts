@@ -2,15 +2,17 @@ import type { Span } from "../../base/span.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import { engineDiagnostic } from "./catalogue.ts";
 
-/** An action that an engine has not seen taken. `steps`: it is not possible within so many, 0 where nothing is known;
- *  null: not in any reachable state. */
+/**
+ * An action that an engine has never seen taken. It is not enabled within `steps` steps, where 0 means that nothing is
+ * known; if `steps` is null, it is not enabled in any reachable state.
+ */
 export interface Untaken {
   readonly name: string;
   readonly span: Span;
   readonly steps: number | null;
 }
 
-/** One W603 for the actions that are never possible, and one for those that are not possible within some steps. */
+/** Returns one W603 for the actions that are never enabled, and one for each bound within which some are not. */
 export function untakenFindings(untaken: readonly Untaken[]): readonly Diagnostic[] {
   const known = untaken.filter(({ steps }) => steps !== 0);
   return [...new Set(known.map(({ steps }) => steps))].map((steps) => {
@@ -19,7 +21,7 @@ export function untakenFindings(untaken: readonly Untaken[]): readonly Diagnosti
   });
 }
 
-/** What several engines know together of one model: an action that one has seen is taken. */
+/** Merges the lists of several engines for one model. An action is untaken only if every engine says so. */
 export function untakenByAll(lists: readonly (readonly Untaken[])[]): readonly Untaken[] {
   const [first = [], ...others] = lists;
   return first.flatMap((action) => {

@@ -10,14 +10,14 @@ import { withConstants } from "./given-constants.ts";
 import { type Given, isName, sourceOf, withExpressions } from "./given-expressions.ts";
 import type { Model, ModelRequest } from "./model.ts";
 import { missingConfigCodes, overridesOf } from "./overrides-of.ts";
-import { readConfigFile } from "./read-config.ts";
+import { readConfigFile, type ReadConfig } from "./read-config.ts";
 import { memoryHost } from "./memory-host.ts";
 import { readTranslation } from "./translation.ts";
 import { toolboxModel } from "./toolbox-model.ts";
 import { skippedEffects } from "./skipped-effects.ts";
 import { annotatedTypes } from "./annotated-types.ts";
-import { unrestricted } from "./unrestricted.ts";
 import { recordValueOrder } from "./value-order.ts";
+import { modelDiagnostic } from "./catalogue.ts";
 
 /** The module that is used when there is no spec. It extends the modules that expressions usually need. */
 const noSpec = {
@@ -154,4 +154,17 @@ function furtherConfigErrors(
   return assemble(lowered, config, overrides).diagnostics.filter(
     (d) => d.severity === "error" && !missingConfigCodes.has(d.code),
   );
+}
+
+/** Returns the configuration without the sections that only TLC honours, and W761 for each name in them. The behaviours
+ *  are then a superset of the configured ones, and all are behaviours of the spec. */
+function unrestricted(reading: ReadConfig): ReadConfig {
+  if (reading.config === null) return reading;
+  const { constraints, actionConstraints, symmetry, view, alias, postconditions } = reading.config;
+  const warnings = [...constraints, ...actionConstraints, symmetry, view, alias, ...postconditions].flatMap((name) =>
+    name === null ? [] : [modelDiagnostic("W761", { name: name.text }, name.span)],
+  );
+  const lists = { constraints: [], actionConstraints: [], postconditions: [] };
+  const config: Config = { ...reading.config, ...lists, symmetry: null, view: null, alias: null };
+  return { ...reading, config, diagnostics: [...reading.diagnostics, ...warnings] };
 }

@@ -20,8 +20,10 @@ import { refused } from "../run/refused.ts";
 import { withinRanges } from "./within-ranges.ts";
 import type { Options } from "../options.ts";
 
-/** The engine of `check` that goes step by step: looks for a violation in all behaviours of up to `length` steps: an invariant or a property that fails, a deadlock, a
- *  failing Assert, an expression without a value. A counterexample is a shortest one unless `details` denies it. */
+/**
+ * Runs bounded model checking: looks for a violated invariant or property, a deadlock, a failed Assert or an evaluation
+ * error in all behaviours of up to `length` steps. A counterexample is a shortest one unless `details` says otherwise.
+ */
 export async function bounded(given: Model, options: Options = {}): Promise<Checked> {
   const model = await withView(given, options);
   const run = begin(options);
@@ -37,7 +39,7 @@ export async function bounded(given: Model, options: Options = {}): Promise<Chec
   return options.explain === true ? withExplanation(answer, problem, options, run) : answer;
 }
 
-/** The answer, with an explanation where it has a counterexample. */
+/** Adds an explanation to the answer if it has a counterexample. */
 export async function withExplanation(answer: Checked, problem: Problem, options: Options, run: Run): Promise<Checked> {
   const { verdict, details } = answer;
   if (!isCounterexample(verdict)) return answer;
@@ -51,15 +53,17 @@ export async function withExplanation(answer: Checked, problem: Problem, options
   return explainVerdict(problem, verdict, answer.model, options, run, explainedBy);
 }
 
-/** The model, in which the `view` of the options can be resolved. The parser is loaded only for one. */
+/** Returns the model with the `view` of the options in scope. The parser is loaded only if there is a view. */
 export async function withView(model: Model, { view }: Options): Promise<Model> {
   if (view === undefined) return model;
   const { givenFor, including } = await import("../../frontend/model/read-model.ts");
   return including(model, [givenFor("--view", [view])]);
 }
 
-/** Runs the engine and judges what it reports; E702, E703 for a wrong `view`, E705 where the chosen solver is not
- *  installed. */
+/**
+ * Runs the engine, and qualifies its result by the checks that it does not support. Returns E702 or E703 for an invalid
+ * `view`, and E705 if the chosen solver is not installed.
+ */
 export async function search(
   model: Model,
   posed: Posed,
@@ -70,10 +74,9 @@ export async function search(
   const { solver = "auto", view } = options;
   const viewed = model.lowered === null ? null : resolve(model.lowered, "view", view ?? null);
   if (viewed !== null && viewed.diagnostics.length > 0) return viewed.diagnostics[0];
-  // With the history that trace invariants need as a variable no state comes twice, so no behaviour would repeat
-  // itself.
+  // Trace invariants add the history as a variable. No state then repeats, so there are no lassos to find.
   const remembers = problem.program.variables.some((v) => v.name === historyVariable);
-  // the provers do not go past undefined values
+  // the provers cannot skip undefined values
   const hasNoLemmas = remembers || posed.generated || problem.program.skipsUndefined === true;
   const lemmas = hasNoLemmas ? null : lemmaTask(model, problem, options, run);
   try {
@@ -122,7 +125,7 @@ export async function search(
   }
 }
 
-/** Houdini and Spacer, on a share of the bounded search's work. */
+/** Starts Houdini and Spacer as a side task that finds lemmas, on a share of the bounded search's work. */
 function lemmaTask(model: Model, problem: Problem, options: Options, run: Run): SideTask<Lemmas | null> | null {
   if (options.profile === true || (model.request.first ?? []).length > 0) return null;
   const find = async (signal: AbortSignal): Promise<Lemmas | null> =>
@@ -133,7 +136,7 @@ function lemmaTask(model: Model, problem: Problem, options: Options, run: Run): 
   return sideTask(find, tuning.integerProofs.lemmas, run.budget.signal);
 }
 
-/** What holds is said of the values of Gen that were chosen from. */
+/** Qualifies a success: it covers only the values of Gen that were encoded. */
 function withException(report: Result, hasAllIntegers: boolean): Result {
   const except = hasAllIntegers
     ? "values of Gen that are larger or have a different structure"
@@ -151,7 +154,7 @@ function infinityAsLimit(report: Result): Result {
   });
 }
 
-/** The report without the variable that trace invariants add to the spec. */
+/** Removes the history variable of trace invariants from the report's traces. */
 function withoutHistory(report: Result): Result {
   return mapVerdicts(report, (verdict) =>
     "trace" in verdict && verdict.trace !== null ? { ...verdict, trace: ownVariables(verdict.trace) } : verdict,

@@ -3,7 +3,7 @@ import type { Model } from "../../frontend/model/index.ts";
 import { withinBound } from "./length-bound.ts";
 import type { Options } from "../options.ts";
 
-/** Asks one engine. Its code is loaded when it is called. */
+/** The entry point of each engine. Its code is loaded when it is called. */
 export const engines: Readonly<Record<EngineName, (model: Model, options: Options) => Promise<Checked>>> = {
   bounded: async (model, options) => (await import("./bounded.ts")).bounded(model, options),
   explore: async (model, options) => {

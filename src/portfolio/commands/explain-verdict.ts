@@ -11,8 +11,10 @@ import { isSolverName, SolverUnavailable } from "../../solver/index.ts";
 import type { Run } from "../run/options.ts";
 import type { Options } from "../options.ts";
 
-/** The answer with an explanation of its counterexample. The choices that force it may take long to find, so
- *  `options.onDraft` is told the rest before. */
+/**
+ * Returns the answer with an explanation of its counterexample. The choices that force the error may take long to find,
+ * so `options.onDraft` first receives the explanation without them.
+ */
 export async function explainVerdict(
   problem: Problem,
   verdict: Counterexample,

@@ -102,7 +102,9 @@ async function searchIn(
   return answer({ ...judged, warnings: [...judged.warnings, ...cut] }, { search, graph });
 }
 
-/** Withdraws every claim but the counterexamples from a search that has left out states for this reason. */
+/**
+ * If a search has missed states, for the reason `detail`, turns all its verdicts except counterexamples into `unknown`.
+ */
 function withGap(report: Result, detail: string | undefined): Result {
   if (detail === undefined) return report;
   const open: Verdict = { kind: "unknown", depth: -1, reason: "incomplete", detail };
@@ -111,7 +113,10 @@ function withGap(report: Result, detail: string | undefined): Result {
   );
 }
 
-/** The search reaches a cycle by a shortest path, but builds the cycle greedily. A POSTCONDITION has already seen the trace. */
+/**
+ * Minimizes a lasso: the search reaches its cycle by a shortest path, but builds the cycle greedily. This is skipped if
+ * a POSTCONDITION has already seen the trace.
+ */
 async function withShorterLasso(problem: Problem, report: Result, { seed = 1 }: Options, run: Run): Promise<Result> {
   const verdicts = allVerdicts(report);
   const at = verdicts.findIndex((v) => v.kind === "violated" && v.of === "liveness");
@@ -134,7 +139,7 @@ function isWhole({ details: { search, isDone } }: ExploreResult, verdicts: reado
   );
 }
 
-/** Its code is loaded only for this. */
+/** Builds and lays out the state graph. That code is loaded only on demand. */
 async function drawnGraph(problem: Problem, verdict: Verdict): Promise<StateGraph> {
   const [{ stateGraph }, { placeStates }] = await Promise.all([
     import("./state-graph.ts"),

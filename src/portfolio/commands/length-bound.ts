@@ -36,8 +36,11 @@ export async function withinBound(options: Options, unlimited: Ask, limited: Ask
   return { ...decided, details: { ...decided.details, ...aside.details } };
 }
 
-/** The least bound with which the bounded search is sure to find this error. It does not expand the states at the bound,
- *  so a deadlock or a failure in Next takes one step more than its trace, as does the step that closes a loop. */
+/**
+ * Returns the smallest bound with which the bounded search is sure to find this error. It does not expand the states at
+ * the bound, so a deadlock or a failure in Next needs one step more than its trace, as does the step that closes a
+ * loop.
+ */
 function boundFor(verdict: Counterexample): number {
   const steps = verdict.trace.states.length - 1;
   if (verdict.kind !== "violated") return steps + 1;
@@ -60,8 +63,10 @@ function setAside(answer: Checked, bound: number): Checked {
   };
 }
 
-/** The final answer of a run with a bound. A success is `holds` whichever engine was first: complete, or at exactly the
- *  bound. A longer violation becomes W731. */
+/**
+ * Returns the final answer of a run with a bound. A success is `holds`, whichever engine was first: either complete, or
+ * at exactly the bound. A longer violation becomes W731.
+ */
 export function reportBound(answer: Checked, bound: number | undefined): Checked {
   if (bound === undefined) return answer;
   const { verdict } = answer;

@@ -6,14 +6,16 @@ import { runDiagnostic } from "../run/catalogue.ts";
 import { begin, defaultLength } from "../run/options.ts";
 import { engines } from "./engines.ts";
 
-/** The states of the trace to an undefined value among the verdicts; null if there is none. */
+/** Returns the length, in states, of the trace to an undefined value; null if no verdict has one. */
 function statesToUndefined({ verdict, others }: Checked): number | null {
   return [verdict, ...others].find(isAboutUndefined)?.trace.states.length ?? null;
 }
 
-/** Honours `undefinedValues`. `asTlc` runs first: any of its results but an undefined value is right under both readings.
- *  After one, the bounded search runs again, since no other engine goes past it. If that search does not support the
- *  spec, the first answer stays, with W735. */
+/**
+ * Implements `undefinedValues: "skip"`. `asTlc` runs first, and any of its results but an undefined value is correct
+ * under both semantics. After an undefined value, the bounded search runs again, since no other engine can skip it. If
+ * that search does not support the spec, the first answer stands, with W735.
+ */
 export async function pastUndefined(
   model: Model,
   options: Options,

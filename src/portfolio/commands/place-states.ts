@@ -1,25 +1,26 @@
 import type { GraphEdge, GraphPlaces, StateGraph } from "../../answer/index.ts";
 import { shorten } from "../../core/trace/index.ts";
 
-/** States and steps that a person can still look at. */
-const mostStates = 100;
-const mostEdges = 400;
+/** The limits of a readable drawing. */
+const maxStates = 100;
+const maxEdges = 400;
 
-const mostLines = 8;
-const mostCharacters = 34;
+const maxLines = 8;
+const maxCharacters = 34;
 
-/** Where the states of a small graph are drawn, layer by layer; undefined for one that nobody could read. Units: pixels,
- *  for a font of 12. */
+/**
+ * Computes a layered layout of a small graph, in pixels for a font size of 12; undefined if it is too large to read.
+ */
 export async function placeStates({ states, edges }: StateGraph): Promise<GraphPlaces | undefined> {
-  if (states.states.length > mostStates || edges.length > mostEdges) return undefined;
+  if (states.states.length > maxStates || edges.length > maxEdges) return undefined;
   const { graphlib, layout } = await import("@dagrejs/dagre");
   const graph = new graphlib.Graph();
   graph.setGraph({ nodesep: 24, ranksep: 48, marginx: 16, marginy: 16 });
   graph.setDefaultEdgeLabel(() => ({}));
   const texts = states.states.map(({ values }, i) =>
-    values.length > mostLines
+    values.length > maxLines
       ? [String(i + 1)]
-      : values.map((value, v) => `${states.variables[v]} = ${shorten(value, mostCharacters)}`),
+      : values.map((value, v) => `${states.variables[v]} = ${shorten(value, maxCharacters)}`),
   );
   texts.forEach((lines, i) => {
     const width = 16 + 7.3 * Math.max(...lines.map((line) => line.length));
@@ -46,7 +47,7 @@ export async function placeStates({ states, edges }: StateGraph): Promise<GraphP
   };
 }
 
-/** All steps from one state to another as one line. */
+/** Merges all steps from one state to another into one edge. */
 function joined(edges: readonly GraphEdge[]): readonly GraphEdge[] {
   const lines = new Map<string, GraphEdge>();
   for (const edge of edges) {
@@ -57,9 +58,9 @@ function joined(edges: readonly GraphEdge[]): readonly GraphEdge[] {
   return [...lines.values()].map((edge) => ({ ...edge, label: cut(edge.label) }));
 }
 
-const cut = (label: string): string => (label.length <= mostCharacters ? label : `${label.slice(0, mostCharacters)}…`);
+const cut = (label: string): string => (label.length <= maxCharacters ? label : `${label.slice(0, maxCharacters)}…`);
 
-/** The center and the size. */
+/** Rounds the center and the size of a node. */
 function rectangle({ x, y, width, height }: { x: number; y: number; width: number; height: number }) {
   return { x: Math.round(x), y: Math.round(y), width: Math.round(width), height: Math.round(height) };
 }

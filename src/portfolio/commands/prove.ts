@@ -76,13 +76,16 @@ export async function prove(model: Model, options: Options = {}): Promise<Checke
   return withSafety({ ...whole, report: veto(whole.report) }, details);
 }
 
-/** An invariant that is proved stays proved if a temporal property is violated. */
+/**
+ * Adds the proved obligations of the first answer to the second: an invariant stays proved if a temporal property is
+ * violated.
+ */
 function withProofsOf({ obligations = [] }: Checked, answer: Checked): Checked {
   const proved = obligations.filter(({ result }) => result.status === "proved");
   return { ...answer, obligations: mergeObligations([answer.obligations ?? [], proved], "strongest") };
 }
 
-/** Whoever names invariants asks about them, and not about how the behaviours of the configuration go on. */
+/** Drops the configuration's temporal properties if the request names invariants and no properties. */
 function asked({ request }: Model, problem: Problem): Problem {
   return request.invariants === undefined || request.properties !== undefined ? problem : { ...problem, liveness: [] };
 }

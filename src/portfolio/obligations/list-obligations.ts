@@ -42,9 +42,9 @@ export function listObligations(command: CommandName, model: Model, problem: Pro
 }
 
 /** The obligations of an induction: its goals and the assumptions. The model's others stay listed, as not required. */
-export function forInduction(modelWarningCodes: readonly Obligation[], goals: InductionGoals): readonly Obligation[] {
+export function forInduction(ofModel: readonly Obligation[], goals: InductionGoals): readonly Obligation[] {
   const own = [open("inductive", goals.candidate), ...goals.safety.map((name) => open("invariant", name))];
-  const others = modelWarningCodes.map((one) => {
+  const others = ofModel.map((one) => {
     if (one.kind !== "assumption") return notAsked(one, "not part of the induction");
     return goals.unchecked?.includes(one.name) === true
       ? notAsked(one, "undecided, and not used by the induction")

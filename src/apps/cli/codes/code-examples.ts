@@ -1,13 +1,13 @@
 import examples from "./examples.tla";
 
-/** Text that leads to a finding, and the same text without the mistake. */
+/** A text that causes a diagnostic, and the same text corrected. */
 export interface CodeExample {
   readonly language: "tla" | "cfg";
   readonly wrong: string;
   readonly right: string;
 }
 
-/** Examples by code, as `examples.tla` has them. */
+/** The examples of `examples.tla`, by code. */
 export const codeExamples: ReadonlyMap<string, CodeExample> = new Map(
   [...examples.matchAll(/^([EW]\d{3})( cfg)?\nwrong\n([^]*?)\nright\n([^]*?)\n(?=\n|$(?!\n))/gm)].map(
     ([, code, cfg, wrong, right]) => [

@@ -2,26 +2,26 @@ import type { Severity } from "../../../core/diagnostic/diagnostic.ts";
 import { codeEntries } from "./code-entries.ts";
 import { type CodeExample, codeExamples } from "./code-examples.ts";
 
-/** What there is to say about a code. */
+/** The documentation of a diagnostic code. */
 export interface CodePage {
   readonly code: string;
   readonly severity: Severity;
-  /** The message, with `...` for what differs from case to case. */
+  /** The message, with `...` for its variable parts. */
   readonly message: string;
-  /** Whose fault it is, and what follows. */
+  /** The category of the code, and its consequence for the run. */
   readonly about: string;
   readonly hint: string | null;
   readonly example: CodeExample | null;
 }
 
-/** All codes: errors, warnings, notes; each kind in order. */
+/** All codes in order: errors, then warnings, then notes. */
 export const codes: readonly string[] = ["E", "W", "N"].flatMap((kind) =>
   Object.keys(codeEntries)
     .filter((code) => code.startsWith(kind))
     .sort(),
 );
 
-/** The page of a code, in whatever case it is written; null if there is no such code. */
+/** Returns the page of a code, ignoring case; null if there is no such code. */
 export function codePage(name: string): CodePage | null {
   const code = name.toUpperCase();
   if (!Object.hasOwn(codeEntries, code)) return null;
@@ -39,7 +39,7 @@ export function codePage(name: string): CodePage | null {
 /** Placeholder parameters: each is a one-element list, so it prints as `...` both when joined and when interpolated. */
 const anything: unknown = new Proxy({}, { get: () => ["..."] });
 
-/** Where the codes of each range come from, see `diagnosticsOf`. */
+/** The category of each range of codes; see `diagnosticsOf`. */
 const areas: Readonly<Record<string, string>> = {
   1: "TLA+ and PlusCal syntax",
   2: "name resolution, arity and modules",

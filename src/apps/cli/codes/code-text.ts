@@ -2,7 +2,7 @@ import { paintFor } from "../../../core/diagnostic/paint.ts";
 import { wrapWords } from "../../../core/diagnostic/wrap-words.ts";
 import type { CodePage } from "./code-page.ts";
 
-/** The page of a code for a terminal of `width` columns; ends with a line break. */
+/** Renders the page of a code for a terminal of `width` columns. The text ends with a line break. */
 export function codeText(
   { code, severity, message, about, hint, example }: CodePage,
   color: boolean,

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { ReadFile } from "../../../api/jobs/job-files.ts";
 
-/** Reads the files of a folder; null for one that is not there. */
+/** Returns a reader for the files of a folder, which gives null for a missing file. */
 export function folderReader(folder: string): ReadFile {
   return (name) => {
     try {

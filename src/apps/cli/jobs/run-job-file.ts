@@ -12,10 +12,10 @@ import { writeInto } from "../write-files.ts";
 import { folderReader } from "./folder-reader.ts";
 import { repeatEvery } from "../../../runtime/clock.ts";
 
-/** How often a job looks whether another one has found an error. */
-const lookSeconds = 0.5;
+/** The interval at which a job checks whether another one has found an error. */
+const pollSeconds = 0.5;
 
-/** `talus run-job`: answers a job, writes the answer beside it, and comes back with the exit code. */
+/** Runs `talus run-job`: runs a job, writes the answer next to it, and returns the exit code. */
 export async function runJobFile({ paths, json }: Settings, terminal: Terminal, signals: Signals): Promise<number> {
   const [path] = paths;
   const folder = dirname(path);
@@ -30,14 +30,14 @@ export async function runJobFile({ paths, json }: Settings, terminal: Terminal, 
     terminal.tell(`${name} was created by Talus ${job.build ?? job.talus}; this result comes from ${buildId}.\n`);
   const stopFile = stopFileOf(job);
   const ended = new AbortController();
-  const look = (): void => {
+  const poll = (): void => {
     if (signals.soon.aborted || isStopped(name, job, folderReader(folder))) ended.abort();
   };
-  look();
-  signals.soon.addEventListener("abort", look, { once: true });
-  const stopLooking = repeatEvery(lookSeconds, look);
+  poll();
+  signals.soon.addEventListener("abort", poll, { once: true });
+  const stopPolling = repeatEvery(pollSeconds, poll);
   const answer = await runJob(job, bundle, ended.signal);
-  stopLooking();
+  stopPolling();
   const tell = (text: string): void =>
     terminal.print(json ? `${JSON.stringify({ job: name, answer: text })}\n` : `${name}: ${text}\n`);
   if (ended.signal.aborted) {

@@ -14,7 +14,7 @@ import { writeInto } from "../write-files.ts";
 import { packedFiles } from "../../../api/jobs/bundle.ts";
 import { obsoleteFiles } from "../../../api/jobs/job-files.ts";
 
-/** `talus split`: writes the jobs of a check, and comes back with the exit code. */
+/** Runs `talus split`: writes the jobs of a check, and returns the exit code. */
 export async function split(settings: Settings, terminal: Terminal): Promise<number> {
   const { request, sweep } = settings;
   if (settings.options.continue === true) return splitFurther(settings, terminal);
@@ -30,7 +30,7 @@ export async function split(settings: Settings, terminal: Terminal): Promise<num
   return code;
 }
 
-/** `talus split --continue`: smaller jobs for those that have reached their limit. */
+/** Runs `talus split --continue`: splits the jobs that have timed out. */
 function splitFurther(settings: Settings, terminal: Terminal): number {
   const files = continueRun(folderReader(settings.paths[0]));
   if (!("code" in files)) return write(files, settings, terminal);

@@ -12,7 +12,7 @@ import { megabytesOfProcess, processesWithin } from "../../../runtime/memory.nod
 import { shownUrl } from "../../../api/cluster/address.ts";
 import { buildId } from "../../../base/build-id.ts";
 
-/** `talus worker`: answers jobs of a queue until Ctrl-C, and comes back with the exit code. */
+/** Runs `talus worker`: runs the jobs of a queue until Ctrl-C, and returns the exit code. */
 export async function worker(settings: Settings, terminal: Terminal, signals: Signals): Promise<number> {
   const [url] = settings.paths;
   const budget = settings.options.memoryMegabytes;

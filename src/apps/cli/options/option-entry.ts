@@ -25,7 +25,7 @@ export interface OptionEntry {
 /** Options by name. */
 export type OptionTable = Readonly<Record<string, OptionEntry>>;
 
-/** Commands whose answers have traces to look at. */
+/** The commands whose answers can have traces. */
 export const withTraces: readonly CommandName[] = [
   "check",
   "prove",
@@ -39,8 +39,8 @@ export const withTraces: readonly CommandName[] = [
   "mutate",
 ];
 
-/** The commands that ask something of the behaviours of a model. */
+/** The commands that examine the behaviours of a model. */
 export const ofBehaviours: readonly CommandName[] = [...withTraces, "export", "compare", "tests", "split"];
 
-/** Every command that has one model. */
+/** The commands that read one model. */
 export const ofModels: readonly CommandName[] = [...ofBehaviours, "parse", "eval", "init", "translate"];

@@ -1,0 +1,25 @@
+import type { Exchanges } from "../../transforms/symmetry/symmetry-of.ts";
+import type { PackedCircuit } from "./circuit.ts";
+import type { Ic3Result } from "./ic3.ts";
+
+/** The input of an additional IC3 thread. */
+export interface SearchRequest {
+  readonly circuit: PackedCircuit;
+  readonly preferred: readonly number[];
+  readonly exchanges: Exchanges;
+  readonly log: SharedArrayBuffer;
+  readonly clocks: Int32Array;
+  /** Its number, from 1. Each thread uses a different literal order. */
+  readonly thread: number;
+}
+
+/** A result that another thread has sent; a bad term is identified by its index. */
+export type SentResult =
+  | Exclude<Ic3Result, { kind: "reachable" }>
+  | (Omit<Extract<Ic3Result, { kind: "reachable" }>, "bad"> & { readonly bad: number });
+
+/** How an additional IC3 thread has ended. */
+export type SearchEnd =
+  | { readonly kind: "result"; readonly result: SentResult; readonly epoch: number }
+  | { readonly kind: "memory" }
+  | { readonly kind: "crash"; readonly error: unknown };
