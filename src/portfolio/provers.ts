@@ -2,7 +2,7 @@ import type { ProofEngineName } from "../answer/engine-names.ts";
 import type { ProofResult } from "../engines/prover/prove-options.ts";
 import { type StepProgress, silentReporter } from "../eval/verdict/report.ts";
 import { proveByStated } from "./proof/prove-by-stated.ts";
-import { engineOptions, proveOneWay, proveWithGuards, quietly } from "./proof/prove-one-way.ts";
+import { engineOptions, proveOneWay, proveWithGuards, silentOptions } from "./proof/prove-one-way.ts";
 import { proveSmaller } from "./proof/prove-smaller.ts";
 import { hasWideIntegers } from "./proof/integers/has-wide-integers.ts";
 import type { Templates } from "./proof/integers/invariant-search.ts";
@@ -15,20 +15,20 @@ export const provers: Readonly<Record<ProofEngineName, (task: Task) => Promise<P
   ic3: ({ model, problem, options, run, onPartial }) =>
     run.engine(problem().program, ({ profiler }) =>
       proveOneWay(model, problem(), options, null, {
-        ...quietly(run, options.workers),
+        ...silentOptions(run, options.workers),
         profiler,
         reporter: run.reporter,
         onSeen: onPartial,
       }),
     ),
   /** IC3 with the guards of actions as further predicates. */
-  guards: ({ model, problem, options, run }) => proveWithGuards(model, problem(), options, quietly(run)),
+  guards: ({ model, problem, options, run }) => proveWithGuards(model, problem(), options, silentOptions(run)),
   /** Houdini over the predicates that the spec states; then IC3 with the inductive ones as lemmas. */
   houdini: async ({ model, problem, options, run, onPartial }) => {
-    const { report, lemmas } = await proveByStated(model, problem(), options, quietly(run));
+    const { report, lemmas } = await proveByStated(model, problem(), options, silentOptions(run));
     if (report !== null || lemmas.length === 0) return report;
     onPartial(noProof); // its weight drops from here on
-    return proveWithGuards(model, problem(), options, quietly(run), lemmas);
+    return proveWithGuards(model, problem(), options, silentOptions(run), lemmas);
   },
   /**
    * The three strategies above, on a model with smaller constants. Its progress is not reported, since it concerns
@@ -46,7 +46,7 @@ export const provers: Readonly<Record<ProofEngineName, (task: Task) => Promise<P
   inductive: async ({ model, problem, options, run }) => {
     // loaded on demand, since it needs the parser
     const { proveAsWritten } = await import("./proof/prove-as-written.ts");
-    return proveAsWritten(model, problem(), engineOptions(model, problem(), options, quietly(run)));
+    return proveAsWritten(model, problem(), engineOptions(model, problem(), options, silentOptions(run)));
   },
 };
 
@@ -64,7 +64,7 @@ async function overIntegers(
     return null;
   const { proveOverIntegers } = await import("./proof/integers/prove-integers.ts");
   return proveOverIntegers(model, problem(), stages, {
-    ...engineOptions(model, problem(), options, quietly(run)),
+    ...engineOptions(model, problem(), options, silentOptions(run)),
     besideOthers: options.besideOthers,
     onRefuted: options.besideOthers === true ? () => run.reporter.step(refuted) : undefined,
   });

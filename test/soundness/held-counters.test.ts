@@ -5,7 +5,7 @@ import { prove } from "../../src/engines/prover/prove.ts";
 import { pose } from "../../src/frontend/model/index.ts";
 import { crossChecked } from "../../src/portfolio/proof/cross-checked.ts";
 import { begin } from "../../src/portfolio/run/options.ts";
-import { engineOptions, quietly } from "../../src/portfolio/proof/prove-one-way.ts";
+import { engineOptions, silentOptions } from "../../src/portfolio/proof/prove-one-way.ts";
 import { defaultSystemLimits } from "../../src/transforms/finite-domains/build-system.ts";
 import { allVerdicts, bareResult } from "../../src/eval/verdict/result.ts";
 import { modelOfLines } from "./model-of-lines.ts";
@@ -44,7 +44,7 @@ test.each([
 ])("a complete search with the counter held in %s gives %o", async (last, expected) => {
   const { model, problem } = subject(last);
   const turns = [{ limits: { ...defaultSystemLimits, rounds: 3 }, queries: 0 }];
-  const options = { ...engineOptions(model, problem, {}, quietly(begin({}))), turns };
+  const options = { ...engineOptions(model, problem, {}, silentOptions(begin({}))), turns };
   expect(allVerdicts(await prove(problem, options, silentReporter))).toMatchObject([expected]);
 });
 

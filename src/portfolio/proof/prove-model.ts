@@ -9,7 +9,7 @@ import type { Model } from "../../frontend/model/index.ts";
 import { certificateText } from "../../certificate/validate/certificate-text.ts";
 import type { Run } from "../run/options.ts";
 import { generalCertificate } from "./general-certificate.ts";
-import { proveWithGuards, quietly } from "./prove-one-way.ts";
+import { proveWithGuards, silentOptions } from "./prove-one-way.ts";
 import { type ProvedSizes, provedSizes } from "./proved-sizes.ts";
 import { recheckInModel } from "../../certificate/validate/recheck-in-model.ts";
 import { proofEngineNames } from "../../answer/engine-names.ts";
@@ -49,7 +49,7 @@ export async function proveModel(
     const generalizing = workwatch();
     return forAnySize(model, problem, found, run, effort, async () => {
       if (options.profile === true || (generalizing() > 1.5 * effort && !isForAll)) return null;
-      return proveWithGuards(model, problem, options, { ...quietly(run, workers), budget: budget() });
+      return proveWithGuards(model, problem, options, { ...silentOptions(run, workers), budget: budget() });
     });
   };
   const best = await generalized(report);

@@ -18,7 +18,7 @@ export interface OneWayOptions extends EngineOptions {
 }
 
 /** Returns the options of a search that is not profiled, and reports only whether an error is reachable. */
-export function quietly({ budget, now, reporter: { step } }: Run, workers = 1): OneWayOptions {
+export function silentOptions({ budget, now, reporter: { step } }: Run, workers = 1): OneWayOptions {
   const reporter: Reporter = {
     ...silentReporter,
     step: (progress) => (progress.isErrorReachable === undefined ? undefined : step(progress)),
