@@ -21,8 +21,7 @@ export interface Findings {
 export function findingsOf(path: string, place: Place): Findings {
   const { spec, config } = modelFiles(path, place.host);
   if (spec === null) return { diagnostics: [], sources: new Map() };
-  const findings =
-    spec === path && config === null ? ofSpec(path, place, true) : ofModel(spec, config, place);
+  const findings = spec === path && config === null ? ofSpec(path, place, true) : ofModel(spec, config, place);
   // a module that another one stands in for, as MCX does for X, is right or wrong by itself
   const own = path.endsWith(".tla") && spec !== path ? ofSpec(path, place, false) : null;
   return {

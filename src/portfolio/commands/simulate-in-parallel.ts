@@ -23,7 +23,7 @@ interface Threads {
   readonly megabytes: number | undefined;
 }
 
-/** Jobs count their seeds up by one, so those of threads lie far apart. */
+/** The seeds of consecutive jobs differ by one, so the seeds of threads are spaced far apart to avoid overlap. */
 const seedDistance = 1_000_003;
 
 /** Runs independent searches with different seeds: the first in this thread, the others in workers. The first errors in

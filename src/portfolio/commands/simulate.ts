@@ -12,8 +12,10 @@ import { workersFor } from "../run/workers.ts";
 import type { Options } from "../options.ts";
 import type { Result } from "../../eval/verdict/result.ts";
 
-/** Looks for a violation by guided search, and minimizes its trace. Without one the verdict is `unknown`, since walks are
- *  not a proof, and `details.coverage` says how much they have seen. */
+/**
+ * Searches for a violation with guided random walks, and minimizes its trace. If it finds none, the verdict is
+ * `unknown`, since walks are not a proof, and `details.coverage` says how much they covered.
+ */
 export async function simulate(model: Model, options: Options = {}): Promise<Checked> {
   const run = begin(options);
   const { problem, diagnostics } = pose(model);
@@ -21,7 +23,7 @@ export async function simulate(model: Model, options: Options = {}): Promise<Che
   const { walks, length = tuning.simulate.length, seed = 1, uniform, minimize, besideSearch = false } = options;
   const maxErrors = Math.max(1, options.maxErrors ?? 1);
   const refusals = refusalsOf({ ...problem, postcondition: null });
-  // the depth of walks is not one up to which all behaviours were seen
+  // walks are not exhaustive up to their depth, so `judge` must not see it
   const judged = (report: Result): Result => ({
     ...judge({ ...report, depth: -1 }, refusals),
     depth: report.depth,

@@ -8,8 +8,10 @@ import { traverseGraph } from "../../search/traverse-graph.ts";
 
 const maxStates = 5_000;
 
-/** Returns the first states within the constraints in breadth-first order and the steps between them, with the trace of
- *  `verdict` marked. A state whose steps cannot be evaluated has none. */
+/**
+ * Returns the first states within the constraints in breadth-first order and the steps between them, with the trace of
+ * `verdict` marked. A state whose steps cannot be evaluated has no outgoing edges.
+ */
 export function stateGraph(problem: Problem, verdict: Verdict): StateGraph {
   const states: TraceState[] = [];
   const edges = new Map<string, GraphEdge>(); // the evaluator may repeat a step

@@ -5,10 +5,12 @@ import { allVerdicts } from "../../eval/verdict/result.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Posed } from "../../frontend/model/index.ts";
 
-/** The problem with only those integers to choose from for `Gen` that the spec writes there, so that the propositional core
- *  can answer (Ethereum's 3SF: a minute, and no answer in ten with all integers). Z3, which knows all integers, is asked
- *  whether Init allows others: if it does, the problem stays as it is. `isAll`: no other integers are possible; false
- *  where that is not known. */
+/**
+ * Restricts the integers that `Gen` chooses to the ranges that the spec states, so that the SAT solver can answer
+ * (Ethereum's 3SF takes a minute, and has no answer in ten with all integers). Z3 first checks whether Init allows
+ * other integers; if so, the problem is returned unchanged. `isAll` is true only if the result is known to cover all
+ * integers that Init allows.
+ */
 export async function withinRanges(
   problem: Problem,
   { near }: Posed,

@@ -5,13 +5,16 @@ import { restrictionText } from "../../eval/verdict/restriction.ts";
 import { temporalOf, type Verdict } from "../../eval/verdict/verdict.ts";
 import { isFirstStepsRestriction } from "../../frontend/model/first-steps.ts";
 
-/** The part of one engine's answer that results are read from. Stored answers of every release have it. */
+/** The part of one engine's answer that decides obligations. Stored answers of every release have these fields. */
 export type Evidence = Pick<Checked, "verdict" | "others" | "details"> & Partial<Pick<Checked, "command">>;
 
 type Claim = Extract<Verdict, { kind: "holds" | "proved" | "unknown" }>;
 
-/** The result of each obligation according to one engine. Fails closed: each kind names the evidence that it needs, and
- *  is unchecked without it. Precondition: the engine was given the problem that the list was made from. */
+/**
+ * Returns the obligations with their results according to one engine. Fails closed: each kind of obligation requires
+ * specific evidence, and is unchecked without it. Precondition: the engine was given the problem that the list was made
+ * from.
+ */
 export function decideObligations(list: readonly Obligation[], evidence: Evidence): readonly Obligation[] {
   return list.map((one) => {
     const result = resultOf(one, evidence);
@@ -87,7 +90,7 @@ function violates(verdict: Verdict, { kind, name }: Obligation): boolean {
   return verdict.kind === "deadlock" && kind === "deadlock";
 }
 
-/** Every engine evaluates the assumptions before its first state. */
+/** Whether the verdict shows that the assumptions hold. Every engine evaluates them before its first state. */
 function isPastAssumptions(verdict: Verdict): boolean {
   if (verdict.kind === "assumption") return verdict.diagnostic.code in afterSearch;
   return verdict.kind === "unknown" ? verdict.depth >= 0 : verdict.kind !== "error";

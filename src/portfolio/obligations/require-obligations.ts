@@ -2,8 +2,10 @@ import type { Checked } from "../../answer/index.ts";
 import { unmet } from "../../eval/verdict/obligation.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 
-/** The gate before exit code 0: a success with a required obligation that is not met becomes `unknown`, and says what is
- *  known otherwise. Every final answer passes it; the answer of one engine among several does not. */
+/**
+ * Turns a success into `unknown` if a required obligation is not met, and records in `otherwise` what is still known.
+ * This guards exit code 0, so it applies to every final answer, but not to the answer of one engine among several.
+ */
 export function requireObligations(answer: Checked): Checked {
   const { verdict, others } = answer;
   const names = [...new Set(unmet(answer.obligations).map(({ name }) => name))];

@@ -2,7 +2,7 @@ import { noSpan } from "../../base/span.ts";
 import { type Catalogue, type Diagnostic, diagnosticsOf } from "../../core/diagnostic/diagnostic.ts";
 import { SolverUnavailable } from "../../solver/solver-unavailable.ts";
 
-/** Findings about what a command is asked to do. */
+/** The diagnostics about a command's options, its input files and its run. */
 export const runCatalogue = {
   E601: {
     text: (p: { name: string; whole: boolean }) =>
@@ -208,7 +208,7 @@ export const runCatalogue = {
 
 export const runDiagnostic = diagnosticsOf(runCatalogue);
 
-/** E705 for an error that says that the chosen solver cannot be used. Throws all others again. */
+/** Converts a `SolverUnavailable` error to diagnostic E705. Rethrows any other error. */
 export function unusableSolver(solver: string, error: unknown): Diagnostic {
   if (!(error instanceof SolverUnavailable)) throw error;
   return runDiagnostic("E705", { solver, reason: error.message }, noSpan);

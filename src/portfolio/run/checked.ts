@@ -14,8 +14,10 @@ import { decideObligations } from "../obligations/decide-obligations.ts";
 import { forInduction, listObligations } from "../obligations/list-obligations.ts";
 import { requireObligations } from "../obligations/require-obligations.ts";
 
-/** Returns the answer of a command: an engine's result, ordered by `judge`, with the model and its diagnostics `found`.
- *  Of the engine's details only `untaken` is published; the command names all others in `details`. */
+/**
+ * Builds the answer of a command from an engine's result (ordered by `judge`), the model, and the model's diagnostics
+ * `found`. Only `untaken` is copied from the engine's details; the command passes all others in `details`.
+ */
 export function checked(
   command: CommandName,
   model: Model,
@@ -63,7 +65,7 @@ function askedOf({ command, model, details: { induction } }: Checked, problem: P
   });
 }
 
-/** Why the spec allows a behaviour as a whole that violates a property. */
+/** For a liveness violation, explains why the spec and its fairness allow the behaviour. */
 function whyPossible(
   verdict: Verdict,
   problem: Problem,

@@ -1,4 +1,4 @@
-// A page has one thread for its engine, and nobody tells it how much memory there is.
+// In a browser, the engine has one thread, and the amount of memory cannot be queried.
 export const startExploreHelper = (): undefined => undefined;
 
 export const processors = (): number => 1;

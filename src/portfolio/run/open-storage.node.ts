@@ -53,7 +53,7 @@ export function openStorage(model: Model, problem: Problem, request: StorageRequ
   }
 }
 
-/** Fails now, and not hours later at the first spill. */
+/** Throws if the folder is not writable, so that the run fails at once instead of hours later at the first spill. */
 function requireWritable(folder: string): void {
   fs.mkdirSync(folder, { recursive: true });
   fs.accessSync(folder, fs.constants.W_OK);
@@ -131,7 +131,10 @@ function checkpointsIn(
   };
 }
 
-/** A search that began in format 1 took `Guess` for CHOOSE. Its states are reachable, but it has left out others. */
+/**
+ * Whether the checkpoint began in format 1, which treated `Guess` as CHOOSE. Its states are reachable, but others are
+ * missing.
+ */
 const lacksGuesses = ({ search }: Manifest, { request }: Model, problem: Problem): boolean =>
   search.hasLegacyFingerprints && guessesFreely(request, problem);
 
@@ -150,7 +153,7 @@ function sentenceOf({ kind, folder, distinct, queue }: CheckpointEvent): string 
   return `${action} ${folder}: ${formatCount(distinct)} distinct states, ${formatCount(queue)} on the queue.`;
 }
 
-/** A failure to remove files must not cost the verdict. Returns whether a checkpoint is left. */
+/** Runs `remove`, and only notes a failure, which must not lose the verdict. Returns whether a checkpoint remains. */
 function cleanUp(disk: DiskFolder, { onNote }: StorageRequest, remove: () => void): boolean {
   try {
     remove();

@@ -11,31 +11,33 @@ export const defaultLength = 10;
 /** The options that all engines take. */
 export interface EngineOptions {
   readonly budget: Budget;
-  /** Seconds since 1970. */
+  /** Returns the seconds since 1970. */
   readonly now: () => number;
   /** Measures expressions of the program; absent without `profile`. */
   readonly profiler?: Profiler;
 }
 
-/** A command under way. */
+/** The context of a running command: its budget, reporter, clock and profiler. */
 export interface Run {
   readonly crossCheck: boolean;
-  /** Other engines share the question, so this one may leave obligations to them. */
+  /** Other engines work on the same problem, so this one may leave obligations undecided. */
   readonly isPartial: boolean;
   readonly reporter: Reporter;
   readonly budget: Budget;
-  /** Seconds since 1970. */
+  /** Returns the seconds since 1970. */
   readonly now: () => number;
-  /** The report of an engine that works on the program. `onProfile` is called until the engine ends, also with an
-   *  error. */
+  /**
+   * Runs an engine on the program and returns its result. `onProfile` is called periodically until the engine returns
+   * or throws.
+   */
   engine<T>(program: Program, work: (options: EngineOptions) => Promise<T>): Promise<T>;
-  /** What the engine's expressions cost; absent without `profile`. */
+  /** Returns the measured cost of each expression, or undefined without the option `profile`. */
   profile(program: Program): Profile | undefined;
-  /** Counts of an engine, rounded, with the time and the memory that the run took. */
+  /** Returns an engine's statistics, rounded, together with the time and memory that the run took. */
   measured(stats: Readonly<Record<string, number>>): Readonly<Record<string, number>>;
 }
 
-/** Starts the clock of a command. */
+/** Creates the context of a command, and starts its clock. */
 export function begin(options: Options): Run {
   const spent = stopwatch();
   const worked = workwatch();
@@ -70,30 +72,36 @@ export function begin(options: Options): Run {
 
 const profileOf = ({ root, asked }: Profiler, program: Program): Profile => summarize(root, program, asked);
 
-/** A profile is drafted this often at most, and takes up to a twentieth of the time. */
+/** Interim profiles are at least this far apart, and at least `minPauseFactor` times as long as the last one took. */
 const draftMilliseconds = 1000;
-const leastRest = 20;
+const minPauseFactor = 20;
 
-/** A profiler that tells now and then, until `end`, what it has measured, and does not count the time for that. */
-function draftingProfiler(program: Program, tell: Options["onProfile"]): { readonly profiler: Profiler; end(): void } {
+/**
+ * Returns a profiler that periodically reports an interim profile until `end` is called. The time spent on these
+ * reports is excluded from the measurements.
+ */
+function draftingProfiler(
+  program: Program,
+  onProfile: Options["onProfile"],
+): { readonly profiler: Profiler; end(): void } {
   const elapsed = stopwatch();
   const milliseconds = (): number => elapsed() * 1000;
-  if (tell === undefined) return { profiler: new Profiler(milliseconds), end: () => {} };
-  let drafting = 0; // milliseconds so far, which are not the evaluation's
+  if (onProfile === undefined) return { profiler: new Profiler(milliseconds), end: () => {} };
+  let drafting = 0; // total milliseconds spent on interim profiles
   let due = milliseconds() + draftMilliseconds;
   const now = (): number => {
     const time = milliseconds();
     const measured = time - drafting;
     if (time < due) return measured;
     due = Infinity;
-    tell(profileOf(profiler, program));
+    onProfile(profileOf(profiler, program));
     const took = milliseconds() - time;
     drafting += took;
-    due = time + took + Math.max(draftMilliseconds, leastRest * took);
+    due = time + took + Math.max(draftMilliseconds, minPauseFactor * took);
     return measured;
   };
   const profiler = new Profiler(now);
-  // while the solver works, nothing is evaluated
+  // a timer is needed too: while the solver works, nothing is evaluated, so nothing calls `now`
   return { profiler, end: repeatEvery(draftMilliseconds / 1000, now) };
 }
 
@@ -103,7 +111,7 @@ function roundAll(stats: Readonly<Record<string, number>>): Readonly<Record<stri
 
 const round = (value: number): number => Math.round(value * 1000) / 1000;
 
-/** The peak of the whole process, where it can be known. */
+/** Returns the peak memory of the whole process, if the platform reports it. */
 function memory(): { readonly peakMegabytes?: number } {
   const process: Partial<NodeJS.Process> | undefined = globalThis.process;
   return process?.resourceUsage === undefined

@@ -3,7 +3,7 @@ import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import type { Run } from "./options.ts";
 
-/** The answer for a model with errors. */
+/** Returns the answer for a model that has errors and cannot be checked. */
 export function refused(command: CommandName, model: Model, diagnostics: readonly Diagnostic[], run: Run): Checked {
   return {
     kind: "checked",

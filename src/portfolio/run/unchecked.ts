@@ -6,7 +6,7 @@ import type { Problem } from "../../core/ir/ir.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import { falseInstanceAssumptions } from "./false-instance-assumptions.ts";
 
-/** The commands that look for errors; the others ask something else of a model. */
+/** The commands that search for errors. Only these warn of a model that checks nothing. */
 const searches: ReadonlySet<CommandName> = new Set(["check", "prove", "explore", "simulate", "dfs"]);
 
 /** Warns of false assumptions of instances and, unless an error was found, of a model that checks nothing. */

@@ -1,18 +1,22 @@
 import { defaultMegabytes, processors } from "./machine.node.ts";
 
-/** A thread may need so much memory for the code and the spec alone. */
+/** The memory that a thread may need for the code and the spec alone. */
 const megabytesOfThread = 200;
 
-/** Until a run has taken so many seconds, it stays in one thread, unless a number of threads was asked for: most models
- *  are done sooner than another thread has started. */
+/**
+ * A run stays in one thread for this many seconds, unless a thread count was given: most models finish before another
+ * thread could start.
+ */
 export const secondsAlone = 1;
 
-/** Threads for a run: as many as were asked for, else one for each processor, as far as the memory allows. */
+/** Returns the number of threads for a run: `asked` if given, else one per processor, limited by the memory. */
 export function workersFor(asked: number | undefined, megabytes = defaultMegabytes()): number {
   return asked ?? Math.max(1, Math.min(processors(), Math.floor(megabytes / megabytesOfThread)));
 }
 
-/** Threads for solvers that decide obligations. Two are no sooner done than one, see docs/internals/proofs.md. */
+/**
+ * Returns the number of solver threads for proof obligations. Two are no faster than one; see docs/internals/proofs.md.
+ */
 export function solversFor(asked: number | undefined): number {
   const threads = workersFor(asked);
   return asked === undefined && threads === 2 ? 1 : threads;

@@ -15,7 +15,7 @@ import {
 } from "../../eval/symbolic/index.ts";
 import { not, type Term } from "../../solver/term/term-table.ts";
 
-/** A symbolic state, and the condition under which it is one. */
+/** A symbolic state, and the condition under which its values are valid. */
 export interface States {
   readonly state: StateSym;
   readonly when: Term;

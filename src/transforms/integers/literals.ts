@@ -31,7 +31,7 @@ export interface Column {
   readonly values: readonly bigint[];
 }
 
-/** Sums of two terms are compared only among so many. */
+/** Sums of two terms are compared only if there are at most this many columns. */
 const maxSummands = 6;
 const maxColumns = 16;
 

@@ -22,7 +22,7 @@ interface Premise extends Pick<Literal, "uses" | "rows"> {
 
 /** Larger coefficients are an accident of too few states, unless the spec has them. */
 const maxCoefficient = 100n;
-/** Products are formed only among so many terms. */
+/** Products are formed only if there are at most this many columns. */
 const maxFactors = 6;
 const maxGuards = 40;
 

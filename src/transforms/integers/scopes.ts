@@ -54,7 +54,7 @@ export interface Binder {
   readonly uses: number;
 }
 
-/** Instances of one binder in one state, and terms of a sum. */
+/** The limit on the instances of one binder in one state, and on the terms of a sum. */
 const maxInstances = 8;
 const maxScopes = 24;
 /** Instances multiply with each binder, and a function from a set to its own subsets offers one binder after another. */

@@ -13,7 +13,7 @@ import type { StateType, Variant } from "../../frontend/types/state-type.ts";
 import { spend, ticks } from "../../runtime/index.ts";
 import { isFieldName } from "../text/value-text.ts";
 
-/** A sequence that has been longer is taken to be unbounded. */
+/** A sequence that was seen with more elements than this is treated as unbounded. */
 const maxBoundedLength = 5;
 
 type Mapping = Parameters<typeof domainList>[0];

@@ -4,7 +4,7 @@ import { freeLocals } from "../../core/ir/free-locals.ts";
 import type { Binding, Expr, Program } from "../../core/ir/ir.ts";
 import { levelOf } from "../../frontend/lower/levels.ts";
 
-/** A formula for all values of some variables, which are free in it. */
+/** A universally quantified formula, split into its bindings and its body. */
 export interface Quantified {
   /** Their sets are constant and non-empty, and do not depend on each other. */
   readonly bindings: readonly Binding[];

@@ -1,31 +1,36 @@
 import type { Conditions, Strong } from "../../eval/temporal/conditions.ts";
 import type { Formula } from "../../eval/temporal/formula.ts";
 
-/** How a behaviour may go that violates a property; all of it holds. */
+/** The negation of a property, split by when each formula has to hold. A violating behaviour satisfies all parts. */
 export interface Course {
-  /** Of the first state. */
+  /** Formulas that hold in the first state. */
   readonly first: readonly Formula[];
-  /** From the first state on. */
+  /** Formulas that hold in every state: `[]F`. */
   readonly throughout: readonly Formula[];
-  /** What begins at some state; null: nothing of the kind is asked for. */
+  /** The state at which the violation begins, or null if the property requires no such state. */
   readonly moment: Moment | null;
-  /** From some state on. */
+  /** Formulas that hold from some state on: `<>[]F`. */
   readonly persistent: readonly Formula[];
-  /** Again and again. */
+  /** Formulas that hold infinitely often: `[]<>F`. */
   readonly recurring: readonly Formula[];
   readonly strong: readonly Strong[];
-  /** False: there are more such behaviours than those that violate the property. */
+  /** False if some behaviours that satisfy all parts do not violate the property. */
   readonly isExact: boolean;
 }
 
-/** There is a state where `start` holds, and `since` from there on; `before` holds there, or in a state before. */
+/**
+ * Describes `<>(before /\ <>(start /\ []since))`: `start` holds in some state, `since` from there on, and `before`
+ * there or earlier.
+ */
 export interface Moment {
   readonly before: readonly Formula[];
   readonly start: readonly Formula[];
   readonly since: readonly Formula[];
 }
 
-/** The course that such conditions describe. What has no place in it is left out, so that it covers more behaviours. */
+/**
+ * Sorts the conditions into a `Course`. Those that fit no part are dropped, so the result may cover more behaviours.
+ */
 export function courseOf({ recurring, persistent, strong, rest }: Conditions): Course {
   const first: Formula[] = [];
   const throughout: Formula[] = [];

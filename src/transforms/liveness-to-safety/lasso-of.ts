@@ -6,8 +6,10 @@ import { equalValues } from "../../core/value/compare.ts";
 import { actionOfStep } from "../../eval/problem/action-of-step.ts";
 import type { Monitor } from "./monitor.ts";
 
-/** The infinite behaviour of the spec behind a trace of the spec with its monitor that ends in the marked state. Steps
- *  that change nothing are left out, and the others have the actions of the spec. */
+/**
+ * Converts a trace of the monitored spec that returns to the saved state into a lasso of the original spec. Stuttering
+ * steps are dropped, and the other steps are labelled with the actions of the spec.
+ */
 export function lassoOf(
   { states }: Trace,
   { parts: { marked } }: Monitor,

@@ -13,13 +13,18 @@ import {
 } from "../../core/ir/build.ts";
 import type { Binding, Expr } from "../../core/ir/ir.ts";
 
-/** A variable of the monitor that says, for all values of `keys`, whether `event` has occurred since the mark. */
+/**
+ * A monitor variable that records whether `event` has occurred since the state was saved, for each value of the keys.
+ */
 export interface Flag {
   readonly variable: Expr;
   readonly event: Expr;
 }
 
-/** What a fair cycle contains for all values of `keys`: `met`, or with `enabled`, `met` if that occurs. */
+/**
+ * A requirement on a fair cycle, for all values of `keys`: `met` occurs in it. With `enabled`, that is required only if
+ * `enabled` occurs in it (strong fairness).
+ */
 export interface Condition {
   readonly keys: readonly Binding[];
   readonly met: Flag;
@@ -32,15 +37,15 @@ export interface MonitorParts {
   readonly state: readonly { readonly name: string; readonly value: Expr }[];
   /** Variables for the constant values that violate the property. */
   readonly chosen: readonly { readonly variable: Expr; readonly set: Expr }[];
-  /** Whether a state is saved, and that state. */
+  /** `marked` is true once a state is saved, and `mark` holds that state. */
   readonly marked: VariableUse;
   readonly mark: VariableUse;
   /** Whether the violation can start in the initial state; null: it always can. */
   readonly relevant: Flag | null;
   readonly throughout: readonly Expr[];
-  /** Whether the moment has come at which the violation starts; null: it has none. */
+  /** Records whether the violation has begun (see `Moment`); null if it has no such starting state. */
   readonly begun: { readonly variable: Expr; readonly start: readonly Expr[]; readonly since: readonly Expr[] } | null;
-  /** Whether the event before that moment has occurred; null: there is none. */
+  /** Records whether `Moment.before` has held; null if there is no such formula. */
   readonly ready: Flag | null;
   readonly persistent: readonly Expr[];
   readonly conditions: readonly Condition[];
@@ -76,7 +81,10 @@ export function monitorInit(parts: MonitorParts, init: Expr): Expr {
   );
 }
 
-/** A step of the spec or a stuttering step, in which the monitor either waits or has saved a state. */
+/**
+ * Returns the monitored Next: a step of the spec or a stuttering step, in which the monitor either waits, or has saved
+ * a state and updates its flags.
+ */
 export function monitorNext(parts: MonitorParts, next: Expr): Expr {
   const { chosen, relevant, begun, ready, marked, mark } = parts;
   const flags = flagsOf(parts);
@@ -108,7 +116,7 @@ function beginning({ begun, ready }: MonitorParts): Expr {
   return and(...needed, ...begun.since, becomes(begun.variable, literal(true)));
 }
 
-/** The invariant that no behaviour returns to the saved state with all conditions met. */
+/** Returns the invariant that no behaviour returns to the saved state with all conditions met. */
 export function noReturn(parts: MonitorParts): Expr {
   const satisfied = parts.conditions.map(({ keys, met, enabled }) =>
     bind("forall", keys, enabled === null ? at(keys, met) : call("=>", at(keys, enabled), at(keys, met))),

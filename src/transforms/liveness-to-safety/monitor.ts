@@ -21,9 +21,11 @@ import {
 } from "./monitor-formulas.ts";
 import { ProgramExtension } from "./program-extension.ts";
 
-/** The spec with further variables that save one state, and record what has happened since. A fair behaviour violates the
- *  property if a step returns to that state, and all that fairness and the violation require has happened on the way
- *  (Biere, Artho, Schuppan, FMICS'02). `lassoOf` turns a counterexample into one of the spec. */
+/**
+ * The liveness-to-safety reduction (Biere, Artho, Schuppan, FMICS'02): the spec with extra variables that save one
+ * state and record what has happened since. A fair behaviour violates the property if it returns to that state, and
+ * everything that fairness and the violation require has happened on the way. `lassoOf` converts a counterexample back.
+ */
 export interface Monitor {
   /** Its program extends that of the spec, and defines its Init, Next and invariants. If these hold, so does the property. */
   readonly problem: Problem;
@@ -32,7 +34,7 @@ export interface Monitor {
   readonly isExact: boolean;
 }
 
-/** A property without a monitor. The message is the reason, as the end of a sentence. */
+/** Thrown if no monitor can be built for a property. The message gives the reason, worded as the end of a sentence. */
 export class NoMonitor extends Error {}
 
 /** Returns the monitors for one property; all of them have to be proved. Their names are not `taken`. Throws NoMonitor,
@@ -140,7 +142,10 @@ class MonitorBuilder {
     return { ...own, state, chosen, persistent: this.#persistent, conditions: this.#conditions };
   }
 
-  /** Omits the parts of the conjunct that do not speak of the cycle alone. */
+  /**
+   * Adds the conditions of a fairness conjunct. Parts that constrain more than the cycle are omitted, which makes the
+   * monitor inexact.
+   */
   #addFairness({ bindings, expr }: Quantified): void {
     const found = this.#translator.translate(expr, true);
     const conditions = conditionsOf(found.kind === "and" ? found.items : [found], this.#translator.table);

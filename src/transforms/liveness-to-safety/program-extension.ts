@@ -68,7 +68,7 @@ export class ProgramExtension {
     return this.#name(wish, this.#withOwnLocals(parts));
   }
 
-  /** The same without a name in the namespace. */
+  /** Like `copy`, but the operator is not added to the namespace. */
   hiddenCopy(name: string, parts: Operator): Definition {
     return this.#add(name, this.#withOwnLocals(parts));
   }

@@ -1,12 +1,15 @@
 import { type FreeSet, freeSets } from "../../eval/first-order/free-sets.ts";
 import type { Program } from "../../core/ir/ir.ts";
 
-/** Constants of more elements than this are first proved with fewer. */
+/** A constant set with more elements than this is first proved with a smaller one. */
 const large = 4;
 
 const isLarge = ({ elements }: FreeSet): boolean => elements.length > large;
 
-/** The sets that are worth a proof with fewer elements: constants of the configuration, and lists of strings in the spec. */
+/**
+ * Returns the large sets that are worth shrinking for a proof: constants of the configuration, and sets of strings in
+ * the spec.
+ */
 export const largeConstants = (program: Program): readonly FreeSet[] =>
   freeSets(program).filter(
     (set) =>

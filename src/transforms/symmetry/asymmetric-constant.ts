@@ -38,27 +38,27 @@ export function asymmetricConstant(
       throw error;
     }
   };
-  const look = (e: Argument, name: string): Asymmetry | null => {
+  const findIn = (e: Argument, name: string): Asymmetry | null => {
     if (e.kind === "literal") return isFixed(e.value) ? null : new Asymmetry(name, e.span);
-    let found = e.kind === "apply" ? lookAtDefinition(e.definition) : null;
+    let found = e.kind === "apply" ? findInDefinition(e.definition) : null;
     if (e.kind === "builtin" && !allowsSymmetry(e))
       found = new Asymmetry(e.operator === "OutsideValue" ? name : e.operator, e.span);
     if (found !== null && found.span.file.startsWith("<")) found = new Asymmetry(found.construct, e.span); // report the call of a library operator
-    for (const part of children(e)) found ??= look(part, name);
+    for (const part of children(e)) found ??= findIn(part, name);
     return found === null || (e.kind !== "lambda" && isFixedAsWhole(e)) ? null : found;
   };
-  const lookAtDefinition = (id: DefId): Asymmetry | null => {
+  const findInDefinition = (id: DefId): Asymmetry | null => {
     const before = known.get(id);
     if (before !== undefined) return before;
     if (open.has(id)) return null; // a recursion adds nothing
     open.add(id);
-    const found = look(definitions[id].body, `'${definitions[id].name}'`);
+    const found = findIn(definitions[id].body, `'${definitions[id].name}'`);
     open.delete(id);
     if (!definitions[id].recursive) known.set(id, found);
     return found;
   };
   for (const e of rootsOf(problem)) {
-    const found = look(e, "the spec");
+    const found = findIn(e, "the spec");
     if (found !== null) return found;
   }
   return null;
@@ -66,7 +66,10 @@ export function asymmetricConstant(
 
 const usesRegisters = reaches((e) => e.kind === "builtin" && equivariance[e.operator] === "register");
 
-/** All expressions on which the verdict of a search depends. A new field of `Problem` does not compile without a row. */
+/**
+ * Returns all expressions on which the verdict of a search depends. The type forces an entry for each field of
+ * `Problem`.
+ */
 function rootsOf(problem: Problem): readonly Expr[] {
   const { program } = problem;
   const roots: { readonly [Field in keyof Problem]-?: readonly (Expr | null)[] } = {

@@ -10,15 +10,17 @@ import { type Permutation, permute } from "./symmetry.ts";
 import { interchangeable } from "./symmetry-of.ts";
 import { NotCheckable, Translator } from "../../eval/temporal/translate.ts";
 
-/** The groups of model values whose symmetry the bounded search may break. Precondition: the problem is invariant under
- *  all permutations of each group. This checks the static part; the search must also refute every `Doubt` before it
- *  reports a depth as free of errors. A declared SYMMETRY is neither needed nor trusted. */
+/**
+ * Returns the groups of model values for which the bounded search may use symmetry breaking. That is sound only if the
+ * problem is invariant under all permutations of each group. This function checks the static part; the search must also
+ * refute every `Doubt` before it reports a depth as free of errors. A declared SYMMETRY is neither needed nor trusted.
+ */
 export function exchangesOf(problem: Problem): readonly Exchange[] {
   const evaluator = createEvaluator(problem.program);
   const areAlike = (a: ModelValue, b: ModelValue): boolean =>
     asymmetricConstant(problem, evaluator, [swap(a, b)]) === null;
   return interchangeable(problem.program)
-    .filter((values) => values.length <= mostValues)
+    .filter((values) => values.length <= maxValues)
     .flatMap((values) => classesOf(values, areAlike))
     .flatMap((values) => {
       const [first, ...others] = values;
@@ -51,8 +53,8 @@ function expandsSymmetrically({ program, liveness, fairness }: Problem, group: I
   }
 }
 
-/** Of larger sets, not all pairs are compared. */
-const mostValues = 20;
+/** Larger sets are skipped, because comparing all pairs of their values costs too much. */
+const maxValues = 20;
 
 const swap = (a: ModelValue, b: ModelValue): Permutation =>
   new Map([
@@ -60,7 +62,7 @@ const swap = (a: ModelValue, b: ModelValue): Permutation =>
     [b, a],
   ]);
 
-/** The classes of an equivalence. */
+/** Partitions the values into the classes of the equivalence relation `areAlike`. */
 function classesOf<T>(values: readonly T[], areAlike: (a: T, b: T) => boolean): readonly (readonly T[])[] {
   const classes: T[][] = [];
   for (const value of values) {

@@ -1,14 +1,14 @@
 import type { ModelValue } from "../../core/value/value.ts";
 import { spend, ticks } from "../../runtime/index.ts";
 
-/** A permutation of model values: where each goes; others stay. */
+/** A permutation of model values, as a map from each value to its image. Values that are not keys are fixed. */
 export type Permutation = ReadonlyMap<ModelValue, ModelValue>;
 
 /** A group of permutations. A value that all generators leave unchanged is unchanged by all elements. */
 export interface PermutationGroup {
-  /** Without the identity. */
+  /** All elements except the identity. */
   readonly elements: readonly Permutation[];
-  /** At most log2 of the group's size. */
+  /** Their number is at most log2 of the group's size. */
   readonly generators: readonly Permutation[];
 }
 

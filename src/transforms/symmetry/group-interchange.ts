@@ -5,14 +5,15 @@ import { modelValue } from "../../core/value/construct.ts";
 import { spend, ticks } from "../../runtime/index.ts";
 import { type Permutation, permute } from "./symmetry.ts";
 
-/** What the evaluator has to look out for when states are taken for the same that these permutations make of each
- *  other; undefined: nothing. */
+/**
+ * Returns the `Interchange` with which the evaluator detects order-dependent operations when states are identified up
+ * to these permutations. Undefined for an empty group.
+ */
 export function interchangeOf(group: readonly Permutation[]): Interchange | undefined {
   return group.length === 0 ? undefined : new GroupInterchange(group);
 }
 
-/** The exchanges of a group of permutations, as the evaluator wants to know them. What was computed for a value is kept
- *  with it. */
+/** Implements `Interchange` for an explicit list of permutations. Results are cached per value. */
 class GroupInterchange implements Interchange {
   readonly #group: readonly Permutation[];
   readonly #moved = new Set<ModelValue>();
@@ -32,14 +33,16 @@ class GroupInterchange implements Interchange {
     if (typeof value !== "object") return false;
     const known = this.#moves.get(value);
     if (known !== undefined) return known;
-    const found = this.#looksMoved(value);
+    const found = this.#containsMoved(value);
     this.#moves.set(value, found);
     return found;
   }
 
-  /** Whether it holds a value that moves; the whole may stay the same all the same, as a set of all of them does, but
-   *  the order of its parts does not. */
-  #looksMoved(value: Exclude<Value, boolean | number | bigint | string>): boolean {
+  /**
+   * Whether the value contains a model value that some permutation moves. The value as a whole may still be fixed, like
+   * the set of all such model values, but the order of its parts is not.
+   */
+  #containsMoved(value: Exclude<Value, boolean | number | bigint | string>): boolean {
     const some = (list: readonly Value[]): boolean => list.some((part) => this.moves(part));
     switch (value.kind) {
       case "model":

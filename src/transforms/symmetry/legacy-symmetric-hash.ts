@@ -5,11 +5,14 @@ import { Hashed } from "../../core/value/nodes.ts";
 import type { Value } from "../../core/value/value.ts";
 import type { Permutation } from "./symmetry.ts";
 
-/** The number of a `LegacySymmetricHash`, then two words for each of its permutations. Typed arrays are slow to allocate. */
+/**
+ * The id of a `LegacySymmetricHash`, then two hash words per permutation. A plain array, since typed arrays are slow to
+ * allocate.
+ */
 type Lanes = readonly number[];
 
-/** Most primitive values whose hashes are kept. */
-const mostPrimitives = 1 << 16;
+/** The maximum number of primitive values whose hashes are cached. */
+const maxPrimitives = 1 << 16;
 
 /** The fingerprints under symmetry in checkpoints of format 1, with the weakness of `legacy-hash.ts`. Must never
  *  change. */
@@ -21,12 +24,12 @@ export class LegacySymmetricHash {
   readonly #primitives = new Map<Value, Lanes>();
   readonly #fields = new WeakMap<readonly string[], Lanes>();
 
-  /** `group` has the identity, too: the empty map. */
+  /** `group` includes the identity, as an empty map. */
   constructor(group: readonly Permutation[]) {
     this.#group = group;
   }
 
-  /** Writes the smallest of the fingerprints that the values have when they are permuted to `into`. */
+  /** Writes to `into` the smallest fingerprint of the values over all permutations. */
   fingerprint(values: readonly Value[], into: Int32Array): void {
     const lanes = this.#same(values.length, 0x71374491);
     for (const value of values) mix(lanes, this.#lanes(value));
@@ -52,7 +55,7 @@ export class LegacySymmetricHash {
     const known = this.#primitives.get(value);
     if (known !== undefined) return known;
     const made = this.#same(legacyHash(value), legacySecondLane());
-    if (this.#primitives.size < mostPrimitives) this.#primitives.set(value, made);
+    if (this.#primitives.size < maxPrimitives) this.#primitives.set(value, made);
     return made;
   }
 
@@ -104,7 +107,7 @@ export class LegacySymmetricHash {
   }
 }
 
-/** Takes `next` into `lanes`; the order matters. */
+/** Combines `next` into `lanes`, in a way that depends on the order of the calls. */
 function mix(lanes: number[], next: Lanes): number[] {
   for (let i = 1; i < lanes.length; i += 2) {
     lanes[i] = mixFirstLane(lanes[i], next[i]);
@@ -113,7 +116,7 @@ function mix(lanes: number[], next: Lanes): number[] {
   return lanes;
 }
 
-/** Takes `next` into `lanes`; the order does not matter. */
+/** Combines `next` into `lanes`, in a way that does not depend on the order of the calls. */
 function add(lanes: number[], next: Lanes): void {
   for (let i = 1; i < lanes.length; i += 2) {
     lanes[i] = (lanes[i] + mixFirstLane(0x3c6ef372, next[i])) | 0;
