@@ -21,6 +21,7 @@ import type { Trace } from "../core/trace/index.ts";
 import type { Value } from "../core/value/value.ts";
 import type { Obligation } from "../eval/verdict/obligation.ts";
 import type { Result } from "../eval/verdict/result.ts";
+import type { LemmaTest } from "./lemma-test.ts";
 import type { MutationReport } from "./mutation.ts";
 
 export type ExportFormat = "aiger" | "smtlib";
@@ -212,6 +213,8 @@ export interface Induction {
   readonly missing: readonly string[];
   /** The names of the assumptions that could not be decided. The induction does not use them. */
   readonly uncheckedAssumptions?: readonly string[];
+  /** Whether the conjuncts with a failed obligation are false or only weak. Absent in a partial result. */
+  readonly lemmaTests?: readonly LemmaTest[];
   readonly suggestions?: Suggestions | undefined;
 }
 
@@ -231,6 +234,8 @@ export interface Suggestions {
 export interface Replayed extends Common {
   readonly kind: "replayed";
   readonly replay: TraceReplay;
+  /** Of a counterexample to induction: the problem that it was replayed against, whose Init is the candidate. */
+  readonly problem?: Problem;
   readonly trace: Trace;
 }
 

@@ -1,11 +1,26 @@
 import { absurd } from "../base/invariant.ts";
 import { type Restriction, restrictionText } from "../eval/verdict/restriction.ts";
 import type { Verdict } from "../eval/verdict/verdict.ts";
-import type { Trace } from "../core/trace/trace.ts";
+import { asOperand } from "../eval/problem/as-operand.ts";
+import type { Hypothesis, Trace } from "../core/trace/trace.ts";
 
 /** The sentence that says what was found, and how far it reaches. `brief`: the diagnostic stands below, so its message
- *  is left out. */
-export function headline(verdict: Verdict, { brief = false }: { readonly brief?: boolean } = {}): string {
+ *  is left out. `isTitled`: a title above says that it is a counterexample to induction. */
+export function headline(
+  verdict: Verdict,
+  { brief = false, isTitled = false }: { readonly brief?: boolean; readonly isTitled?: boolean } = {},
+): string {
+  const hypothesis = "trace" in verdict && !isTitled ? verdict.trace.hypothesis : undefined;
+  if (hypothesis === undefined) return finding(verdict, brief);
+  return `Counterexample to induction: ${finding(verdict, brief).replace(/\.?$/, ".")} ${assumedSentence(hypothesis)}`;
+}
+
+/** What is known of the first state of a counterexample to induction. */
+export function assumedSentence({ candidate }: Hypothesis): string {
+  return `The first state satisfies ${candidate.map(asOperand).join(" /\\ ")}; it need not be reachable.`;
+}
+
+function finding(verdict: Verdict, brief: boolean): string {
   switch (verdict.kind) {
     case "holds":
       if (verdict.isProved === true) return proof(verdict);
@@ -92,7 +107,8 @@ export function steps(count: number): string {
 
 /** How a trace is left behind: `after 7 steps`, `in the initial state`. */
 function reached(trace: Trace): string {
-  return trace.states.length <= 1 ? "in the initial state" : `after ${steps(trace.states.length - 1)}`;
+  const first = trace.hypothesis === undefined ? "in the initial state" : "in the first state";
+  return trace.states.length <= 1 ? first : `after ${steps(trace.states.length - 1)}`;
 }
 
 function assumption(verdict: Extract<Verdict, { kind: "assumption" }>, brief: boolean): string {
@@ -114,6 +130,7 @@ function assumption(verdict: Extract<Verdict, { kind: "assumption" }>, brief: bo
 function violation(verdict: Extract<Verdict, { kind: "violated" }>): string {
   switch (verdict.of) {
     case "invariant":
+      if (verdict.trace.hypothesis !== undefined) return `${verdict.property} is false ${reached(verdict.trace)}.`;
       return `Invariant ${verdict.property} is violated ${reached(verdict.trace)}.`;
     case "action-property":
       return `Property ${verdict.property} is violated by step ${verdict.trace.states.length - 1}.`;

@@ -30,3 +30,4 @@ export type { Profile } from "../analysis/profile/index.ts";
 export { unmet } from "../eval/verdict/obligation.ts";
 export { type Counterexample, isCounterexample, isExitVerdict, type Verdict } from "../eval/verdict/verdict.ts";
 export { isAboutUndefined } from "../eval/verdict/undefined-value.ts";
+export type { LemmaTest } from "./lemma-test.ts";

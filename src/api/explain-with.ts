@@ -2,12 +2,12 @@ import type { Checked, Details, Replayed } from "../answer/index.ts";
 import { verdictOfTrace } from "../analysis/explain/index.ts";
 import { isCounterexample } from "../eval/verdict/verdict.ts";
 import { bareResult, type Result } from "../eval/verdict/result.ts";
-import { type Model, pose } from "../frontend/model/index.ts";
+import type { Model } from "../frontend/model/index.ts";
 import { checked } from "../portfolio/run/checked.ts";
 import { explainVerdict } from "../portfolio/commands/explain-verdict.ts";
 import { begin } from "../portfolio/run/options.ts";
 import { refused } from "../portfolio/run/refused.ts";
-import { readFittingTrace, replayed } from "./replay.ts";
+import { openTrace, replayed } from "./replay.ts";
 import type { CheckOptions } from "./check.ts";
 import type { Options } from "./options.ts";
 
@@ -27,18 +27,15 @@ export async function explainWith(
 /** An explanation refers to the variables, so the trace is shown without an ALIAS. */
 const ofExplain = (answer: Checked): Checked => ({ ...answer, command: "explain", shown: (trace) => trace });
 
-async function explainSaved(model: Model, path: string, options: ExplainOptions): Promise<Checked | Replayed> {
+async function explainSaved(given: Model, path: string, options: ExplainOptions): Promise<Checked | Replayed> {
   const run = begin(options);
-  const posed = pose(model, { generators: true, undefinedValues: options.undefinedValues });
-  const { problem } = posed;
-  if (problem === null) return refused("explain", model, posed.diagnostics, run);
-  const { trace, found } = readFittingTrace(path, model, problem);
-  const diagnostics = [...posed.diagnostics, ...found];
-  if (trace === null) return refused("explain", model, diagnostics, run);
+  const { model, saved, diagnostics } = await openTrace(given, path, options);
+  if (saved === null) return refused("explain", model, diagnostics, run);
+  const { problem, trace } = saved;
   const judged = verdictOfTrace(problem, trace);
-  if (judged.kind === "refused") return replayed("explain", model, judged.replay, trace, diagnostics, run);
+  if (judged.kind === "refused") return replayed("explain", model, judged.replay, saved, diagnostics, run);
   if (judged.kind === "fine")
-    return replayed("explain", model, { kind: "accepted", violations: [] }, trace, diagnostics, run);
+    return replayed("explain", model, { kind: "accepted", violations: [] }, saved, diagnostics, run);
   const { verdict } = judged;
   const report: Result = {
     ...bareResult(verdict),

@@ -40,6 +40,11 @@ import { refused } from "../portfolio/run/refused.ts";
 import { theoremOf } from "../portfolio/proof/theorem-of.ts";
 import { solversFor, workersFor } from "../portfolio/run/workers.ts";
 import type { OptionsOf } from "./options.ts";
+import { firstInitialState } from "../certificate/induction/first-initial-state.ts";
+import type { Value } from "../core/value/index.ts";
+import { falseLemmas } from "../answer/lemma-test.ts";
+import { testFailingLemmas } from "./test-failing-lemmas.ts";
+import { withHypothesis } from "./with-hypothesis.ts";
 
 export interface InductOptions
   extends OptionsOf<
@@ -81,7 +86,7 @@ interface Task {
  *  Safety. `details.induction` has the obligations; a counterexample to induction has two states. */
 export async function induct(given: Model, options: InductOptions): Promise<Checked> {
   const run = begin(options);
-  const { model, task, diagnostics: found } = posed(given, options);
+  const { model, task, diagnostics: found } = posedInduction(given, options);
   if (task === null) return refused("induct", model, found, run);
   const { problem, constantInit, candidate, safety } = task;
   const { wrong, unchecked } = await decideAssumptions(problem, run.budget);
@@ -93,14 +98,19 @@ export async function induct(given: Model, options: InductOptions): Promise<Chec
     const report = { ...bareResult(wrong), ...base, solver: "none" };
     return checked("induct", model, problem, report, diagnostics, run);
   }
-  const decided = options.decided ?? (await decide(task, options, run, drafts(model, problem, stated, options, run)));
+  const onDecided = drafts(model, problem, stated, options, run);
+  const decided = options.decided ?? (await decide(task, options, run, onDecided));
   if ("code" in decided) return refused("induct", model, [...diagnostics, decided], run);
-  const { obligations, empty, stats, solver } = decided;
+  const { empty, stats, solver } = decided;
+  const obligations = withHypothesis(decided.obligations, stated);
   const isWhole = options.share === undefined;
   const isOpen = isWhole && obligations.some((o) => o.answer === "unknown");
   const missing = isOpen ? await missingTypes(model, task, run) : [];
-  const suggestions = isWhole ? await suggestLemmas(model, problem, candidate, obligations, run.budget) : undefined;
-  const induction: Induction = { ...stated, obligations, empty, missing, suggestions };
+  const isFailed = isWhole && obligations.some((o) => o.answer === "fails");
+  const lemmaTests = isFailed ? await testFailingLemmas(model, problem, obligations, run) : undefined;
+  const weak = obligations.filter((o) => !falseLemmas(lemmaTests).some(({ lemma }) => lemma.name === o.conjunct.name));
+  const suggestions = isWhole ? await suggestLemmas(model, problem, candidate, weak, run.budget) : undefined;
+  const induction: Induction = { ...stated, obligations, empty, missing, lemmaTests, suggestions };
   const verdict = verdictOf(induction, problem);
   const isProved = verdict.kind === "proved";
   const isGeneral = isProved && constantInit === null && length === 1 && task.isEquivalent && unchecked.length === 0;
@@ -126,15 +136,19 @@ export async function induct(given: Model, options: InductOptions): Promise<Chec
 
 /** What is wrong with the question, or worth knowing, before anything is decided. */
 export function findingsOfInduction(model: Model, options: InductOptions): readonly Diagnostic[] {
-  return posed(model, options).diagnostics;
+  return posedInduction(model, options).diagnostics;
 }
 
 /** Returns the problem, the candidate and the safety properties of an induction; null if it has errors. */
 export function taskOfInduction(model: Model, options: InductOptions): Task | null {
-  return posed(model, options).task;
+  return posedInduction(model, options).task;
 }
 
-function posed(given: Model, options: InductOptions): { readonly model: Model } & ReturnType<typeof taskOf> {
+/** Returns the task, and the model with the expressions of the options. */
+export function posedInduction(
+  given: Model,
+  options: InductOptions,
+): { readonly model: Model } & ReturnType<typeof taskOf> {
   const { candidate, safety, view } = options;
   const model = including(given, [
     givenFor("--inv", candidate),
@@ -160,7 +174,7 @@ function drafts(
   const conjunct = { ...stated.candidate, name: "..." };
   const rest: Obligation = { kind: "safety", conjunct, action: null, steps: 0, ...undecided, reason: unfinished };
   return (known) => {
-    const obligations = [...known, rest];
+    const obligations = [...withHypothesis(known, stated), rest];
     const induction: Induction = { ...stated, obligations, empty: [], missing: [] };
     const report = { ...bareResult(verdictOf(induction, problem)), engine: "induction", solver };
     onDraft(checked("induct", model, problem, report, [], run, { induction }), run.budget.millisecondsLeft());
@@ -175,6 +189,7 @@ async function decide(
   onDecided: OnDecided | undefined,
 ): Promise<Decided | Diagnostic> {
   const { length = 1, maxErrors = 1, solver = "auto", encoding = "auto", share } = options;
+  let initial: readonly Value[] | undefined;
   const revised = (obligations: readonly Obligation[]): readonly Obligation[] =>
     obligations.map((o) => withoutWellTyped(o, problem.program, annotations));
   try {
@@ -196,6 +211,7 @@ async function decide(
           length,
           maxErrors,
           view,
+          preferredState: () => (initial ??= firstInitialState(problem)),
           solver,
           encoding,
           workers: solversFor(options.workers),

@@ -20,29 +20,54 @@ export interface ReplayOptions extends OptionsOf<"trace" | "undefinedValues"> {
 
 /** Checks that a trace is a behaviour of the spec. Otherwise the answer has the first rejected step and its failing
  *  conjunct. */
-export async function replay(model: Model, options: ReplayOptions): Promise<Replayed | Checked> {
+export async function replay(given: Model, options: ReplayOptions): Promise<Replayed | Checked> {
   const run = begin(options);
-  const { problem, diagnostics } = pose(model, { generators: true, undefinedValues: options.undefinedValues });
-  if (problem === null) return refused("replay", model, diagnostics, run);
-  const { trace, found } = readFittingTrace(options.trace, model, problem);
-  if (trace === null) return refused("replay", model, [...diagnostics, ...found], run);
-  return replayed("replay", model, replayTrace(problem, trace), trace, [...diagnostics, ...found], run);
+  const { model, saved, diagnostics } = await openTrace(given, options.trace, options);
+  if (saved === null) return refused("replay", model, diagnostics, run);
+  return replayed("replay", model, replayTrace(saved.problem, saved.trace), saved, diagnostics, run);
+}
+
+/** A saved trace with the problem that it is replayed against. */
+interface Saved {
+  readonly problem: Problem;
+  readonly trace: Trace;
+}
+
+/** Reads a trace file; `saved` is null after an error. A counterexample to induction starts in its candidate, unless the
+ *  request names another Init. */
+export async function openTrace(
+  model: Model,
+  path: string,
+  { undefinedValues }: OptionsOf<"undefinedValues">,
+): Promise<{ readonly model: Model; readonly saved: Saved | null; readonly diagnostics: readonly Diagnostic[] }> {
+  const { problem, diagnostics } = pose(model, { generators: true, undefinedValues });
+  if (problem === null) return { model, saved: null, diagnostics };
+  const { trace, found } = readFittingTrace(path, model, problem);
+  if (trace?.hypothesis === undefined || model.request.init !== undefined) {
+    const saved = trace && { problem, trace: { ...trace, hypothesis: undefined } };
+    return { model, saved, diagnostics: [...diagnostics, ...found] };
+  }
+  const { problemOfTrace } = await import("./problem-of-trace.ts");
+  const induction = problemOfTrace(model, trace, trace.hypothesis);
+  const saved = induction.problem && { problem: induction.problem, trace };
+  return { model: induction.model, saved, diagnostics: [...induction.diagnostics, ...found] };
 }
 
 export function replayed(
   command: CommandName,
   model: Model,
   replay: TraceReplay,
-  trace: Trace,
+  { problem, trace }: Saved,
   warnings: readonly Diagnostic[],
   run: Run,
 ): Replayed {
-  return { kind: "replayed", command, model, replay, trace, warnings, stats: run.measured({}) };
+  const stats = run.measured({});
+  return { kind: "replayed", command, model, replay, trace, ...(trace.hypothesis && { problem }), warnings, stats };
 }
 
 /** The trace of a file in terms of the problem's variables, with what is to be said about it; null where it does not
  *  fit. E707 to E709, W710. */
-export function readFittingTrace(
+function readFittingTrace(
   path: string,
   model: Model,
   problem: Problem,

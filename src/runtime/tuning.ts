@@ -349,6 +349,26 @@ export const tuning = {
     margin: 2,
   },
 
+  /** Minimizing the counterexamples of `induct`, and testing the failing lemmas on reachable states. */
+  counterexamplesToInduction: {
+    /** The search for an initial state, whose values a counterexample prefers. */
+    initialState: 0.2,
+    /** One query for a smaller counterexample gets the work of the query that found it, and at least this. */
+    minQuery: 0.3,
+    /** All queries for one counterexample together get the work of this many. */
+    queries: 6,
+    test: {
+      /** The searches get half the work of the induction, within these limits: a person waits for each round. */
+      minWork: 0.6,
+      maxWork: 6,
+      /** The bounded search waits this long: the concrete ones finish most small models before it has a formula. */
+      headStart: 0.2,
+      length: 10,
+      /** A lemma that survives a few steps is usually refuted by a long walk, or not at all. */
+      weights: { walks: 1, explore: 0.5, bounded: 0.5, proof: 0 },
+    },
+  },
+
   solvers: {
     /** Starting another solver of a pool costs this much, so the first one works alone for that long. */
     poolStart: 0.3,

@@ -3,6 +3,7 @@
 // (NOTE(flow)) and the choices that force it, from a core of the unrolled spec (NOTE(choices));
 // docs/internals/analyses.md. Start reading at `explain-counterexample.ts`, then `because.ts`, `flow.ts`, `choices.ts`.
 export { type Explained, explainCounterexample, explainSoon, type GuardFlow } from "./explain-counterexample.ts";
+export { type BriefExplanation, explainBriefly } from "./explain-briefly.ts";
 export { type Why, whyLasso } from "./why.ts";
 export { nameSteps } from "./name-steps.ts";
 export type { EnablingStep } from "./follow-guards.ts";

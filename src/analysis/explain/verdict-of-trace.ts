@@ -40,7 +40,9 @@ export function verdictOfTrace(problem: Problem, trace: Trace): TraceVerdict {
     .filter((v) => v.of !== "liveness")
     .reduce<Violation | null>((a, b) => (a === null || b.state < a.state ? b : a), null);
   if (first !== null) {
-    const upTo: Trace = { variables: named.variables, states: unrolled(named).states.slice(0, first.state + 1) };
+    const { variables, hypothesis } = named;
+    const states = unrolled(named).states.slice(0, first.state + 1);
+    const upTo: Trace = { variables, states, ...(hypothesis && { hypothesis }) };
     const { of, property, check, diagnostic } = first;
     if (diagnostic === null)
       return { kind: "error", verdict: { kind: "violated", of, property, conjunct: null, trace: upTo } };

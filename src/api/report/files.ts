@@ -7,6 +7,7 @@ import { inLanguageOf } from "../../core/trace/quint-notation.ts";
 import { type Model, textInScope, writtenExpressions } from "../../frontend/model/index.ts";
 import { printTrace, toItf } from "../../core/trace/index.ts";
 import type { Answer, Checked, Compared, Covered, Details, Induction, Written } from "../../answer/answer.ts";
+import { falseLemmas } from "../../answer/lemma-test.ts";
 import { makesFormulas } from "./profile-json.ts";
 import { pageFiles } from "./page-files.ts";
 import { recordOf } from "./record.ts";
@@ -133,8 +134,10 @@ function filesOfModules({ modules, host }: Model): readonly string[] {
   return files.map((file) => host.fullPath?.(file) ?? file);
 }
 
-/** Counterexamples to induction begin in a state of the candidate, which then stands for Init. */
-function inductionFiles(answer: Checked, { parts, obligations }: Induction, times: Times): readonly OutFile[] {
+/** Counterexamples to induction begin in a state of the candidate, which then stands for Init. The behaviours that
+ *  refute lemmas are ordinary traces. */
+function inductionFiles(answer: Checked, induction: Induction, times: Times): readonly OutFile[] {
+  const { parts, safety, obligations, lemmaTests } = induction;
   const { name } = answer.model;
   const context = contextOf(answer, answer.problem?.init ?? null, times);
   const invariants = parts.map(context.nameOf);
@@ -144,13 +147,16 @@ function inductionFiles(answer: Checked, { parts, obligations }: Induction, time
       init: o.kind === "initiation" ? context.init : invariants.join(" /\\ "),
     })),
   );
-  return found.flatMap(({ verdict, init }, i) =>
+  const inductive = found.flatMap(({ verdict, init }, i) =>
     traceFiles([verdict], answer.shown, { ...context, invariants, init }).map((file) => ({
       ...file,
       name: file.name.replace("_Trace1", `_CTI${i + 1}`),
       text: file.text.replaceAll(`${name}_Trace1`, `${name}_CTI${i + 1}`),
     })),
   );
+  const behaviours = falseLemmas(lemmaTests).map(({ counterexample }) => counterexample);
+  const violated = [...invariants, ...safety.map((one) => context.nameOf(one.name))];
+  return [...inductive, ...traceFiles(behaviours, answer.shown, { ...context, invariants: violated })];
 }
 
 /** Each behaviour as ITF, and as a log that `talus trace` reads. */

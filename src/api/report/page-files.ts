@@ -2,6 +2,7 @@ import { nameSteps, verdictOfTrace } from "../../analysis/explain/index.ts";
 import { isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
 import { pose } from "../../frontend/model/index.ts";
 import type { Answer, Checked } from "../../answer/answer.ts";
+import { falseLemmas } from "../../answer/lemma-test.ts";
 import type { OutFile } from "./files.ts";
 import { fillPage } from "./fill-page.ts";
 import { graphFiles } from "./graph-files.ts";
@@ -14,11 +15,21 @@ import type { Problem } from "../../core/ir/ir.ts";
  *  where one was made. */
 export function pageFiles(answer: Answer): readonly OutFile[] {
   const kind = answer.kind === "checked" && answer.details.induction !== undefined ? "CTI" : "Trace";
-  const traces = pagesOf(answer).flatMap((page, i) => {
-    const text = fillPage(page);
-    return text === null ? [] : [{ name: `${answer.model.name}_${kind}${i + 1}.html`, text }];
-  });
-  return [...traces, ...(answer.kind === "checked" ? graphFiles(answer) : [])];
+  const filesOf = (pages: readonly TracePage[], stem: string): readonly OutFile[] =>
+    pages.flatMap((page, i) => {
+      const text = fillPage(page);
+      return text === null ? [] : [{ name: `${answer.model.name}_${stem}${i + 1}.html`, text }];
+    });
+  const traces = filesOf(pagesOf(answer), kind);
+  if (answer.kind !== "checked") return traces;
+  return [...traces, ...filesOf(pagesOfFalseLemmas(answer), "Trace"), ...graphFiles(answer)];
+}
+
+function pagesOfFalseLemmas({ model, problem, shown, details }: Checked): readonly TracePage[] {
+  if (problem === null) return [];
+  return falseLemmas(details.induction?.lemmaTests).map(({ lemma, counterexample: verdict }) =>
+    pageOfCounterexample(model, problemOfObligation(problem, { conjunct: lemma }, verdict), verdict, shown),
+  );
 }
 
 function pagesOf(answer: Answer): readonly TracePage[] {
@@ -26,11 +37,12 @@ function pagesOf(answer: Answer): readonly TracePage[] {
   if (answer.kind !== "replayed" && answer.kind !== "followed") return [];
   const { model, trace } = answer;
   if (trace.states.length === 0) return [];
-  const { problem } = answer.kind === "replayed" ? pose(model) : { problem: null };
+  const { problem } =
+    answer.kind !== "replayed" ? { problem: null } : trace.hypothesis === undefined ? pose(model) : answer;
   const judged = problem && verdictOfTrace(problem, trace);
-  if (judged?.kind === "error" && problem !== null) return [pageOfCounterexample(model, problem, judged.verdict)];
+  if (judged?.kind === "error" && problem != null) return [pageOfCounterexample(model, problem, judged.verdict)];
   const [finding] = toText(answer, { color: false, width: Infinity, brief: true }).split("\n");
-  return [pageOfTrace(model, nameSteps(problem, trace), finding)];
+  return [pageOfTrace(model, nameSteps(problem ?? null, trace), finding)];
 }
 
 function counterexamplesOf({ model, problem, verdict, others, shown, details }: Checked): readonly TracePage[] {

@@ -4,7 +4,11 @@ import type { Verdict } from "../../eval/verdict/verdict.ts";
 
 /** Returns the problem against which a counterexample to induction is explained. It violates a conjunct of the candidate,
  *  which is not among the checks of the model. */
-export function problemOfObligation(problem: Problem, { conjunct }: Obligation, verdict: Verdict): Problem {
+export function problemOfObligation(
+  problem: Problem,
+  { conjunct }: Pick<Obligation, "conjunct">,
+  verdict: Verdict,
+): Problem {
   if (verdict.kind !== "violated") return problem;
   return { ...problem, checks: [{ ...conjunct, name: verdict.property, role: "required", about: "state" }] };
 }

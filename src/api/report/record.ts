@@ -23,7 +23,7 @@ export function recordOf({ model }: Checked, { explained, choices, from }: Expla
     finding: headline(verdict),
     property,
     path: trace.states.map((s, i) => ({
-      title: titleOf(s.action, i),
+      title: titleOf(trace, i),
       changes:
         i === 0
           ? trace.variables.map((name, v) => `${name} = ${printValue(s.values[v])}`)

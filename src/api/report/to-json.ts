@@ -21,6 +21,7 @@ import type {
   Parsed,
   Replayed,
 } from "../../answer/answer.ts";
+import { counterexamplesJson } from "./counterexamples-json.ts";
 import { cutText, goalText } from "./cover-words.ts";
 import { explanationJson, starvationJson } from "./explain-json.ts";
 import { fairnessSentences } from "./fairness.ts";
@@ -90,6 +91,7 @@ function checkedFields(answer: Checked): Partial<Report> {
     ...searchFields(answer),
     within: ("within" in verdict ? (verdict.within ?? []) : []).map((r) => restrictionText([r])),
     ...(details.induction === undefined ? {} : notInductive(details.induction)),
+    ...(details.induction === undefined ? {} : counterexamplesJson(answer, details.induction)),
   };
 }
 
@@ -299,6 +301,7 @@ function replayedFields(answer: Replayed): Partial<Report> {
     engine: "explicit",
     replayed: accepted ? true : null,
     reason: accepted ? null : replay.reason,
+    ...(trace.hypothesis && { counterexampleToInduction: trace.hypothesis }),
   };
 }
 

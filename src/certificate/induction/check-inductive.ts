@@ -10,6 +10,7 @@ import type { NamedAction } from "../../eval/problem/named-actions.ts";
 import type { Reporter } from "../../eval/verdict/report.ts";
 import { Induction } from "./induction.ts";
 import { infiniteSet, isOpen, type Obligation, type Share, undecided } from "./obligation.ts";
+import type { RefuteOptions } from "./refute.ts";
 import type { Profiler } from "../../core/profile/index.ts";
 
 export interface InductOptions {
@@ -34,6 +35,8 @@ export interface InductOptions {
   /** Go on after an obligation without a first-order proof, so that each gets its own status. Absent: false. */
   readonly triesAll?: boolean;
   readonly view: NamedExpr | null;
+  /** See `RefuteOptions`. */
+  readonly preferredState?: RefuteOptions["preferredState"];
   readonly solver: string;
   /** "auto" is "mixed": bits, and integers of the solver where a range is wide. */
   readonly encoding: string;

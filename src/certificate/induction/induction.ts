@@ -441,7 +441,9 @@ export class Induction {
     const { machine, options, solvers } = this.#cx;
     const witness = await solvers.witness();
     const query = { ...asked, doubts: [...asked.doubts, ...this.#doubts] };
-    const found = await refute(machine, this.#steps, query, options, (terms) => this.#check(terms, witness));
+    const found = await refute(machine, this.#steps, query, options, (terms, limits) =>
+      this.#check(terms, witness, limits),
+    );
     return { ...asked.question, ...found };
   }
 

@@ -2,15 +2,19 @@ import type { Assignment } from "../../../encodings/integer-encoding.ts";
 import { invariant } from "../../base/invariant.ts";
 import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
 import type { Wrong } from "../../core/ir/wrong.ts";
+import type { Value } from "../../core/value/index.ts";
 import { isInfiniteValue } from "../../eval/explicit/evaluation-error.ts";
 import type { Failure } from "../../eval/symbolic/context.ts";
 import { decodeChosen, decodeState, endless, type Machine, type Step } from "../../eval/symbolic/index.ts";
 import { differs } from "../../eval/unrolling/differs.ts";
 import { confirm } from "../../eval/verdict/confirm.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
-import type { Answer } from "../../solver/solver.ts";
+import { tuning, workwatch } from "../../runtime/index.ts";
+import type { Answer, CheckLimits } from "../../solver/solver.ts";
 import { FALSE, not, type Term } from "../../solver/term/term-table.ts";
+import { minimizeModel } from "./minimize-model.ts";
 import { infiniteSet, type Obligation } from "./obligation.ts";
+import { stateCosts } from "./state-costs.ts";
 
 /** A satisfiable query for a counterexample. */
 export interface Refutable {
@@ -22,14 +26,23 @@ export interface Refutable {
   readonly doubts: readonly Failure[];
 }
 
+export interface RefuteOptions {
+  readonly maxErrors: number;
+  readonly view: NamedExpr | null;
+  /** Present: counterexamples are minimized, and prefer these values of the variables, if it returns any. */
+  readonly preferredState?: () => readonly Value[];
+}
+
+type Check = (terms: readonly Term[], limits?: CheckLimits) => Promise<Answer>;
+
 /** Returns up to `maxErrors` replayed counterexamples through `steps`, or the reason why there is none. A limit of an
  *  evaluator, such as a set that it cannot enumerate, never refutes an obligation. */
 export async function refute(
   machine: Machine,
   steps: readonly Step[],
   { bad, claimOf, problem, doubts }: Refutable,
-  { maxErrors, view }: { readonly maxErrors: number; readonly view: NamedExpr | null },
-  check: (terms: readonly Term[]) => Promise<Answer>,
+  { maxErrors, view, preferredState }: RefuteOptions,
+  check: Check,
 ): Promise<Pick<Obligation, "answer" | "counterexamples" | "reason">> {
   const { m, program } = machine;
   const doubt = m.terms.any(doubts.map(({ guard }) => guard));
@@ -37,11 +50,16 @@ export async function refute(
   const counterexamples: Verdict[] = [];
   let reason: string | null = null;
   while (counterexamples.length < maxErrors) {
-    const answer = await check([...bad, ...blocked]);
+    const [query, worked] = [[...bad, ...blocked], workwatch()];
+    const answer = await check(query);
     if (answer.kind === "unknown") reason = answer.detail ?? answer.reason;
     if (answer.kind === "unsat" && counterexamples.length === 0 && doubt !== FALSE) reason = reasonFor(doubts);
     if (answer.kind !== "sat") break;
-    const { model } = answer;
+    const checkMore: Check = (more, limits) => check([...query, ...more], limits);
+    const model =
+      preferredState === undefined
+        ? answer.model
+        : await minimized(machine, steps, answer.model, worked(), preferredState(), checkMore);
     const states = steps.map((s, i) => decodeState(m, s.state, i === 0 ? null : s.labels, model));
     const trace = { variables: program.variables.map((v) => v.name), states };
     const chosen = steps.map((s) => decodeChosen(m, s.chosen, model));
@@ -55,6 +73,25 @@ export async function refute(
   }
   invariant(counterexamples.length > 0 || reason !== null, "two solvers agree that an obligation fails");
   return { answer: counterexamples.length > 0 ? "fails" : "unknown", counterexamples, reason };
+}
+
+/** Minimizes the first state, and then the choices of the steps, on a budget that grows with the work of `model`. */
+function minimized(
+  { m }: Machine,
+  steps: readonly Step[],
+  model: Assignment,
+  modelWork: number,
+  preferred: readonly Value[],
+  check: Check,
+): Promise<Assignment> {
+  const { minQuery, queries } = tuning.counterexamplesToInduction;
+  const [workSeconds, worked] = [Math.max(minQuery, modelWork), workwatch()];
+  const costs = steps.map(({ state }, i) => stateCosts(m, state, i === 0 ? preferred : []));
+  return minimizeModel(m.terms, costs, model, async (bounds) => {
+    if (worked() > queries * workSeconds) return null;
+    const answer = await check(bounds, { workSeconds });
+    return answer.kind === "sat" ? answer.model : null;
+  });
 }
 
 function reasonFor(doubts: readonly Failure[]): string {

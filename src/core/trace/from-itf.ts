@@ -1,7 +1,7 @@
 import { environmentValue } from "../outside/index.ts";
 import { makeFunction, makeInteger, makeRecord, makeSet, makeTuple, modelValue } from "../value/index.ts";
 import type { Value } from "../value/value.ts";
-import type { Trace } from "./trace.ts";
+import type { Hypothesis, Trace } from "./trace.ts";
 
 /** A trace that was read, or what is wrong with the text, as a phrase after "the trace". */
 export type ItfResult =
@@ -58,10 +58,23 @@ function readTrace(json: unknown, modelValues: readonly string[], environment: R
     if (!Array.isArray(witnesses)) return { values, action: null };
     return { values, action: null, witnesses: witnesses.map((value) => readValue(value, reader)) };
   });
+  if (meta.counterexampleToInduction !== undefined)
+    return { variables, states, hypothesis: readHypothesis(meta.counterexampleToInduction) };
   if (root.loop === undefined || root.loop === null) return { variables, states };
   if (typeof root.loop !== "number" || states[root.loop] === undefined)
     throw new Malformed("has a 'loop' that is not the index of a state");
   return { variables, states, loop: root.loop };
+}
+
+function readHypothesis(json: unknown): Hypothesis {
+  const problem =
+    "has a 'counterexampleToInduction' without the lists 'candidate' and 'safety' and the name 'conjunct'";
+  const fields = object(json, problem);
+  const [candidate, safety] = [fields.candidate, fields.safety].map((names) =>
+    list(names, problem).map((name) => text(name, problem)),
+  );
+  if (candidate.length === 0) throw new Malformed("has a 'counterexampleToInduction' with an empty 'candidate'");
+  return { candidate, safety, conjunct: text(fields.conjunct, problem) };
 }
 
 function readValue(json: unknown, reader: Reader): Value {

@@ -1,7 +1,7 @@
 import type { Span } from "../../base/span.ts";
 import { equalValues, shownRecord } from "../value/index.ts";
 import type { Value } from "../value/value.ts";
-import type { ActionLabel, Trace } from "./trace.ts";
+import type { ActionLabel, Hypothesis, Trace } from "./trace.ts";
 
 /**
  * A trace as JSON, with equal parts stored once. `nodes` holds values and lists of values, which refer to earlier nodes
@@ -13,6 +13,7 @@ export interface PackedTrace {
   readonly states: readonly PackedState[];
   readonly loop?: number;
   readonly back?: PackedAction | null;
+  readonly hypothesis?: Hypothesis;
 }
 
 interface PackedState {
@@ -38,7 +39,7 @@ export type PackedNode =
   | readonly ["edit", list: number, start: number, removed: number, ...nodes: number[]];
 
 /** Packs a trace. The cost is the size of the first state plus that of the variables that change later. */
-export function packTrace({ variables, states, loop, back }: Trace): PackedTrace {
+export function packTrace({ variables, states, loop, back, hypothesis }: Trace): PackedTrace {
   const packer = new Packer();
   const last: Value[] = [];
   const action = (label: ActionLabel | null): PackedAction | null =>
@@ -53,7 +54,7 @@ export function packTrace({ variables, states, loop, back }: Trace): PackedTrace
     }),
   }));
   const end = { ...(loop === undefined ? {} : { loop }), ...(back === undefined ? {} : { back: action(back) }) };
-  return { variables, states: packed, nodes: packer.nodes, ...end };
+  return { variables, states: packed, nodes: packer.nodes, ...end, ...(hypothesis && { hypothesis }) };
 }
 
 /**

@@ -3,7 +3,7 @@ import { equalValues } from "../value/index.ts";
 import { type Algorithm, byProcess, type TracePart } from "./algorithm.ts";
 import { changesAt } from "./change-lines.ts";
 import { layoutBehind, layoutPieces, layoutValue } from "./layout.ts";
-import { actionText, joinStates, printState, type PrintOptions, stateTitle } from "./print-trace.ts";
+import { actionText, assumedTitle, joinStates, printState, type PrintOptions, stateTitle } from "./print-trace.ts";
 import { inReadingOrder } from "./reading-order.ts";
 import { shorten } from "./shorten.ts";
 import type { ActionLabel, Trace } from "./trace.ts";
@@ -17,7 +17,8 @@ export function printChanges(trace: Trace, options: PrintOptions, algorithms: re
   const { color, sources, width = 100 } = options;
   const paint = paintFor(color);
   const head = (start: string, action: ActionLabel | null, index: number): string => {
-    if (action === null) return paint.strong(start + stateTitle(action, index, sources));
+    if (action === null)
+      return paint.strong(start + (assumedTitle(trace, index) ?? stateTitle(action, index, sources)));
     const place = `  ${fileAndLine(action.span, sources)}`.trimEnd();
     const title = shortAction(action, width - start.length - "<>".length - place.length);
     return paint.strong(`${start}<${title}>`) + paint.faint(place);

@@ -25,7 +25,7 @@ export interface PrintOptions {
 export function printTrace(trace: Trace, options: PrintOptions): string {
   const paint = paintFor(options.color);
   const head = (start: string, action: ActionLabel | null, index: number): string =>
-    paint.strong(start + stateTitle(action, index, options.sources));
+    paint.strong(start + (assumedTitle(trace, index) ?? stateTitle(action, index, options.sources)));
   return joinStates(trace, head, (i) => printState(trace, i, options), paint, options.from);
 }
 
@@ -53,6 +53,11 @@ export function printState(trace: Trace, index: number, options: PrintOptions): 
   const before = index === 0 ? null : trace.states[index - 1].values;
   const lines = stateLines(trace.variables, before, trace.states[index].values, options, paintFor(options.color));
   return lines.map((line) => `${line}\n`).join("");
+}
+
+/** The title of the first state of a counterexample to induction; null for any other state. */
+export function assumedTitle({ hypothesis }: Trace, index: number): string | null {
+  return index === 0 && hypothesis !== undefined ? "<Assumed state>" : null;
 }
 
 /** `<Initial predicate>`, or the action with its arguments and place, as TLC writes it after the state's number. */

@@ -70,6 +70,7 @@ export function toItf(trace: Trace, meta: ItfMeta, texts: ItfTexts = noTexts): I
       format: "ITF",
       "format-description": "https://apalache-mc.org/docs/adr/015adr-trace.html",
       ...meta,
+      ...(trace.hypothesis && { counterexampleToInduction: trace.hypothesis }),
       modelValues: [...plain].sort(),
       ...typed?.meta,
     },

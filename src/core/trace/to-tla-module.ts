@@ -106,7 +106,8 @@ function readsEnvironment(states: readonly string[]): boolean {
 /** The elements of `TraceStates`, one record a state. */
 export function stateSequence(trace: Trace): readonly string[] {
   return trace.states.flatMap((state, i) => {
-    const label = state.action === null ? "initial state" : actionText(state.action);
+    const first = trace.hypothesis === undefined ? "initial state" : "assumed state";
+    const label = state.action === null ? first : actionText(state.action);
     const fields = trace.variables.flatMap((name, v) => {
       const head = `${v === 0 ? "[ " : "  "}${name} |-> `;
       const end = v + 1 < trace.variables.length ? "," : ` ]${i + 1 < trace.states.length ? "," : " >>"}`;

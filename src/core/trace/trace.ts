@@ -19,6 +19,17 @@ export interface Trace {
   readonly loop?: number;
   /** The action of the step back to `loop`, where that is another state. */
   readonly back?: ActionLabel | null;
+  /** Present in a counterexample to induction: the first state satisfies this, and need not be reachable. */
+  readonly hypothesis?: Hypothesis;
+}
+
+/** The induction that a counterexample refutes. Predicates are names or expressions, as `induct` takes them. */
+export interface Hypothesis {
+  /** The conjunction of these is assumed in the first state. */
+  readonly candidate: readonly string[];
+  readonly safety: readonly string[];
+  /** The conjunct of the failed obligation: "Inv.3". */
+  readonly conjunct: string;
 }
 
 export interface TraceState {

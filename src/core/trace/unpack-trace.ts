@@ -5,7 +5,7 @@ import type { PackedAction, PackedNode, PackedTrace } from "./pack-trace.ts";
 import type { ActionLabel, Trace } from "./trace.ts";
 
 /** Inverts `packTrace`. States share the objects of unchanged values. */
-export function unpackTrace({ variables, nodes, states, loop, back }: PackedTrace): Trace {
+export function unpackTrace({ variables, nodes, states, loop, back, hypothesis }: PackedTrace): Trace {
   const made: (Value | readonly Value[])[] = [];
   const valueAt = (node: number): Value => {
     const value = made[node];
@@ -29,6 +29,7 @@ export function unpackTrace({ variables, nodes, states, loop, back }: PackedTrac
     }),
     ...(loop === undefined ? {} : { loop }),
     ...(back === undefined ? {} : { back: action(back) }),
+    ...(hypothesis && { hypothesis }),
   };
 }
 

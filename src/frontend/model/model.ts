@@ -1,5 +1,6 @@
 import type { Config } from "../config/config.ts";
 import type { Diagnostic, Sources } from "../../core/diagnostic/index.ts";
+import type { Problem } from "../../core/ir/ir.ts";
 import type { Lowered } from "../lower/lowered.ts";
 import type { FileHost } from "../module/loaded.ts";
 import type { Algorithm } from "../../core/trace/index.ts";
@@ -85,6 +86,8 @@ export interface Model {
   readonly types?: Types;
   /** Set if the spec is written in Quint. */
   readonly quint?: QuintSpec;
+  /** A problem over `lowered` that replaces the one of the request. A copy of the model for another thread lacks it. */
+  readonly problem?: Problem;
   /** Errors, warnings and notes about the spec and the configuration. */
   readonly diagnostics: readonly Diagnostic[];
   /** The host for further files, such as data that the spec reads. */

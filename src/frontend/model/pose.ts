@@ -46,6 +46,7 @@ export function pose(model: Model, can: Abilities = {}): Posed {
   const { lowered, config, request, host, files } = model;
   const nothing = { problem: null, constantInit: null, generated: false, near: null, diagnostics: model.diagnostics };
   if (lowered === null || hasErrors(model.diagnostics)) return nothing;
+  if (model.problem !== undefined) return { ...nothing, problem: model.problem };
   const assembled = assemble(lowered, config, { ...overridesOf(request), primedInit: request.primedInit, ...can });
   const unknown = resolve(lowered, "cinit", request.constantInit ?? null).diagnostics;
   const diagnostics = [...model.diagnostics, ...assembled.diagnostics, ...unknown];

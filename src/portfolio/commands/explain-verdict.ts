@@ -27,6 +27,8 @@ export async function explainVerdict(
   const from = options.trace === undefined ? { length: options.length ?? 10 } : { trace: options.trace };
   const unknown = (reason: string): Checked => answer({ explained, choices: { kind: "unknown", reason }, from });
   if (explained.why.kind === "fair") return unknown("they are not computed for liveness violations");
+  if (verdict.trace.hypothesis !== undefined)
+    return unknown("a counterexample to induction need not start in an initial state");
   options.onDraft?.(unknown("there was not enough time"), run.budget.millisecondsLeft());
   const worked = workwatch();
   const maxWork = run.budget.deadline.left() === null ? tuning.budgets.choices : Infinity;

@@ -28,6 +28,7 @@ const proved: ObligationResult = { status: "proved", within: [] };
 function resultOf(obligation: Obligation, evidence: Evidence): ObligationResult | null {
   const { command, verdict, others, details } = evidence;
   if (details.induction !== undefined) return ofInduction(obligation, details.induction, verdict);
+  if ("trace" in verdict && verdict.trace.hypothesis !== undefined) return null; // it need not be reachable
   const verdicts = [verdict, ...others];
   if (verdicts.some((one) => violates(one, obligation))) return { status: "violated" };
   const success = verdicts.find((one) => one.kind === "holds" || one.kind === "proved");

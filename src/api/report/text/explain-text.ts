@@ -20,7 +20,6 @@ import { raceEvents } from "../race-events.ts";
 import { steps } from "../../../answer/headline.ts";
 import type { Style } from "./style.ts";
 import {
-  type ActionLabel,
   actionText,
   changeLines,
   changesAt,
@@ -56,7 +55,7 @@ export function pathLines({ named: trace, flow, guards }: Explained, layout: Lay
   const decided = new Map(
     guards.enabling.map(({ state, writes, inputs }) => [state, inputs.length === 0 ? [] : writes]),
   );
-  return trace.states.flatMap((state, i) => {
+  return trace.states.flatMap((_, i) => {
     const changes = i === 0 ? initialParts(trace, layout) : changesAt(trace, i, layout.width - inset.length);
     const shown = changes.flatMap(({ place, lines }) => {
       const marked = i > 0 && (decided.get(i) ?? flow[i].fresh).some((p) => touches(place, placeName(p, trace)));
@@ -65,7 +64,7 @@ export function pathLines({ named: trace, flow, guards }: Explained, layout: Lay
     });
     return [
       ...(i === trace.loop && i < trace.states.length - 1 ? [layout.paint.faint("     The loop starts here:")] : []),
-      stateHead(i, state.action, layout),
+      stateHead(i, trace, layout),
       ...(shown.length === 0 ? [layout.paint.faint(`${inset}(stuttering step)`)] : shown),
       ...(i === trace.states.length - 1 ? loopEnd(trace, layout) : []),
     ];
@@ -105,13 +104,16 @@ function placeName(p: TracePlace, { variables }: Trace): string {
 }
 
 /** `Accept(a1, 2)`, or what the first state is. */
-export function titleOf(action: ActionLabel | null, index: number): string {
-  return action === null ? (index === 0 ? "initial state" : "a step") : actionText(action);
+export function titleOf({ states, hypothesis }: Trace, index: number): string {
+  const { action } = states[index];
+  if (action !== null) return actionText(action);
+  return index > 0 ? "a step" : hypothesis === undefined ? "initial state" : "assumed state";
 }
 
-function stateHead(index: number, action: ActionLabel | null, layout: Layout): string {
+function stateHead(index: number, trace: Trace, layout: Layout): string {
+  const { action } = trace.states[index];
   const head = String(index + 1).padStart(4);
-  if (action === null) return `${head} ${layout.paint.strong(titleOf(action, index))}`;
+  if (action === null) return `${head} ${layout.paint.strong(titleOf(trace, index))}`;
   const place = placeNote(action.span, layout);
   return `${head} ${layout.paint.strong(shortAction(action, layout.width - 5))}${place}`;
 }
@@ -260,7 +262,7 @@ export function flowLines({ flow, guards, named: trace }: Explained, layout: Lay
             when.map((p) => shortenText(p.text)),
             layout,
           );
-    return [stateHead(k, trace.states[k].action, layout), ...places, ...why];
+    return [stateHead(k, trace, layout), ...places, ...why];
   });
   const limit = `  Guards were followed back only to state ${guards.from + 1}: the work limit was reached.`;
   return lines.length === 0 ? ["  no state variable"] : [...(guards.from === 0 ? [] : [limit]), ...lines];
@@ -286,7 +288,7 @@ function enablingLines({ state, writes, inputs }: EnablingStep, trace: Trace, la
           inputs.map(({ text }) => shortenText(text)),
           layout,
         );
-  return [stateHead(state, trace.states[state].action, layout), ...places, ...more, ...from];
+  return [stateHead(state, trace, layout), ...places, ...more, ...from];
 }
 
 /** Each race as its steps in order; an empty line separates two races. */

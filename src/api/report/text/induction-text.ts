@@ -1,4 +1,4 @@
-import { type Paint, paintFor, type Sources } from "../../../core/diagnostic/index.ts";
+import { type Paint, paintFor } from "../../../core/diagnostic/index.ts";
 import {
   describe,
   firstOpen,
@@ -6,16 +6,13 @@ import {
   statusOf,
   unfinished,
 } from "../../../certificate/induction/obligation.ts";
-import type { NamedExpr } from "../../../core/ir/ir.ts";
-import type { Trace } from "../../../core/trace/index.ts";
 import type { Checked, Induction } from "../../../answer/answer.ts";
-import { headline, within } from "../../../answer/headline.ts";
-import { traceOf } from "../to-json.ts";
+import { within } from "../../../answer/headline.ts";
 import { trustedProgram, trustLines } from "../trusted-program.ts";
+import { counterexamplesLines } from "./counterexamples-text.ts";
 import { sizesLines } from "./sizes-lines.ts";
 import type { Style } from "./style.ts";
 import { suggestionLines } from "./suggestion-lines.ts";
-import { displayedTrace, traceText } from "./trace-text.ts";
 
 /** Of more obligations, only those are listed that do not hold, if there are any. */
 const mostShown = 20;
@@ -38,7 +35,7 @@ export function inductionText(answer: Checked, induction: Induction, style: Styl
     ...shown.map((o) => obligationLine(o, candidate.name, stated, paint)),
     ...(others === 0 ? [] : [`  The other ${others} hold.`]),
     ...missingLines(induction),
-    ...failed.flatMap((o) => counterexampleLines(o, candidate.name, answer, style)),
+    ...counterexamplesLines(answer, induction, style),
     ...suggestionLines(induction.suggestions),
     "",
   ].join("\n");
@@ -88,36 +85,4 @@ function obligationLine(o: Obligation, name: string, stated: string | null | und
   const reason = status === "undecided" && o.reason !== stated ? o.reason : null;
   const note = o.size === undefined ? reason : `up to size ${o.size}`;
   return `  ${mark} ${o.seconds.toFixed(2).padStart(7)} s  ${describe(o, name)}${note === null ? "" : `  (${note})`}`;
-}
-
-function counterexampleLines(o: Obligation, name: string, answer: Checked, style: Style): readonly string[] {
-  const paint = paintFor(style.color);
-  return o.counterexamples.flatMap((verdict, i) => {
-    const trace = traceOf(verdict);
-    const title = `${o.kind === "consecution" ? "Counterexample to induction" : "Counterexample"}${o.counterexamples.length > 1 ? ` ${i + 1}` : ""} for ${describe(o, name)}`;
-    const why =
-      verdict.kind === "violated"
-        ? `  In the last state ${o.conjunct.name} is false${textOf(o.conjunct, answer.model.sources)}`
-        : `  ${o.kind === "initiation" ? headline(verdict) : headline(verdict).replace("the initial state", "the first state")}`;
-    const start = o.kind === "initiation" ? "" : `\n  The first state satisfies ${name}; it need not be reachable.`;
-    return [
-      "",
-      paint.strong(title),
-      `${why}${start}`,
-      ...(trace === null ? [] : ["", stateText(o, trace, name, answer, style)]),
-    ];
-  });
-}
-
-/** The states as TLC prints them; the first one of a counterexample to induction need not be an initial state. */
-function stateText(o: Obligation, trace: Trace, name: string, answer: Checked, style: Style): string {
-  const text = traceText(displayedTrace(answer, trace, style), style, answer.model).trimEnd();
-  return o.kind === "initiation" ? text : text.replace("<Initial predicate>", `<${name}>`);
-}
-
-/** The text of a conjunct, on one line. */
-function textOf(conjunct: NamedExpr, sources: Sources): string {
-  const { file, start, end } = conjunct.expr.span;
-  const text = sources.get(file)?.slice(start, end).replaceAll(/\s+/g, " ") ?? "";
-  return text === "" || text.length > 300 ? "." : `: ${text}`;
 }

@@ -2,7 +2,7 @@ import { paintFor, renderDiagnostic, renderPlace, type Sources } from "../../../
 import type { Explanation, FailingConjunct, Violation } from "../../../eval/replay/index.ts";
 import { unrolled } from "../../../core/trace/index.ts";
 import type { Replayed } from "../../../answer/answer.ts";
-import { steps } from "../../../answer/headline.ts";
+import { assumedSentence, steps } from "../../../answer/headline.ts";
 import type { Style } from "./style.ts";
 import { traceText } from "./trace-text.ts";
 
@@ -13,7 +13,7 @@ export function replayText({ replay, trace, model }: Replayed, style: Style): st
   const { name: spec, sources } = model;
   const context = { ...style, sources };
   const paint = paintFor(context.color);
-  const violations = violationLines(replay.violations, context);
+  const violations = violationLines(replay.violations, context, trace.hypothesis !== undefined);
   const again =
     trace.loop === undefined
       ? ""
@@ -23,6 +23,13 @@ export function replayText({ replay, trace, model }: Replayed, style: Style): st
   const count = `${trace.states.length} ${trace.states.length === 1 ? "state" : "states"}, ${steps(trace.states.length - 1)}${again}`;
   switch (replay.kind) {
     case "accepted":
+      if (trace.hypothesis !== undefined) {
+        const head =
+          replay.violations.length === 0
+            ? `${spec} allows this trace, and it violates no conjunct of the candidate: ${count}.`
+            : `${spec} allows this counterexample to induction: ${count}.`;
+        return [paint.good(head), assumedSentence(trace.hypothesis), ...violations].join("\n");
+      }
       return [paint.good(`${spec} allows this trace: ${count}.`), ...violations].join("\n");
     case "undecided":
       return [
@@ -31,16 +38,20 @@ export function replayText({ replay, trace, model }: Replayed, style: Style): st
       ].join("\n");
     case "rejected": {
       const shown = unrolled(trace).states.slice(Math.max(0, replay.state - 1), replay.state + 1);
+      const hypothesis = replay.state <= 1 ? trace.hypothesis : undefined;
+      const reason =
+        hypothesis !== undefined && replay.state === 0 ? "its first state violates the candidate" : replay.reason;
+      const what = trace.hypothesis === undefined ? "trace" : "counterexample to induction";
       const states =
         shown.length === 0
           ? []
           : [
               "",
-              traceText({ variables: trace.variables, states: shown }, context, model).trimEnd(),
+              traceText({ variables: trace.variables, states: shown, hypothesis }, context, model).trimEnd(),
               ...(replay.state > 1 ? [paint.faint(`State 1 here is state ${replay.state} of the trace.`)] : []),
             ];
       return [
-        paint.error(`${spec} does not allow this trace: ${replay.reason}.`),
+        paint.error(`${spec} does not allow this ${what}: ${reason}.`),
         ...explanationLines(replay.explanation, context),
         ...states,
         ...violations,
@@ -72,12 +83,16 @@ function conjunctLines(failing: FailingConjunct, context: SourcedStyle): readonl
 }
 
 /** One paragraph for each property: in which states it is violated, and what fails in the first of them. */
-function violationLines(violations: readonly Violation[], context: SourcedStyle): readonly string[] {
+function violationLines(
+  violations: readonly Violation[],
+  context: SourcedStyle,
+  isAssumed: boolean,
+): readonly string[] {
   const paint = paintFor(context.color);
   return [...new Set(violations.map((v) => v.property))].flatMap((property) => {
     const those = violations.filter((v) => v.property === property);
     const [first] = those;
-    const what = first.of === "invariant" ? "Invariant" : "Property";
+    const what = isAssumed ? "Conjunct" : first.of === "invariant" ? "Invariant" : "Property";
     const where =
       first.of === "liveness"
         ? "by the behaviour as a whole"

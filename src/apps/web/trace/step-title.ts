@@ -5,9 +5,10 @@ import type { Ends } from "./messages-of.ts";
 /** Characters for one argument. */
 const argumentWidth = 40;
 
-/** The action with all its arguments; a message is abbreviated to its ends: `Accept(w1, client → api)`. */
-export function stepTitle(action: ActionLabel | null, index: number, ends: Ends | null): string {
-  if (action === null) return index === 0 ? "Initial state" : "Step";
+/** The action with all its arguments; a message is abbreviated to its ends: `Accept(w1, client → api)`. `isAssumed`:
+ *  the trace is a counterexample to induction. */
+export function stepTitle(action: ActionLabel | null, index: number, ends: Ends | null, isAssumed = false): string {
+  if (action === null) return index > 0 ? "Step" : isAssumed ? "Assumed state" : "Initial state";
   if (action.arguments.length === 0) return action.name;
   return `${action.name}(${action.arguments.map(({ value }) => argumentText(value, ends)).join(", ")})`;
 }

@@ -89,7 +89,7 @@ const maxUncut = 24;
 export function StepLabel(props: { readonly trace: Trace; readonly index: number; readonly ends: Ends | null }) {
   const { trace, index, ends } = props;
   const { action } = trace.states[index];
-  const title = stepTitle(action, index, ends);
+  const title = stepTitle(action, index, ends, trace.hypothesis !== undefined);
   const name = action?.name ?? title;
   return (
     <span class="step-label" title={action === null ? title : actionText(action)}>

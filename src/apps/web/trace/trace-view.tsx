@@ -50,7 +50,7 @@ export function TraceView({ page, ask }: Props) {
           <OwnPath
             ask={ask}
             shown={shown}
-            goal={page.fails ? original.trace : null}
+            goal={page.fails && original.trace.hypothesis === undefined ? original.trace : null}
             onShow={show}
             onBack={() => show(original)}
           />
@@ -78,7 +78,7 @@ export function TraceView({ page, ask }: Props) {
 function Changes({ trace, at }: { readonly trace: Trace; readonly at: number }) {
   const changes = useMemo(() => (at === 0 ? [] : stepChanges(trace, at)), [trace, at]);
   const { action } = trace.states[at];
-  const title = action === null ? stepTitle(action, at, null) : actionText(action);
+  const title = action === null ? stepTitle(action, at, null, trace.hypothesis !== undefined) : actionText(action);
   return (
     <Pane
       title="Changes"
@@ -133,10 +133,11 @@ function Dock({
 /** A behaviour that somebody has chosen. */
 function nothingWrong(trace: Trace): Shown {
   const count = trace.states.length - 1;
+  const start = trace.hypothesis === undefined ? "" : " from a state that need not be reachable";
   return {
     trace,
     fails: false,
-    finding: `Modified trace: ${count} ${count === 1 ? "step" : "steps"}.`,
+    finding: `Modified trace: ${count} ${count === 1 ? "step" : "steps"}${start}.`,
     why: null,
     places: [],
     aliases: [],

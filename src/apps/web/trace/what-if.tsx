@@ -29,7 +29,10 @@ export function WhatIf({ ask, trace, at, fails, ends, onPath }: Props) {
   const mode = wanted ?? (at > 0 && (fails || !isAtEnd) ? "instead" : "after");
   const [filter, setFilter] = useState("");
   const length = mode === "instead" ? at : at + 1;
-  const path = useMemo(() => ({ variables: trace.variables, states: trace.states.slice(0, length) }), [trace, length]);
+  const path = useMemo(() => {
+    const { variables, states, hypothesis } = trace;
+    return { variables, states: states.slice(0, length), hypothesis: length === 0 ? undefined : hypothesis };
+  }, [trace, length]);
   const found = useNext(ask, path);
   const options = typeof found === "string" ? [] : found.map((state) => ({ state, ...describe(path, state, ends) }));
   const matching = options.filter(({ title, changes }) =>

@@ -1,0 +1,47 @@
+import type { Sources } from "../../core/diagnostic/index.ts";
+import type { Problem } from "../../core/ir/ir.ts";
+import { mentionedVariables } from "../../core/ir/mentioned-variables.ts";
+import type { Counterexample } from "../../eval/verdict/verdict.ts";
+import { metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
+import { flowOf } from "./flow.ts";
+import { guardsOf } from "./guards.ts";
+import { makeScene } from "./scene.ts";
+import { takenAction } from "./taken-part.ts";
+import { readsOf } from "./reads.ts";
+import { propertyOf, type Why, whyOf } from "./why.ts";
+
+/** The part of a counterexample to induction that a reader needs for the next lemma. */
+export interface BriefExplanation {
+  /** Null if finding it takes too long. */
+  readonly why: Why | null;
+  /** The variables that the violated conjunct mentions, that the guards of the steps read, or that flow into the
+   *  violation. All variables if that is not known. */
+  readonly variables: readonly string[];
+}
+
+/** Explains the end of a short counterexample within `tuning.budgets.pageExplanation`, with the explicit evaluator. */
+export function explainBriefly(problem: Problem, verdict: Counterexample, sources: Sources): BriefExplanation {
+  const within = <T>(run: () => T): T | null =>
+    metered(tuning.budgets.pageExplanation * ticksPerSecond, run).result ?? null;
+  const why = within(() => whyOf(problem, verdict, sources));
+  const relevant = why?.kind === "property" ? within(() => relevantVariables(problem, verdict, why, sources)) : null;
+  const { variables } = verdict.trace;
+  return { why, variables: relevant?.size ? variables.filter((_, v) => relevant.has(v)) : variables };
+}
+
+function relevantVariables(problem: Problem, verdict: Counterexample, why: Why, sources: Sources): ReadonlySet<number> {
+  const { program, next } = problem;
+  const { states } = verdict.trace;
+  const conjunct = propertyOf(problem, verdict)?.property;
+  const guards = states.slice(1).flatMap(({ values, action }, i) => {
+    if (next === null) return [];
+    const scene = makeScene(program, sources, states[i].values, values, i + 1);
+    const { part, sets } = takenAction(scene, next, action);
+    return [...sets.flatMap((set) => readsOf(scene, set)), ...guardsOf(scene, part)];
+  });
+  const flow = flowOf(problem, verdict.trace, why.reads).flatMap(({ places }) => places);
+  return new Set([
+    ...(conjunct === undefined ? [] : mentionedVariables(program, conjunct.expr)),
+    ...[...guards, ...flow].map(({ variable }) => variable),
+  ]);
+}

@@ -1,0 +1,32 @@
+import { headline, steps, within } from "../../answer/headline.ts";
+import type { LemmaTest } from "../../answer/lemma-test.ts";
+
+/** Says whether a failing lemma is false or only weak, and how far that is known. */
+export function lemmaSentence(test: LemmaTest): string {
+  const { name } = test.lemma;
+  switch (test.status) {
+    case "false": {
+      const { kind, trace } = test.counterexample;
+      const where =
+        trace.states.length > 1 ? `a state reached after ${steps(trace.states.length - 1)}` : "an initial state";
+      const fault = kind === "violated" ? "is false" : "cannot be evaluated";
+      return `${name} ${fault} in ${where}: correct it or the spec.`;
+    }
+    case "true":
+      return `${name} holds in every reachable state${within(test)}: strengthen the candidate.`;
+    case "untested":
+      return `${name} was not tested, because the spec has a reachable error. ${headline(test.error)}`;
+    case "unrefuted": {
+      const { depth, states, walks } = test;
+      const count = (n: number, noun: string): string => `${n.toLocaleString("en-US")} ${noun}${n === 1 ? "" : "s"}`;
+      const covered = [
+        ...(depth < 0 ? [] : [`up to ${steps(depth)}`]),
+        ...(states <= 1 ? [] : [`in ${count(states, "reachable state")}`]),
+        ...(walks === 0 ? [] : [`on ${count(walks, "random walk")}`]),
+      ];
+      return covered.length === 0
+        ? `${name} may be false or weak: a short search covered no reachable state.`
+        : `${name} may only be weak: it holds ${new Intl.ListFormat("en-GB").format(covered)}${within(test)}.`;
+    }
+  }
+}

@@ -1,0 +1,36 @@
+import type { LemmaTest } from "../answer/index.ts";
+import type { Obligation } from "../certificate/induction/obligation.ts";
+import type { NamedExpr, Problem } from "../core/ir/ir.ts";
+import { isCounterexample } from "../eval/verdict/verdict.ts";
+import type { Model } from "../frontend/model/index.ts";
+import type { Run } from "../portfolio/run/options.ts";
+import { tuning } from "../runtime/index.ts";
+
+/** Tells false lemmas from weak ones, in the order of the obligations. Only conjuncts with a failed obligation are tested:
+ *  if any conjunct is false in a reachable state, the first one to become false fails an obligation. */
+export async function testFailingLemmas(
+  model: Model,
+  problem: Problem,
+  obligations: readonly Obligation[],
+  run: Run,
+): Promise<readonly LemmaTest[]> {
+  const lemmas = new Map<string, NamedExpr>();
+  const tests = new Map<string, LemmaTest>();
+  for (const { kind, conjunct: lemma, counterexamples } of obligations) {
+    const verdict = counterexamples.at(0);
+    // the others are about Init, Next or a constraint, which cannot be evaluated
+    if (verdict === undefined || !isCounterexample(verdict) || !("property" in verdict)) continue;
+    if (verdict.property !== lemma.name) continue;
+    lemmas.set(lemma.name, lemma);
+    if (kind === "initiation" && !tests.has(lemma.name))
+      tests.set(lemma.name, { lemma, status: "false", counterexample: verdict });
+  }
+  const open = [...lemmas.values()].filter(({ name }) => !tests.has(name));
+  if (open.length > 0) {
+    const { minWork, maxWork } = tuning.counterexamplesToInduction.test;
+    const workSeconds = Math.min(maxWork, Math.max(minWork, run.measured({}).workSeconds / 2));
+    const { testLemmas } = await import("../portfolio/test-lemmas.ts");
+    for (const test of await testLemmas(model, problem, open, run, workSeconds)) tests.set(test.lemma.name, test);
+  }
+  return [...lemmas.keys()].flatMap((name) => tests.get(name) ?? []);
+}

@@ -1,0 +1,93 @@
+import type { Assignment } from "../../../encodings/integer-encoding.ts";
+import { FALSE, not, type Term, type TermTable, TRUE } from "../../solver/term/term-table.ts";
+import type { Magnitude, StateCosts } from "./state-costs.ts";
+
+/** Returns a model of the query under these further assumptions; null if there is none, or it takes too long to find. */
+export type FindModel = (assumptions: readonly Term[]) => Promise<Assignment | null>;
+
+/** Integers up to this magnitude are minimized together, and larger ones one by one. */
+const maxSmall = 4n;
+
+/** A cardinality constraint of more gates costs more than a smaller counterexample is worth. */
+const maxGates = 200_000;
+
+/** Returns a model of the same query that is lexicographically minimal, as far as `find` answers: the fewest large
+ *  integers, the fewest elements, the fewest locations that differ from an initial state, and then the smallest integers.
+ *  Each objective is a search for the least satisfiable bound, which is then kept as an assumption. */
+export async function minimizeModel(
+  terms: TermTable,
+  costs: readonly StateCosts[],
+  model: Assignment,
+  find: FindModel,
+): Promise<Assignment> {
+  const descent = new Descent(terms, model, find);
+  const magnitudes = costs.flatMap((one) => one.magnitudes);
+  const above = (bound: bigint): readonly Term[] => [...new Set(magnitudes.map((one) => one.exceeds(bound)))];
+  // first, so that a search that runs out of work has at least no arbitrary large numbers
+  await descent.minimizeCount(above(maxSmall));
+  for (const { elements, changes } of costs) {
+    await descent.minimizeCount(elements);
+    await descent.minimizeCount(changes);
+  }
+  for (const magnitude of magnitudes) await descent.minimizeLarge(magnitude);
+  for (let bound = maxSmall - 1n; bound >= 0n; bound--) await descent.minimizeCount(above(bound));
+  return descent.model;
+}
+
+/** Invariant: `model` satisfies the query and all bounds that were kept. */
+class Descent {
+  model: Assignment;
+  readonly #terms: TermTable;
+  readonly #find: FindModel;
+  readonly #kept: Term[] = [];
+
+  constructor(terms: TermTable, model: Assignment, find: FindModel) {
+    this.#terms = terms;
+    this.model = model;
+    this.#find = find;
+  }
+
+  /** Minimizes the number of true terms. */
+  async minimizeCount(given: readonly Term[]): Promise<void> {
+    const counted = given.filter((t) => t !== TRUE && t !== FALSE);
+    const count = (): bigint => BigInt(counted.filter((t) => this.model.truth(t)).length);
+    const atMost = (bound: bigint): Term =>
+      counted.length * Number(bound) <= maxGates
+        ? not(exceedsCount(this.#terms, counted, Number(bound)))
+        : not(this.#terms.any(counted.filter((t) => !this.model.truth(t))));
+    await this.#minimize(0n, count, atMost);
+  }
+
+  async minimizeLarge({ exceeds, valueIn }: Magnitude): Promise<void> {
+    if (valueIn(this.model) <= maxSmall) return;
+    await this.#minimize(
+      maxSmall + 1n,
+      () => valueIn(this.model),
+      (bound) => not(exceeds(bound)),
+    );
+  }
+
+  /** Doubles the bound from below, since the optimum is usually far under the first model's cost, and then bisects. */
+  async #minimize(least: bigint, cost: () => bigint, atMost: (bound: bigint) => Term): Promise<void> {
+    let low = least;
+    while (low < cost()) {
+      const [middle, doubled] = [(low + cost()) / 2n, 2n * low];
+      const bound = doubled < middle ? doubled : middle;
+      const limit = atMost(bound);
+      const found = limit === FALSE ? null : await this.#find([...this.#kept, limit]);
+      if (found !== null) this.model = found;
+      if (cost() > bound) low = bound + 1n;
+    }
+    const limit = atMost(cost());
+    if (limit !== TRUE) this.#kept.push(limit);
+  }
+}
+
+/** Whether more than `bound` of the terms are true: a sequential counter (Sinz, CP 2005). Hash-consing shares its gates
+ *  between bounds. */
+function exceedsCount(terms: TermTable, counted: readonly Term[], bound: number): Term {
+  const exceeds = new Array<Term>(bound + 1).fill(FALSE);
+  for (const t of counted)
+    for (let k = bound; k >= 0; k--) exceeds[k] = terms.or(exceeds[k], k === 0 ? t : terms.and(t, exceeds[k - 1]));
+  return exceeds[bound];
+}
