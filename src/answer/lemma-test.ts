@@ -3,24 +3,33 @@ import type { Restriction } from "../eval/verdict/restriction.ts";
 import type { Counterexample } from "../eval/verdict/verdict.ts";
 
 /** The result of testing a conjunct with a failed obligation on reachable states. */
-export type LemmaTest = {
+export type LemmaTest = FalseLemma | UnrefutedLemma | UntestedLemma;
+
+/** The lemma is false, or cannot be evaluated, at the end of a replayed behaviour from Init. */
+interface FalseLemma {
+  readonly status: "false";
   readonly lemma: NamedExpr;
-} & /** It is false, or cannot be evaluated, at the end of a replayed behaviour from Init. */
-(
-  | { readonly status: "false"; readonly counterexample: Counterexample }
-  /** "true": a complete search found no violation. Otherwise there is none within `depth` steps (-1: not even the
-   *  initial states were covered), in the `states` of a breadth-first search, or on the `walks`. */
-  | {
-      readonly status: "true" | "unrefuted";
-      readonly depth: number;
-      readonly states: number;
-      readonly walks: number;
-      readonly within: readonly Restriction[];
-    }
-  /** The search ended at a reachable error of the spec itself. */
-  | { readonly status: "untested"; readonly error: Counterexample }
-);
+  readonly counterexample: Counterexample;
+}
+
+/** "true": a complete search found no violation. Otherwise there is none within `depth` steps (-1: not even the initial
+ *  states were covered), in the `states` of a breadth-first search, or on the `walks`. */
+interface UnrefutedLemma {
+  readonly status: "true" | "unrefuted";
+  readonly lemma: NamedExpr;
+  readonly depth: number;
+  readonly states: number;
+  readonly walks: number;
+  readonly within: readonly Restriction[];
+}
+
+/** The search ended at a reachable error of the spec itself. */
+interface UntestedLemma {
+  readonly status: "untested";
+  readonly lemma: NamedExpr;
+  readonly error: Counterexample;
+}
 
 /** Returns the tests that have refuted their lemma. */
-export const falseLemmas = (tests: readonly LemmaTest[] = []): readonly Extract<LemmaTest, { status: "false" }>[] =>
+export const falseLemmas = (tests: readonly LemmaTest[] = []): readonly FalseLemma[] =>
   tests.filter((test) => test.status === "false");

@@ -28,7 +28,7 @@ export async function testFailingLemmas(
   const open = [...lemmas.values()].filter(({ name }) => !tests.has(name));
   if (open.length > 0) {
     const { minWork, maxWork } = tuning.counterexamplesToInduction.test;
-    const workSeconds = Math.min(maxWork, Math.max(minWork, run.measured({}).workSeconds / 2));
+    const workSeconds = Math.min(maxWork, Math.max(minWork, run.measured({}).workSeconds / 3));
     const { testLemmas } = await import("../portfolio/test-lemmas.ts");
     for (const test of await testLemmas(model, problem, open, run, workSeconds)) tests.set(test.lemma.name, test);
   }

@@ -358,9 +358,9 @@ export const tuning = {
     /** All queries for one counterexample together get the work of this many. */
     queries: 6,
     test: {
-      /** The searches get half the work of the induction, within these limits: a person waits for each round. */
+      /** The searches get a third of the work of the induction, within these limits: a person waits for each round. */
       minWork: 0.6,
-      maxWork: 6,
+      maxWork: 4,
       /** The bounded search waits this long: the concrete ones finish most small models before it has a formula. */
       headStart: 0.2,
       length: 10,

@@ -86,7 +86,7 @@ function minimized(
 ): Promise<Assignment> {
   const { minQuery, queries } = tuning.counterexamplesToInduction;
   const [workSeconds, worked] = [Math.max(minQuery, modelWork), workwatch()];
-  const costs = steps.map(({ state }, i) => stateCosts(m, state, i === 0 ? preferred : []));
+  const costs = steps.map(({ state }) => stateCosts(m, state, preferred));
   return minimizeModel(m.terms, costs, model, async (bounds) => {
     if (worked() > queries * workSeconds) return null;
     const answer = await check(bounds, { workSeconds });
