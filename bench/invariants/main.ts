@@ -5,7 +5,7 @@ import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFi
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { runProcess } from "../run-process.ts";
-import { type Edit, revisions, type Row, rows } from "./rows.ts";
+import { type Edit, groups, revisions, type Row } from "./rows.ts";
 
 /** The fields of the report that are read here, and the measurement. */
 interface Measured {
@@ -13,9 +13,10 @@ interface Measured {
   readonly obligations?: readonly { readonly status?: string }[];
   readonly exit: number | null;
   readonly seconds: number;
+  readonly cpuSeconds: number;
 }
 
-/** The command line. `--only` matches cells such as "Voting mutant". Returns 1 for a wrong verdict, a proved mutant or an
+/** The command line. `--only` matches cells such as "protocols Voting mutant". Returns 1 for a wrong verdict, a proved mutant or an
  *  error, and 64 for wrong usage. */
 export async function main(args: readonly string[], root: string): Promise<number> {
   const text = { type: "string" } as const;
@@ -28,12 +29,12 @@ export async function main(args: readonly string[], root: string): Promise<numbe
     return 64;
   }
   let isRight = true;
-  console.log("| spec | published invariant | without a guard |\n|---|---|---|");
-  for (const row of rows) {
+  console.log("| group | spec | published invariant | without a guard |\n|---|---|---|---|");
+  for (const [group, row] of Object.entries(groups).flatMap(([name, rows]) => rows.map((r) => [name, r] as const))) {
     const cells: string[] = [];
     for (const column of ["published", "mutant"] as const) {
       const mutants = column === "mutant" && row.mutant !== undefined ? [row.mutant] : [];
-      if (!new RegExp(only).test(`${row.name} ${column}`) || (column === "mutant" && mutants.length === 0)) {
+      if (!new RegExp(only).test(`${group} ${row.name} ${column}`) || (column === "mutant" && mutants.length === 0)) {
         cells.push("");
         continue;
       }
@@ -51,13 +52,13 @@ export async function main(args: readonly string[], root: string): Promise<numbe
       isRight &&= measured.verdict === right || measured.verdict === "unknown";
       cells.push(cellOf(measured));
     }
-    if (cells.some((cell) => cell !== "")) console.log(`| ${[row.name, ...cells].join(" | ")} |`);
+    if (cells.some((cell) => cell !== "")) console.log(`| ${[group, row.name, ...cells].join(" | ")} |`);
   }
   return isRight ? 0 : 1;
 }
 
 /** Copies the modules of a folder, with the edits, and writes the configuration. */
-function prepare({ constants }: Row, from: string, to: string, edits: readonly Edit[]): void {
+function prepare({ constants, behaviour = "INIT Init NEXT Next" }: Row, from: string, to: string, edits: readonly Edit[]): void {
   mkdirSync(to, { recursive: true });
   for (const name of readdirSync(from)) if (name.endsWith(".tla")) copyFileSync(join(from, name), join(to, name));
   for (const [module, before, after] of edits) {
@@ -66,12 +67,12 @@ function prepare({ constants }: Row, from: string, to: string, edits: readonly E
     if (text.replace(before, after) === text) throw new Error(`${module} does not contain ${before}`);
     writeFileSync(file, text.replace(before, after));
   }
-  writeFileSync(join(to, "Induct.cfg"), `INIT Init NEXT Next\n${constants === "" ? "" : `CONSTANTS ${constants}\n`}`);
+  writeFileSync(join(to, "Induct.cfg"), `${behaviour}\n${constants === "" ? "" : `CONSTANTS ${constants}\n`}`);
 }
 
-function cellOf({ verdict, obligations = [], exit, seconds }: Measured): string {
+function cellOf({ verdict, obligations = [], exit, seconds, cpuSeconds }: Measured): string {
   const proved = obligations.filter(({ status }) => status === "proved").length;
   const detail = verdict === "unknown" ? ` (${proved} of ${obligations.length} listed obligations proved)` : "";
   const word = verdict === "violated" ? "not inductive" : (verdict ?? `exit code ${exit}`);
-  return `${word}${detail}, ${seconds.toFixed(1)} s`;
+  return `${word}${detail}, ${seconds.toFixed(1)} s (${cpuSeconds.toFixed(1)} s CPU)`;
 }

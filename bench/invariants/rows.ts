@@ -10,6 +10,8 @@ export interface Row {
   readonly options: readonly string[];
   /** The CONSTANTS section. */
   readonly constants: string;
+  /** The INIT and NEXT sections; absent: Init and Next. */
+  readonly behaviour?: string;
   /** The invariant is known not to be inductive. */
   readonly isRefuted?: true;
   /** Removes an ASSUME that excludes the configuration. */
@@ -24,6 +26,7 @@ export const revisions = {
   "will62794+scimitar": "f1b902d",
   "konnov+apalache-examples": "af36037",
   "nano-o+tetrabft-tla": "4ab459f",
+  "apalache-mc+apalache": "4943c45",
 };
 
 const examples = "tlaplus+Examples/specifications";
@@ -39,7 +42,7 @@ const voting = {
   mutant: ["Voting", "/\\ \\E Q \\in Quorum : ShowsSafeAt(Q, b, v)", "/\\ TRUE"],
 } as const;
 
-export const rows: readonly Row[] = [
+const protocols: readonly Row[] = [
   { ...voting, name: "Voting, 3 ballots", constants: `${quorums} Ballot = {0, 1, 2}` },
   { ...voting, name: "Voting", constants: quorums },
   {
@@ -149,3 +152,89 @@ export const rows: readonly Row[] = [
     mutant: ["TetraBFT", "\\A vt \\in votes[p] : vt.round # r \\/ vt.phase # phase", "TRUE"],
   },
 ];
+
+const further: readonly Row[] = [
+  {
+    name: "EWD998",
+    folder: `${examples}/ewd998`,
+    module: "EWD998",
+    options: ["--inv", "TypedInv", "--safety", "TerminationDetection"],
+    constants: "N = 4",
+    mutant: ["EWD998", /\/\\ ~ active\[i\] .*\n(\s*\/\\ token.pos = i)/, "/\\ TRUE\n$1"],
+  },
+  {
+    name: "FindHighest",
+    folder: `${examples}/LearnProofs`,
+    module: "FindHighest",
+    options: ["--inv", "TypeOK,InductiveInvariant,DoneIndexValue", "--safety", "Correctness"],
+    constants: "",
+    mutant: ["FindHighest", /IF a >= b THEN a/g, "IF TRUE THEN a"],
+  },
+  {
+    name: "Majority",
+    folder: `${examples}/Majority`,
+    module: "Majority",
+    options: ["--inv", "TypeOK,Inv", "--safety", "Correct"],
+    constants: "Value = {a, b, c}",
+    mutant: ["Majority", "cnt # 0 /\\ cand = seq[i]", "cnt # 0"],
+  },
+  {
+    name: "ReadersWriters",
+    folder: `${examples}/ReadersWriters`,
+    module: "ReadersWriters_proof",
+    options: ["--inv", "Inv"],
+    constants: "NumActors = 3",
+    mutant: ["ReadersWriters", /(\nWrite\(actor\) ==\s+\/\\) readers = \{\}/, "$1 TRUE"],
+  },
+  {
+    name: "PaxosCommit",
+    folder: `${examples}/transaction_commit`,
+    module: "PaxosCommit_proof",
+    options: ["--inv", "Inv"],
+    behaviour: "INIT PCInit NEXT PCNext",
+    constants: "RM = {r1, r2} Acceptor = {a1, a2, a3} Majority = {{a1, a2}, {a1, a3}, {a2, a3}} Ballot = {0, 1, 2}",
+    mutant: ["PaxosCommit", "IF maxbal = -1", "IF FALSE"],
+  },
+  {
+    name: "SchedulingAllocator",
+    folder: `${examples}/allocator`,
+    module: "SchedulingAllocator_proof",
+    options: ["--inv", "Inv"],
+    constants: "Clients = {c1, c2, c3} Resources = {r1, r2}",
+    mutant: ["SchedulingAllocator", "S \\subseteq available \\cap unsat[c]", "S \\subseteq unsat[c]"],
+  },
+  {
+    name: "Bakery",
+    folder: `${examples}/Bakery-Boulangerie`,
+    module: "Bakery",
+    options: ["--inv", "Inv", "--safety", "MutualExclusion"],
+    constants: "N = 3",
+    mutant: ["Bakery", /await ~ flag\[nxt\]([\s\S]*)~ flag\[nxt'\[self\]\]\n/, "await TRUE$1TRUE\n"],
+  },
+  {
+    ...scimitar,
+    name: "Zeus",
+    module: "ZeusReliableCommit_IndProofs",
+    constants: "R_NODES = {0, 1, 2} R_MAX_EPOCH = 4 R_MAX_VERSION = 4",
+  },
+  {
+    ...scimitar,
+    name: "MongoLoglessDynamicRaft",
+    module: "MongoLoglessDynamicRaft_IndProofs",
+    options: ["--inv", "IndAuto"],
+    constants: `Server = {n1, n2, n3} InitTerm = 0 MaxTerm = 3 MaxLogLen = 0 MaxConfigVersion = 3
+      ${modelValues("Nil Primary Secondary")}`,
+    mutant: ["MongoLoglessDynamicRaft", "/\\ currentTerm[i] < term", "/\\ TRUE"],
+  },
+  {
+    name: "TwoPhaseTyped",
+    folder: "apalache-mc+apalache/test/tla",
+    module: "TwoPhaseTypedInv",
+    options: ["--inv", "IndInv"],
+    constants: `RM = {${Array.from({ length: 5 }, (_, i) => `"r${i + 1}_OF_RM"`).join(", ")}}`,
+    mutant: ["TwoPhaseTyped", /(\nTMCommit ==[\s\S]*?)tmPrepared = RM/, "$1TRUE"],
+  },
+];
+
+/** The rows, in two groups that are reported separately. */
+export const groups: Readonly<Record<string, readonly Row[]>> = { protocols, further };

@@ -1,12 +1,27 @@
 import type { BuiltinName } from "../../core/ir/builtins.ts";
 import type { Expr } from "../../core/ir/ir.ts";
+import { cardinality, sizeAfter } from "./cardinality.ts";
 import { enumerated } from "./enumeration.ts";
-import { all, any, choose, type Formula, no, not } from "./formula.ts";
+import { all, any, choose, type Formula, no, not, yes } from "./formula.ts";
 import { atMost, integer, integerOf, integers, interval, isInteger } from "./integers.ts";
-import { type Lifted, type LiftedSet, noCode, same, setOf, truth } from "./lifted.ts";
+import {
+  cases,
+  each,
+  functionOf,
+  ground,
+  type Lifted,
+  listed,
+  noCode,
+  nothing,
+  setOf,
+  type Single,
+  truth,
+  withKeys,
+} from "./lifted.ts";
+import { powerset } from "./powerset.ts";
 import type { Lifter, Scope } from "./lifter.ts";
 import { concatenation, sequence, sequenceOf, sequences, withExactPick } from "./sequences.ts";
-import { filtered, functions, mapped, subsets, union } from "./sets.ts";
+import { filtered, functions, union } from "./sets.ts";
 import type { Vocabulary } from "./sorts.ts";
 
 /** The value of an operator, which is exact wherever `fails` is false. */
@@ -72,46 +87,63 @@ const rules: Readonly<Partial<Record<BuiltinName, Rule>>> = {
   SubSeq: ([s, ...bounds], v) => {
     const [whole, [from, to]] = [sequenceOf(s), bounds.map(integerOf)];
     const length = choose(atMost(from, to), `(+ (- ${to} ${from}) 1)`, "0");
+    const offset = /^[1-9]\d*$/.test(from) ? String(BigInt(from) - 1n) : `(- ${from} 1)`;
     const isOutside = all([atMost(from, to), any([isNotPositive(from), not(atMost(to, whole.length))])]);
-    const value = sequence(v, { length, at: (i) => whole.at(from === "1" ? i : `(+ ${i} ${from} (- 1))`) });
+    const value = sequence(v, { length, at: (i) => whole.at(from === "1" ? i : `(+ ${i} ${offset})`) });
     return { value, fails: any([notIntegers(bounds), isOutside]) };
   },
   "->": ([a, b], v) => total(withExactPick(functions(enumerated(a, v), enumerated(b, v)))),
-  SUBSET: ([set], v) => total(subsetsByParts(enumerated(set, v), v)),
+  SUBSET: ([set], v) => total(powerset(enumerated(set, v), v)),
   "\\union": (operands, v) => {
     const [a, b] = operands.map((set) => setOf(set, v.declare));
-    const both = union(a, b, v.declare);
+    const plain = union(a, b, v.declare);
+    const both = { ...plain, size: () => sizeAfter(a, b, plain)() ?? sizeAfter(b, a, plain)() };
     if (a.isIntegers !== true || b.isIntegers !== true) return total({ ...both, parts: [a, b] });
     const { arbitrary, code } = integers(v, () => "true");
     return total({ ...both, arbitrary, code, isIntegers: true });
   },
+  "\\intersect": (operands, v) => {
+    const [a, b] = operands.map((set) => setOf(set, v.declare));
+    const isFinite = a.isFinite === true || b.isFinite === true;
+    const cover = (): readonly Lifted[] | undefined => a.cover?.() ?? b.cover?.();
+    return total({ ...filtered(a, (x) => b.has(x)), arbitrary: a.arbitrary, isFinite, cover });
+  },
   "\\": (operands, v) => {
     const [a, b] = operands.map((set) => setOf(set, v.declare));
-    return total({ ...filtered(a, (x) => not(b.has(x))), arbitrary: a.arbitrary });
+    const rest = filtered(a, (x) => not(b.has(x)));
+    return total({ ...rest, arbitrary: a.arbitrary, size: sizeAfter(a, b, rest) });
   },
-  Cardinality: ([value]) => {
+  Cardinality: ([set]) => total(integer(cardinality(setOf(set)))),
+  IsFiniteSet: ([value]) => {
     const set = setOf(value);
-    const cover = set.cover?.() ?? noCode("the cardinality of an unbounded set is needed");
-    const isFirst = (x: Lifted, i: number): Formula => not(any(cover.slice(0, i).map((y) => same(x, y))));
-    const ones = cover.map((x, i) => choose(all([set.has(x), isFirst(x, i)]), "1", "0"));
-    return total(integer(`(+ 0 0 ${ones.join(" ")})`));
+    return set.isFinite === true || set.cover?.() !== undefined
+      ? total(truth("true"))
+      : noCode("a set may be infinite");
   },
-  IsFiniteSet: ([set]) => (setOf(set).cover?.() === undefined ? noCode("a set may be infinite") : total(truth("true"))),
+  ":>": ([key, value], v) =>
+    total(
+      key.kind === "ground"
+        ? withKeys([key.value], [value])
+        : { kind: "function", keys: null, domain: listed([key], v.declare), at: () => value },
+    ),
+  "@@": ([a, b], v) =>
+    total(each(a, (f) => each(b, (g) => (f === nothing || g === nothing ? nothing : merged(f, g, v))))),
 };
 
-/** A subset of a union is a union of subsets, and a subset of an image is the image of a subset.
- *  With one predicate for each kind of message, Z3 finds its triggers. */
-function subsetsByParts(set: LiftedSet, vocabulary: Vocabulary): LiftedSet {
-  const whole = subsets(set, vocabulary.declare);
-  const { parts, imageOf } = set;
-  if (parts === undefined && imageOf === undefined) return whole;
-  const arbitrary: LiftedSet["arbitrary"] = (parameters) => {
-    if (imageOf !== undefined) {
-      const chosen = subsetsByParts(imageOf.domain, vocabulary).arbitrary(parameters);
-      return (args) => mapped([setOf(chosen(args))], ([x]) => imageOf.at(x));
-    }
-    const [a, b] = (parts ?? []).map((part) => subsetsByParts(part, vocabulary).arbitrary(parameters));
-    return (args) => union(setOf(a(args)), setOf(b(args)), vocabulary.declare);
+/** `f @@ g`. Throws NotLifted unless both are functions whose keys can be compared. */
+function merged(left: Single, right: Single, vocabulary: Vocabulary): Lifted {
+  const [f, g] = [left, right].map((v) => functionOf(v) ?? noCode("an operand of @@ is not a function"));
+  g.domain.sample((key) => f.domain.has(key));
+  const at = (key: Lifted): Lifted => {
+    const isLeft = f.domain.has(key);
+    if (isLeft === yes || isLeft === no) return (isLeft === yes ? f : g).at(key);
+    return cases([
+      { when: isLeft, value: f.at(key) },
+      { when: not(isLeft), value: g.at(key) },
+    ]);
   };
-  return { ...whole, arbitrary, pick: (check) => check(arbitrary([])([])) };
+  if (f.keys === null || g.keys === null)
+    return { kind: "function", keys: null, domain: union(f.domain, g.domain, vocabulary.declare), at };
+  const keys = [...f.keys, ...g.keys.filter((key) => f.domain.has(ground(key)) === no)];
+  return withKeys(keys, keys.map(ground).map(at));
 }

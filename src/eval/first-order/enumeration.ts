@@ -33,7 +33,8 @@ export function enumerated(value: Lifted, vocabulary: Vocabulary, isQuantified =
     ...set,
     has: (v) => (v.kind === "cases" && v.code?.sort === sort ? "true" : set.has(v)),
     some: isQuantified ? some : set.some,
-    pick: some,
+    pick: (check) => check(element(vocabulary.declare([], sort)([]))),
+    split: set.some,
     arbitrary(parameters) {
       const chosen = vocabulary.declare(parameters, sort);
       return (args) => element(chosen(args));

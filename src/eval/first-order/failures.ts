@@ -5,6 +5,7 @@ import { reaches } from "../../core/ir/reaches.ts";
 import { applyArithmetic } from "./arithmetic.ts";
 import { countedQuorums, isFromCounts } from "./counted-quorums.ts";
 import { all, any, type Formula, no, not, yes } from "./formula.ts";
+import { applyHigherOrder } from "./higher-order.ts";
 import { combinations, comparedCount, operand } from "./lift-builtin.ts";
 import { groundWays, type LiftedSet, nothing, NotLifted, test } from "./lifted.ts";
 import { asFunction, type Lifter, type Scope } from "./lifter.ts";
@@ -106,7 +107,13 @@ export function failures(lifter: Lifter, e: Expr, scope: Scope, isAction = false
     case "product":
     case "record-set":
       return any(children(e).map((x) => of(operand(x))));
-    case "choose":
+    case "choose": {
+      if (e.set === null) throw new NotLifted("CHOOSE has no set");
+      const bindings = [{ variable: e.variable, set: e.set }];
+      const hasMatch = lifter.bind(bindings, scope, (inner) => lifter.truth(e.body, inner));
+      lifter.value(e, scope); // states the axioms that show a match
+      return any([inside(lifter, bindings, e.body, scope), not(hasMatch)]);
+    }
     case "enabled":
     case "replaced":
     case "temporal":
@@ -137,6 +144,9 @@ function inside(
 const countsElements = reaches((e) => e.kind === "builtin" && e.operator === "Cardinality");
 
 function ofBuiltin(lifter: Lifter, e: Extract<Expr, { kind: "builtin" }>, scope: Scope, isAction: boolean): Formula {
+  const higher = applyHigherOrder(lifter, e, scope);
+  if (higher !== null)
+    return any([...e.arguments.map((x) => (x.kind === "lambda" ? no : failures(lifter, x, scope))), higher.fails()]);
   const [a, b] = e.arguments.map(operand);
   if (e.operator === "=>" && lifter.vocabulary.hasArithmetic && lifter.truth(a, scope) === no)
     return failures(lifter, a, scope);

@@ -1,8 +1,10 @@
 import { all, choose, type Formula, no, yes } from "./formula.ts";
-import { foreignMember, integerTerm, type Lifted, type LiftedSet, termOf, test } from "./lifted.ts";
+import { foreignMember, ground, integerTerm, type Lifted, type LiftedSet, termOf, test } from "./lifted.ts";
 import type { Vocabulary } from "./sorts.ts";
 
-export const integer = (term: Formula): Lifted => ({ kind: "integer", term });
+/** Returns the integer of a term. A numeral is a constant, so that tests of it are decided at once. */
+export const integer = (term: Formula): Lifted =>
+  /^\d{1,9}$/.test(term) ? ground(Number(term)) : { kind: "integer", term };
 
 /** Returns the term of an integer. It is meaningless where `isInteger` is false. */
 export const integerOf = (value: Lifted): Formula => termOf(value, (v) => integerTerm(v) ?? "0");
@@ -20,7 +22,10 @@ export function integers(vocabulary: Vocabulary, holds: (term: Formula) => Formu
     isIntegers: true,
     has: (value) => test(value, (v) => (integerTerm(v) === null ? foreignMember(v) : holds(integerOf(v)))),
     some,
-    pick: some,
+    pick(check) {
+      const x = vocabulary.declare([], "Int")([]);
+      return all([holds(x), check(integer(x))]);
+    },
     sample: some,
     arbitrary(parameters) {
       const chosen = vocabulary.declare(parameters, "Int");
@@ -30,8 +35,18 @@ export function integers(vocabulary: Vocabulary, holds: (term: Formula) => Formu
   };
 }
 
+/** A longer interval with constant bounds has no cover. */
+const maxListed = 32;
+
 /** Returns `low..high`. */
 export function interval(vocabulary: Vocabulary, low: Formula, high: Formula): LiftedSet {
-  const set = integers(vocabulary, (x) => all([atMost(low, x), atMost(x, high)]));
+  const [first, count] = [Number(low), Number(high) - Number(low) + 1];
+  const isShort = Number.isSafeInteger(first + maxListed) && count <= maxListed;
+  const set: LiftedSet = {
+    ...integers(vocabulary, (x) => all([atMost(low, x), atMost(x, high)])),
+    isFinite: true,
+    size: () => choose(atMost(low, high), `(+ (- ${high} ${low}) 1)`, "0"),
+    ...(isShort ? { cover: () => Array.from({ length: Math.max(0, count) }, (_, i) => ground(first + i)) } : {}),
+  };
   return low === "1" ? { ...set, length: choose(atMost("0", high), high, "0") } : set;
 }

@@ -4,6 +4,7 @@ import type { Value } from "../../core/value/index.ts";
 import { all, any, type Formula, iff, no, not } from "./formula.ts";
 import { applyArithmetic } from "./arithmetic.ts";
 import { isQuorum } from "./counted-quorums.ts";
+import { applyHigherOrder } from "./higher-order.ts";
 import type { Lifter, Scope } from "./lifter.ts";
 import { asFunction } from "./lifter.ts";
 import {
@@ -39,7 +40,7 @@ export function operand(e: Argument): Expr {
 }
 
 export function liftBuiltin(lifter: Lifter, e: Builtin, scope: Scope): Lifted {
-  const applied = applyArithmetic(lifter, e, scope);
+  const applied = applyHigherOrder(lifter, e, scope) ?? applyArithmetic(lifter, e, scope);
   if (applied !== null) return applied.value;
   const { declare } = lifter.vocabulary;
   const arg = (i: number): Expr => operand(e.arguments[i]);

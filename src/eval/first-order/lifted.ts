@@ -58,6 +58,8 @@ export interface LiftedSet {
   some(test: (value: Lifted) => Formula): Formula;
   /** The same where the formula is only asked to be satisfiable, so that functions and sets can be chosen, too. */
   pick(test: (value: Lifted) => Formula): Formula;
+  /** The same as `pick`, with a disjunct for each element. */
+  split?(test: (value: Lifted) => Formula): Formula;
   /** The same for some elements only, where there are too many to speak of: true only where `some` is. */
   sample(test: (value: Lifted) => Formula): Formula;
   /** An arbitrary element that depends on arguments of these sorts. With arithmetic it may also lie outside the set. */
@@ -66,6 +68,10 @@ export interface LiftedSet {
   code(): Code;
   /** Returns finitely many values that include all elements, if such are known. */
   cover?(): readonly Lifted[] | undefined;
+  /** The set is finite for all values of the bound variables, even where its expression is not evaluated. */
+  readonly isFinite?: boolean;
+  /** Returns the number of elements if the set is finite and it is known. */
+  size?(): Formula | undefined;
   /** All elements are known to be integers. */
   readonly isIntegers?: boolean;
   /** The set is `1..length`, with a length that is not negative. */
@@ -115,7 +121,14 @@ export function cases(ways: readonly Way[]): Lifted {
     )
   )
     return truth(any(possible.map(({ when, value }) => all([when, truthOf(value)]))));
-  return possible.length === 1 ? possible[0].value : { kind: "cases", ways: possible };
+  if (possible.length === 1) return possible[0].value;
+  const merged: Lifted = { kind: "cases", ways: possible };
+  if (
+    possible.some(({ value }) => value.kind === "integer") &&
+    possible.every((way) => integerTerm(way.value) !== null)
+  )
+    return { kind: "integer", term: termOf(merged, (v) => integerTerm(v) ?? "0") };
+  return merged;
 }
 
 /** The function applied to the value, case by case. */
@@ -203,6 +216,7 @@ export function listed(elements: readonly Lifted[], declare: Declare | null): Li
   return {
     kind: "set",
     cover: () => elements,
+    isFinite: true,
     isIntegers: elements.every((e) => e.kind !== "cases" && integerTerm(e) !== null),
     ...(elements.every((e, i) => e.kind === "ground" && e.value === i + 1) ? { length: String(elements.length) } : {}),
     has: (value) => any(elements.map((e) => same(e, value))),
@@ -239,6 +253,12 @@ export function setOf(value: Lifted, declare: Declare | null = null): LiftedSet 
   return {
     kind: "set",
     cover: () => coverOf(ways.map(({ set }) => set)),
+    isFinite: ways.every(({ set }) => set.isFinite === true),
+    size: () =>
+      ways.reduceRight<Formula | undefined>((other, { when, set }) => {
+        const size = set.size?.();
+        return size === undefined || other === undefined ? undefined : choose(when, size, other);
+      }, "0"),
     has: (v) => any(ways.map(({ when, set }) => all([when, set.has(v)]))),
     some: (check) => any(ways.map(({ when, set }) => all([when, set.some(check)]))),
     pick: (check) => any(ways.map(({ when, set }) => all([when, set.pick(check)]))),
@@ -264,7 +284,7 @@ export const foreignMember = (v: Single): Formula =>
 /** Are the values equal? */
 export function same(a: Lifted, b: Lifted): Formula {
   if (a.kind === "cases" && b.kind === "cases" && a.code !== undefined && a.code.sort === b.code?.sort)
-    return `(= ${a.code.term} ${b.code.term})`;
+    return a.code.term === b.code.term ? yes : `(= ${a.code.term} ${b.code.term})`;
   if (a.kind === "cases") return test(a, (v) => same(v, b));
   if (b.kind === "cases") return test(b, (v) => same(a, v));
   if (a.kind === "element" && b.kind === "element" && a.sort === b.sort)
@@ -283,7 +303,8 @@ export function same(a: Lifted, b: Lifted): Formula {
   if (kind === "boolean") return iff(truthOf(a), truthOf(b));
   if (kind === "number") return integerTerm(a) === integerTerm(b) ? yes : `(= ${integerTerm(a)} ${integerTerm(b)})`;
   if (a.kind === "set" && b.kind === "set" && a.length !== undefined && b.length !== undefined)
-    if (a.cover === undefined || b.cover === undefined) return `(= ${a.length} ${b.length})`;
+    if (a.cover === undefined || b.cover === undefined)
+      return a.length === b.length ? yes : `(= ${a.length} ${b.length})`;
   if (kind === "set") return all([within(setOf(a), setOf(b)), within(setOf(b), setOf(a))]);
   const [f, g] = [functionOf(a), functionOf(b)];
   if (f === null || g === null) throw new NotLifted(`values of the kind ${kind} cannot be compared`);

@@ -7,6 +7,8 @@ import { mentionedVariables } from "../../core/ir/mentioned-variables.ts";
 import { reaches } from "../../core/ir/reaches.ts";
 import { domainList, exactText, printValue, rangeList, type Value } from "../../core/value/index.ts";
 import { all, any, type Formula, no, not, yes } from "./formula.ts";
+import { choice } from "./choice.ts";
+import { onceForEachKey } from "./once-for-each-key.ts";
 import { chosenFrom } from "./chosen-subsets.ts";
 import { countedQuorums } from "./counted-quorums.ts";
 import { enumerated } from "./enumeration.ts";
@@ -42,6 +44,8 @@ export interface Scope {
   readonly now: State;
   readonly next: State;
   readonly primed: boolean;
+  /** The enclosing applications of recursive operators; absent: none. */
+  readonly unfoldings?: number;
 }
 
 type Bound =
@@ -51,10 +55,23 @@ type Bound =
       readonly body: Expr;
       readonly parameters: readonly Parameter[];
       readonly locals: ReadonlyMap<LocalId, Bound>;
+      readonly recursiveName?: string;
     };
 
-/** Parts that are looked at for one question; definitions are read again for each use. */
+interface Encoded {
+  readonly scope: Scope;
+  recall(): Lifted | undefined;
+}
+
+const noLocals: Scope["locals"] = new Map();
+
+/** Expressions that are encoded for one query. */
 const mostParts = 200_000;
+
+const maxUnfoldings = 24;
+
+/** The length of one formula. A recursion that depends on the state multiplies it at each level. */
+const maxText = 4_000_000;
 
 /** All subsets of a set of more elements are not looked at one by one. */
 const mostChosen = 12;
@@ -64,6 +81,8 @@ const mostChosen = 12;
 export class Lifter {
   readonly vocabulary: Vocabulary;
   readonly evaluator: Evaluator;
+  /** A hypothesis may assume that the sets in its state are finite. */
+  readonly hasFiniteStates: boolean;
   readonly #sets: readonly FreeSet[];
   readonly #open: readonly FreeSet[];
   readonly #quorums: readonly ListedQuorums[];
@@ -71,10 +90,18 @@ export class Lifter {
   readonly #depends: (e: Argument) => boolean;
   readonly #dependsOnOpen: (e: Argument) => boolean;
   readonly #isOver: () => boolean;
+  readonly #values = new WeakMap<Scope["locals"], Map<Expr, Encoded>>();
   #parts = 0;
 
   /** `open`: those of the free sets that may have any number of elements; `isOver`: there is no time for more. */
-  constructor(evaluator: Evaluator, open: readonly FreeSet[], vocabulary: Vocabulary, isOver = (): boolean => false) {
+  constructor(
+    evaluator: Evaluator,
+    open: readonly FreeSet[],
+    vocabulary: Vocabulary,
+    isOver = (): boolean => false,
+    hasFiniteStates = false,
+  ) {
+    this.hasFiniteStates = hasFiniteStates;
     this.#isOver = isOver;
     const { program } = evaluator;
     this.evaluator = evaluator;
@@ -102,7 +129,23 @@ export class Lifter {
     return enumerated(this.value(e, scope), this.vocabulary, isField);
   }
 
+  /** A definition, an argument or a guard is encoded once for each scope. */
   value(e: Expr, scope: Scope): Lifted {
+    const inScope = this.#values.get(scope.locals) ?? new Map<Expr, Encoded>();
+    const known = inScope.get(e);
+    const isSame =
+      known?.scope.now === scope.now && known.scope.next === scope.next && known.scope.primed === scope.primed;
+    const found = isSame ? known.recall() : undefined;
+    if (found !== undefined) return found;
+    this.#values.set(scope.locals, inScope);
+    const { value, recall } = this.vocabulary.cached(() => this.#encode(e, scope));
+    if ((value.kind === "truth" ? value.holds : value.kind === "integer" ? value.term : "").length > maxText)
+      throw new NotLifted("the spec is too large");
+    inScope.set(e, { scope, recall });
+    return value;
+  }
+
+  #encode(e: Expr, scope: Scope): Lifted {
     spend(ticks.firstOrderExpr);
     if (++this.#parts > mostParts || (this.#parts % 256 === 0 && this.#isOver()))
       throw new NotLifted("the spec is too large");
@@ -196,7 +239,7 @@ export class Lifter {
       case "map": {
         const sets = e.bindings.map((b) => this.set(b.set, scope));
         const make = this.vocabulary.hasArithmetic ? image : mapped;
-        return make(sets, (values) => this.value(e.body, this.#with(e.bindings, values, scope)));
+        return make(sets, (values) => this.value(e.body, this.withValues(e.bindings, values, scope)));
       }
       case "function": {
         if (e.self !== null) throw new NotLifted("a function is recursive");
@@ -208,9 +251,13 @@ export class Lifter {
           kind: "function",
           domain: sets.length === 1 ? sets[0] : product(keys, sets),
           keys: null,
-          at: (key) => this.value(e.body, this.#with(e.bindings, parts(key), scope)),
+          at: onceForEachKey(this.vocabulary, (key) =>
+            this.value(e.body, this.withValues(e.bindings, parts(key), scope)),
+          ),
         };
       }
+      case "choose":
+        return choice(this, e, scope);
       case "builtin":
         return liftBuiltin(this, e, scope);
       case "literal":
@@ -225,13 +272,13 @@ export class Lifter {
     bindings: readonly Binding[],
     scope: Scope,
     check: (inner: Scope) => Formula,
-    by: "some" | "pick" | "sample" = "some",
+    by: "some" | "pick" | "split" | "sample" = "some",
   ): Formula {
     const sets = bindings.map((b) => this.set(b.set, scope));
     const visit = (values: readonly Lifted[]): Formula =>
       values.length === sets.length
-        ? check(this.#with(bindings, values, scope))
-        : sets[values.length][by]((v) => visit([...values, v]));
+        ? check(this.withValues(bindings, values, scope))
+        : (sets[values.length][by] ?? sets[values.length].pick)((v) => visit([...values, v]));
     return visit([]);
   }
 
@@ -332,8 +379,17 @@ export class Lifter {
 
   applied(e: Extract<Expr, { kind: "apply" }>, scope: Scope): Scope {
     const { parameters, recursive, name } = this.evaluator.program.definitions[e.definition];
-    if (recursive) throw new NotLifted(`${name} is recursive`);
-    return { ...scope, locals: this.#arguments(parameters, e.arguments, scope, new Map()) };
+    const locals = this.#arguments(parameters, e.arguments, scope, noLocals);
+    return { ...(recursive ? this.#unfolded(name, scope) : scope), locals };
+  }
+
+  /** Recursion is unfolded, which ends only where constants decide its conditions. */
+  #unfolded(name: string, scope: Scope): Scope {
+    const unfoldings = (scope.unfoldings ?? 0) + 1;
+    if (!this.vocabulary.hasArithmetic) throw new NotLifted(`${name} is recursive`);
+    if (unfoldings > maxUnfoldings)
+      throw new NotLifted(`the recursion of ${name} is too deep, or depends on the state`);
+    return { ...scope, unfoldings };
   }
 
   #arguments(
@@ -342,6 +398,7 @@ export class Lifter {
     { locals }: Scope,
     outer: ReadonlyMap<LocalId, Bound>,
   ): ReadonlyMap<LocalId, Bound> {
+    if (parameters.length === 0) return outer;
     const inner = new Map(outer);
     parameters.forEach((p, i) => {
       const arg = args[i];
@@ -360,8 +417,8 @@ export class Lifter {
   ): Scope {
     const locals = new Map(scope.locals);
     for (const { id, parameters, body, recursive, name } of definitions) {
-      if (recursive) throw new NotLifted(`${name} is recursive`);
-      locals.set(id, { kind: "expression", body, parameters, locals });
+      if (recursive && !this.vocabulary.hasArithmetic) throw new NotLifted(`${name} is recursive`);
+      locals.set(id, { kind: "expression", body, parameters, locals, ...(recursive ? { recursiveName: name } : {}) });
     }
     return { ...scope, locals };
   }
@@ -375,9 +432,10 @@ export class Lifter {
     const bound = scope.locals.get(id);
     if (bound === undefined) throw new NotLifted("a name has no value here");
     if (bound.kind === "value") return null;
+    const outer = bound.recursiveName === undefined ? scope : this.#unfolded(bound.recursiveName, scope);
     return {
       body: bound.body,
-      scope: { ...scope, locals: this.#arguments(bound.parameters, args, scope, bound.locals) },
+      scope: { ...outer, locals: this.#arguments(bound.parameters, args, scope, bound.locals) },
     };
   }
 
@@ -389,7 +447,7 @@ export class Lifter {
     return bound.value;
   }
 
-  #with(bindings: readonly Binding[], values: readonly Lifted[], scope: Scope): Scope {
+  withValues(bindings: readonly Binding[], values: readonly Lifted[], scope: Scope): Scope {
     const locals = new Map(scope.locals);
     bindings.forEach((b, i) => locals.set(b.variable.id, { kind: "value", value: values[i] }));
     const patterns = bindings.flatMap((b, i) => {
@@ -425,7 +483,7 @@ export class Lifter {
             ]);
       };
       return f.keys === null
-        ? { ...f, at }
+        ? { ...f, at: onceForEachKey(this.vocabulary, at) }
         : withKeys(
             f.keys,
             f.keys.map((k) => at(ground(k))),
@@ -438,7 +496,7 @@ export class Lifter {
     const quorums = countedQuorums(this, e, scope);
     if (quorums !== null) return quorums;
     const base = this.set(e.binding.set, scope);
-    const set = filtered(base, (v) => this.truth(e.body, this.#with([e.binding], [v], scope)));
+    const set = filtered(base, (v) => this.truth(e.body, this.withValues([e.binding], [v], scope)));
     return this.vocabulary.hasArithmetic ? { ...set, arbitrary: base.arbitrary } : set;
   }
 }

@@ -41,6 +41,7 @@ export function described(set: Pick<LiftedSet, "has" | "some"> & Partial<LiftedS
 export const union = (a: LiftedSet, b: LiftedSet, declare: Declare): LiftedSet => ({
   kind: "set",
   cover: () => coverOf([a, b]),
+  isFinite: a.isFinite === true && b.isFinite === true,
   has: (v) => any([a.has(v), b.has(v)]),
   some: (check) => any([a.some(check), b.some(check)]),
   pick: (check) => any([a.pick(check), b.pick(check)]),
@@ -65,6 +66,7 @@ export const union = (a: LiftedSet, b: LiftedSet, declare: Declare): LiftedSet =
 export const filtered = (set: LiftedSet, passes: Check): LiftedSet =>
   described({
     cover: () => set.cover?.(),
+    isFinite: set.isFinite === true,
     has: (v) => all([set.has(v), passes(v)]),
     some: (check) => set.some((v) => all([passes(v), check(v)])),
     pick: (check) => set.pick((v) => all([passes(v), check(v)])),
@@ -82,6 +84,7 @@ export function mapped(sets: readonly LiftedSet[], f: (values: readonly Lifted[]
       return visit([]);
     };
   return described({
+    isFinite: sets.every((set) => set.isFinite === true),
     cover() {
       let rows: readonly (readonly Lifted[])[] = [[]];
       for (const cover of sets.map((set) => set.cover?.())) {

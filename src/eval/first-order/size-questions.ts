@@ -2,6 +2,7 @@ import { remember } from "../../base/remember.ts";
 import type { Evaluator } from "../explicit/index.ts";
 import type { Expr, NamedExpr, Problem, VariableId } from "../../core/ir/ir.ts";
 import { failures } from "./failures.ts";
+import { hasFiniteStates } from "./finite-states.ts";
 import { all, any, type Formula, no, not } from "./formula.ts";
 import type { FreeSet } from "./free-sets.ts";
 import { Lifter, type Scope } from "./lifter.ts";
@@ -29,6 +30,7 @@ export class SizeQuestions {
   readonly #evaluator: Evaluator;
   readonly #refuted: Refuted;
   readonly #isOver: () => boolean;
+  readonly #hasFiniteStates: boolean;
   readonly #ofText: (text: string) => Promise<boolean>;
   readonly #quorums = new Set<string>();
 
@@ -44,6 +46,7 @@ export class SizeQuestions {
     this.#isOver = isOver;
     this.#problem = problem;
     this.#open = open;
+    this.#hasFiniteStates = open === "arithmetic" && hasFiniteStates(problem);
     this.#evaluator = evaluator;
     this.#refuted = refuted;
     this.#ofText = remember((text: string) => refuted([text]));
@@ -98,7 +101,7 @@ export class SizeQuestions {
     if (this.#isOver()) return false;
     const vocabulary = new Vocabulary(this.#open === "arithmetic");
     const open = this.#open === "arithmetic" ? [] : this.#open;
-    const text = formula(new Lifter(this.#evaluator, open, vocabulary, this.#isOver));
+    const text = formula(new Lifter(this.#evaluator, open, vocabulary, this.#isOver, this.#hasFiniteStates));
     vocabulary.listed.forEach((name) => this.#quorums.add(name));
     const axioms = await vocabulary.axioms((lines) => this.#ofText(lines.join("\n"))); // which also says whether there are quorums
     return text === "false" || this.#refuted([...vocabulary.lines, ...axioms, `(assert ${text})`]);
@@ -115,7 +118,13 @@ const isFramed = ({ frame }: Claimed, { now, next }: States): boolean =>
 
 function assumed(lifter: Lifter, known: Known, then: (states: States) => Formula): Formula {
   if (known.kind !== "selected")
-    return take(lifter, known, nothing, { assigns: "now", orFails: false, isAsked: true }, then);
+    return take(
+      lifter,
+      known,
+      nothing,
+      { assigns: "now", orFails: false, isAsked: true, isFinite: lifter.hasFiniteStates },
+      then,
+    );
   return assumed(lifter, known.always, (states) =>
     all([...[...known.selected].map(([on, e]) => any([not(on), lifter.truth(e, at(states))])), then(states)]),
   );

@@ -1,7 +1,8 @@
 import { exactText, type Value } from "../../core/value/index.ts";
+import { commonOffset, freeVariables, withCanonicalNames } from "./bound-variables.ts";
 import { haveCommonMembers } from "./free-sets.ts";
 import { filtered } from "./sets.ts";
-import { all, any, call, type Formula, no, yes } from "./formula.ts";
+import { all, any, call, type Formula, no, not, yes } from "./formula.ts";
 import {
   type Declare,
   foreignMember,
@@ -27,6 +28,9 @@ export type Quorums =
   | { readonly kind: "counted"; readonly condition: Formula }
   | { readonly kind: "listed"; readonly name: string; readonly sets: readonly Value[] };
 
+/** The length of a term that `shared` repeats. */
+const maxUnnamed = 200;
+
 /** The sorts and functions of one question to the solver, as they are made. */
 export class Vocabulary {
   readonly #lines: string[] = [];
@@ -36,13 +40,24 @@ export class Vocabulary {
   readonly #elements = new Map<string, { readonly named: Set<string>; readonly isOpen: boolean }>();
   readonly #enumerations = new Map<string, string>();
   #names = 0;
+  /** The enclosing bound variables x1, x2, ... */
+  readonly #bound: { readonly sort: string }[] = [];
+  /** Counts the terms that mention all of them. */
+  #enclosed = 0;
+  readonly #auxiliaries = new Map<string, readonly ReturnType<Declare>[]>();
+  readonly #definitions = new Map<string, string>();
+  /** The subsets that are chosen now are parts of a state whose sets are finite. */
+  choosesFiniteSets = false;
   /** Whether integers and sequences are unbounded. All constants then have their configured values. */
   readonly hasArithmetic: boolean;
 
   constructor(hasArithmetic = false) {
     this.hasArithmetic = hasArithmetic;
+    if (!hasArithmetic) return;
     // the fields of a record are bound one by one, and only all of them together have a trigger
-    if (hasArithmetic) this.#lines.push("(set-option :smt.pull_nested_quantifiers true)");
+    this.#lines.push("(set-option :smt.pull_nested_quantifiers true)");
+    // Z3's default tactic spends the whole budget of most queries on contextual simplification
+    this.#lines.push("(set-option :combined_solver.ignore_solver1 true)");
   }
 
   /** Returns a sort of so many constants, the same for the same key. */
@@ -57,9 +72,95 @@ export class Vocabulary {
 
   /** Returns the formula that some value of the sort satisfies `holds`. */
   exists(sort: string, holds: (term: Formula) => Formula): Formula {
-    const name = `x${++this.#names}`;
-    const body = holds(name);
-    return body === yes || body === no ? body : `(exists ((${name} ${sort})) ${body})`;
+    // named by its depth, so that a formula that a step leaves unchanged has the same text after it
+    const name = `x${this.#bound.push({ sort })}`;
+    try {
+      const body = holds(name);
+      if (body === yes || body === no) return body;
+      const offset = sort === "Int" ? commonOffset(body, name) : null;
+      return `(exists ((${name} ${sort})) ${offset === null ? body : `(let ((${name} (- ${name} ${offset}))) ${body})`})`;
+    } finally {
+      this.#bound.pop();
+    }
+  }
+
+  /** Returns an uninterpreted sort without other uses. */
+  indexSort(): string {
+    const line = "(declare-sort Index 0)";
+    if (!this.#lines.includes(line)) this.#lines.push(line);
+    return "Index";
+  }
+
+  /** Returns the enclosing bound variables that the formula depends on, and their sorts. */
+  #parametersOf(formula: Formula): { readonly args: readonly Formula[]; readonly sorts: readonly string[] } {
+    const args = freeVariables(formula);
+    return { args, sorts: args.map((name) => this.#bound[Number(name.slice(1)) - 1].sort) };
+  }
+
+  /** Returns all enclosing bound variables, and their sorts. */
+  enclosing(): { readonly args: readonly Formula[]; readonly sorts: readonly string[] } {
+    this.#enclosed++;
+    return { args: this.#bound.map((_, i) => `x${i + 1}`), sorts: this.#bound.map(({ sort }) => sort) };
+  }
+
+  /** Returns the result of `make`, and a function that recalls it. A result that uses `enclosing` is forgotten when the
+   *  innermost quantifier ends, because it mentions variables that its expression does not. */
+  cached<T>(make: () => T): { readonly value: T; recall(): T | undefined } {
+    const before = this.#enclosed;
+    const value = make();
+    const binder = before === this.#enclosed ? undefined : this.#bound.at(-1);
+    const recall = (): T | undefined => {
+      if (binder === undefined) return value;
+      if (!this.#bound.includes(binder)) return undefined;
+      this.#enclosed++;
+      return value;
+    };
+    return { value, recall };
+  }
+
+  /** Asserts an axiom for all values of the bound variables `args`. Precondition: it only defines new symbols, so every
+   *  model of the other formulas can be extended to satisfy it. */
+  assume(axiom: Formula, args: readonly Formula[]): void {
+    const free = this.#parametersOf(axiom);
+    if (free.args.some((name) => !args.includes(name))) throw new NotLifted("a choice depends on a hidden variable");
+    const violated = free.args.reduce((body, name, i) => `(exists ((${name} ${free.sorts[i]})) ${body})`, not(axiom));
+    this.#lines.push(`(assert ${not(violated)})`);
+  }
+
+  /** Returns integer functions with these parameters that depend only on `name` and on the set of the integers that satisfy
+   *  `holds`. They are the same for the same formula, and satisfy `axiom`; see `assume`. */
+  auxiliary(
+    name: string,
+    holds: (term: Formula) => Formula,
+    signatures: readonly (readonly string[])[],
+    axiom: (functions: readonly ReturnType<Declare>[]) => Formula,
+  ): readonly ReturnType<Declare>[] {
+    const variable = `x${this.#bound.push({ sort: "Int" })}`;
+    let set: Formula;
+    try {
+      set = `(exists ((${variable} Int)) ${holds(variable)})`;
+    } finally {
+      this.#bound.pop();
+    }
+    const { args, sorts } = this.#parametersOf(set);
+    const key = [name, ...sorts, withCanonicalNames(`${args.join(" ")} ${set}`)].join(" ");
+    const known = this.#auxiliaries.get(key);
+    const symbols = known ?? signatures.map((own) => this.declare([...sorts, ...own], "Int"));
+    const functions = symbols.map((f) => (own: readonly Formula[]) => f([...args, ...own]));
+    if (known === undefined) this.assume(axiom(functions), args);
+    this.#auxiliaries.set(key, symbols);
+    return functions;
+  }
+
+  /** Returns the term, or a name for it if it is long. Z3 shares the uses of a name. */
+  shared(term: Formula, sort: string): Formula {
+    if (term.length <= maxUnnamed) return term;
+    const { args, sorts } = this.#parametersOf(term);
+    const definition = `(${args.map((name, i) => `(${name} ${sorts[i]})`).join(" ")}) ${sort} ${term}`;
+    const name = this.#definitions.get(definition) ?? `d${this.#definitions.size}`;
+    if (!this.#definitions.has(definition)) this.#lines.push(`(define-fun ${name} ${definition})`);
+    this.#definitions.set(definition, name);
+    return call(name, args);
   }
 
   /** What was declared. */

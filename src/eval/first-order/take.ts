@@ -1,7 +1,10 @@
 import { call } from "../../core/ir/build.ts";
 import type { Expr, VariableId } from "../../core/ir/ir.ts";
 import { throughNames } from "../../core/ir/through-names.ts";
-import { all, any, type Formula, not } from "./formula.ts";
+import { freeLocals } from "../../core/ir/free-locals.ts";
+import { reaches } from "../../core/ir/reaches.ts";
+import { mapsSubsets } from "./finite-states.ts";
+import { all, any, type Formula, no, not, yes } from "./formula.ts";
 import { failures } from "./failures.ts";
 import { operand } from "./lift-builtin.ts";
 import type { Lifted } from "./lifted.ts";
@@ -21,6 +24,10 @@ export interface Taking {
   /** The formula is asked to be satisfiable, so that values can be chosen from sets of sets and functions. Or its negation
    *  is: then a few of these values are enough. */
   readonly isAsked: boolean;
+  /** The sets that it gives to variables may be taken to be finite; absent: false. */
+  readonly isFinite?: boolean;
+  /** The expression is known to assign nothing; absent: false. */
+  readonly isTest?: boolean;
 }
 
 type Then = (states: States) => Formula;
@@ -35,6 +42,8 @@ export function take(lifter: Lifter, e: Expr, scope: Scope, taking: Taking, then
   const states: States = { now: scope.now, next: scope.next };
   const under = (condition: Formula, rest: () => Formula): Formula =>
     lifter.vocabulary.hasArithmetic && condition === "false" ? condition : all([condition, rest()]);
+  const test = asTest(lifter, e, scope, taking);
+  if (test !== null) return any([test.fails, under(test.holds, () => then(states))]);
   switch (e.kind) {
     case "and": {
       const visit = (i: number, known: States): Formula =>
@@ -46,7 +55,7 @@ export function take(lifter: Lifter, e: Expr, scope: Scope, taking: Taking, then
     case "exists":
       return any([
         ...e.bindings.map((b) => failing(b.set)),
-        lifter.bind(e.bindings, scope, (inner) => go(e.body, inner), taking.isAsked ? "pick" : "sample"),
+        lifter.bind(e.bindings, scope, (inner) => go(e.body, inner), taking.isAsked ? picking(lifter, e) : "sample"),
       ]);
     case "if": {
       const condition = lifter.truth(e.condition, scope);
@@ -82,11 +91,53 @@ export function take(lifter: Lifter, e: Expr, scope: Scope, taking: Taking, then
       const put = (value: Lifted): Formula => then(withValue(states, taking, variable, value));
       const right = e.operator === "\\subseteq" ? { ...call("SUBSET", operand(b)), span: e.span } : operand(b);
       if (e.operator === "=") return any([failing(right), put(lifter.value(right, scope))]);
-      return any([failing(right), lifter.set(right, scope)[taking.isAsked ? "pick" : "sample"](put)]);
+      return any([failing(right), chosen(lifter, right, scope, taking, put)]);
     }
     default:
   }
   return any([failing(e, true), under(lifter.truth(e, scope), () => then(states))]);
+}
+
+/** Returns the truth and the failure of a branching formula that assigns nothing, so that what follows it is encoded once
+ *  and not for each branch. Null for any other formula. */
+function asTest(
+  lifter: Lifter,
+  e: Expr,
+  scope: Scope,
+  taking: Taking,
+): { readonly holds: Formula; readonly fails: Formula } | null {
+  const isBranching = e.kind === "or" || e.kind === "exists" || e.kind === "if";
+  if (!isBranching || taking.isTest === true || !lifter.vocabulary.hasArithmetic) return null;
+  let assigns = false;
+  const holds = take(lifter, e, scope, { ...taking, orFails: false, isTest: true }, ({ now, next }) => {
+    assigns ||= now !== scope.now || next !== scope.next;
+    return yes;
+  });
+  if (assigns) return null;
+  return { holds, fails: taking.orFails ? take(lifter, e, scope, { ...taking, isTest: true }, () => no) : no };
+}
+
+const shiftsIndices = reaches((e) => e.kind === "builtin" && (e.operator === "Tail" || e.operator === "SubSeq"));
+
+/** An action that shifts one of several sequences gets a disjunct for each value of its parameters. With a symbolic
+ *  parameter, a quantifier would apply one function to both `i` and `i + 1`, and Z3 misses the instances. */
+const picking = (lifter: Lifter, e: Expr): "pick" | "split" =>
+  shiftsIndices(lifter.evaluator.program, e) ? "split" : "pick";
+
+/** Whether `put` holds for an element of the type. */
+function chosen(lifter: Lifter, type: Expr, scope: Scope, taking: Taking, put: (value: Lifted) => Formula): Formula {
+  const { vocabulary, evaluator } = lifter;
+  const set = lifter.set(type, scope);
+  if (!taking.isAsked) return set.sample(put);
+  const isFinite = taking.isFinite === true && freeLocals(type).size === 0 && !mapsSubsets(evaluator.program, type);
+  const choosing = (isOn: boolean, make: () => Formula): Formula => {
+    const before = vocabulary.choosesFiniteSets;
+    vocabulary.choosesFiniteSets = isOn;
+    const formula = make();
+    vocabulary.choosesFiniteSets = before;
+    return formula;
+  };
+  return choosing(isFinite, () => set.pick((value) => choosing(false, () => put(value))));
 }
 
 function withValue(states: States, { assigns }: Taking, variable: VariableId, value: Lifted): States {

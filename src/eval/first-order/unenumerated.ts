@@ -8,9 +8,6 @@ import { EvaluationError, type Evaluator } from "../explicit/index.ts";
 /** A longer interval is encoded by its bounds. */
 const maxInterval = 32;
 
-/** The subsets of a larger set are encoded by a predicate. */
-const maxPowersetBase = 4;
-
 /** Null: the expression is not constant, or has no value. */
 function constantOf(evaluator: Evaluator, e: Argument): Value | null {
   if (e.kind === "lambda" || freeLocals(e).size > 0 || mentionedVariables(evaluator.program, e).size > 0) return null;
@@ -45,9 +42,7 @@ export function unenumerated(evaluator: Evaluator): (e: Argument) => boolean {
     }
     if (e.kind !== "builtin") return e.kind === "record-set" || e.kind === "product";
     if (e.operator === "\\union") return e.arguments.some(isType);
-    if (e.operator !== "SUBSET") return e.operator === "->";
-    const base = isType(e.arguments[0]) ? null : constantOf(evaluator, e.arguments[0]);
-    return typeof base !== "object" || base?.kind !== "set" || base.elements.length > maxPowersetBase;
+    return e.operator === "SUBSET" || e.operator === "->";
   };
   return (e) => isWide(e) || isType(e);
 }

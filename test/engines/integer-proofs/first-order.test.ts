@@ -8,11 +8,14 @@ import { modelOfLines } from "../../soundness/model-of-lines.ts";
 const solver = await quantifiedSolver(new AbortController().signal);
 afterAll(solver.dispose);
 
+/** Z3 never ends on a claim whose only counterexamples are infinite. */
+const refutes = (lines: readonly string[]): Promise<boolean> => solver.refutes(lines, 0.05);
+
 function follows(type: string, claim: string): Promise<boolean> {
-  const lines = ["CONSTANT None", "VARIABLE x", `Init == x \\in ${type}`, "Next == x' = x", `Inv == ${claim}`];
+  const lines = ["INSTANCE SequencesExt", "CONSTANT None", "VARIABLE x", `Init == x \\in ${type}`, "Next == x' = x", `Inv == ${claim}`];
   const { problem } = pose(modelOfLines(lines, "INIT Init NEXT Next INVARIANT Inv CONSTANT None = None"));
   if (problem === null) throw new Error("the row is a spec");
-  return new SizeQuestions(problem, "arithmetic", createEvaluator(problem.program), solver.refutes).holdsAtFirst(
+  return new SizeQuestions(problem, "arithmetic", createEvaluator(problem.program), refutes).holdsAtFirst(
     problem.checks[0],
   );
 }
@@ -40,10 +43,93 @@ test.each([
   ["{<<>>}", "\\A i \\in 1..Len(x) : x[i].n > 0", "\\A i \\in 0..Len(x) : x[i].n = x[i].n"],
   ["{<<1>>}", "x \\in {s \\in Seq(Nat) : s = <<>> \\/ s[1] > 0}", "<<>> \\notin {s \\in Seq(Nat) : s[1] > 0}"],
   ["SUBSET (1..5)", "Cardinality(x \\union {1}) <= 5", "Cardinality(x) <= 4"],
+  // CHOOSE: TLC's choice among listed elements, and otherwise any fixed one
+  ["SUBSET (1..5)", "{2, 4} = x => (CHOOSE k \\in x : TRUE) = 2", "(CHOOSE k \\in x : TRUE) > 0"],
+  ["Nat \\X Nat", "(CHOOSE k \\in {x[1], x[2]} : TRUE) <= x[2]", "(CHOOSE k \\in {x[1], x[2]} : k > 0) > 0"],
+  [
+    "SUBSET Nat",
+    "3 \\in x => (CHOOSE k \\in x : k > 2) = (CHOOSE j \\in x : j > 2)",
+    "3 \\in x => (CHOOSE k \\in x : k > 2) = (CHOOSE j \\in x : j > 1)",
+  ],
+  ["Int", "(CHOOSE k \\in Int : k < x) < x", "(CHOOSE k \\in Int : k < x) = x - 1"],
+  [
+    "SUBSET [a : Nat, b : Nat]",
+    "\\A m \\in x : (CHOOSE k \\in x : k.a = m.a).a = m.a",
+    "\\A m \\in x : (CHOOSE k \\in x : k.a = m.a).b = m.b",
+  ],
+  [
+    "Nat",
+    "\\A i \\in 0..x : (CHOOSE p \\in {<<i, 1>>, <<1, 2>>} : TRUE)[2] > 0",
+    "\\A i, j \\in 0..x : LET C(k) == (CHOOSE p \\in {<<k, 1>>, <<1, 2>>} : TRUE)[2] IN C(i) = C(j)",
+  ],
+  [
+    "Seq(Nat)",
+    "x # <<>> => LET S == {x[i] : i \\in DOMAIN x} IN (CHOOSE k \\in S : \\A j \\in S : j <= k) >= x[1]",
+    "x # <<>> => (CHOOSE k \\in Nat : \\A j \\in Nat : j <= k) >= x[1]",
+  ],
+  // folds and recursion
+  ["Seq(Nat)", "\\A i \\in DOMAIN x : Max({x[j] : j \\in DOMAIN x}) >= x[i]", "Max(DOMAIN x) >= 0"],
+  ["Seq(Nat)", "x # <<>> => Min(DOMAIN x) = 1", "x # <<>> => Min(DOMAIN x) = Len(x)"],
+  ["SUBSET (1..3)", "SumSet(x) <= 6", "SumSet(x) <= 5"],
+  ["Nat \\X Nat", "SumSet({x[1], x[2]}) <= x[1] + x[2]", "SumSet({x[1], x[2]}) = x[1] + x[2]"],
+  ["Nat", "FoldLeft(LAMBDA a, k : 2 * a + k, 0, <<x, 1>>) = 2 * x + 1", "FoldLeft(LAMBDA a, k : k \\div a, x, <<1>>) >= 0"],
+  [
+    "[1..3 -> Nat]",
+    "LET RECURSIVE S(_) S(k) == IF k = 0 THEN 0 ELSE x[k] + S(k - 1) IN S(3) >= x[2]",
+    "LET RECURSIVE S(_) S(k) == IF k = 0 THEN 0 ELSE x[k] + S(k - 1) IN S(4) >= x[2]",
+  ],
+  // SelectSeq, @@, and elements that carry sequences
+  [
+    "Seq(Nat)",
+    "LET s == SelectSeq(x, LAMBDA k : k > 2) IN Len(s) <= Len(x) /\\ \\A i \\in DOMAIN s : s[i] > 2",
+    "Len(SelectSeq(x, LAMBDA k : 1 \\div k > 0)) >= 0",
+  ],
+  ["Nat", "SelectSeq(<<x, 1>>, LAMBDA k : k > 0)[1] > 0", "Len(SelectSeq(<<x, 1>>, LAMBDA k : k > 0)) = 2"],
+  ["Seq(Nat)", "((0 :> 7) @@ x)[0] = 7 /\\ (x @@ (1 :> 7))[1] >= 0", "(x @@ (1 :> 7))[1] = 7"],
+  [
+    "SUBSET [term : Nat, log : Seq(Nat)]",
+    "\\A m \\in x : [term |-> m.term, log |-> m.log \\o <<>>] \\in x",
+    "\\A m, k \\in x : m.term = k.term => m.log = k.log",
+  ],
 ])("x \\in %s implies %s, and not %s", async (type, valid, invalid) => {
   expect([await follows(type, valid), await follows(type, invalid)]).toEqual([true, false]);
 });
 
 test("a subset of Nat is not taken to be finite", async () => {
   await expect(follows("SUBSET Nat", "IsFiniteSet(x)")).rejects.toThrow("a set may be infinite");
+});
+
+test("a recursion that depends on the state is not unfolded forever", async () => {
+  const claim = "LET RECURSIVE S(_) S(k) == IF k = 0 THEN 0 ELSE S(k - 1) IN S(x) = 0";
+  await expect(follows("Nat", claim)).rejects.toThrow("the recursion of S is too deep, or depends on the state");
+});
+
+function followsFrom(next: string, type: string, claim: string): Promise<boolean> {
+  const lines = ["VARIABLE x", "Wide == Nat", "Init == x = {}", `Next == ${next}`, `Type == ${type}`, `Inv == ${claim}`];
+  const { problem } = pose(modelOfLines(lines, "INIT Init NEXT Next INVARIANTS Type Inv"));
+  if (problem === null) throw new Error("the row is a spec");
+  const [known, goal] = problem.checks;
+  const queries = new SizeQuestions(problem, "arithmetic", createEvaluator(problem.program), refutes);
+  return queries.follows(known.expr, goal);
+}
+
+const hasMaximum = "x # {} => (CHOOSE k \\in x : \\A j \\in x : j <= k) \\in x";
+
+test.each([
+  ["\\E k \\in Nat : x' = x \\union {k}", true],
+  ["\\E m \\in [a : Wide, b : Seq(Nat)] : x' = {m.a}", true],
+  ["\\E k \\in Nat : x' \\in SUBSET (0..k)", true],
+  ["x' = Wide", false],
+  ["x' \\subseteq Nat", false],
+  ["x' \\in SUBSET Wide", false],
+  ["x' \\in {Nat \\ {k} : k \\in Nat}", false],
+  ["\\E f \\in [Nat -> {0}] : x' = DOMAIN f", false],
+  ["LET Put(S) == x' = S IN Put({k \\in Nat : k > 0})", false],
+])("with the step %s, the sets of a state are finite: %s", async (next, isFinite) => {
+  expect(await followsFrom(next, "x \\subseteq Nat", hasMaximum)).toBe(isFinite);
+});
+
+test("the subset from which a state is computed is not taken to be finite", async () => {
+  const type = "x \\in {{k % 2 : k \\in A} : A \\in SUBSET Nat}";
+  await expect(followsFrom("x' = x", type, "IsFiniteSet(x)")).rejects.toThrow("a set may be infinite");
 });

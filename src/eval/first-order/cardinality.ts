@@ -1,0 +1,25 @@
+import { all, any, choose, type Formula, not } from "./formula.ts";
+import { type Lifted, type LiftedSet, noCode, same } from "./lifted.ts";
+
+/** Returns the number of elements of a finite set that has a cover or a `size`. */
+export function cardinality(set: LiftedSet): Formula {
+  const cover = set.cover?.();
+  if (cover !== undefined) return countIn(set, cover);
+  return (set.isFinite === true ? set.size?.() : undefined) ?? noCode("the cardinality of an unbounded set is needed");
+}
+
+/** Returns the `size` of a set that differs from `base` only in elements of `change`. */
+export const sizeAfter = (base: LiftedSet, change: LiftedSet, set: LiftedSet) => (): Formula | undefined => {
+  const [cover, size] = [change.cover?.(), base.size?.()];
+  if (cover === undefined || size === undefined) return undefined;
+  return `(+ ${size} (- ${countIn(set, cover)} ${countIn(base, cover)}))`;
+};
+
+/** The number of distinct values that are elements of the set. */
+function countIn(set: LiftedSet, values: readonly Lifted[]): Formula {
+  const isFirst = (x: Lifted, i: number): Formula => not(any(values.slice(0, i).map((y) => same(x, y))));
+  const ones = values.map((x, i) => choose(all([set.has(x), isFirst(x, i)]), "1", "0"));
+  const certain = ones.filter((one) => one === "1").length;
+  const others = ones.filter((one) => one !== "1" && one !== "0");
+  return others.length === 0 ? String(certain) : `(+ ${certain} ${others.join(" ")})`;
+}

@@ -1,0 +1,47 @@
+import type { BuiltinName } from "../../core/ir/builtins.ts";
+import type { Argument, DefId, Problem } from "../../core/ir/ir.ts";
+import { evaluatedParts } from "../../core/ir/reachable.ts";
+import { reaches } from "../../core/ir/reaches.ts";
+
+const infiniteSets: readonly BuiltinName[] = ["Nat", "Int", "Real", "Seq", "STRING", "Any"];
+
+/** Whether every set in every reachable state is finite, by the syntax of Init and Next: they use an infinite set only to
+ *  choose or test an element that is finite itself. Then finiteness is an invariant, and an induction may assume it. */
+export function hasFiniteStates({ program, init, next }: Problem): boolean {
+  const entered = new Set<DefId>();
+  /** The value of `e`, and any value that it gives to a variable, is finite if those of all variables and locals are. */
+  const isFiniteValue = (e: Argument): boolean => {
+    if (e.kind === "unbounded" || (e.kind === "choose" && e.set === null)) return false;
+    if (e.kind === "exists" || e.kind === "forall")
+      return e.bindings.every(({ set }) => hasFiniteElements(set)) && isFiniteValue(e.body);
+    if (e.kind === "apply") {
+      const isNew = !entered.has(e.definition);
+      entered.add(e.definition);
+      return e.arguments.every(isFiniteValue) && (!isNew || isFiniteValue(program.definitions[e.definition].body));
+    }
+    if (e.kind === "builtin" && (e.operator === "\\in" || e.operator === "\\notin"))
+      return isFiniteValue(e.arguments[0]) && hasFiniteElements(e.arguments[1]);
+    if (e.kind === "builtin" && infiniteSets.includes(e.operator)) return false;
+    return evaluatedParts(e, program).every(isFiniteValue);
+  };
+  const hasFiniteElements = (e: Argument): boolean => {
+    if (e.kind === "apply" && !program.definitions[e.definition].recursive)
+      return e.arguments.every(isFiniteValue) && hasFiniteElements(program.definitions[e.definition].body);
+    if (e.kind === "filter") return hasFiniteElements(e.binding.set);
+    if (e.kind === "map") return e.bindings.every(({ set }) => hasFiniteElements(set)) && isFiniteValue(e.body);
+    if (e.kind === "record-set" || e.kind === "product") return evaluatedParts(e, program).every(hasFiniteElements);
+    if (e.kind !== "builtin") return isFiniteValue(e);
+    if (e.operator === "->") return isFiniteValue(e.arguments[0]) && hasFiniteElements(e.arguments[1]);
+    const keepsElements = ["Nat", "Int", "STRING", "Seq", "\\union", "\\intersect", "\\"].includes(e.operator);
+    return keepsElements ? e.arguments.every(hasFiniteElements) : isFiniteValue(e);
+  };
+  return init !== null && next !== null && isFiniteValue(init) && isFiniteValue(next);
+}
+
+const hasPowerset = reaches((e) => e.kind === "builtin" && e.operator === "SUBSET");
+
+/** Whether a type may compute its elements from subsets, as `{Nat \ A : A \in SUBSET Nat}` does. A finite element may then
+ *  come from an infinite subset. */
+export const mapsSubsets = reaches(
+  (e, program) => e.kind === "map" && e.bindings.some(({ set }) => hasPowerset(program, set)),
+);

@@ -1,0 +1,133 @@
+import type { Expr } from "../../core/ir/ir.ts";
+import { ascending } from "./ascending.ts";
+import { extremum, hasOnlyIntegers } from "./choice.ts";
+import { failures } from "./failures.ts";
+import { all, any, choose, type Formula, no, not, yes } from "./formula.ts";
+import { atMost, integer, integerOf, isInteger } from "./integers.ts";
+import { operand } from "./lift-builtin.ts";
+import { cases, type Lifted, type LiftedSet, noCode, truth, truthOf, type Way } from "./lifted.ts";
+import type { Lifter, Scope } from "./lifter.ts";
+import { concatenation, type Sequence, sequence, sequenceOf } from "./sequences.ts";
+import type { Vocabulary } from "./sorts.ts";
+
+type Builtin = Extract<Expr, { kind: "builtin" }>;
+
+/** The value of an operator, and the condition under which it or its operator argument fails. */
+interface Result {
+  readonly value: Lifted;
+  fails(): Formula;
+}
+
+type Operator = (...values: readonly Lifted[]) => Result;
+
+/** Applies SelectSeq or a fold. Null for other operators, and where the vocabulary has no arithmetic. */
+export function applyHigherOrder(lifter: Lifter, e: Builtin, scope: Scope): Result | null {
+  const { vocabulary } = lifter;
+  const lambda = e.arguments.find((a) => a.kind === "lambda");
+  if (!vocabulary.hasArithmetic || lambda === undefined) return null;
+  const value = (i: number): Lifted => lifter.value(operand(e.arguments[i]), scope);
+  const apply: Operator = (...values) => {
+    const locals = new Map(scope.locals);
+    lambda.parameters.forEach(({ id }, i) => locals.set(id, { kind: "value", value: values[i] }));
+    const inner = { ...scope, locals };
+    return { value: lifter.value(lambda.body, inner), fails: () => failures(lifter, lambda.body, inner) };
+  };
+  switch (e.operator) {
+    case "SelectSeq":
+      return selection(sequenceOf(value(0)), apply, vocabulary);
+    case "FoldItems": {
+      const items = itemsOf(sequenceOf(value(2))) ?? noCode("a fold ranges over a sequence of unbounded length");
+      const ways = items.map((item) => ({ when: yes, value: item }));
+      return fold(ways, value(1), apply, vocabulary);
+    }
+    case "FoldElements": {
+      const set = lifter.set(operand(e.arguments[2]), scope);
+      const ways = ascending(set, vocabulary);
+      return ways === null ? extremeFold(set, value(1), apply, vocabulary) : fold(ways, value(1), apply, vocabulary);
+    }
+    default:
+      return null;
+  }
+}
+
+/** The items of a sequence of constant length; null for any other. */
+const itemsOf = ({ length, at }: Sequence): readonly Lifted[] | null =>
+  /^\d{1,2}$/.test(length) ? Array.from({ length: Number(length) }, (_, i) => at(String(i + 1))) : null;
+
+function fold(ways: readonly Way[], base: Lifted, step: Operator, vocabulary: Vocabulary): Result {
+  const steps: (() => Formula)[] = [];
+  let accumulator = base;
+  for (const { when, value } of ways) {
+    const next = step(value, accumulator);
+    steps.push(() => all([when, next.fails()]));
+    accumulator = cases([
+      { when, value: next.value },
+      { when: not(when), value: accumulator },
+    ]);
+    if (accumulator.kind === "integer") accumulator = integer(vocabulary.shared(accumulator.term, "Int"));
+    if (accumulator.kind === "truth") accumulator = truth(vocabulary.shared(accumulator.holds, "Bool"));
+    if (accumulator.kind === "cases" && accumulator.ways.length > maxCases) {
+      if (isInteger(accumulator) !== yes) noCode("a fold has too many possible values");
+      accumulator = integer(vocabulary.shared(integerOf(accumulator), "Int"));
+    }
+  }
+  return { value: accumulator, fails: () => any(steps.map((fails) => fails())) };
+}
+
+/** Each element that may be absent doubles the cases of an accumulator. */
+const maxCases = 64;
+
+/** A fold over a finite set of integers of any size, if its step is the maximum or the minimum of its arguments. */
+function extremeFold(set: LiftedSet, base: Lifted, step: Operator, vocabulary: Vocabulary): Result {
+  const unsupported = (): never => noCode("a fold other than Max or Min ranges over a set of unbounded size");
+  if (set.isFinite !== true || !hasOnlyIntegers(set) || isInteger(base) !== yes) unsupported();
+  const [x, y] = [0, 1].map(() => vocabulary.declare([], "Int")([]));
+  const generic = step(integer(x), integer(y));
+  const isPicked = (low: Formula, high: Formula): boolean =>
+    [choose(atMost(low, high), x, y), choose(not(atMost(high, low)), x, y)]
+      .concat([choose(not(atMost(low, high)), y, x), choose(atMost(high, low), y, x)])
+      .some((term) => generic.value.kind === "integer" && generic.value.term === term);
+  if (generic.fails() !== no) unsupported();
+  const which = isPicked(y, x) ? "greatest" : isPicked(x, y) ? "least" : unsupported();
+  const result = step(integer(extremum(set, which, vocabulary)), base).value;
+  const isOccupied = set.some(() => yes);
+  return { value: integer(choose(isOccupied, integerOf(result), integerOf(base))), fails: () => no };
+}
+
+/** SelectSeq. For a sequence of any length, `source` enumerates the selected positions in order, and `target` is its
+ *  inverse. */
+function selection(whole: Sequence, test: Operator, vocabulary: Vocabulary): Result {
+  const items = itemsOf(whole);
+  if (items !== null) {
+    const tests = items.map((item) => test(item));
+    const parts = items.map((item, i) => ({ length: choose(truthOf(tests[i].value), "1", "0"), at: () => item }));
+    const value = sequence(vocabulary, parts.reduce(concatenation, { ...whole, length: "0" }));
+    return { value, fails: () => any(tests.map(({ fails }) => fails())) };
+  }
+  const upTo = (i: Formula, last: Formula): Formula => all([atMost("1", i), atMost(i, last)]);
+  const isSelected = (k: Formula): Formula => all([upTo(k, whole.length), truthOf(test(whole.at(k)).value)]);
+  const forAll = (premise: (i: Formula) => Formula, holds: (i: Formula) => Formula): Formula =>
+    not(vocabulary.exists("Int", (i) => all([premise(i), not(holds(i))])));
+  const [length, sourceOf] = vocabulary.auxiliary("SelectSeq", isSelected, [[], ["Int"], ["Int"]], (symbols) => {
+    const [count, source, target] = symbols.map((f) => (i?: Formula) => f(i === undefined ? [] : [i]));
+    const isIndex = (i: Formula): Formula => upTo(i, count());
+    const isOrdered = (i: Formula): Formula =>
+      forAll(
+        (j) => all([isIndex(j), not(atMost(j, i))]),
+        (j) => not(atMost(source(j), source(i))),
+      );
+    const isSource = (i: Formula): Formula =>
+      all([isSelected(source(i)), atMost(i, source(i)), `(= ${target(source(i))} ${i})`]);
+    return all([
+      atMost("0", count()),
+      any([atMost(count(), "0"), isSource(count())]),
+      forAll(isIndex, isSource),
+      forAll(isIndex, isOrdered),
+      forAll(isSelected, (k) => all([isIndex(target(k)), `(= ${source(target(k))} ${k})`])),
+    ]);
+  });
+  return {
+    value: sequence(vocabulary, { length: length([]), at: (i) => whole.at(sourceOf([i])) }),
+    fails: () => vocabulary.exists("Int", (k) => all([upTo(k, whole.length), test(whole.at(k)).fails()])),
+  };
+}
