@@ -58,7 +58,12 @@ export async function main(args: readonly string[], root: string): Promise<numbe
 }
 
 /** Copies the modules of a folder, with the edits, and writes the configuration. */
-function prepare({ constants, behaviour = "INIT Init NEXT Next" }: Row, from: string, to: string, edits: readonly Edit[]): void {
+function prepare(
+  { constants, behaviour = "INIT Init NEXT Next" }: Row,
+  from: string,
+  to: string,
+  edits: readonly Edit[],
+): void {
   mkdirSync(to, { recursive: true });
   for (const name of readdirSync(from)) if (name.endsWith(".tla")) copyFileSync(join(from, name), join(to, name));
   for (const [module, before, after] of edits) {

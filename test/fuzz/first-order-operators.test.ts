@@ -95,7 +95,9 @@ const listOf = (item: fc.Arbitrary<number | string>): fc.Arbitrary<string> =>
 const message = fc.tuple(number, listOf(number)).map(([term, log]) => `[term |-> ${term}, log |-> <<${log}>>]`);
 const states = fc
   .tuple(number, listOf(number), listOf(number), listOf(number), listOf(message))
-  .map(([n, s, small, q, msgs]) => `n = ${n} /\\ s = {${s}} /\\ small = {${small}} /\\ q = <<${q}>> /\\ msgs = {${msgs}}`);
+  .map(
+    ([n, s, small, q, msgs]) => `n = ${n} /\\ s = {${s}} /\\ small = {${small}} /\\ q = <<${q}>> /\\ msgs = {${msgs}}`,
+  );
 
 /** Returns the value of the expression in the state, null for an error, and whether the encoding proves a claim there. */
 function compared(state: string, text: string) {

@@ -241,21 +241,8 @@ export class Lifter {
         const make = this.vocabulary.hasArithmetic ? image : mapped;
         return make(sets, (values) => this.value(e.body, this.withValues(e.bindings, values, scope)));
       }
-      case "function": {
-        if (e.self !== null) throw new NotLifted("a function is recursive");
-        const sets = e.bindings.map((b) => this.set(b.set, scope));
-        const keys = sets.map((_, i) => i + 1);
-        const parts = (key: Lifted): readonly Lifted[] =>
-          sets.length === 1 ? [key] : keys.map((k) => each(key, (v) => asFunction(v).at(ground(k))));
-        return {
-          kind: "function",
-          domain: sets.length === 1 ? sets[0] : product(keys, sets),
-          keys: null,
-          at: onceForEachKey(this.vocabulary, (key) =>
-            this.value(e.body, this.withValues(e.bindings, parts(key), scope)),
-          ),
-        };
-      }
+      case "function":
+        return this.#function(e, scope);
       case "choose":
         return choice(this, e, scope);
       case "builtin":
@@ -489,6 +476,20 @@ export class Lifter {
             f.keys.map((k) => at(ground(k))),
           );
     });
+  }
+
+  #function(e: Extract<Expr, { kind: "function" }>, scope: Scope): Lifted {
+    if (e.self !== null) throw new NotLifted("a function is recursive");
+    const sets = e.bindings.map((b) => this.set(b.set, scope));
+    const keys = sets.map((_, i) => i + 1);
+    const parts = (key: Lifted): readonly Lifted[] =>
+      sets.length === 1 ? [key] : keys.map((k) => each(key, (v) => asFunction(v).at(ground(k))));
+    return {
+      kind: "function",
+      domain: sets.length === 1 ? sets[0] : product(keys, sets),
+      keys: null,
+      at: onceForEachKey(this.vocabulary, (key) => this.value(e.body, this.withValues(e.bindings, parts(key), scope))),
+    };
   }
 
   #filter(e: Extract<Expr, { kind: "filter" }>, scope: Scope): Lifted {

@@ -53,11 +53,6 @@ export class Vocabulary {
 
   constructor(hasArithmetic = false) {
     this.hasArithmetic = hasArithmetic;
-    if (!hasArithmetic) return;
-    // the fields of a record are bound one by one, and only all of them together have a trigger
-    this.#lines.push("(set-option :smt.pull_nested_quantifiers true)");
-    // Z3's default tactic spends the whole budget of most queries on contextual simplification
-    this.#lines.push("(set-option :combined_solver.ignore_solver1 true)");
   }
 
   /** Returns a sort of so many constants, the same for the same key. */
@@ -163,9 +158,17 @@ export class Vocabulary {
     return call(name, args);
   }
 
-  /** What was declared. */
+  /** The options for Z3, and what was declared. */
   get lines(): readonly string[] {
-    return this.#lines;
+    if (!this.hasArithmetic) return this.#lines;
+    const hasFunctions = this.#lines.some((line) => /^\(declare-fun \w+ \(\w/.test(line));
+    return [
+      // the fields of a record are bound one by one, and only all of them together have a trigger
+      "(set-option :smt.pull_nested_quantifiers true)",
+      // Z3's default tactic decides pure arithmetic, but otherwise spends the budget on contextual simplification
+      `(set-option :combined_solver.ignore_solver1 ${hasFunctions})`,
+      ...this.#lines,
+    ];
   }
 
   /** Names of the quorums that the configuration lists. */

@@ -12,7 +12,14 @@ afterAll(solver.dispose);
 const refutes = (lines: readonly string[]): Promise<boolean> => solver.refutes(lines, 0.05);
 
 function follows(type: string, claim: string): Promise<boolean> {
-  const lines = ["INSTANCE SequencesExt", "CONSTANT None", "VARIABLE x", `Init == x \\in ${type}`, "Next == x' = x", `Inv == ${claim}`];
+  const lines = [
+    "INSTANCE SequencesExt",
+    "CONSTANT None",
+    "VARIABLE x",
+    `Init == x \\in ${type}`,
+    "Next == x' = x",
+    `Inv == ${claim}`,
+  ];
   const { problem } = pose(modelOfLines(lines, "INIT Init NEXT Next INVARIANT Inv CONSTANT None = None"));
   if (problem === null) throw new Error("the row is a spec");
   return new SizeQuestions(problem, "arithmetic", createEvaluator(problem.program), refutes).holdsAtFirst(
@@ -72,7 +79,11 @@ test.each([
   ["Seq(Nat)", "x # <<>> => Min(DOMAIN x) = 1", "x # <<>> => Min(DOMAIN x) = Len(x)"],
   ["SUBSET (1..3)", "SumSet(x) <= 6", "SumSet(x) <= 5"],
   ["Nat \\X Nat", "SumSet({x[1], x[2]}) <= x[1] + x[2]", "SumSet({x[1], x[2]}) = x[1] + x[2]"],
-  ["Nat", "FoldLeft(LAMBDA a, k : 2 * a + k, 0, <<x, 1>>) = 2 * x + 1", "FoldLeft(LAMBDA a, k : k \\div a, x, <<1>>) >= 0"],
+  [
+    "Nat",
+    "FoldLeft(LAMBDA a, k : 2 * a + k, 0, <<x, 1>>) = 2 * x + 1",
+    "FoldLeft(LAMBDA a, k : k \\div a, x, <<1>>) >= 0",
+  ],
   [
     "[1..3 -> Nat]",
     "LET RECURSIVE S(_) S(k) == IF k = 0 THEN 0 ELSE x[k] + S(k - 1) IN S(3) >= x[2]",
@@ -105,7 +116,14 @@ test("a recursion that depends on the state is not unfolded forever", async () =
 });
 
 function followsFrom(next: string, type: string, claim: string): Promise<boolean> {
-  const lines = ["VARIABLE x", "Wide == Nat", "Init == x = {}", `Next == ${next}`, `Type == ${type}`, `Inv == ${claim}`];
+  const lines = [
+    "VARIABLE x",
+    "Wide == Nat",
+    "Init == x = {}",
+    `Next == ${next}`,
+    `Type == ${type}`,
+    `Inv == ${claim}`,
+  ];
   const { problem } = pose(modelOfLines(lines, "INIT Init NEXT Next INVARIANTS Type Inv"));
   if (problem === null) throw new Error("the row is a spec");
   const [known, goal] = problem.checks;
