@@ -1,13 +1,11 @@
 import { every, LimitReached, spend, ticks, tuning, workwatch } from "../../runtime/index.ts";
-import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import { Asymmetry } from "../../eval/explicit/index.ts";
 import { isOutOfMemory } from "../../runtime/is-out-of-memory.ts";
 import type { Forecast, Reporter } from "../../eval/verdict/report.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
-import type { Aspect } from "../../search/aspect.ts";
 import { addCounts, type Counts, type SearchStatistics } from "../../search/counters.ts";
 import { type Checkpoint, type Checkpoints, restoreStore, saveStore } from "./disk/checkpoint.ts";
-import type { ExploreOptions } from "./explore-options.ts";
+import type { BreadthFirstSettings } from "./explore-options.ts";
 import { exitVerdict, isExitRequested } from "../../search/exit-request.ts";
 import type { Finding } from "../../search/finding.ts";
 import { rebuildTrace } from "../../search/rebuild-trace.ts";
@@ -17,17 +15,6 @@ import { type Edges, StateGraph } from "./state-graph.ts";
 import { StateStore } from "./state-store.ts";
 import type { SearchTools } from "../../search/search-tools.ts";
 import { type Violation, violationFilter } from "./violations.ts";
-
-export interface BreadthFirstSettings extends ExploreOptions {
-  /** What the problem of the tools is of the one that helper threads read. */
-  readonly aspect: Aspect;
-  /** Whether all states and steps are to be kept. */
-  readonly wantsGraph: boolean;
-  /** The warnings so far, for checkpoints. */
-  readonly warnings?: readonly Diagnostic[];
-  /** Called after each addition to `violations`. */
-  readonly onViolation?: () => void;
-}
 
 /** One run of breadth-first search, level by level: all threads expand the states of a level, and the next begins when
  *  the last is done. So the depth is exact, and a violation is a shortest one, however many threads there are. */

@@ -6,6 +6,8 @@ import type { Checkpoints } from "./disk/checkpoint.ts";
 import type { Disk } from "./disk/disk.ts";
 import type { StartHelper } from "./helpers.ts";
 import type { EngineDetails, Result } from "../../eval/verdict/result.ts";
+import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
+import type { Aspect } from "../../search/aspect.ts";
 
 /** What an explicit search is asked to do. */
 export interface ExploreOptions {
@@ -61,4 +63,15 @@ interface ExploreDetails extends EngineDetails {
   readonly search: SearchStatistics;
   /** Whether all states within the depth were expanded; absent where no search began. */
   readonly isDone?: boolean;
+}
+
+export interface BreadthFirstSettings extends ExploreOptions {
+  /** What the problem of the tools is of the one that helper threads read. */
+  readonly aspect: Aspect;
+  /** Whether all states and steps are to be kept. */
+  readonly wantsGraph: boolean;
+  /** The warnings so far, for checkpoints. */
+  readonly warnings?: readonly Diagnostic[];
+  /** Called after each addition to `violations`. */
+  readonly onViolation?: () => void;
 }

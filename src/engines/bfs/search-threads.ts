@@ -4,7 +4,6 @@ import { isExitRequested } from "../../search/exit-request.ts";
 import type { Finding } from "../../search/finding.ts";
 import type { SearchTools } from "../../search/search-tools.ts";
 import type { SharedSearch } from "../../search/shared-search.ts";
-import type { BreadthFirstSettings } from "./breadth-first-search.ts";
 import { DiskFailure } from "./disk/disk.ts";
 import { Explorer } from "./explorer.ts";
 import { FlatRate } from "./flat-rate.ts";
@@ -13,6 +12,7 @@ import type { QueuedBatch } from "./state-batches.ts";
 import type { Edges } from "./state-graph.ts";
 import type { StateStore } from "./state-store.ts";
 import type { Violation } from "./violations.ts";
+import type { BreadthFirstSettings } from "./explore-options.ts";
 
 /** A level with fewer states is not worth sharing with other threads. */
 const minSharedLevel = 1_000;

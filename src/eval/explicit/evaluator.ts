@@ -11,7 +11,6 @@ import { EvaluationError } from "./evaluation-error.ts";
 import { demand } from "./runtime/demand.ts";
 import { Failure, isStackOverflow } from "./runtime/failure.ts";
 import { force, maxWithoutWitnesses } from "./runtime/force.ts";
-import { asCalled, Asymmetry, type Interchange } from "./runtime/interchange.ts";
 import { shown } from "./runtime/unlisted.ts";
 import { Machine, type Phase, type Registers, type Surroundings } from "./runtime/machine.ts";
 import { maxSetSize, type Outcome } from "./runtime/lazy.ts";
@@ -19,6 +18,7 @@ import type { Sampler } from "./runtime/sampler.ts";
 import { positiveBinders } from "../../core/ir/positive-binders.ts";
 import { Pins } from "./runtime/pins.ts";
 import { metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
+import { asCalled, Asymmetry, type Interchange } from "./runtime/asymmetry.ts";
 
 export interface EvaluatorOptions extends Partial<Surroundings> {
   /** Measures each expression that is evaluated; the code is slower then. */

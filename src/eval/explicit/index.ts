@@ -18,7 +18,7 @@ export { createLevelled, type Levelled, type Moment } from "./levelled.ts";
 export { searchConfig } from "./search-config.ts";
 export { Judge, type Tell, truthOf } from "./judge.ts";
 export { replay, type Replayed } from "./replay.ts";
-export { type Interchange, Asymmetry } from "./runtime/interchange.ts";
 export { witnessesIn } from "./witnesses.ts";
 export { type Choices, StepSampler } from "./runtime/step-sampler.ts";
 export { Sampler } from "./runtime/sampler.ts";
+export { type Interchange, Asymmetry } from "./runtime/asymmetry.ts";

@@ -13,7 +13,6 @@ import { evaluationDiagnostic } from "../catalogue.ts";
 import { legacyHash } from "../../../core/value/legacy-hash.ts";
 import { demand } from "./demand.ts";
 import { Failure, show, type Site } from "./failure.ts";
-import { type Interchange, Asymmetry } from "./interchange.ts";
 import type { Outcome } from "./lazy.ts";
 import { randomElement, randomSetOfSubsets, randomSubset } from "./random-choice.ts";
 import { randomFrom } from "./random.ts";
@@ -21,6 +20,7 @@ import type { Sampler } from "./sampler.ts";
 import { requireListed } from "./unlisted.ts";
 import type { Pins } from "./pins.ts";
 import { Branches } from "./branches.ts";
+import { type Interchange, Asymmetry } from "./asymmetry.ts";
 
 /** What is being evaluated: decides how an unassigned variable is reported. */
 export type Phase = "constant" | "state" | "init" | "next";
