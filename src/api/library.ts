@@ -1,4 +1,4 @@
-// The functions of the library. A program may hold many models, so each call runs with the model values of its own.
+// The functions of the library. A program may hold many models, so each call uses the model values of its model.
 import type { Answer } from "../answer/index.ts";
 import type { Model } from "../frontend/model/index.ts";
 import { withValueOrderOf } from "../frontend/model/value-order.ts";

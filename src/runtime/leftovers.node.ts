@@ -20,7 +20,7 @@ export class Leftovers {
         if (leftover.kind === "processes") killTree(leftover.group);
         else rmSync(leftover.path, { recursive: true, force: true, maxRetries: 3 });
       } catch {
-        // it has just ended by itself
+        // the process has already exited
       }
     }
     this.#existing.clear();

@@ -121,7 +121,7 @@ export class Scheduler<Event> {
     const inline = this.#started.filter((task) => task.running?.isInline);
     const inWorkers = this.#started.filter((task) => !task.running?.isInline);
     assignWork(inline, 1);
-    // With one worker the schedule is that of two, at half the speed: the search is as thorough.
+    // One worker follows the schedule for two at half the speed, so the search is equally thorough.
     const processors = Math.max(2, this.#options.workers) - Math.min(1, inline.length);
     assignWork(inWorkers, Math.min(processors, this.#options.processors?.() ?? Infinity));
   }

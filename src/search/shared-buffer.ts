@@ -3,6 +3,6 @@
  */
 export function sharedBuffer(bytes: number): SharedArrayBuffer {
   return typeof SharedArrayBuffer === "undefined"
-    ? (new ArrayBuffer(bytes) as unknown as SharedArrayBuffer) // the same to whoever has it alone
+    ? (new ArrayBuffer(bytes) as unknown as SharedArrayBuffer) // equivalent within a single thread
     : new SharedArrayBuffer(bytes);
 }

@@ -88,7 +88,7 @@ export class Lanes {
         for (let query = open.shift(); query !== undefined; query = open.shift())
           await answer(query, solver, { passTurn });
       } finally {
-        open.length = 0; // after an error the others end soon
+        open.length = 0; // after an error, the other lanes take no new work
         turn.release();
       }
     });

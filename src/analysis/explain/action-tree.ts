@@ -33,7 +33,7 @@ export type ActionTree =
 export const slotCount = 24;
 
 export function slotOf({ variables }: Program, index: number): VariableId {
-  return (variables.length + index) as VariableId; // the brand's constructor
+  return (variables.length + index) as VariableId; // ids are branded numbers
 }
 
 /** The context of a subexpression, relative to the innermost named action around it. */

@@ -89,7 +89,7 @@ function raceOf(trace: Trace, reader: SliceStep, place: TracePlace, later: reado
         through: used.text,
       };
     }
-    if (used !== undefined && touches(reads, place)) return null; // this later read takes its place
+    if (used !== undefined && touches(reads, place)) return null; // this later read supersedes the earlier one
     // A step that writes shared state has acted on the read, so its results do not carry it further.
     const derived = used !== undefined && isPrivate(step, actor) ? dependents(step, carriers) : [];
     carriers = [...carriers.filter((carrier) => !touches(step.writes, carrier)), ...derived];

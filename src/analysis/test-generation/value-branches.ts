@@ -169,7 +169,7 @@ class PathCondition {
   #local(e: Extract<Expr, { kind: "local" | "apply-local" }>): Expr {
     const definition = this.#scope.locals.get(e.id);
     if (definition === undefined) return this.#false;
-    const id = (e.id + conditionIds) as LocalId; // the brand's constructor
+    const id = (e.id + conditionIds) as LocalId; // ids are branded numbers
     if (this.#openLocals.has(id)) return { ...e, id };
     this.#openLocals.add(id);
     const body = this.within(definition.body);

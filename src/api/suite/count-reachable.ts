@@ -48,5 +48,5 @@ export async function countReachable(
   } catch (error) {
     if (!(error instanceof Spent)) throw error;
   }
-  return { within: within.slice(0, -1), complete: false, warnings: [] }; // the last level may lack states
+  return { within: within.slice(0, -1), complete: false, warnings: [] }; // the last level may be incomplete
 }

@@ -60,8 +60,8 @@ export class Probe {
   }
 
   /**
-   * Returns a random successor of `state`, or a random initial state if `state` is null. Null means that there
-   * certainly is none.
+   * Returns a random successor of `state`, or a random initial state if `state` is null. The result is null only
+   * if no such state exists.
    */
   successor(action: Expr, level: number, state: State | null): Probed<TraceState | null> {
     const { evaluator, atLevel } = this.levelled;

@@ -56,7 +56,7 @@ export function splitActions(
         const definition = program.definitions[e.definition];
         const bodies = definition.recursive ? [] : split(definition.body, nesting);
         return (bodies.length < 2 ? [] : bodies).map((body) => {
-          const id = definitions.length as DefId; // the brand's constructor
+          const id = definitions.length as DefId; // ids are branded numbers
           definitions.push({ ...definition, id, body });
           return { ...e, definition: id };
         });

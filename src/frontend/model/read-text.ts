@@ -31,7 +31,7 @@ export function readText(path: string, maxBytes = largestMegabytes * 2 ** 20): R
         text: null,
         reason: `it is larger than ${Math.round(maxBytes / 2 ** 20)} MB, the maximum file size`,
       };
-    // a Java class is searched for the names of overridden operators: one character for each byte
+    // a Java class is searched for the names of overridden operators: one character per byte
     if (path.endsWith(".class")) return { text: Buffer.from(bytes).toString("latin1"), reason: null };
     const text = new TextDecoder(encodingOf(bytes)).decode(bytes);
     return text.includes("\0") ? { text: null, reason: "it is not valid UTF-8" } : { text, reason: null };

@@ -31,7 +31,7 @@ export function inlineHidden(program: Program, root: Expr): Expr {
   const hoisted = new Map<DefId, LocalId>();
   const definitions: LocalDefinition[] = [];
   let lastId = 0;
-  const freshId = (): LocalId => --lastId as LocalId; // the brand's constructor
+  const freshId = (): LocalId => --lastId as LocalId; // ids are branded numbers
   const body = (e: Expr): Expr => (e.kind === "function" ? mapParts(e, visit) : visit(e));
 
   const apply = (e: Application): Expr => {

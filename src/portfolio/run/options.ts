@@ -72,8 +72,9 @@ export function begin(options: Options): Run {
 
 const profileOf = ({ root, asked }: Profiler, program: Program): Profile => summarize(root, program, asked);
 
-/** Interim profiles are at least this far apart, and at least `minPauseFactor` times as long as the last one took. */
+/** The minimum time between two interim profiles. */
 const draftMilliseconds = 1000;
+/** The pause after an interim profile is at least this many times as long as it took. */
 const minPauseFactor = 20;
 
 /**

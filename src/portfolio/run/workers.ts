@@ -15,7 +15,7 @@ export function workersFor(asked: number | undefined, megabytes = defaultMegabyt
 }
 
 /**
- * Returns the number of solver threads for proof obligations. Two are no faster than one; see docs/internals/proofs.md.
+ * Returns the number of solver threads for obligations. Two are not faster than one; see docs/internals/proofs.md.
  */
 export function solversFor(asked: number | undefined): number {
   const threads = workersFor(asked);

@@ -48,8 +48,8 @@ const isKey = (value: Value | undefined): value is Value =>
   value !== undefined && (!anyUnlisted || typeof value !== "object" || knownHash(value) !== 0);
 
 /**
- * Caches the results of one expression by the values of the variables that it reads. It disables itself, for ever
- * longer periods, while its hits save less work than its lookups cost.
+ * Caches the results of one expression by the values of the variables that it reads. It disables itself, for
+ * longer and longer periods, while its hits save less work than its lookups cost.
  */
 export class Memo {
   /** Evaluations that generated code still runs without a lookup. */
