@@ -11,6 +11,7 @@ import type { Diagnostic } from "../core/diagnostic/index.ts";
 import type { Options } from "../portfolio/options.ts";
 import type { OptionsOf, BoundedOptionName } from "./options.ts";
 import { pastUndefined } from "../portfolio/commands/past-undefined.ts";
+import { infinityAsLimit } from "../eval/verdict/infinity-as-limit.ts";
 
 export type CheckOptions = OptionsOf<
   BoundedOptionName | "engines" | "beyondLength" | "looksBeyond" | "workers" | "memoryMegabytes" | "elsewhere" | "turn"
@@ -42,10 +43,10 @@ async function checkAsTlc(model: Model, options: CheckOptions): Promise<Checked>
     const { withExplanation } = await import("../portfolio/commands/bounded.ts");
     return withExplanation(answer, problem, options, run);
   };
-  if ((names.length === 1 && options.elsewhere === undefined) || problem.init === null || copy === null)
-    return explained(
-      warned(reportBound({ ...(await engines[names[0]](model, { ...own, bound })), command: "check" }, bound)),
-    );
+  if ((names.length === 1 && options.elsewhere === undefined) || problem.init === null || copy === null) {
+    const answer = infinityAsLimit(await engines[names[0]](model, { ...own, bound }));
+    return explained(warned(reportBound({ ...answer, command: "check" }, bound)));
+  }
   const wrongView = await errorsOfView(model, options);
   if (wrongView.length > 0) return refused("check", model, [...posed.diagnostics, ...wrongView], run);
   return explained(warned(await runCheck({ model, posed, problem, run, copy }, names, own)));

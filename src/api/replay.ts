@@ -13,6 +13,7 @@ import { refused } from "../portfolio/run/refused.ts";
 import { isJsonObject } from "../core/trace/from-tlc-json.ts";
 import { readTlcTrace } from "./read-tlc-trace.ts";
 import type { OptionsOf } from "./options.ts";
+import { withRandomChoices } from "../transforms/random/index.ts";
 
 export interface ReplayOptions extends OptionsOf<"trace" | "undefinedValues"> {
   readonly trace: string;
@@ -44,13 +45,20 @@ export async function openTrace(
   if (problem === null) return { model, saved: null, diagnostics };
   const { trace, found } = readFittingTrace(path, model, problem);
   if (trace?.hypothesis === undefined || model.request.init !== undefined) {
-    const saved = trace && { problem, trace: { ...trace, hypothesis: undefined } };
+    const saved = trace && { problem: withDrawsOf(problem, trace), trace: { ...trace, hypothesis: undefined } };
     return { model, saved, diagnostics: [...diagnostics, ...found] };
   }
   const { problemOfTrace } = await import("./problem-of-trace.ts");
   const induction = problemOfTrace(model, trace, trace.hypothesis);
   const saved = induction.problem && { problem: induction.problem, trace };
   return { model: induction.model, saved, diagnostics: [...induction.diagnostics, ...found] };
+}
+
+/** Returns the problem in which random operators are choices, if the trace is a behaviour only of that one. */
+function withDrawsOf(problem: Problem, trace: Trace): Problem {
+  const free = trace.loop === undefined ? withRandomChoices(problem, "once")?.problem : undefined;
+  const accepts = (one: Problem): boolean => replayTrace(one, trace).kind === "accepted";
+  return free !== undefined && !accepts(problem) && accepts(free) ? free : problem;
 }
 
 export function replayed(

@@ -3,6 +3,8 @@ import { engines } from "./commands/engines.ts";
 import { tuning } from "../runtime/index.ts";
 import { noProof, withoutModel } from "./result.ts";
 import type { ProofStrategy, Strategy, Task } from "./strategy.ts";
+import type { Checked } from "../answer/index.ts";
+import { infinityAsLimit } from "../eval/verdict/infinity-as-limit.ts";
 
 /** The strategies of `check`. Their order decides between equally good results. */
 export const checkStrategies: readonly Strategy<EngineName>[] = [
@@ -23,6 +25,8 @@ export const proofStrategies: readonly ProofStrategy<ProofEngineName>[] = [
   proofStrategy("inductive"),
 ];
 
+const resultOf = (answer: Checked): ReturnType<typeof withoutModel> => withoutModel(infinityAsLimit(answer));
+
 /** Wraps a command as a strategy, whose code is loaded when it starts. */
 function commandStrategy(name: EngineName): Strategy<EngineName> {
   const run = ({ model, options, run: { budget, reporter }, onPartial }: Task): ReturnType<Strategy["run"]> =>
@@ -31,9 +35,9 @@ function commandStrategy(name: EngineName): Strategy<EngineName> {
       signal: budget.signal,
       onProgress: reporter.step,
       onNote: reporter.note,
-      onBound: (answer) => onPartial(withoutModel(answer)),
-      onDraft: (answer) => onPartial(withoutModel(answer)),
-    }).then(withoutModel);
+      onBound: (answer) => onPartial(resultOf(answer)),
+      onDraft: (answer) => onPartial(resultOf(answer)),
+    }).then(resultOf);
   return { name, run };
 }
 

@@ -1,11 +1,12 @@
 // Everyday idioms over unbounded data in the bounded search; see NOTE(unwinding).
 import { expect, test } from "vitest";
-import { prove } from "../../src/api/index.ts";
+import { check as checkModel, prove } from "../../src/api/index.ts";
 import { checkBounded } from "../../src/engines/bmc/index.ts";
 import { silentReporter } from "../../src/eval/verdict/report.ts";
 import { Budget } from "../../src/runtime/index.ts";
 import { problemOf } from "../fuzz/problem-of.ts";
 import { modelOfLines } from "../soundness/model-of-lines.ts";
+import { valueToItf } from "../../src/core/trace/to-itf.ts";
 
 /** The verdict within three steps, with the length of its trace, or its reason and the text that it points at. */
 async function check(init: string, next: string, invariant: string, skips = false): Promise<string> {
@@ -15,6 +16,7 @@ VARIABLES x, y
 RECURSIVE Sum(_), Triangle(_)
 Sum(S) == IF S = {} THEN 0 ELSE LET e == CHOOSE e \in S : TRUE IN e + Sum(S \ {e})
 Triangle(n) == IF n = 0 THEN 0 ELSE n + Triangle(n - 1)
+Drawn == RandomElement({1, 2})
 Init == ${init}
 Next == ${next}
 Inv == ${invariant}
@@ -88,11 +90,49 @@ x = <<>> /\ y = 0 | \E b \in Seq(BOOLEAN) : (Len(b) = 7 => 1 \div y = 0) /\ Len(
 x = {} /\ y = 0 | \E b \in SUBSET (1..300) : x' = b /\ y' = y
   x \subseteq 1..300 | holds
 x = [k \in Nat |-> 0] /\ y = 0 | \E k \in Nat : x' = [x EXCEPT ![k] = @ + 1] /\ y' = y
-  x[0] >= 0 | E528 -1
+  x \in [Nat -> Nat] /\ DOMAIN x = Nat /\ \A k \in Nat : x[k] <= 3 | holds
+  x \in [Nat -> Nat] /\ x[700] < 2 | violated 2
+  x \in [Nat -> 0..1] | violated 2
+  x[x[5] - 1] >= 0 | E501 0
+x = [a |-> [k \in Int |-> k]] /\ y = x | (x' = [x EXCEPT !.a[y.a[2]] = 0] /\ y' = y) \/ (y' = x /\ x' = x)
+  x = y | violated 1
+  y.a[2] = 2 | violated 2
+x = [k \in 0..2^32 |-> k] /\ y \in Nat | x' = [k \in 0..2^32 |-> x[k] + y] /\ y' = y + 1
+  x[9] >= 9 | holds
+  y < 4 => x[9] # 12 | violated 2
+x = {[k \in Nat |-> 0]} /\ y = 0 | UNCHANGED <<x, y>>
+  TRUE | E528 -1
+x = {} /\ y = "none" | \E s \in STRING : s \notin x /\ x' = x \cup {s} /\ y' = s
+  x \subseteq STRING /\ \E s \in STRING : s \notin x | holds
+  Cardinality(x \ {"none"}) < 3 | violated 3
+  y # "root" | violated 1
+  y # "a" \o "b" | only some elements of STRING were tried, and the spec computes or orders strings at STRING
+  x # {} => (CHOOSE s \in x : TRUE) \in x | only some elements of STRING were tried
+x = {} /\ y = 0 | \E b \in SUBSET STRING : Cardinality(b) <= 3 /\ x' = b /\ y' = y
+  Cardinality(x) < 3 | violated 1
 x = 0 /\ y = 0 | x' = x + RandomElement({1, 2}) /\ y' = y
-  x >= 0 | 'RandomElement' is not supported by the symbolic engines (try talus explore) at RandomElement({1, 2})
+  x >= 0 | holds
+  x # 5 | violated 3
+  x >= RandomElement({0}) | 'RandomElement' is not supported by the symbolic engines
+x = 0 /\ y = 0 | x' = RandomElement({1, 2}) /\ x' > 1 /\ y' = y
+  x >= 0 | whether a state is a deadlock depends on random values
+  x = 0 | violated 1
+x = 0 /\ y = 0 | LET r == RandomElement(1..9) IN x' = r /\ y' = r
+  x + y < 19 | holds
+  x + y < 18 | violated 1
+  x = y | there is an error only if a LET definition or an argument draws a random value at each use
+x = 0 /\ y = 0 | x' = Drawn /\ y' = y
+  x < 3 | 'RandomElement' is not supported
+x = 2 /\ y = 0 | x' = x - 1 /\ y' = RandomElement(1..x)
+  TRUE | E531 2
 x \in 0..2^32 /\ y = 0 | y' = (CHOOSE s \in 0..2^32 : s * s <= x /\ (s + 1) * (s + 1) > x) /\ x' = x
-  y # 300 | an interval of 4294967297 integers is too large to enumerate at 0..2^32
+  y # 300 | violated 1
+x \in 0..1000 /\ y = 0 | y' = (CHOOSE s \in 0..2^32 : s > x + 5) /\ x' = x
+  y \in {0, x + 6} | holds
+x \in 0..2^32 /\ y = 0 | (CHOOSE s \in 0..2^33 : s > x) # 7 /\ UNCHANGED <<x, y>>
+  TRUE | deadlock 0
+x \in 0..1000 /\ y = 0 | y' = (CHOOSE s \in 0..2^32 : s > x /\ (s * s) % 4 = 0) /\ x' = x
+  y <= x + 2 | the answer may depend on which element of a wide interval a CHOOSE takes
 `;
 
 const rows = table
@@ -128,8 +168,63 @@ Settles == <>[]Has \/ <>[]~Has
   expect(verdict.kind).toBe("violated");
 });
 
-test("a prover, which enumerates Nat, gets the trace to that error from the bounded search", async () => {
-  const lines = ["VARIABLE x", "Init == x = 0", "Next == (\\E d \\in Nat : d > x) /\\ x' = x + 1", "Inv == x >= 0"];
-  const { verdict } = await prove(modelOfLines(lines, "INIT Init NEXT Next INVARIANT Inv"), { workers: 1 });
-  expect(verdict).toMatchObject({ kind: "evaluation-error", diagnostic: { code: "E514" } });
+test("the unwinding limit is raised for an interval in a temporal property", async () => {
+  const lines = [
+    "VARIABLE x",
+    "Init == x \\in Nat /\\ x = 7",
+    "Next == x' = x",
+    "Live == <>({i * i : i \\in 1..x} = {})",
+  ];
+  const model = modelOfLines(lines, "INIT Init NEXT Next PROPERTY Live");
+  expect((await checkModel(model, { engines: ["bounded"], length: 1 })).verdict.kind).toBe("violated");
+});
+
+test.each([
+  { command: "prove", line: "Next == (\\E d \\in Nat : d > x) /\\ x' = x + 1" },
+  { command: "explore", line: "Next == (\\E d \\in Nat : d > x) /\\ x' = x + 1" },
+  { command: "explore", line: "Next == x' = [k \\in Nat |-> 0]" },
+  { command: "bounded", line: "Next == x' = x ASSUME \\A n \\in Nat : n * n >= n" },
+] as const)("an infinite set is a limit of $command, with its location: $line", async ({ command, line }) => {
+  const model = modelOfLines(["VARIABLE x", "Init == x = 0", line], "INIT Init NEXT Next");
+  const { verdict } = await (command === "prove"
+    ? prove(model, { workers: 1 })
+    : checkModel(model, { engines: [command], workers: 1 }));
+  expect(verdict).toMatchObject({ kind: "unknown", detail: expect.stringContaining("infinite") });
+  expect(verdict).toHaveProperty("span.file", "Spec.tla");
+});
+
+test("a CHOOSE with a nonlinear condition is decided where the condition has one witness", async () => {
+  const init = "x \\in 0..2^32 /\\ y = CHOOSE s \\in 0..2^32 : s * s <= x /\\ (s + 1) * (s + 1) > x";
+  expect(await check(init, "UNCHANGED <<x, y>>", "x = 26 => y = 5")).toBe("holds");
+});
+
+const ledger = String.raw`VARIABLES x, n
+L == INSTANCE Ledger WITH balance <- x
+Init == L!Init /\ n = 0
+Next == (L!Next /\ n' = n) \/ (n' = RandomElement(0..1) /\ x' = x)
+Low == n = 1 => x[7] = 0
+Rises == [][x'[7] = x[7]]_<<x, n>>
+Live == <>(n = 2)`.split("\n");
+
+const ledgerFiles = {
+  "Ledger.tla": String.raw`---- MODULE Ledger ----
+EXTENDS Naturals
+VARIABLE balance
+LOCAL Zero == [k \in Nat |-> 0]
+Init == balance = Zero
+Next == \E k \in Nat : balance' = [balance EXCEPT ![k] = @ + 1]
+====`,
+};
+
+test.each([
+  ["INVARIANT Low", { kind: "violated", property: "Low" }],
+  ["PROPERTY Rises", { kind: "violated", property: "Rises" }],
+  ["PROPERTY Live", { kind: "unknown", detail: expect.stringContaining("Live was not checked") }],
+])("a total function behind an INSTANCE, beside a random value: %s", async (section, expected) => {
+  const model = modelOfLines(ledger, `INIT Init NEXT Next ${section}`, ledgerFiles);
+  const { verdict } = await checkModel(model, { engines: ["bounded"], length: 2 });
+  expect(verdict).toMatchObject(expected);
+  if (verdict.kind !== "violated") return;
+  const [balance] = verdict.trace.states[verdict.trace.states.length - 1].values;
+  expect(valueToItf(balance, new Set())).toEqual({ "#unserializable": "[[x \\in Nat |-> ...] EXCEPT ![7] = 1]" });
 });

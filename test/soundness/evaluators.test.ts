@@ -60,7 +60,9 @@ test.each(systems)("Init == %s, Next == %s, Inv == %s: %s", async (init, next, i
   const spec = specOf(init, next, invariant);
   expect(await verdicts(problemOf(spec, config))).toEqual([verdict, verdict]);
   const model = readModel({ spec: "Spec.tla" }, memoryHost({ "Spec.tla": spec, "Spec.cfg": config }));
-  expect((await prove(model)).verdict.kind).toBe(verdict === "holds" ? "proved" : verdict);
+  // an infinite set is an error of the evaluators, and a limit of the command
+  const expected = verdict === "holds" ? "proved" : next.includes("IsFiniteSet({k \\in Nat") ? "unknown" : verdict;
+  expect((await prove(model)).verdict.kind).toBe(expected);
 });
 
 test("a choice from more than 2^53 integers is replayed", async () => {

@@ -97,6 +97,6 @@ test("an engine that does not skip says so", async () => {
 });
 
 test("so does a bounded search that cannot encode the spec", async () => {
-  const model = modelOf("x' = At(x) \\/ x' = RandomElement({1, 2})");
+  const model = modelOf("x' = At(x) \\/ x' = TLCEval(RandomElement({1, 2}))");
   expect(summary(await check(model, { ...skip, engines: ["bounded", "explore"] }))).toBe("evaluation-error W735");
 });

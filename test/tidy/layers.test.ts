@@ -49,6 +49,7 @@ const layers: readonly (string | readonly string[])[] = [
   "src/transforms/lemmas",
   "src/transforms/liveness-to-safety",
   "src/transforms/resize",
+  "src/transforms/random",
   "src/certificate/cross-check",
   "src/certificate/induction", // below the engines, since Houdini and certificate validation both use it
   "src/certificate/invariant",

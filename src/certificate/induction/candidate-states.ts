@@ -101,6 +101,7 @@ const losesStates: Readonly<Record<FailureKind, boolean>> = {
   head: false,
   kind: false,
   power: false,
+  random: false,
   subseq: false,
   tail: false,
 };

@@ -7,6 +7,7 @@ import type { ActionLabel, Trace } from "./trace.ts";
 import { printType, type Types } from "./type.ts";
 import type { QuintSpec } from "./quint-notation.ts";
 import { typedItf } from "./typed-itf.ts";
+import { isSummaryName } from "../value/summary.ts";
 
 /** An expression of the Informal Trace Format (Apalache ADR-015). */
 export type ItfExpr =
@@ -62,7 +63,7 @@ export function toItf(trace: Trace, meta: ItfMeta, texts: ItfTexts = noTexts): I
     return toItf({ ...trace, variables: trace.variables.map(nameOf) }, { ...meta, source }, renamed);
   }
   const names = collectNames(trace);
-  const plain = new Set([...names.models].filter((name) => !names.strings.has(name)));
+  const plain = new Set([...names.models].filter((name) => !names.strings.has(name) && !isSummaryName(name)));
   const untyped = (value: Value): ItfExpr => valueToItf(value, plain);
   const typed = texts.types === undefined ? null : typedColumns(trace, texts.types, untyped);
   return {

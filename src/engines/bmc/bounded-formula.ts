@@ -14,6 +14,8 @@ export class SymbolicAtoms {
   readonly #known = new Map<string, Term>();
   /** When some atom has no value at a place where it was evaluated. */
   failing: Term = FALSE;
+  /** The failures behind `failing` that are limits of Talus. */
+  readonly limits: Failure[] = [];
 
   constructor(machine: Machine, atoms: readonly Atom[]) {
     this.#machine = machine;
@@ -34,6 +36,7 @@ export class SymbolicAtoms {
     const term = evaluateBool(cx, expr);
     const { terms } = this.#machine.m;
     this.failing = terms.or(this.failing, terms.any(cx.failures.map((f) => f.guard)));
+    this.limits.push(...cx.failures.filter(isLimit));
     this.#known.set(name, term);
     return term;
   }

@@ -13,7 +13,7 @@ import type { Verdict } from "../../eval/verdict/verdict.ts";
 import { type Closing, closingOf, formulaTerm, SymbolicAtoms } from "./bounded-formula.ts";
 import type { Formula } from "../../eval/temporal/formula.ts";
 import { NotCheckable, Translator } from "../../eval/temporal/translate.ts";
-import { boundedReplay } from "./bounded-replay.ts";
+import { boundedReplay, unlessSpurious } from "./bounded-replay.ts";
 import type { CheckOptions } from "../../eval/verdict/report.ts";
 import { confirmSteps } from "../../eval/verdict/confirm.ts";
 
@@ -73,7 +73,7 @@ export class BoundedLiveness {
   async look(unrolled: Unrolled): Promise<Verdict | Extract<Answer, { kind: "unknown" }> | null> {
     if (this.#open.length === 0 || unrolled.allowed === FALSE) return null;
     const closing = closingOf(this.#machine, unrolled.states, this.#stutters);
-    const undecided = await this.#excludeLimits(closing, unrolled);
+    const undecided = await this.#excludeLimits(closing.limits, unrolled);
     if (undecided !== null) return undecided;
     if (this.#fairness !== null && (await this.#isPossible(this.#fairness, closing, unrolled))) this.#fairness = null;
     for (const open of this.#open) {
@@ -91,10 +91,10 @@ export class BoundedLiveness {
     return this.#fairness === null || this.names.length === 0 ? [] : [nothingFair(this.#problem, this.names)];
   }
 
-  /** Throws `Unsupported` if a behaviour exceeds a limit of `closing`, which the next search then raises. Returns the
+  /** Throws `Unsupported` if a behaviour exceeds one of the limits, which the next search then raises. Returns the
    *  solver's answer if that is not known, else null. */
   async #excludeLimits(
-    { limits }: Closing,
+    limits: Closing["limits"],
     { allowed, check }: Unrolled,
   ): Promise<Extract<Answer, { kind: "unknown" }> | null> {
     if (limits.length === 0) return null;
@@ -119,6 +119,10 @@ export class BoundedLiveness {
   }
 
   #opened(property: NamedExpr, translator: Translator): readonly Open[] {
+    if (this.#machine.limits.totals) {
+      this.#giveUp(property, "the spec has a function with an infinite or very large domain", property.span);
+      return [];
+    }
     try {
       const formula = translator.table.and([
         fairnessOf(this.#problem, translator),
@@ -135,14 +139,13 @@ export class BoundedLiveness {
     }
   }
 
-  async #ask(
-    { property, formula }: Open,
-    closing: Closing,
-    { states, allowed, check }: Unrolled,
-  ): Promise<Answer | null> {
+  async #ask({ property, formula }: Open, closing: Closing, unrolled: Unrolled): Promise<Answer | null> {
+    const { states, allowed, check } = unrolled;
     const { terms } = this.#machine.m;
     try {
       const violated = formulaTerm(formula, this.#machine, states, closing, this.#atoms);
+      const undecided = await this.#excludeLimits(this.#atoms.limits, unrolled);
+      if (undecided !== null) return undecided;
       if (this.#atoms.failing !== FALSE) {
         const fails = await check(terms.and(allowed, this.#atoms.failing));
         if (fails.kind === "unknown") return fails;
@@ -189,9 +192,10 @@ export class BoundedLiveness {
         ? { variables, states, loop: last }
         : { variables, states: states.slice(0, last), loop, back: loop === last - 1 ? null : states[last].action };
     // a lasso is replayed without its stuttering steps
-    const replay = (): Verdict =>
+    const confirm = (): Verdict =>
       (this.#stutters ? null : confirmSteps(this.#problem, { variables, states })) ??
       confirmLasso(this.#problem, property, trace, this.#seed);
+    const replay = (): Verdict => unlessSpurious(this.#machine, last - 1, confirm);
     const verdict =
       this.#machine.m.terms.integers.variables === 0 ? replay() : boundedReplay(property.name, last - 1, replay);
     if (verdict.kind === "unknown") this.#undecided.set(property.name, verdict);

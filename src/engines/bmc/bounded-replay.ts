@@ -1,5 +1,7 @@
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 import { metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
+import { InternalError } from "../../base/invariant.ts";
+import type { Machine } from "../../eval/symbolic/index.ts";
 
 /** Runs a replay that may enumerate a huge interval. Returns `unknown` up to `depth` if its budget runs out. */
 export function boundedReplay(about: string, depth: number, replay: () => Verdict): Verdict {
@@ -12,4 +14,15 @@ export function boundedReplay(about: string, depth: number, replay: () => Verdic
       detail,
     }
   );
+}
+
+/** Runs a replay. Its refusal is `unknown` if the model may have a wrong value for a CHOOSE; see NOTE(Skolem constants). */
+export function unlessSpurious({ skolems }: Machine, depth: number, replay: () => Verdict): Verdict {
+  try {
+    return replay();
+  } catch (error) {
+    if (!(error instanceof InternalError) || skolems?.approximated == null) throw error;
+    const detail = "the answer may depend on which element of a wide interval a CHOOSE takes";
+    return { kind: "unknown", depth, reason: "incomplete", detail, span: skolems.approximated };
+  }
 }

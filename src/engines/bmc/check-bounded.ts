@@ -18,6 +18,8 @@ import { pastUndefined, type Searched } from "./past-undefined.ts";
 import { RandomRuns } from "./random-runs.ts";
 import { plural } from "../../base/format-count.ts";
 import { FALSE } from "../../solver/term/term-table.ts";
+import { mentionedStrings } from "../../eval/problem/mentioned-strings.ts";
+import { type DrawSearch, withDraws } from "./with-draws.ts";
 
 /** The behaviours that a search covers. */
 interface Scope {
@@ -38,12 +40,16 @@ export async function checkBounded(problem: Problem, options: CheckOptions, repo
   if (wrong !== null) return report(wrong, -1, options.solver);
   if (problem.init === null || problem.next === null)
     return report({ kind: "holds", depth: 0, complete: true }, 0, options.solver);
-  const { next } = problem;
-  return pastUndefined(problem, options, (own, isFree) =>
-    options.runs === undefined
-      ? searchAll(own, options, reporter, { isFree, runs: null })
-      : searchRuns(own, options, reporter, { isFree, runs: new RandomRuns(own.program, next, options.seed) }),
-  );
+  const search: DrawSearch = (posed, progress, isRewritten) => {
+    const asked = isRewritten ? { ...options, findLemmas: undefined, onFound: undefined } : options;
+    return pastUndefined(posed, asked, (own, isFree) =>
+      asked.runs === undefined || own.next === null
+        ? searchAll(own, asked, progress, { isFree, runs: null })
+        : searchRuns(own, asked, progress, { isFree, runs: new RandomRuns(own.program, own.next, asked.seed) }),
+    );
+  };
+  // a prover's search is about the encoding that the prover has
+  return options.unwinds === false ? search(problem, reporter, false) : withDraws(problem, reporter, search);
 }
 
 /** Searches one run after the other. Finding no error in them is `unknown`, with the cause "walks" and a `detail` that
@@ -109,7 +115,16 @@ async function searchWith(
     { ...limits, size: mostElements, composites: mostComposites },
     options.profiler ?? null,
   );
-  machine.exchanges = exchanges;
+  // a total function is evaluated on demand, too late for the doubts about its symmetry
+  machine.exchanges = limits.totals ? [] : exchanges;
+  let mentioned: ReadonlySet<string> | undefined;
+  if (options.unwinds !== false)
+    machine.strings = {
+      mentioned: () => (mentioned ??= mentionedStrings(problem)),
+      fresh: new Set(),
+      chosenAt: null,
+      areInspected: false,
+    };
   if (isFree) machine.freeChoices = { latest: FALSE };
   invariant(isSolverName(options.solver), "the solver is one of the known ones");
   const sat = { stableFirst: true, lemmas: new LemmaLog(tuning.bounded.sharedClauses) };
@@ -131,7 +146,9 @@ async function searchWith(
   } finally {
     solver.dispose();
   }
-  if (search.verdicts.every((v) => v.kind === "unknown" && v.reason === "incomplete")) {
+  // the safety checks may hold while a temporal property exceeds a limit
+  const open = search.verdicts.filter((v) => v.kind !== "holds");
+  if (open.length > 0 && open.every((v) => v.kind === "unknown" && v.reason === "incomplete")) {
     const raised = raiseLimits(machine, options);
     if (raised !== null || search.open.hasPostponed) return raised;
   }

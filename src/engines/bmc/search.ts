@@ -92,6 +92,7 @@ export class Search {
         ? new Vacuity(problem, machine, (assumptions, budget) => this.#check(assumptions, emptyChecks, budget))
         : null;
     this.#assertions = new Assertions(machine, solver, sat);
+    machine.skolems = { define: (t) => this.#assertions.assert(t), latest: FALSE, made: [], approximated: null };
     this.crossCheck = options.crossCheck === false ? null : new BoundedCrossCheck(problem, machine, solver, options);
     this.#possible = new PossibleSearch(problem, machine);
     this.#liveness = problem.liveness.length === 0 ? null : new BoundedLiveness(problem, machine, options);
@@ -103,7 +104,7 @@ export class Search {
       assertions: this.#assertions,
       open: this.open,
       length: options.length,
-      mayStartUnwinding: options.unwinds !== false && machine.limits.unwinding === 0,
+      mayRaise: options.unwinds !== false,
       check: withLemmas((...query) => this.#check(...query), machine, this.#steps, solver, options),
       onPhase: (phase) => this.#progress(Math.max(0, this.#steps.length - 1), phase),
     };
@@ -345,8 +346,9 @@ export class Search {
     for (const { property, target } of wanted) {
       const answer = await this.#check([target.term], possibility);
       if (answer.kind === "unknown") return this.#stop(answer);
-      if (answer.kind === "sat" && replayModel(this.#unrolling, target, answer.model, null).kind === "violated")
-        this.#possible.found(property);
+      const found = answer.kind === "sat" ? replayModel(this.#unrolling, target, answer.model, null) : null;
+      if (found?.kind === "violated") this.#possible.found(property);
+      else if (found?.kind === "unknown") return this.#stop(found);
     }
     return true;
   }

@@ -8,6 +8,7 @@ import {
   decodeState,
   exceededBy,
   type Machine,
+  readsSkolem,
   type Step,
   type Target,
 } from "../../eval/symbolic/index.ts";
@@ -22,7 +23,8 @@ import { FALSE, not, type Term } from "../../solver/term/term-table.ts";
 import { excludeCases } from "./exclude-cases.ts";
 import type { OpenChecks } from "./open-checks.ts";
 import { counterexample, errorAt, type Subject, subjectOf } from "./subject.ts";
-import { boundedReplay } from "./bounded-replay.ts";
+import { boundedReplay, unlessSpurious } from "./bounded-replay.ts";
+import { confirmTotals } from "../../eval/verdict/confirm-totals.ts";
 
 /** The part of a bounded search that its queries need. */
 export interface Unrolling {
@@ -34,11 +36,13 @@ export interface Unrolling {
   readonly open: OpenChecks;
   /** The bound, in steps. */
   readonly length: number;
-  /** Whether this search is without NOTE(unwinding), and one with it may follow. */
-  readonly mayStartUnwinding: boolean;
+  /** Whether a search with higher limits may follow; see NOTE(unwinding). */
+  readonly mayRaise: boolean;
   readonly check: (assumptions: readonly Term[], subject: Subject, workSeconds?: number) => Promise<Answer>;
   readonly onPhase: (phase: "solve" | "replay") => void;
 }
+
+const avoidedBy: Partial<Record<string, "unwinding" | "totals">> = { E514: "unwinding", E528: "totals" };
 
 type Unknown = Extract<Answer, { kind: "unknown" }>;
 
@@ -180,10 +184,16 @@ export class TargetSearch {
       this.#remove(target);
       return null;
     }
-    // a search with unwinding may not have to enumerate an infinite set
-    if (verdict.kind !== "evaluation-error" || verdict.diagnostic.code !== "E514" || !this.#unrolling.mayStartUnwinding)
+    // another search may not have to enumerate an infinite set or function
+    const limit = verdict.kind === "evaluation-error" ? avoidedBy[verdict.diagnostic.code] : undefined;
+    if (
+      verdict.kind !== "evaluation-error" ||
+      limit === undefined ||
+      !this.#unrolling.mayRaise ||
+      machine.limits[limit]
+    )
       return { kind: "counterexample", verdict, trace, isShortest: open.isShortest(target.claim) };
-    machine.exceeded.add("unwinding");
+    machine.exceeded.add(limit);
     return this.#omit(target, { detail: verdict.diagnostic.message, span: verdict.diagnostic.span });
   }
 
@@ -199,12 +209,15 @@ export class TargetSearch {
   async #refine(target: Target, here: Term): Promise<boolean> {
     const step = this.#following;
     invariant(step !== null, "a deadlock is about the following step");
+    const { machine } = this.#unrolling;
+    const { terms } = machine.m;
+    const isTaken = terms.all([step.taken, ...step.inputs]);
+    if (readsSkolem(machine, isTaken, step.age)) return false; // its value in one state is no choice in another
     const answer = await this.#query([here, step.taken], subjectOf(target.claim));
     if (answer.kind !== "sat") return false;
     if (++this.#refinements > tuning.integers.deadlockRefinements)
       return this.#skip(target, { kind: "unknown", reason: "incomplete", detail: undecidedDeadlock });
-    const { terms } = this.#unrolling.machine.m;
-    const enabled = instantiate(terms, terms.all([step.taken, ...step.inputs]), step.age, answer.model);
+    const enabled = instantiate(terms, isTaken, step.age, answer.model);
     this.#targets = this.#targets.map((t) => (t === target ? { ...t, term: terms.and(t.term, not(enabled)) } : t));
     return true;
   }
@@ -239,7 +252,10 @@ export function replayModel(
   const chosen = [...steps, ...(following === null ? [] : [following])].map((s) =>
     decodeChosen(machine.m, s.chosen, model),
   );
-  const replay = (): Verdict => confirm(problem, traceOf(unrolling, model), claim, chosen);
+  const replay = (): Verdict =>
+    unlessSpurious(machine, steps.length - 2, () =>
+      (machine.limits.totals ? confirmTotals : confirm)(problem, traceOf(unrolling, model), claim, chosen),
+    );
   const isDoubtful = claim.kind === "deadlock" && claim.doubtful === true;
   if (machine.m.terms.integers.variables === 0 && !isDoubtful) return replay();
   return boundedReplay(subjectOf(claim).about, steps.length - 2, replay);

@@ -12,6 +12,8 @@ import { isPartial } from "./runtime/force.ts";
 import { differences, witnessesIn } from "./witnesses.ts";
 import { type Chooser, positiveBinders } from "../../core/ir/positive-binders.ts";
 import { Pins } from "./runtime/pins.ts";
+import { hasSummary, summaryReason } from "../../core/value/summary.ts";
+import type { Levelled } from "./levelled.ts";
 
 /** `diagnostic` is that of a claimed evaluation error, which may be a limit of this evaluator. A refusal names the
  *  state (from 0) where the trace stops being one of the spec's; `undecided`: it was not refuted, only this evaluator
@@ -39,8 +41,20 @@ export function replay(
   return new Replay(problem, evaluator, trace, atLevel, chosen).run(claim);
 }
 
+/** `replay` of a trace whose steps are known to be real. Witnesses are taken from `outline`, which has plain values. */
+export function replayEnd(
+  problem: Problem,
+  { evaluator, atLevel }: Levelled,
+  trace: Trace,
+  outline: Trace,
+  claim: Wrong,
+  chosen: readonly Choices[],
+): Replayed {
+  return new Replay(problem, evaluator, trace, atLevel, chosen).end(claim, outline);
+}
+
 /** Smaller sets are enumerated, so that the error reported is the one that TLC meets first. */
-const maxUnpinned = 64;
+export const maxUnpinned = 64;
 
 const smallIntegers = Array.from({ length: 129 }, (_, i) => i - 64);
 
@@ -52,6 +66,7 @@ class Replay {
   readonly #trace: Trace;
   readonly #atLevel: (level: number) => void;
   readonly #chosen: readonly Choices[];
+  #outline: Trace;
   readonly #used = new Map<number, { readonly witnesses: readonly Value[] }>();
 
   constructor(
@@ -64,12 +79,15 @@ class Replay {
     this.#problem = problem;
     this.#evaluator = evaluator;
     this.#trace = trace;
+    this.#outline = trace;
     this.#atLevel = atLevel;
     this.#chosen = chosen;
   }
 
   run(claim: Wrong | null): Replayed {
     const { states } = this.#trace;
+    const summarized = states.findIndex(({ values }) => values.some(hasSummary));
+    if (summarized >= 0) return { ok: false, step: summarized, reason: summaryReason, undecided: true };
     for (let i = 0; i < states.length; i++) {
       const refused = i === 0 ? this.#initial() : this.#step(i);
       const outside = refused ?? (i < states.length - 1 ? this.#outside(i) : null);
@@ -80,18 +98,29 @@ class Replay {
     return { ...end, witnessed: { ...this.#trace, states: states.map((s, i) => ({ ...s, ...this.#used.get(i) })) } };
   }
 
+  end(claim: Wrong, outline: Trace): Replayed {
+    this.#outline = outline;
+    for (let i = 0; i < outline.states.length - 1; i++) {
+      const outside = this.#outside(i);
+      if (outside !== null) return outside;
+    }
+    return this.#claimed(claim);
+  }
+
   #values(i: number): readonly Value[] {
     return this.#trace.states[i].values;
   }
 
   #witnesses(i: number): readonly Value[] {
+    const [before, after] = [i - 1, i].map((k) => this.#outline.states[k]?.values ?? []);
     const labels = this.#trace.states[i].action?.arguments.map((a) => a.value) ?? [];
     return witnessesIn([
       ...labels,
       ...(this.#trace.states[i].witnesses ?? []),
       ...[...(this.#chosen[i]?.values() ?? [])].flat(),
-      ...this.#values(i),
-      ...(i > 0 ? [...this.#values(i - 1), ...differences(this.#values(i - 1), this.#values(i))] : []),
+      ...after,
+      ...before,
+      ...differences(before, after),
     ]);
   }
 

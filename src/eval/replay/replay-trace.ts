@@ -8,6 +8,7 @@ import { judgeLasso, violatedOverLasso } from "../lasso/index.ts";
 import type { Verdict } from "../verdict/verdict.ts";
 import { kindOfProperty } from "../verdict/verdict-words.ts";
 import { type Explanation, type Situation, explain } from "./explain.ts";
+import { hasSummary, summaryReason } from "../../core/value/summary.ts";
 
 /** A property that a state of the trace, the step to it, or the behaviour as a whole does not satisfy. */
 export interface Violation {
@@ -49,6 +50,8 @@ const evaluatorOf = perProgram((program) => createLevelled(program));
 export function replayTrace(problem: Problem, trace: Trace): TraceReplay {
   const levelled = evaluatorOf(problem.program);
   const { evaluator, atLevel } = levelled;
+  const summarized = trace.states.findIndex(({ values }) => values.some(hasSummary));
+  if (summarized >= 0) return { kind: "undecided", state: summarized, reason: summaryReason, violations: [] };
   if (trace.loop !== undefined) return replayLasso(problem, levelled, trace, trace.loop);
   const violations = violationsOf(problem, levelled, trace);
   if (trace.states.length === 0)

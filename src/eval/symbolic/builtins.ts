@@ -23,6 +23,7 @@ import { difference, intersection, requireSet, union, unionOfCells, unionOfSets 
 import { joinText, lengthOfText, onTextOr, subText, tailOfText } from "./strings.ts";
 import type { Sym } from "./sym.ts";
 import { doubtNames } from "./first-choice.ts";
+import { inspectStrings } from "./fresh-strings.ts";
 
 /** The guarded values of the built-in operators that are not predicates. */
 export const operators: { readonly [N in Exclude<BuiltinName, PredicateName>]: Rule<Sym> } = {
@@ -75,7 +76,7 @@ export const operators: { readonly [N in Exclude<BuiltinName, PredicateName>]: R
     sequences.sortSequence(cx, valueOf(cx, e, 0), e.span, (inside, a, b) =>
       truth(inside, called(cx, e, 1)(inside, a, b), e.span),
     ),
-  RandomElement: unsupported,
+  RandomElement: randomElement,
   Any: unsupported,
   ToString: unary(toText),
   TLCEval: unary(evaluated),
@@ -102,6 +103,14 @@ export const operators: { readonly [N in Exclude<BuiltinName, PredicateName>]: R
 
 function unsupported(_: Context, e: BuiltinExpr): never {
   throw new Unsupported(`'${e.operator}' is not supported by the symbolic engines (try talus explore)`, e.span);
+}
+
+/** Only the error is encoded; NOTE(random choices) rewrites the other draws. */
+function randomElement(cx: Context, e: BuiltinExpr): Sym {
+  const set = operand(e, 0);
+  if (set.kind !== "set" || set.elements.length > 0) return unsupported(cx, e);
+  fail(cx, TRUE, "random", e.span);
+  return cx.m.ground(false);
 }
 
 function calculated(operator: Arithmetic): Rule<Sym> {
@@ -184,6 +193,7 @@ function toText(cx: Context, value: Sym, span: Span): Sym {
   const alternatives = alternativesOf(cx, s, cx.machine.limits.expansion);
   if (alternatives === null) throw new Unsupported("ToString has an argument with too many possible values", span);
   doubtNames(cx, alternatives);
+  inspectStrings(cx);
   const texts = new Map<Sym & { kind: "ground" }, Term>();
   for (const a of alternatives) {
     const text = cx.m.ground(exactText(a.value.value));

@@ -10,6 +10,7 @@ import { cellsOfSet } from "./cells.ts";
 import { mergeAll } from "./merge.ts";
 import type { Guarded, Sym } from "./sym.ts";
 import { precedes } from "./precedes.ts";
+import { orderStrings } from "./fresh-strings.ts";
 
 /** CHOOSE x \in S : P(x), for the cells of S. As in TLC, P is not asked of elements after the first that satisfies it,
  *  and so cannot fail there. */
@@ -79,6 +80,7 @@ function atLeastTwo({ m: { terms } }: Context, cells: readonly Guarded<Sym>[]): 
  *  other cells are listed, or also compared if they have too many values. */
 export function inOrder(cx: Context, cells: readonly Guarded<Sym>[], span: Span): readonly Guarded<Sym>[] {
   if (cells.length <= 1) return cells;
+  orderStrings(cx, cells);
   const joined: Guarded<Sym>[] = [];
   for (const p of partsOf(setOfCells(cx, cells, span))) joined.push(...cellsOfSet(cx.m, p.value));
   if (joined.every((c) => c.value.kind === "ground")) return joined;

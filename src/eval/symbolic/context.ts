@@ -10,6 +10,8 @@ import { type Path, assume } from "./path.ts";
 import type { Sym } from "./sym.ts";
 import type { SymTable } from "./sym-table.ts";
 import type { FreeChoices } from "./free-choice.ts";
+import type { FreshStrings } from "./fresh-strings.ts";
+import type { Skolems } from "./choose-in-interval.ts";
 
 /** Where evaluating goes wrong in TLC: `guard` is when. The text comes from replaying the state with the explicit
  *  evaluator. */
@@ -36,6 +38,7 @@ export type FailureKind =
   | "infinite"
   | "unassigned"
   | "power"
+  | "random"
   /** In an element that was picked from a set which is not listed: the whole set is undefined, whatever is picked. */
   | "element"
   /** Not an error of the spec: `Limits.unfoldings` are not enough there. */
@@ -103,12 +106,16 @@ export interface Machine {
   readonly doubts: Doubt[];
   /** Whether something was refused because of `Limits.recursion`. */
   isTooDeep: boolean;
-  /** The limits that were found too small; see NOTE(unwinding). */
-  readonly exceeded: Set<"unwinding" | "unfoldings">;
+  /** The limits that were found too small; see NOTE(unwinding). "offsets": a CHOOSE was enumerated up to `unwinding`. */
+  readonly exceeded: Set<"unwinding" | "unfoldings" | "totals" | "skolems" | "offsets">;
   /** Whether errors may be missing from the formulas, because an operand or the elements of a huge interval were skipped. */
   omitsErrors: boolean;
   /** Null: undefined values are failures. Otherwise see NOTE(free choice). */
   freeChoices: FreeChoices | null;
+  /** Null: a CHOOSE enumerates its set. Otherwise see NOTE(Skolem constants). */
+  skolems: Skolems | null;
+  /** Null: a choice from STRING is unsupported. Otherwise see NOTE(fresh strings). */
+  strings: FreshStrings | null;
   /** Is told each predicate that is encoded. */
   onPredicate: (encoded: EncodedPredicate) => void;
   /** What measures the cost of expressions; null: nothing does. */
@@ -145,6 +152,10 @@ export interface Limits {
   /** Elements of an interval whose length has no static bound; see NOTE(unwinding). 0: such an interval is unsupported,
    *  and the other costly encodings of unbounded data are off too, such as quantifier elimination over Nat. */
   readonly unwinding: number;
+  /** Whether states may hold the functions of NOTE(total functions). */
+  readonly totals: boolean;
+  /** Whether a CHOOSE over a wide interval is encoded by NOTE(Skolem constants). */
+  readonly skolems: boolean;
   /** Outcomes of an action's conjuncts that are kept apart before they are merged. */
   readonly outcomes: number;
   /** Elements of the largest value that is chosen from Seq(S), or from SUBSET S of an infinite S; 0: such a choice is
@@ -159,6 +170,8 @@ export const defaultLimits: Limits = {
   recursion: 400,
   unfoldings: Infinity,
   unwinding: 0,
+  totals: false,
+  skolems: false,
   outcomes: 32,
   size: 0,
 };

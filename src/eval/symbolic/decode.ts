@@ -12,6 +12,7 @@ import { isInteger } from "./parts.ts";
 import { intervalSize } from "../../core/value/sizes.ts";
 import { noSpan } from "../../base/span.ts";
 import type { Chooser } from "../../core/ir/positive-binders.ts";
+import { historyOf, isTotal, updatesIn } from "./updates.ts";
 
 /** The explicit evaluator could not replay a state with a larger set. */
 const maxDecoded = 2 ** 22;
@@ -102,6 +103,22 @@ function chosen<T extends Sym>(alternatives: readonly Guarded<T>[], model: Assig
   return found.value;
 }
 
+/** `decode`, with each total function restricted to the keys of its updates. */
+function outline(m: SymTable, s: Sym, model: Assignment): Value {
+  if (s.kind === "union") return outline(m, chosen(s.alternatives, model), model);
+  if (s.kind !== "function" && (s.kind !== "pointwise" || !isTotal(s))) return decode(m, s, model);
+  const cells =
+    s.kind === "function" ? s.cells : updatesIn(historyOf(s)).map(({ when, ...cell }) => ({ ...cell, guard: when }));
+  const entries = cells
+    .filter(({ guard }) => model.truth(guard))
+    .map(({ key, value }) => [decode(m, key, model), value] as const);
+  const isLast = (key: Value, i: number): boolean =>
+    s.kind === "function" || entries.findLastIndex(([other]) => equalValues(key, other)) === i;
+  return makeFunction(
+    entries.filter(([key], i) => isLast(key, i)).map(([key, v]) => [key, outline(m, v, model)] as const),
+  );
+}
+
 /** A state of a trace, with the action that led to it. */
 export function decodeState(
   m: SymTable,
@@ -111,7 +128,7 @@ export function decodeState(
 ): TraceState {
   const values = state.map((s) => {
     invariant(s !== null, "all variables are assigned");
-    return decode(m, s, model);
+    return m.hasTotals ? outline(m, s, model) : decode(m, s, model);
   });
   const label = labels?.find((l) => model.truth(l.guard))?.value ?? null;
   return { values, action: label === null ? null : decodeLabel(m, label, model) };

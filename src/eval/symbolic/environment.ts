@@ -45,6 +45,8 @@ export interface LazyFunction {
   readonly path: Path;
   /** The sets of the bound variables. */
   readonly domains: readonly Sym[];
+  /** The domain is infinite, or too wide to enumerate; see NOTE(total functions). */
+  readonly isTotal: boolean;
   readonly memo: Map<Ground, readonly Computed[]>;
   /** Keys whose values are being computed; `f`: the value for what refers to it meanwhile. */
   readonly active: Map<Ground, { f: Sym | null }>;

@@ -13,6 +13,7 @@ import { comparable, isFunction, isInteger, isScalar, isSet, keyValue, partsOf, 
 import { listed, listedInside } from "./pointwise.ts";
 import type { FunctionCell, PlainSym, Sym } from "./sym.ts";
 import { isHuge } from "./intervals.ts";
+import { equalTotals, unstorableIn } from "./total-functions.ts";
 
 /** a = b. Values that TLC refuses to compare are a failure. */
 export function equal(cx: Context, a: Sym, b: Sym, span: Span): Term {
@@ -93,7 +94,9 @@ function equalInteger(cx: Context, a: PlainSym, b: PlainSym, span: Span): Term {
 
 /** TLC looks at all that is in a value also to compare it with itself. */
 function equalItself(cx: Context, a: Sym, span: Span): Term {
-  if (unlistedIn(cx.m, a) !== FALSE) fail(cx, incomparableIn(cx.m, listedInside(cx, a, span)), "infinite", span);
+  if (unlistedIn(cx.m, a) === FALSE) return TRUE;
+  const whole = listedInside(cx, a, span);
+  if (unstorableIn(cx.m, whole) !== FALSE) fail(cx, incomparableIn(cx.m, whole), "infinite", span);
   return TRUE;
 }
 
@@ -105,6 +108,7 @@ function equalPointwise(cx: Context, a: PlainSym, b: PlainSym, span: Span): Term
   if (inside === null) return FALSE;
   const [x, y] = [listed(inside, a, span), listed(inside, b, span)];
   if (x.kind !== "pointwise" && y.kind !== "pointwise") return equal(inside, x, y, span);
+  if (cx.m.hasTotals && x.kind === "pointwise" && y.kind === "pointwise") return equalTotals(inside, x, y, span);
   fail(inside, TRUE, "infinite", span);
   return FALSE;
 }

@@ -30,6 +30,8 @@ import { applyLocal, readLocal, readReplaced, readVariable } from "./names.ts";
 import { bindVariable, forEachBinding } from "./bindings.ts";
 import { freeCondition, freeValue } from "./free-choice.ts";
 import { anyDefined } from "./undefined-values.ts";
+import { chooseInInterval } from "./choose-in-interval.ts";
+import { inspectStrings } from "./fresh-strings.ts";
 
 /** The guarded value of `e`. Where TLC would stop with an error, a failure is noted in `cx.failures` and the value is
  *  arbitrary. */
@@ -59,6 +61,7 @@ function givenValue(cx: Context, e: Expr): Value | null {
   const value = cx.machine.constantValue(e);
   const changed = value === null ? [] : cx.machine.exchanges.filter((exchange) => exchange.changes(value));
   doubt(cx, changed, TRUE);
+  if (value !== null) inspectStrings(cx); // it may have computed some
   return value;
 }
 
@@ -269,6 +272,8 @@ function evaluateChoose(cx: Context, e: Extract<Expr, { kind: "choose" }>): Sym 
   const holds = (inside: Context, x: Sym): Term => evaluateBool(bindVariable(inside, variable, x, set.span), body);
   if (from.kind === "lazy" && from.set.kind === "powerset" && !isInfinite(from) && takesEmptySet(cx, holds))
     return cx.m.set([]);
+  const least = chooseInInterval(cx, e, from);
+  if (least !== null) return least;
   const cells = elementsOf(cx, from, set.span);
   const known = cells.length > fewCandidates ? givenValue(cx, e) : null;
   return known === null ? chooseWhere(cx, cells, e.span, holds) : cx.m.ground(known);

@@ -42,9 +42,9 @@ export function freeValue(cx: Context, before: number, e: Expr, value: Sym): Sym
   );
 }
 
-/** Whether a free choice is younger than `age`. It may then differ for each value of an input of that age. */
-export function hasChosenSince({ freeChoices, m }: Machine, age: Age): boolean {
-  return freeChoices !== null && dependsOnYounger(m.terms, freeChoices.latest, age);
+/** Whether a free choice or a Skolem constant is younger than `age`. It may then differ for each value of an input of that age. */
+export function hasChosenSince({ freeChoices, skolems, m }: Machine, age: Age): boolean {
+  return [freeChoices, skolems].some((made) => made !== null && dependsOnYounger(m.terms, made.latest, age));
 }
 
 function choose(cx: Context, before: number): { readonly where: Term; readonly variable: Term } | null {

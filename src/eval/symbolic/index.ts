@@ -32,6 +32,7 @@ export {
   stepFails,
   stepTargets,
 } from "./targets.ts";
+export { readsSkolem } from "./choose-in-interval.ts";
 export { exceededBy } from "./unwinding.ts";
 export { listSets } from "./list-sets.ts";
 export { pruneState } from "./prune.ts";

@@ -23,23 +23,24 @@ import { member } from "./member.ts";
 import { isInfinite } from "./infinite.ts";
 import { mergeAll } from "./merge.ts";
 import type { Ground, Guarded, KnownForm, DeferredFailure, Sym } from "./sym.ts";
+import { isWideDomain } from "./total-functions.ts";
 
 /** The function that `e` constructs, of which only the domain is evaluated. */
 export function lazyFunction(cx: Context, e: Extract<Expr, { kind: "function" }>): LazyFunction {
+  const domains = e.bindings.map((b) => evaluate(cx, b.set));
   const made: LazyFunction = {
     kind: "lazy-function",
     expr: e,
     env: cx.env,
     path: cx.path,
-    domains: e.bindings.map((b) => evaluate(cx, b.set)),
+    domains,
+    isTotal: domains.some((s) => isInfinite(s) || (e.self === null && isWideDomain(cx, s))),
     memo: new Map(),
     active: new Map(),
   };
   if (e.self !== null) made.env = bind(cx.env, e.self, made);
   return made;
 }
-
-export const hasInfiniteDomain = (f: LazyFunction): boolean => f.domains.some(isInfinite);
 
 /** DOMAIN f */
 export function domainOfLazy(cx: Context, { domains }: LazyFunction): Sym {
@@ -76,7 +77,7 @@ export function applyToKeys(
 
 /** f[x] for an x that may be too many values to compute them one by one. */
 function applyToAny(cx: Context, f: LazyFunction, x: Sym, span: Span): Sym {
-  if (f.expr.self !== null && !hasInfiniteDomain(f))
+  if (f.expr.self !== null && !f.isTotal)
     return apply(cx, cx.m.pointwise({ kind: "known", ...listFunction(cx, f) }), x, span);
   if (f.expr.self !== null)
     throw new Unsupported("the argument of a recursive function has too many possible values", span);

@@ -20,7 +20,7 @@ export function createMachine(
   // each encoding has integers of its own; here they are opaque and never mixed
   const integers = encodingNamed(encoding, terms) as unknown as IntegerEncoding<IntegerTerm>;
   return {
-    m: new SymTable(terms, integers),
+    m: new SymTable(terms, integers, limits.totals),
     program,
     limits: { ...defaultLimits, ...limits },
     constants: new Map(),
@@ -38,6 +38,8 @@ export function createMachine(
     doubts: [],
     omitsErrors: false,
     freeChoices: null,
+    skolems: null,
+    strings: null,
     onPredicate: () => {},
     profiler,
   };

@@ -17,6 +17,7 @@ import { listed } from "./pointwise.ts";
 import type { FunctionCell, Ground, Guarded, Lazy, PlainSym, Pointwise, Sym } from "./sym.ts";
 import { isHuge, subsetByCount } from "./intervals.ts";
 import { withIndices } from "./with-indices.ts";
+import { isTotalIn } from "./total-functions.ts";
 
 const indexes = new WeakMap<PlainSym, ReadonlyMap<Sym, Term>>();
 
@@ -48,7 +49,10 @@ export function member(cx: Context, x: Sym, s: Sym, span: Span): Term {
 /** A function that is taken point by point is listed, unless its domain is infinite. */
 function memberOfLazy(cx: Context, f: Pointwise, set: Lazy, span: Span): Term {
   const x = listed(cx, f, span);
-  return x.kind === "pointwise" ? memberLazy(cx, x, set.set, span) : member(cx, x, set, span);
+  if (x.kind !== "pointwise") return member(cx, x, set, span);
+  return cx.m.hasTotals && set.set.kind === "functions"
+    ? isTotalIn(cx, x, set.set.domain, set.set.range, span)
+    : memberLazy(cx, x, set.set, span);
 }
 
 function memberCells(cx: Context, x: PlainSym, set: PlainSym, span: Span): Term {

@@ -6,6 +6,7 @@ import { isInteger, isSequence } from "./parts.ts";
 import type { FunctionCell, Ground, Guarded, PlainSym, Sym } from "./sym.ts";
 import type { SymTable } from "./sym-table.ts";
 import { shareCells } from "./share-cells.ts";
+import { isTotal, joinUpdates } from "./updates.ts";
 
 /** Above so many integers a choice becomes an integer term. */
 const largestIntegerChoice = 64;
@@ -47,9 +48,17 @@ export function mergeAll(m: SymTable, parts: readonly Branch<Sym>[]): Sym {
   add(classes.integer, (list) => mergeIntegers(m, list));
   add(classes.set, (list) => mergeSets(m, list));
   add(classes.function, (list) => mergeFunctions(m, list));
-  for (const lazy of joinEqual(m.terms, lazies)) joined.push(lazy);
+  for (const lazy of joinLazies(m, joinEqual(m.terms, lazies))) joined.push(lazy);
   if (joined.length === 0) return distinct[0].value; // no part can be the case: the value is never used
   return joined.length === 1 ? joined[0].value : m.union(joined);
+}
+
+function joinLazies(m: SymTable, parts: readonly Branch<PlainSym>[]): readonly Branch<PlainSym>[] {
+  if (!m.hasTotals) return parts;
+  const totals = parts.flatMap(({ guard, value }) =>
+    value.kind === "pointwise" && isTotal(value) ? [{ guard, value }] : [],
+  );
+  return [...parts.filter(({ value }) => value.kind !== "pointwise" || !isTotal(value)), ...joinUpdates(m, totals)];
 }
 
 /** `IF g THEN a ELSE b` */

@@ -7,6 +7,7 @@ import { type Context, Unsupported, fail } from "./context.ts";
 import { mergeAll } from "./merge.ts";
 import type { Ground, Sym } from "./sym.ts";
 import { doubtNames } from "./first-choice.ts";
+import { inspectStrings } from "./fresh-strings.ts";
 
 /** A function of `src/core/outside`, computed for each value that the tuple of its arguments may have. */
 export function outsideValue(cx: Context, name: Sym, args: Sym, span: Span): Sym {
@@ -14,6 +15,7 @@ export function outsideValue(cx: Context, name: Sym, args: Sym, span: Span): Sym
   const alternatives = alternativesOf(cx, args, cx.machine.limits.expansion);
   if (alternatives === null) throw new Unsupported(`${name.value} has an argument with too many possible values`, span);
   doubtNames(cx, alternatives);
+  inspectStrings(cx);
   const results = new Map<Ground, Term>();
   for (const { guard, value } of alternatives) {
     invariant(typeof value.value === "object" && value.value.kind === "tuple", "Outside is applied to a sequence");

@@ -17,6 +17,7 @@ import type { Inputs } from "./outcome.ts";
 import { isSet, partsOf } from "./parts.ts";
 import type { FunctionCell, Guarded, Sym } from "./sym.ts";
 import { unwindingLimit } from "./unwinding.ts";
+import { type FreshStrings, nextStrings } from "./fresh-strings.ts";
 
 /** An element of `set` that free inputs select: `value`, where `guard` holds. Every element can be selected, and where
  *  the set is empty the guard is false. Lazy sets are not listed: a subset is a bit for each element, a function a
@@ -129,8 +130,15 @@ function pickLazy(cx: Context, inputs: Inputs, set: LazySet, span: Span): Guarde
       return pickBounded(cx, inputs, set, span);
     case "reals":
     case "strings":
-      throw new Unsupported("a nondeterministic choice from an infinite set is not supported", span);
+      return pickString(cx, inputs, set.kind === "strings" ? machine.strings : null, span);
   }
+}
+
+function pickString(cx: Context, inputs: Inputs, strings: FreshStrings | null, span: Span): Guarded<Sym> {
+  if (strings === null) throw new Unsupported("a nondeterministic choice from an infinite set is not supported", span);
+  inputs.isInfinite = true;
+  const cells = nextStrings(cx, strings, span).map((text) => ({ guard: TRUE, value: cx.m.ground(text) }));
+  return pickCell(cx, inputs, cells);
 }
 
 /** Whether only small subsets of `base` are tried. With `Limits.unwinding`, a finite one gets a bit for each element. */
@@ -239,13 +247,16 @@ function pickOrdered(cx: Context, inputs: Inputs, base: Sym, most: number, span:
   for (let i = 0; i < most; i++) {
     const present = inputs.next("element");
     const [first, integers] = [inputs.made.length, inputs.integers];
+    const strings = cx.machine.strings?.fresh.size;
     const picked = pick(cx, inputs, base, span);
     const made = inputs.made.slice(first);
     const mayTie = inputs.integers > integers; // elements that differ in integers only
     inputs.constrain(terms.implies(present, picked.guard));
     if (before !== null) {
       inputs.constrain(terms.implies(present, before.present));
-      inputs.constrain(terms.implies(present, comesBefore(terms, before.made, made, mayTie)));
+      // each choice of a string has other candidates, so their inputs are not comparable
+      if (strings === cx.machine.strings?.fresh.size)
+        inputs.constrain(terms.implies(present, comesBefore(terms, before.made, made, mayTie)));
     }
     before = { present, made };
     cells.push({ guard: present, value: picked.value });

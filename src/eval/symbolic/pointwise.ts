@@ -8,7 +8,7 @@ import { unlistedIn } from "./infinite.ts";
 import { member } from "./member.ts";
 import { merge, mergeAll } from "./merge.ts";
 import { partsOf } from "./parts.ts";
-import { applyLazy, domainOfLazy, hasInfiniteDomain, listFunction } from "./lazy-function.ts";
+import { applyLazy, domainOfLazy, listFunction } from "./lazy-function.ts";
 import type { Guarded, DeferredFailure, PlainSym, Pointwise, PointwiseForm, Sym } from "./sym.ts";
 
 /** The function as a value: its values are computed in the state in which it was evaluated, wherever it is applied. */
@@ -92,7 +92,7 @@ function listedPart(cx: Context, p: PlainSym, span: Span): Sym {
   const { form } = p;
   switch (form.kind) {
     case "computed": {
-      if (hasInfiniteDomain(form.f)) return p;
+      if (form.f.isTotal) return p;
       const { f, late } = listFunction({ ...origin(cx, form), applied: true }, form.f);
       for (const l of late) meet(cx, l, TRUE);
       return f;

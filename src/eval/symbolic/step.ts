@@ -15,7 +15,7 @@ import {
   unfoldingsIn,
 } from "./context.ts";
 import { inExamples } from "./eliminate.ts";
-import { unlistedIn } from "./infinite.ts";
+import { unstorableIn } from "./total-functions.ts";
 import { listedInside } from "./pointwise.ts";
 import { type Chosen, joinChosen } from "./first-choice.ts";
 import { mergeAll } from "./merge.ts";
@@ -25,6 +25,8 @@ import type { Guarded, Sym } from "./sym.ts";
 import { isLimit } from "./unwinding.ts";
 import { type Chooser, positiveBinders } from "../../core/ir/positive-binders.ts";
 import { isUndefined, withoutFailing } from "./undefined-values.ts";
+import { readsSkolem } from "./choose-in-interval.ts";
+import { hasChosenSince } from "./free-choice.ts";
 
 /** All states that Init allows, or that one step of Next leads to, as one guarded state. */
 export interface Step {
@@ -134,6 +136,8 @@ interface Ways {
   /** What restricts the inputs, without what is added when an outcome is selected. */
   readonly constraints: readonly Term[];
   readonly found: readonly Outcome[];
+  /** Whether any input was made on the branches. */
+  readonly hasInputs: boolean;
   /** Inputs are younger. */
   readonly age: Age;
 }
@@ -151,14 +155,21 @@ function waysThrough(machine: Machine, e: Expr, state: StateSym | null, before: 
     labels: [],
     chosen: before,
   }).filter((o) => possible(cx, o.path.term));
-  return { cx, inputs, constraints: inputs.constraints.slice(), found, age };
+  return {
+    cx,
+    inputs,
+    constraints: inputs.constraints.slice(),
+    found,
+    hasInputs: inputs.made.length + inputs.integers > 0,
+    age,
+  };
 }
 
 /** As in TLC, the values of variables are listed, and a value that cannot be is an error. */
 function listedOutcome(cx: Context, o: Outcome, span: Span): Outcome {
   const inside = { ...cx, path: o.path };
   const values = o.values.map((v) => (v === null ? v : listedInside(inside, v, span)));
-  fail(inside, cx.m.terms.any(values.map((v) => (v === null ? FALSE : unlistedIn(cx.m, v)))), "infinite", span);
+  fail(inside, cx.m.terms.any(values.map((v) => (v === null ? FALSE : unstorableIn(cx.m, v)))), "infinite", span);
   return values.every((v, i) => v === o.values[i]) ? o : { ...o, values };
 }
 
@@ -202,6 +213,9 @@ function enabledBy(machine: Machine, e: Expr, state: StateSym | null, ways: Ways
   const term = terms.any(independent);
   const isExact = !isPart && !inputs.cut && independent.length === conditions.length;
   if (isExact || !machine.feasible([not(term)], true)) return { term, doubtful: false };
+  // a Skolem constant is no choice of the step, and a guard that reads it may be false
+  if (machine.limits.skolems && readsSkolem(machine, terms.all([terms.any(conditions), ...constraints]), age))
+    return isPart || ways.hasInputs ? { term, doubtful: true } : { term: terms.any(conditions), doubtful: false };
   const met = inExamples(machine, { conditions, constraints, inputs: inputs.made, age }, term);
   if (!machine.feasible([not(met.term)], true)) return { term: met.term, doubtful: false };
   if (isPart) return enabledBy(machine, e, state, waysThrough(machine, e, state, undefined), false);
@@ -238,7 +252,7 @@ function enabledAtAll(
     const outcomes = explore({ cx, inputs, init: false }, e, { path: emptyPath, values: unassigned, labels: [] });
     const isPart = cx.failures.some((f) => f.kind === "infinite" || isLimit(f));
     const term = project(terms, terms.and(terms.any(conditionsOf(cx, outcomes)), terms.all(inputs.constraints)), age);
-    return term === null ? null : { term, cut: inputs.cut || isPart };
+    return term === null || hasChosenSince(machine, age) ? null : { term, cut: inputs.cut || isPart };
   } catch (error) {
     if (!(error instanceof Unsupported)) throw error;
     return null;

@@ -7,6 +7,7 @@ import { type Context, Unsupported, fail, under } from "./context.ts";
 import { mergeAll } from "./merge.ts";
 import { isInteger, partsOf } from "./parts.ts";
 import type { Ground, Guarded, Sym } from "./sym.ts";
+import { inspectStrings } from "./fresh-strings.ts";
 
 type Operator = (inside: Context, s: Sym) => Sym;
 
@@ -40,6 +41,7 @@ export function onTexts(
   span: Span,
   result: (...values: Value[]) => Value | null,
 ): Sym {
+  inspectStrings(cx);
   let rows: readonly { readonly guard: Term; readonly values: readonly Ground[] }[] = [
     { guard: cx.m.terms.all([]), values: [] },
   ];

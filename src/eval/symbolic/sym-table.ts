@@ -31,6 +31,8 @@ export class SymTable {
   unlisted = false;
   /** How many functions have had values that are errors so far, see NOTE(applied). */
   unmade = 0;
+  /** See NOTE(total functions). */
+  readonly hasTotals: boolean;
   #count = 0;
   readonly #scalars = new Map<Value, Ground>();
   readonly #composites = new Map<number, Ground[]>();
@@ -38,7 +40,8 @@ export class SymTable {
   readonly #integers = new Map<IntegerTerm, Integer>();
   readonly #structures = new Map<number, Exclude<Sym, Ground>[]>();
 
-  constructor(terms: TermTable, integers: IntegerEncoding<IntegerTerm>) {
+  constructor(terms: TermTable, integers: IntegerEncoding<IntegerTerm>, hasTotals = false) {
+    this.hasTotals = hasTotals;
     this.terms = terms;
     this.integers = integers;
   }

@@ -2,8 +2,9 @@ import { noSpan } from "../../base/span.ts";
 import type { NamedExpr } from "../../core/ir/ir.ts";
 import { type Machine, type StateSym, evaluate, rootContext } from "../symbolic/index.ts";
 import { equal } from "../symbolic/equal.ts";
-import { type Term, not } from "../../solver/term/term-table.ts";
+import { FALSE, type Term, not } from "../../solver/term/term-table.ts";
 import type { Trace } from "../../core/trace/trace.ts";
+import { unlistedIn } from "../symbolic/infinite.ts";
 
 /** When a behaviour is another one than `trace`: the view (or, without one, some variable) differs in some state. */
 export function differs(machine: Machine, view: NamedExpr | null, states: readonly StateSym[], trace: Trace): Term {
@@ -12,10 +13,12 @@ export function differs(machine: Machine, view: NamedExpr | null, states: readon
   trace.states.forEach((state, i) => {
     const concrete: StateSym = state.values.map((v) => m.ground(v));
     const there = rootContext(machine, states[i], null);
-    if (view === null) {
+    // a trace has only outlines of total functions, so those variables and the view are ignored
+    if (view === null || m.hasTotals) {
       state.values.forEach((value, v) => {
         const symbolic = states[i][v];
-        if (symbolic !== null) same.push(equal(there, symbolic, m.ground(value), noSpan));
+        if (symbolic !== null && unlistedIn(m, symbolic) === FALSE)
+          same.push(equal(there, symbolic, m.ground(value), noSpan));
       });
       return;
     }

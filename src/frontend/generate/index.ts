@@ -5,6 +5,7 @@
 // `with-guesses.ts` turns `Guess(S)` into a choice from S.
 export { sampleConstants } from "./sample-constants.ts";
 export { isGuess } from "./guess-uses.ts";
+export { emptinessOf } from "./emptiness-of.ts";
 export { withChoose } from "./with-choose.ts";
 export { withGuesses } from "./with-guesses.ts";
 export { type Generated, withGenerators } from "./with-generators.ts";

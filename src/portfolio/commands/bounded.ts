@@ -4,6 +4,7 @@ import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { checkBounded } from "../../engines/bmc/check-bounded.ts";
 import type { CheckOptions, Lemmas } from "../../eval/verdict/report.ts";
 import { isCounterexample } from "../../eval/verdict/verdict.ts";
+import { infinityAsLimit } from "../../eval/verdict/infinity-as-limit.ts";
 import { mapVerdicts, type Result } from "../../eval/verdict/result.ts";
 import { withoutChecks } from "../../core/ir/checks-of.ts";
 import type { Problem } from "../../core/ir/ir.ts";
@@ -19,6 +20,8 @@ import { begin, defaultLength, type Run } from "../run/options.ts";
 import { refused } from "../run/refused.ts";
 import { withinRanges } from "./within-ranges.ts";
 import type { Options } from "../options.ts";
+import { hasSummary, summaryReason } from "../../core/value/summary.ts";
+import { withRandomChoices } from "../../transforms/random/index.ts";
 
 /**
  * Runs bounded model checking: looks for a violated invariant or property, a deadlock, a failed Assert or an evaluation
@@ -50,7 +53,10 @@ export async function withExplanation(answer: Checked, problem: Problem, options
   // A trace invariant is about a variable that the trace does not show.
   if (verdict.trace.variables.length < problem.program.variables.length)
     return explainedBy({ refused: "the model has trace invariants" });
-  return explainVerdict(problem, verdict, answer.model, options, run, explainedBy);
+  if (verdict.trace.states.some(({ values }) => values.some(hasSummary)))
+    return explainedBy({ refused: summaryReason });
+  const searched = answer.engine === "bmc" ? withRandomChoices(problem, "once")?.problem : undefined;
+  return explainVerdict(searched ?? problem, verdict, answer.model, options, run, explainedBy);
 }
 
 /** Returns the model with the `view` of the options in scope. The parser is loaded only if there is a view. */
@@ -111,7 +117,7 @@ export async function search(
       return posed.generated ? withException(found, chosen.isAll) : found;
     });
     return judge(
-      withoutHistory(infinityAsLimit(report)),
+      withoutHistory(infinityAsLimit(report, report.depth)),
       refusalsOf({
         ...withoutChecks(problem, "possible"),
         ...(remembers ? {} : { liveness: [] }),
@@ -142,16 +148,6 @@ function withException(report: Result, hasAllIntegers: boolean): Result {
     ? "values of Gen that are larger or have a different structure"
     : "values of Gen that are larger, have a different structure, or contain integers that the spec does not use there";
   return mapVerdicts(report, (v) => (v.kind === "holds" ? { ...v, except } : v));
-}
-
-/** Turns the error of enumerating an infinite set or function into `unknown`. TLC stops there, but the spec is not wrong. */
-function infinityAsLimit(report: Result): Result {
-  return mapVerdicts(report, (verdict) => {
-    if (verdict.kind !== "evaluation-error") return verdict;
-    const { code, message, span } = verdict.diagnostic;
-    if (code !== "E514" && code !== "E528") return verdict;
-    return { kind: "unknown", depth: report.depth, reason: "incomplete", detail: message, span };
-  });
 }
 
 /** Removes the history variable of trace invariants from the report's traces. */

@@ -18,6 +18,7 @@ import { workersFor } from "../run/workers.ts";
 import { withVeto } from "../veto-proofs.ts";
 import type { Options } from "../options.ts";
 import { allVerdicts } from "../../eval/verdict/result.ts";
+import { infinityAsLimit } from "../../eval/verdict/infinity-as-limit.ts";
 
 /** Proves the properties by inferring an inductive invariant, or finds a counterexample. `details.certificate` has the
  *  invariant, which is parsed again and validated before the proof is reported. */
@@ -38,7 +39,7 @@ export async function prove(model: Model, options: Options = {}): Promise<Checke
       "prove",
       model,
       problem,
-      judge(crossChecked(problem, whole.report, run), refusals(whole.report)),
+      judge(infinityAsLimit(crossChecked(problem, whole.report, run)), refusals(whole.report)),
       diagnostics,
       run,
       {

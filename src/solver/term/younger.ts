@@ -12,18 +12,18 @@ export function ageOf(table: TermTable): Age {
 }
 
 /** Does `root` depend on a variable, Boolean or integer, that was made after `age`? Older nodes cannot, so they are
- *  skipped: `age` must come from one call of `ageOf`. */
-export function dependsOnYounger(table: TermTable, root: Term, age: Age): boolean {
+ *  skipped: `age` must come from one call of `ageOf`. Variables made after `until` do not count. */
+export function dependsOnYounger(table: TermTable, root: Term, age: Age, until: Age = ageOf(table)): boolean {
   const marks = new Uint8Array(table.integers.size);
   for (const node of cone(table, [root], (older) => older < age.nodes)) {
     const kind = table.kind(node);
-    if (kind === nodeKind.variable && node >= age.nodes) return true;
-    if (kind === nodeKind.atom && comparesYounger(table, node, age.integers, marks)) return true;
+    if (kind === nodeKind.variable && node >= age.nodes && node < until.nodes) return true;
+    if (kind === nodeKind.atom && comparesYounger(table, node, age.integers, until.integers, marks)) return true;
   }
   return false;
 }
 
-function comparesYounger(table: TermTable, atomNode: number, age: number, marks: Uint8Array): boolean {
+function comparesYounger(table: TermTable, atomNode: number, age: number, until: number, marks: Uint8Array): boolean {
   const { a, b } = table.integers.comparison(table.first(atomNode));
   const stack = [a, b];
   for (let i = stack.pop(); i !== undefined; i = stack.pop()) {
@@ -31,7 +31,7 @@ function comparesYounger(table: TermTable, atomNode: number, age: number, marks:
     marks[i] = 1;
     const node = table.integers.node(i);
     if (node.kind === "variable") {
-      if (i >= age) return true;
+      if (i >= age && i < until) return true;
     } else if (node.kind !== "constant") stack.push(node.a, node.b);
   }
   return false;

@@ -2,6 +2,7 @@ import type { Block } from "./block.ts";
 import type { CompileContext, Entry, Environment } from "./context.ts";
 import { FunctionCode } from "./unit.ts";
 import type { Expr } from "../../../core/ir/ir.ts";
+import { demand } from "../runtime/demand.ts";
 
 /** A function whose code looks at the state that it is called in. */
 export function opened(
@@ -50,6 +51,6 @@ export function elsewhere(environment: Environment, block: Block, frame: Functio
 }
 
 /** The closure of a lazy set or function. A bound variable can carry it under ENABLED or into a composition, where the
- *  machine holds other states. */
+ *  machine holds other states; a variable can carry a total function into later ones. */
 export const anchored = (closure: string, e: Expr, { unit }: CompileContext): string =>
-  unit.analysis.hasSearch && !unit.analysis.isConstant(e) ? `R.anchor(${closure})` : closure;
+  (unit.analysis.hasSearch || demand.keepsTotals) && !unit.analysis.isConstant(e) ? `R.anchor(${closure})` : closure;

@@ -11,6 +11,8 @@ export const demand = {
   applied: false,
   /** The number of functions that have stayed lazy so far. A result computed while it changed must not be cached. */
   unmade: 0,
+  /** States may hold functions over infinite sets and wide intervals; see `withTotals`. */
+  keepsTotals: false,
 };
 
 /** Returns the result of `run`, or of `otherwise` if an evaluation in it fails. */

@@ -14,7 +14,7 @@ import { evaluationDiagnostic } from "../catalogue.ts";
 import { attempt, demand } from "./demand.ts";
 import { Failure, failKind, show, type Site } from "./failure.ts";
 import { force, showOutcome } from "./force.ts";
-import { LazyFunction } from "./lazy-function.ts";
+import { isEnumerated, LazyFunction } from "./lazy-function.ts";
 import type { LazySet, Outcome } from "./lazy.ts";
 import { FunctionSet, PowerSet, ProductSet, RecordSet } from "./lazy-sets.ts";
 import { memberOf } from "./members.ts";
@@ -174,7 +174,7 @@ export function makeFunctionOf(keys: readonly Value[], values: readonly Value[])
 /** Does TLC leave a function over this set a rule wherever it stands, because it does not list the set for it? */
 export function isDomainOfRules(s: SetValue | LazySet): boolean {
   if (s.kind === "set") return false;
-  return !s.finite || [PowerSet, FunctionSet, RecordSet, ProductSet].some((made) => s instanceof made);
+  return !isEnumerated(s) || [PowerSet, FunctionSet, RecordSet, ProductSet].some((made) => s instanceof made);
 }
 
 /** [x \in domainSet |-> compute(x)] where it is the function of an application, or in it; see NOTE(demand). */
@@ -183,7 +183,7 @@ export function functionOnDemand(
   compute: (argument: Value) => Value,
   site: Site,
 ): Outcome {
-  if (domainSet.kind === "set" || domainSet.finite) {
+  if (isEnumerated(domainSet)) {
     const { unmade } = demand;
     const make = (): Value => {
       const keys = domainSet.kind === "set" ? domainSet.elements : domainSet.expand(site).elements;

@@ -10,6 +10,13 @@ import { UnlistedFunction } from "./unlisted.ts";
 import type { LazySet } from "./lazy.ts";
 import { memberOf } from "./members.ts";
 
+/** With `demand.keepsTotals`, a function over a larger lazy set is not enumerated, as in the symbolic evaluator. */
+const maxEnumeratedKeys = 2 ** 14 + 1;
+
+/** Whether a function over this set can be enumerated. */
+export const isEnumerated = (domain: SetValue | LazySet): boolean =>
+  domain.kind === "set" || (domain.finite && !(demand.keepsTotals && domain.size > maxEnumeratedKeys));
+
 /** A function that computes its values when they are asked for, once each: a recursive one, one with an infinite domain,
  *  or one that stayed a rule, see NOTE(demand). */
 export class LazyFunction {
@@ -21,6 +28,7 @@ export class LazyFunction {
   readonly #partial: ((argument: Value) => LazyFunction) | null;
   readonly #active: { readonly argument: Value; partial: LazyFunction | null }[] = [];
   #before: LazyFunction | null = null;
+  #updated: Value = false;
   #expanded: FunctionValue | RecordValue | TupleValue | null = null;
 
   /** `partial`, if the values are functions that may use each other's values: the value for an argument as a function
@@ -36,7 +44,17 @@ export class LazyFunction {
   }
 
   get finite(): boolean {
-    return this.domain.kind === "set" || this.domain.finite;
+    return isEnumerated(this.domain);
+  }
+
+  /** The function from which this one was made by EXCEPT. */
+  get origin(): LazyFunction {
+    return this.#before?.origin ?? this;
+  }
+
+  /** The arguments at which it may differ from its origin. */
+  get updatedKeys(): readonly Value[] {
+    return this.#before === null ? [] : [...this.#before.updatedKeys, this.#updated];
   }
 
   /** `f[argument]`; the value may be under construction already, then the recursion does not end. */
@@ -105,6 +123,7 @@ export class LazyFunction {
       comparing(site, () => strictEqual(argument, x)) ? value : this.apply(x, site),
     );
     changed.#before = this;
+    changed.#updated = argument;
     return changed;
   }
 

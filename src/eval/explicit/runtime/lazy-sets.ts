@@ -15,6 +15,8 @@ import { comparing, Failure, show, type Site } from "./failure.ts";
 import { LazySet } from "./lazy.ts";
 import { memberOf } from "./members.ts";
 import { intervalSize } from "../../../core/value/sizes.ts";
+import { demand } from "./demand.ts";
+import { leavesRange } from "./totals.ts";
 
 export type AnySet = SetValue | LazySet;
 
@@ -223,6 +225,7 @@ export class FunctionSet extends LazySet {
     spend(2 * ticks.explicitStep);
     if (typeof value !== "object" || value.kind === "model" || value.kind === "set")
       return wrongKind(value, this, site);
+    if (demand.keepsTotals && leavesRange(value, this.range, site)) return false;
     const domain = this.domain.kind === "set" || this.domain.finite ? listOf(this.domain, site) : null;
     const keys = domainList(value);
     if (

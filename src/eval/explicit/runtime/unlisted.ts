@@ -1,13 +1,14 @@
-import { domainList, rangeList } from "../../../core/value/apply.ts";
+import { domainList, isFunction, rangeList } from "../../../core/value/apply.ts";
 import { functionOfSorted, makeSet, makeTuple, modelValue, recordOfSorted } from "../../../core/value/construct.ts";
 import { printValue } from "../../../core/value/print.ts";
 import { anyUnlisted, listed, noteUnlisted, Unlisted } from "../../../core/value/unlisted.ts";
 import type { FunctionValue, SetValue, Value } from "../../../core/value/value.ts";
 import { evaluationDiagnostic } from "../catalogue.ts";
-import { attempt } from "./demand.ts";
+import { attempt, demand } from "./demand.ts";
 import { Failure, type Site } from "./failure.ts";
 import type { LazyFunction } from "./lazy-function.ts";
 import type { LazySet } from "./lazy.ts";
+import { strictEqual } from "../../../core/value/strict.ts";
 
 /** An infinite set as a part of a value. */
 export class UnlistedSet extends Unlisted implements SetValue {
@@ -66,8 +67,12 @@ export class UnlistedFunction extends Unlisted implements FunctionValue {
   compare(): number {
     return this.#fail();
   }
-  equals(): boolean {
-    return this.#fail();
+  equals(other: Value): boolean {
+    const isRelated = demand.keepsTotals && other instanceof UnlistedFunction && other.lazy.origin === this.lazy.origin;
+    if (!isRelated) return this.#fail();
+    return [...this.lazy.updatedKeys, ...other.lazy.updatedKeys].every((key) =>
+      strictEqual(this.lazy.apply(key, this.#site), other.lazy.apply(key, this.#site)),
+    );
   }
   #fail(): never {
     throw new Failure(this.#site, (span) => evaluationDiagnostic("E528", { function: this.lazy.text() }, span));
@@ -101,15 +106,22 @@ export function requireListed(value: Value): Value {
     case "model":
       return whole;
     case "set":
+      if (demand.keepsTotals) whole.elements.forEach(requireFinite);
       return withParts(whole, whole.elements, makeSet);
     case "tuple":
       return withParts(whole, whole.elements, makeTuple);
     case "record":
       return withParts(whole, whole.values, (values) => recordOfSorted(whole.fields, values));
     case "function":
+      if (demand.keepsTotals && whole instanceof UnlistedFunction) return whole;
       whole.keys.forEach(requireListed);
       return withParts(whole, whole.values, (values) => functionOfSorted(whole.keys, values));
   }
+}
+
+/** Fails where a total function occurs in the value: a set cannot order one. */
+function requireFinite(value: Value): void {
+  if (isFunction(value)) rangeList(value).forEach(requireFinite);
 }
 
 function withParts(whole: Value, parts: readonly Value[], make: (parts: readonly Value[]) => Value): Value {

@@ -1,0 +1,14 @@
+import { isFunction, rangeList } from "./apply.ts";
+import type { Value } from "./value.ts";
+
+/** A trace shows a function with an infinite or very large domain by a summary: a model value whose name is text such as
+ *  `[[x \in Nat |-> ...] EXCEPT ![3] = 1]`. */
+export const isSummaryName = (name: string): boolean => name.startsWith("[");
+
+/** Whether a summary occurs in the value. Nothing can be evaluated on it. */
+export function hasSummary(value: Value): boolean {
+  if (typeof value === "object" && value.kind === "model") return isSummaryName(value.name);
+  return isFunction(value) && rangeList(value).some(hasSummary);
+}
+
+export const summaryReason = "the trace only summarizes a function with an infinite or very large domain";

@@ -1,0 +1,145 @@
+import type { Span } from "../../base/span.ts";
+import type { Expr } from "../../core/ir/ir.ts";
+import { FALSE, type Term, not } from "../../solver/term/term-table.ts";
+import { type Age, ageOf, dependsOnYounger } from "../../solver/term/younger.ts";
+import { bindVariable } from "./bindings.ts";
+import { type Context, type Failure, type Machine, Unsupported, fail, mayFail, under } from "./context.ts";
+import { eliminate } from "./eliminate.ts";
+import { isEnumerable } from "./enumerate-interval.ts";
+import { equal } from "./equal.ts";
+import { evaluateBool } from "./evaluate.ts";
+import { arithmetic, less, lessOrEqual } from "./integers.ts";
+import { type Bounds, boundsOf, hullOf, isHuge } from "./intervals.ts";
+import type { Sym } from "./sym.ts";
+
+type Choose = Extract<Expr, { kind: "choose" }>;
+
+/** NOTE(Skolem constants): a CHOOSE over a wide interval is a fresh integer that satisfies the predicate, and nothing
+ *  below it does. Where that quantifier cannot be eliminated, some of its instances stand for it. The least element
+ *  satisfies them all, so "unsat" is right, and a model counts only if it replays.
+ *  Precondition: the constant is never eliminated or instantiated as an input; see `hasChosenSince` and `readsSkolem`. */
+export interface Skolems {
+  /** Asserts a formula that is satisfiable for all values of the older variables. */
+  readonly define: (t: Term) => void;
+  /** A variable that was made for the latest constant; FALSE before the first. */
+  latest: Term;
+  /** For each constant, the ages between which its variables were made. */
+  readonly made: (readonly [Age, Age])[];
+  /** The first CHOOSE that may have other values than its own. */
+  approximated: Span | null;
+}
+
+/** Returns the value of a CHOOSE whose set `from` is too wide to enumerate; null if it is to be enumerated. */
+export function chooseInInterval(cx: Context, e: Choose, from: Sym): Sym | null {
+  const { machine } = cx;
+  const [bounds, { skolems }] = [boundsOf(from), machine];
+  if (bounds === null || skolems === null || machine.freeChoices !== null || !isHuge(cx.m, from)) return null;
+  if (!machine.limits.skolems) {
+    machine.exceeded.add(isEnumerable(cx, from, e.span) ? "offsets" : "skolems");
+    return null;
+  }
+  const constant = machine.constantValue(e);
+  if (constant !== null) return cx.m.ground(constant);
+  const { terms } = cx.m;
+  const search = new IntervalSearch(cx, e, bounds);
+  const start = ageOf(terms);
+  const x = search.point(skolems);
+  skolems.made.push([start, ageOf(terms)]);
+  const found = terms.fresh("found");
+  const facts = [terms.implies(found, search.satisfies(x))];
+  const isMissed = (y: Sym): Term => terms.and(search.satisfies(y), terms.or(not(found), less(cx, y, x, e.span)));
+  const age = ageOf(terms);
+  const y = search.fresh();
+  const missed = eliminate(machine, { conditions: [isMissed(y.value)], constraints: [y.side], inputs: [], age });
+  if (missed !== null) facts.push(not(missed));
+  else {
+    skolems.approximated ??= e.span;
+    const before = arithmetic(cx, "-", x, cx.m.ground(1), e.span);
+    for (const instance of [before, ...search.boundaries(skolems, facts)]) facts.push(not(isMissed(instance)));
+  }
+  skolems.define(terms.implies(cx.path.term, terms.all(facts)));
+  skolems.latest = terms.fresh("chosen");
+  fail(cx, not(found), "choose", e.span);
+  return x;
+}
+
+/** Whether `t` depends on a Skolem constant that was made after `age`. */
+export function readsSkolem({ skolems, m }: Machine, t: Term, age: Age): boolean {
+  const made = skolems?.made ?? [];
+  return made.some(([from, until]) => from.nodes >= age.nodes && dependsOnYounger(m.terms, t, from, until));
+}
+
+/** Evaluates the predicate at symbolic integers only, so that all instances are of one formula. */
+class IntervalSearch {
+  readonly #cx: Context;
+  readonly #e: Choose;
+  readonly #bounds: Bounds;
+
+  constructor(cx: Context, e: Choose, bounds: Bounds) {
+    this.#cx = cx;
+    this.#e = e;
+    this.#bounds = bounds;
+  }
+
+  /** An integer that is in the hull of the interval where `side` holds. */
+  fresh(): { readonly value: Sym; readonly side: Term } {
+    const { m } = this.#cx;
+    const { value, side } = m.integers.fresh("chosen", hullOf(m, this.#bounds) ?? { low: null, high: null });
+    return { value: m.integer(value), side };
+  }
+
+  point({ define }: Skolems): Sym {
+    const { value, side } = this.fresh();
+    define(side);
+    return value;
+  }
+
+  /** When `x` is in the interval and satisfies the predicate. Throws `Unsupported` if the predicate may fail. */
+  satisfies(x: Sym): Term {
+    const truth = this.#truth(this.#e.body, x);
+    if (truth !== null) return truth;
+    throw new Unsupported("a CHOOSE over a wide interval has a condition that may be undefined", this.#e.span);
+  }
+
+  /** Returns likely witnesses, and adds their definitions to `facts`: the ends of the interval, and for each conjunct that
+   *  differs at the ends, two neighbours between which it changes. */
+  boundaries(skolems: Skolems, facts: Term[]): readonly Sym[] {
+    const [cx, { body, span }, { low, high }] = [this.#cx, this.#e, this.#bounds];
+    const { terms } = cx.m;
+    const isInhabited = lessOrEqual(cx, low, high, span);
+    const [first, last] = [this.point(skolems), this.point(skolems)];
+    const areEnds = terms.and(equal(cx, first, low, span), equal(cx, last, high, span));
+    facts.push(terms.implies(isInhabited, areEnds));
+    const changes = (body.kind === "and" ? body.items : [body]).flatMap((conjunct) => {
+      const left = this.point(skolems);
+      const right = arithmetic(cx, "+", left, cx.m.ground(1), span);
+      const [atFirst, atLast, atLeft, atRight] = [first, last, left, right].map((x) => this.#truth(conjunct, x));
+      if (atFirst === null || atLast === null || atLeft === null || atRight === null) return [];
+      const isChange = terms.all([
+        this.#has(left),
+        this.#has(right),
+        terms.iff(atFirst, atLeft),
+        terms.iff(atLast, atRight),
+      ]);
+      facts.push(terms.implies(terms.and(isInhabited, not(terms.iff(atFirst, atLast))), isChange));
+      return [left, right];
+    });
+    return [first, last, ...changes];
+  }
+
+  #has(x: Sym): Term {
+    const [cx, { span }, { low, high }] = [this.#cx, this.#e, this.#bounds];
+    return cx.m.terms.and(lessOrEqual(cx, low, x, span), lessOrEqual(cx, x, high, span));
+  }
+
+  /** Null if `condition` may fail. */
+  #truth(condition: Expr, x: Sym): Term | null {
+    const [cx, { variable, span }] = [this.#cx, this.#e];
+    const failures: Failure[] = [];
+    const isInside = this.#has(x);
+    const inside = under({ ...cx, failures }, isInside);
+    if (inside === null) return FALSE;
+    const truth = evaluateBool(bindVariable(inside, variable, x, span), condition);
+    return mayFail(cx, failures) ? null : cx.m.terms.and(isInside, truth);
+  }
+}

@@ -1,0 +1,66 @@
+import type { Span } from "../../base/span.ts";
+import { domainList, isFunction, rangeList } from "../../core/value/apply.ts";
+import type { Value } from "../../core/value/value.ts";
+import type { Context } from "./context.ts";
+import type { Guarded, Sym } from "./sym.ts";
+
+/** NOTE(fresh strings): a choice from STRING ranges over the strings of the spec, those of earlier choices, and one new
+ *  string. Every behaviour is among these up to a renaming of the strings that the spec does not mention.
+ *  Precondition: strings are only tested for equality. Otherwise the choice is a `Cut`. */
+export interface FreshStrings {
+  /** Returns every string that the problem mentions. */
+  readonly mentioned: () => ReadonlySet<string>;
+  readonly fresh: Set<Value>;
+  /** The first choice from STRING. */
+  chosenAt: Span | null;
+  /** An operator has computed a string, looked into one, or ordered fresh ones. */
+  areInspected: boolean;
+}
+
+/** Returns the candidates for one more choice from STRING. */
+export function nextStrings(cx: Context, strings: FreshStrings, span: Span): readonly Value[] {
+  const mentioned = strings.mentioned();
+  let name = `s${strings.fresh.size + 1}`;
+  while (mentioned.has(name)) name += "_";
+  strings.fresh.add(name);
+  strings.chosenAt ??= span;
+  if (strings.areInspected) inspectStrings(cx);
+  return [...mentioned, ...strings.fresh];
+}
+
+/** Notes that the precondition of NOTE(fresh strings) does not hold. */
+export function inspectStrings({ machine: { strings, cuts } }: Context): void {
+  if (strings === null) return;
+  strings.areInspected = true;
+  const text = "only some elements of STRING were tried, and the spec computes or orders strings";
+  if (strings.chosenAt !== null && !cuts.some((cut) => cut.text === text)) cuts.push({ text, span: strings.chosenAt });
+}
+
+/** Notes that the cells are sorted, which tells fresh strings apart. */
+export function orderStrings(cx: Context, cells: readonly Guarded<Sym>[]): void {
+  const fresh = cx.machine.strings?.fresh;
+  if (fresh !== undefined && fresh.size > 0 && cells.some(({ value }) => mayHave(value, fresh))) inspectStrings(cx);
+}
+
+function mayHave(s: Sym, fresh: ReadonlySet<Value>): boolean {
+  const has = (v: Value): boolean => {
+    if (typeof v !== "object" || v.kind === "model") return fresh.has(v);
+    return isFunction(v) ? domainList(v).some(has) || rangeList(v).some(has) : v.elements.some(has);
+  };
+  switch (s.kind) {
+    case "ground":
+      return has(s.value);
+    case "bool":
+    case "integer":
+      return false;
+    case "choice":
+    case "union":
+      return s.alternatives.some(({ value }) => mayHave(value, fresh));
+    case "set":
+      return s.cells.some(({ value }) => mayHave(value, fresh));
+    case "function":
+      return s.cells.some(({ key, value }) => mayHave(key, fresh) || mayHave(value, fresh));
+    default:
+      return true;
+  }
+}

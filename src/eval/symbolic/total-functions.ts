@@ -1,0 +1,99 @@
+// Operators on the functions of NOTE(total functions) that concern all their arguments.
+import type { Span } from "../../base/span.ts";
+import { FALSE, TRUE, type Term, not } from "../../solver/term/term-table.ts";
+import { ageOf } from "../../solver/term/younger.ts";
+import { type Context, Unsupported, mayFail, under } from "./context.ts";
+import { canEliminate, eliminate } from "./eliminate.ts";
+import { equal } from "./equal.ts";
+import { unlistedIn } from "./infinite.ts";
+import { boundsOf, isHuge } from "./intervals.ts";
+import { member } from "./member.ts";
+import { Inputs } from "./outcome.ts";
+import { pick } from "./pick.ts";
+import { applyPointwise, domainOfPointwise } from "./pointwise.ts";
+import type { Pointwise, Sym } from "./sym.ts";
+import type { SymTable } from "./sym-table.ts";
+import { historyOf, isTotal, sharedLength, updatesIn } from "./updates.ts";
+
+type Test = (inside: Context, key: Sym) => Term;
+
+/** Whether a function over this wide interval stays a constructor. Notes if only `Limits.totals` prevents that. */
+export function isWideDomain({ m, machine }: Context, domain: Sym): boolean {
+  const bounds = boundsOf(domain);
+  if (bounds?.low.kind !== "ground" || bounds.high.kind !== "ground" || !isHuge(m, domain)) return false;
+  if (!machine.limits.totals) machine.exceeded.add("totals");
+  return machine.limits.totals;
+}
+
+/** When `s` has a part that no state can hold. A total function may be a value of a function, but not in a set or a key. */
+export function unstorableIn(m: SymTable, s: Sym): Term {
+  const { terms } = m;
+  if (!m.hasTotals || unlistedIn(m, s) === FALSE) return unlistedIn(m, s);
+  if (s.kind === "pointwise") return isTotal(s) ? FALSE : TRUE;
+  if (s.kind === "union") return terms.any(s.alternatives.map((a) => terms.and(a.guard, unstorableIn(m, a.value))));
+  if (s.kind !== "function") return unlistedIn(m, s);
+  return terms.any(s.cells.map((c) => terms.and(c.guard, terms.or(unlistedIn(m, c.key), unstorableIn(m, c.value)))));
+}
+
+/** f = g. With one constructor, they can differ only at the keys of their updates. */
+export function equalTotals(cx: Context, f: Pointwise, g: Pointwise, span: Span): Term {
+  const histories = [historyOf(f), historyOf(g)];
+  const shared = sharedLength(histories);
+  const agree: Test = (inside, key) =>
+    equal(inside, applyPointwise(inside, f, key, span), applyPointwise(inside, g, key, span), span);
+  if (shared > 0)
+    return atUpdates(
+      cx,
+      histories.flatMap((history) => history.slice(shared)),
+      agree,
+    );
+  return onDomain(cx, f, domainOfPointwise(cx, g, span), span, (inside, domain) => atAll(inside, domain, agree, span));
+}
+
+/** f \in [domain -> range] */
+export function isTotalIn(cx: Context, f: Pointwise, domain: Sym, range: Sym, span: Span): Term {
+  const inRange =
+    (g: Pointwise): Test =>
+    (inside, key) =>
+      member(inside, applyPointwise(inside, g, key, span), range, span);
+  const history = historyOf(f);
+  return onDomain(cx, f, domain, span, (inside) =>
+    atAll(inside, domain, inRange(history[0]), span) === TRUE
+      ? atUpdates(inside, history, inRange(f))
+      : atAll(inside, domain, inRange(f), span),
+  );
+}
+
+function onDomain(cx: Context, f: Pointwise, domain: Sym, span: Span, test: Test): Term {
+  const isSame = equal(cx, domainOfPointwise(cx, f, span), domain, span);
+  const inside = under(cx, isSame);
+  return inside === null ? FALSE : cx.m.terms.and(isSame, test(inside, domain));
+}
+
+function atUpdates(cx: Context, history: readonly Pointwise[], test: Test): Term {
+  return cx.m.terms.all(
+    updatesIn(history).map(({ when, key }) => {
+      const inside = under(cx, when);
+      return inside === null ? TRUE : cx.m.terms.implies(when, test(inside, key));
+    }),
+  );
+}
+
+/** By quantifier elimination. Throws `Unsupported` if that fails. */
+function atAll(cx: Context, domain: Sym, test: Test, span: Span): Term {
+  const { terms } = cx.m;
+  const [age, inputs] = [ageOf(terms), new Inputs(cx.m)];
+  const outside: Context = { ...cx, failures: [] };
+  const key = pick(outside, inputs, domain, span);
+  const inside = under(outside, key.guard);
+  const conditions = inside === null ? [] : [terms.and(key.guard, not(test(inside, key.value)))];
+  const refuted =
+    mayFail(cx, outside.failures) || !canEliminate(cx.machine, inputs)
+      ? null
+      : eliminate(cx.machine, { conditions, constraints: inputs.constraints, inputs: inputs.made, age });
+  if (refuted !== null) return not(refuted);
+  throw new Unsupported(
+    "a condition on all values of a function with an infinite or very large domain is too complex",
+    span,
+  );
+}

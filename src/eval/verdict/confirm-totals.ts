@@ -1,0 +1,97 @@
+import type { Expr, Problem } from "../../core/ir/ir.ts";
+import { positiveBinders } from "../../core/ir/positive-binders.ts";
+import type { Wrong } from "../../core/ir/wrong.ts";
+import type { Trace, TraceState } from "../../core/trace/trace.ts";
+import type { Value } from "../../core/value/value.ts";
+import { createLevelled, EvaluationError, type Levelled } from "../explicit/index.ts";
+import { type Choices, maxUnpinned, replayEnd } from "../explicit/replay.ts";
+import { Pins } from "../explicit/runtime/pins.ts";
+import { fitsOutline, summarized, withTotals } from "../explicit/runtime/totals.ts";
+import { splitConjuncts } from "../problem/split-conjuncts.ts";
+import { errorVerdict } from "./error-verdict.ts";
+import type { Verdict } from "./verdict.ts";
+import { kindOfProperty } from "./verdict-words.ts";
+
+type State = readonly Value[];
+
+/** An outline may fit several states; so many behaviours are followed. */
+const maxBehaviours = 16;
+
+/** The errors that do not come from treating a function as infinite. */
+const definiteErrors = /^E5(0[13-7]|1[456]|20|28)$/;
+
+/** `confirm` for states that hold total functions, of which `outline` has only the updated values. The explicit evaluator
+ *  computes the states itself, from Init and Next with the `chosen` values. Returns `unknown` if it finds no behaviour that
+ *  fits the outline and ends as claimed. The trace of the verdict has summaries of those functions. */
+export function confirmTotals(problem: Problem, outline: Trace, claim: Wrong, chosen: readonly Choices[]): Verdict {
+  return withTotals(() => {
+    const levelled = createLevelled(problem.program);
+    let behaviours: readonly (readonly State[])[] = [[]];
+    for (const [i, wanted] of outline.states.entries()) {
+      const action = i === 0 ? problem.init : problem.next;
+      if (action === null) break;
+      levelled.atLevel(i);
+      behaviours = behaviours
+        .flatMap((states) => fitting(levelled, action, states.at(-1), chosen[i], wanted).map((s) => [...states, s]))
+        .slice(0, maxBehaviours);
+    }
+    for (const states of behaviours) {
+      const exact = { ...outline, states: states.map((values, i) => ({ ...outline.states[i], values })) };
+      const isConfirmed = (wrong: Wrong): ReturnType<typeof replayEnd> =>
+        replayEnd(problem, levelled, exact, outline, wrong, chosen);
+      const trace = { ...exact, states: exact.states.map((s) => ({ ...s, values: s.values.map(summarized) })) };
+      const verdict = verdictOf(problem, trace, claim, isConfirmed);
+      if (verdict !== null) return verdict;
+    }
+    const detail =
+      "there is a counterexample that the explicit evaluator cannot confirm: it has a function with an infinite or very large domain";
+    return { kind: "unknown", depth: outline.states.length - 2, reason: "incomplete", detail };
+  });
+}
+
+function fitting(
+  { evaluator }: Levelled,
+  action: Expr,
+  from: State | undefined,
+  chosen: Choices,
+  { values: outline, action: label }: TraceState,
+): readonly State[] {
+  const found: State[] = [];
+  const visit = (values: State, index: number): void => {
+    if (label !== null && evaluator.labels[index].name !== label.name) return;
+    if (outline.every((wanted, v) => fitsOutline(values[v], wanted))) found.push(values.slice(0, outline.length));
+  };
+  const pins = new Pins(positiveBinders(evaluator.program, action), (id) => chosen.get(id) ?? [], maxUnpinned);
+  try {
+    evaluator.pinned(pins, () =>
+      from === undefined ? evaluator.visitInitial(action, visit) : evaluator.visitSuccessors(action, from, visit),
+    );
+  } catch (error) {
+    if (!(error instanceof EvaluationError)) throw error; // the states before it are real
+  }
+  return found;
+}
+
+/** One false conjunct is enough: a type invariant beside it may have no finite evaluation. */
+function verdictOf(
+  { program }: Problem,
+  trace: Trace,
+  claim: Wrong,
+  replay: (claim: Wrong) => ReturnType<typeof replayEnd>,
+): Verdict | null {
+  if (claim.kind === "violated") {
+    const { check } = claim;
+    const parts = splitConjuncts(program, check);
+    const part = parts.find(({ expr }) => replay({ kind: "violated", check: { ...check, expr } }).ok);
+    if (part === undefined) return null;
+    const conjunct = parts.length < 2 ? null : part.name;
+    return { kind: "violated", of: kindOfProperty(check), property: check.name, conjunct, trace };
+  }
+  const end = replay(claim);
+  if (!end.ok) return null;
+  if (claim.kind === "deadlock") return { kind: "deadlock", trace };
+  const { diagnostic } = end;
+  return diagnostic !== null && definiteErrors.test(diagnostic.code)
+    ? errorVerdict(claim.check, diagnostic, trace)
+    : null;
+}

@@ -1,0 +1,28 @@
+import { isInfiniteValue } from "../explicit/evaluation-error.ts";
+import { allUnchecked } from "./obligation.ts";
+import { allVerdicts, mapVerdicts, type Result } from "./result.ts";
+import type { Verdict } from "./verdict.ts";
+
+/** Turns the error of enumerating an infinite set or function into `unknown`. TLC stops there, but the spec is not wrong.
+ *  `depth`: the steps that were searched completely. */
+export function infinityAsLimit<R extends Result<unknown>>(result: R, depth = -1): R {
+  const changed = mapVerdicts(result, (verdict) => asLimit(verdict, depth) ?? verdict);
+  if (allVerdicts(changed).every((verdict, i) => verdict === allVerdicts(result)[i])) return result;
+  const { verdict, obligations } = changed;
+  if (verdict.kind !== "unknown") return changed;
+  const error = changed.others.find(({ kind }) => kind !== "unknown" && kind !== "holds" && kind !== "proved");
+  if (error !== undefined)
+    return { ...changed, verdict: error, others: allVerdicts(changed).filter((other) => other !== error) };
+  return {
+    ...changed,
+    depth,
+    ...(obligations === undefined ? {} : { obligations: allUnchecked(obligations, verdict.detail) }),
+  };
+}
+
+function asLimit(verdict: Verdict, depth: number): Verdict | null {
+  if (verdict.kind !== "evaluation-error" && verdict.kind !== "assumption") return null;
+  const { message, span } = verdict.diagnostic;
+  if (!isInfiniteValue(verdict.diagnostic)) return null;
+  return { kind: "unknown", depth, reason: "incomplete", detail: message, span };
+}

@@ -1,0 +1,58 @@
+import { call, conditional, junction, literal, local } from "../../core/ir/build.ts";
+import { builtin } from "../../core/ir/builtins.ts";
+import type { Argument, BoundVariable, Expr, Program } from "../../core/ir/ir.ts";
+import { reaches } from "../../core/ir/reaches.ts";
+import { emptinessOf } from "../../frontend/generate/index.ts";
+
+export type Draw = Extract<Expr, { kind: "builtin" }>;
+
+export const isDraw = (e: Argument): boolean => e.kind === "builtin" && builtin(e.operator).effect === "random";
+
+/** Whether evaluating the expression may draw, other than through its free locals. */
+export const mayDraw = reaches(isDraw);
+
+/** A set that is never empty, for a choice whose value is not used. */
+export const unused: Expr = { kind: "set", elements: [literal(0)], span: literal(0).span };
+
+const operandsOf = (draw: Draw): readonly Expr[] => draw.arguments.filter((a) => a.kind !== "lambda");
+
+/** Returns a non-empty set for the variable `chosen`, and the value of the draw in terms of it; null if the operator has
+ *  none. The draw itself stays where it is an error. `bound` is a fresh variable. */
+export function choiceOf(
+  program: Program,
+  draw: Draw,
+  chosen: BoundVariable,
+  bound: BoundVariable,
+): { readonly set: Expr; readonly value: Expr } | null {
+  const { span } = draw;
+  const [first, second] = operandsOf(draw);
+  if (draw.operator === "RandomElement") {
+    const isEmpty = emptinessOf(program, first);
+    if (isEmpty === null) return { set: first, value: local(chosen) };
+    const failure: Expr = { ...draw, arguments: [{ kind: "set", elements: [], span }] };
+    return { set: conditional(isEmpty, unused, first), value: conditional(isEmpty, failure, local(chosen)) };
+  }
+  if (draw.operator !== "RandomSubset") return null;
+  const [size, isNegative] = [call("Cardinality", local(bound)), call("<", first, literal(0))];
+  const isWhole = junction("and", [call("<", size, first), call("=", size, call("Cardinality", second))]);
+  const body = junction("or", [isNegative, call("=", size, first), isWhole]);
+  return {
+    set: { kind: "filter", binding: { variable: bound, set: { ...call("SUBSET", second), span } }, body, span },
+    value: conditional(isNegative, draw, local(chosen)),
+  };
+}
+
+/** Returns the union of all sets that `e` may draw, which is all that matters to a choice from it; null for any other
+ *  expression. With unusual arguments it is the draw itself. */
+export function unionOfDraws(e: Argument): Expr | null {
+  if (e.kind !== "builtin" || (e.operator !== "RandomSubset" && e.operator !== "RandomSetOfSubsets")) return null;
+  const [count, second, third] = operandsOf(e);
+  const isPositive = (n: Expr): Expr => call("<", literal(0), n);
+  if (e.operator === "RandomSubset") return conditional(isPositive(count), second, e);
+  const isUsual = junction("and", [
+    isPositive(count),
+    isPositive(second),
+    call("<", second, call("Cardinality", third)),
+  ]);
+  return conditional(isUsual, { ...call("SUBSET", third), span: e.span }, e);
+}
