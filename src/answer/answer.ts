@@ -211,6 +211,8 @@ export interface Induction {
   readonly empty: readonly Diagnostic[];
   /** The type conjuncts that the candidate lacks, as TLA+ text. */
   readonly missing: readonly string[];
+  /** Of a proof: conjuncts of the candidate that can be removed together. */
+  readonly unneeded?: readonly string[];
   /** The names of the assumptions that could not be decided. The induction does not use them. */
   readonly uncheckedAssumptions?: readonly string[];
   /** Whether the conjuncts with a failed obligation are false or only weak. Absent in a partial result. */

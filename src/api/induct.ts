@@ -18,6 +18,7 @@ import {
   undecided,
   unfinished,
 } from "../certificate/induction/obligation.ts";
+import { unneededLemmas } from "../certificate/induction/unneeded-lemmas.ts";
 import { typeConjuncts } from "../certificate/invariant/type-conjuncts.ts";
 import { noStates } from "../eval/verdict/no-states.ts";
 import { constraintsOf } from "../eval/verdict/restriction.ts";
@@ -59,6 +60,7 @@ export interface InductOptions
     | "profile"
     | "onProfile"
     | "onDraft"
+    | "keptProofs"
   > {
   readonly candidate: readonly string[];
   /** Obligations to decide; absent: all. */
@@ -75,6 +77,8 @@ interface Task {
   readonly problem: Problem;
   readonly constantInit: NamedExpr | null;
   readonly candidate: NamedExpr;
+  /** The candidate without derived types. */
+  readonly written: NamedExpr;
   /** The candidate means what the user wrote. */
   readonly isEquivalent: boolean;
   readonly annotations: Types;
@@ -110,7 +114,8 @@ export async function induct(given: Model, options: InductOptions): Promise<Chec
   const lemmaTests = isFailed ? await testFailingLemmas(model, problem, obligations, run) : undefined;
   const weak = obligations.filter((o) => !falseLemmas(lemmaTests).some(({ lemma }) => lemma.name === o.conjunct.name));
   const suggestions = isWhole ? await suggestLemmas(model, problem, candidate, weak, run.budget) : undefined;
-  const induction: Induction = { ...stated, obligations, empty, missing, lemmaTests, suggestions };
+  const unneeded = unneededIn(task, length, obligations);
+  const induction: Induction = { ...stated, obligations, empty, missing, lemmaTests, suggestions, unneeded };
   const verdict = verdictOf(induction, problem);
   const isProved = verdict.kind === "proved";
   const isGeneral = isProved && constantInit === null && length === 1 && task.isEquivalent && unchecked.length === 0;
@@ -208,6 +213,8 @@ async function decide(
           perAction: true,
           onDecided: onDecided && ((known) => onDecided(revised(known))),
           triesAll: true,
+          findsSupport: true,
+          kept: options.keptProofs,
           length,
           maxErrors,
           view,
@@ -225,6 +232,16 @@ async function decide(
   } catch (error) {
     return unusableSolver(solver, error);
   }
+}
+
+/** The lemmas that neither the safety properties nor the invariants of the configuration need. */
+function unneededIn(
+  { problem, written, safety }: Task,
+  length: number,
+  obligations: readonly Obligation[],
+): readonly string[] {
+  const required = checksOf(problem, "required", "state");
+  return length > 1 ? [] : unneededLemmas(problem.program, written, [...safety, ...required], obligations);
 }
 
 /** For which other constants the candidate is an inductive invariant, too. */
@@ -316,6 +333,7 @@ function taskOf(
   );
   const task = {
     ...typed,
+    written,
     problem: program === problem.program ? problem : { ...problem, program },
     constantInit,
     safety: goals,

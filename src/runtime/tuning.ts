@@ -417,6 +417,14 @@ export const tuning = {
     quantifiedQuery: 2,
   },
 
+  support: {
+    /** The search for the unsat cores of all quantifier-free obligations of `induct`, and one query of it. */
+    total: 10,
+    query: 1,
+    /** The obligations that a long-lived client keeps, and the proofs of each: some tens of megabytes at most. */
+    kept: { keys: 10_000, perKey: 4 },
+  },
+
   integerProofs: {
     /** Elements of an unbounded set or sequence in a quantifier-free query: two that a lemma relates, and one that a step takes. */
     size: 3,

@@ -118,7 +118,7 @@ const directChecks: Readonly<Record<string, () => Promise<void>>> = {
     );
   },
   "lsp --library": async () => {
-    const claim = { path: join(folder, "Uses.tla"), isProperty: false };
+    const claim = { path: join(folder, "Uses.tla"), isProperty: false, configured: [] };
     const server = settingsOf("lsp", "--library @/lib");
     const { verdict } = await runClaim({ command: "check", uri: "", name: "Few" }, claim, server, {}, ...quietly);
     expect(verdict).toBe("violated");
@@ -133,6 +133,13 @@ const directChecks: Readonly<Record<string, () => Promise<void>>> = {
       (await talus.run(["test", "--library", "lib", ...more], {}, { directory })).stderr;
     expect(await progress()).not.toContain("1 of 1");
     expect(await progress("--fresh")).toContain("1 of 1");
+  },
+  "induct --watch": async () => {
+    const spec = { "One.tla": "---- MODULE One ----\nVARIABLE x\nInit == x = 1\nNext == x' = x\n====" };
+    const { stderr } = await talus.run(["induct", "One.tla", "--inv", "x = 1", "--watch"], spec, {
+      interruptAt: "Watching",
+    });
+    expect(stderr).toContain("Watching for changes");
   },
   "test --watch": async () => {
     const { stderr } = await talus.run(["test", "--library", "lib", "--watch"], suite, { interruptAt: "Watching" });

@@ -62,7 +62,12 @@ test("a code lens checks an invariant and remembers the verdict until the text c
     (
       await editor.connection.sendRequest(CodeLensRequest.type, { textDocument: { uri: editor.uri("Count.tla") } })
     )?.map(({ range, command }) => `${range.start.line + 1} ${command?.title}`);
-  expect(await lenses()).toEqual(["7 check", "7 prove", "7 explain", "8 check", "8 prove", "8 explain", "10 prove"]);
+  const offers = ["check", "prove", "induct", "explain"];
+  expect(await lenses()).toEqual([
+    ...[7, 8].flatMap((line) => offers.map((c) => `${line} ${c}`)),
+    "10 prove",
+    "10 induct",
+  ]);
   const told: unknown[] = [];
   editor.connection.onNotification("talus/verdict", (params) => void told.push(params));
   const uri = editor.uri("Count.tla");
@@ -173,6 +178,30 @@ test("explain finds an error beyond ten steps", async () => {
     arguments: [{ command: "explain", uri: editor.uri("Count.tla"), name: "Small" }],
   });
   expect(answer).toMatchObject({ headline: "Invariant Small is violated after 12 steps." });
+});
+
+test("induct checks one invariant or all, and a temporal property can be proved", async () => {
+  const spec = count.replace(
+    "Small ==",
+    "Typed == n \\in 0..Most\nFair == Init /\\ [][Next]_n /\\ WF_n(Next)\nReturns == []<>(n = 0)\nSmall ==",
+  );
+  const editor = await Editor.start({
+    "Count.tla": spec,
+    "Count.cfg": "SPECIFICATION Fair CONSTANT Most = 5 INVARIANT Typed Small PROPERTY Returns",
+  });
+  const uri = editor.uri("Count.tla");
+  const run = (command: string, name: string | null): Promise<unknown> =>
+    editor.connection.sendRequest(ExecuteCommandRequest.type, {
+      command: "talus.run",
+      arguments: [{ command, uri, name }],
+    });
+  const lenses = await editor.connection.sendRequest("textDocument/codeLens", { textDocument: { uri } });
+  const offer = (command: string, name: string) =>
+    expect.objectContaining({ command: expect.objectContaining({ arguments: [{ command, uri, name }] }) });
+  expect(lenses).toEqual(expect.arrayContaining([offer("induct", "Typed"), offer("prove", "Returns")]));
+  expect(await run("induct", "Typed")).toMatchObject({ verdict: "proved", page: expect.stringContaining('"table":') });
+  expect(await run("induct", null)).toMatchObject({ verdict: "violated", text: expect.stringContaining("(cached)") });
+  expect(await run("prove", "Returns")).toMatchObject({ verdict: "proved" });
 });
 
 test.each([

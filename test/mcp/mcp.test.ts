@@ -66,12 +66,13 @@ test("an agent reads little before it begins", async () => {
     "init",
     "check",
     "prove",
+    "induct",
     "explain",
     "mutate",
     "replay",
     "evaluate",
   ]);
-  expect(JSON.stringify(tools).length).toBeLessThan(7_200);
+  expect(JSON.stringify(tools).length).toBeLessThan(8_400);
   expect(client.getInstructions()).toContain('"unknown" is never a success');
 });
 
@@ -119,6 +120,18 @@ test("a trace is a file, which other tools take", async () => {
   const replay = await call("replay", { spec: "Count.tla", trace: join(folder, name), inv: ["Small"] });
   expect(replay.text).toMatch(/^Verdict: accepted\nCount allows this trace: 4 states, 3 steps\.\n\nInvariant Small is/);
   expect(readFileSync(join(directory, ".talus/.gitignore"), "utf8")).toBe("*\n");
+});
+
+test("induct reuses the obligations of earlier calls, but not for a proof", async () => {
+  const induct = (...lemmas: string[]): Promise<Reply> =>
+    call("induct", { spec: "Count.tla", inv: ["n \\in 0..9", ...lemmas], safety: ["n < 7"] });
+  const first = await induct("n # 7");
+  expect(first.text).toMatch(/^Verdict: violated\n.* is not an inductive invariant[^]*Counterexample/);
+  expect(first.text).not.toContain("cached");
+  expect((await induct("n # 7", "n # 8")).text).toMatch(/holds .* => \(n # 7\)' +\(cached\)/);
+  const last = await induct("n # 7", "Fine");
+  expect([last.verdict, last.text.includes("cached")]).toEqual(["proved", false]);
+  expect((await call("induct", { spec: "Count.tla" })).text).toMatch(/^Input validation error/);
 });
 
 test("a long answer loses its middle, which a file has", async () => {

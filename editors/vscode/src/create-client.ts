@@ -16,7 +16,8 @@ export function createClient(bundled: string, panel: AnswerPanel, lines: Verdict
     client.outputChannel.appendLine(`${answer.text}\n`);
     status.text = answer.headline;
     panel.set(question, answer);
-    if (question.command === "explain" || toneOf(answer.verdict) === "bad") panel.open();
+    if (question.command === "explain" || question.command === "induct" || toneOf(answer.verdict) === "bad")
+      panel.open();
   };
   const client = new LanguageClient("talus", "Talus", () => startServer(bundled), {
     documentSelector,

@@ -32,6 +32,7 @@ function offerCommands(client: LanguageClient, panel: AnswerPanel): readonly Dis
   return [
     commands.registerCommand("talus.check", ask("check")),
     commands.registerCommand("talus.prove", ask("prove")),
+    commands.registerCommand("talus.induct", ask("induct")),
     commands.registerCommand("talus.explain", ask("explain")),
     commands.registerCommand("talus.showAnswer", () => panel.open()),
     commands.registerCommand("talus.showOutput", () => client.outputChannel.show()),

@@ -4,6 +4,7 @@ export { commandLine, type GivenOption, optionsOfRequest } from "./command-line.
 export { filesOf, type OutFile, profileFiles } from "./files.ts";
 export { pageFiles } from "./page-files.ts";
 export type { GraphPage } from "./graph-files.ts";
+export type { ProofCell, ProofPage } from "./proof-page.ts";
 export type { RefinementJson } from "./explain-json.ts";
 export { pageOfCounterexample, pageOfTrace, type PagePlace, type TracePage } from "./trace-page.ts";
 export type { BecauseJson, DisabledJson, LeafJson, ReasonJson, ValueJson, WhyJson } from "./explain-json.ts";

@@ -6,6 +6,7 @@ import { falseLemmas } from "../../answer/lemma-test.ts";
 import type { OutFile } from "./files.ts";
 import { fillPage } from "./fill-page.ts";
 import { graphFiles } from "./graph-files.ts";
+import { proofFiles } from "./proof-page.ts";
 import { toText } from "./text/to-text.ts";
 import { pageOfCounterexample, pageOfTrace, type TracePage } from "./trace-page.ts";
 import { problemOfObligation } from "./problem-of-obligation.ts";
@@ -20,9 +21,15 @@ export function pageFiles(answer: Answer): readonly OutFile[] {
       const text = fillPage(page);
       return text === null ? [] : [{ name: `${answer.model.name}_${stem}${i + 1}.html`, text }];
     });
-  const traces = filesOf(pagesOf(answer), kind);
+  const pages = pagesOf(answer);
+  const traces = filesOf(pages, kind);
   if (answer.kind !== "checked") return traces;
-  return [...traces, ...filesOf(pagesOfFalseLemmas(answer), "Trace"), ...graphFiles(answer)];
+  return [
+    ...proofFiles(answer, pages),
+    ...traces,
+    ...filesOf(pagesOfFalseLemmas(answer), "Trace"),
+    ...graphFiles(answer),
+  ];
 }
 
 function pagesOfFalseLemmas({ model, problem, shown, details }: Checked): readonly TracePage[] {

@@ -220,6 +220,7 @@ function detailFields({ details, model }: Checked): Partial<Report> {
     ...(details.starvation === undefined ? {} : { starvation: starvationJson(details.starvation) }),
     ...(induction === undefined ? {} : { obligations: obligationsJson(induction), missing: induction.missing }),
     ...(induction?.suggestions === undefined ? {} : { suggestions: induction.suggestions }),
+    ...(induction?.unneeded?.length ? { unneeded: induction.unneeded } : {}),
     ...(explanation === undefined || "refused" in explanation
       ? {}
       : { explanation: explanationJson(explanation.explained, explanation.choices, sources) }),
@@ -281,6 +282,7 @@ function obligationsJson({ candidate, obligations }: Induction): readonly unknow
       status: statusOf(o),
       ...(o.size === undefined ? {} : { size: o.size }),
       ...(o.support === undefined ? {} : { support: o.support }),
+      ...(o.isCached === true ? { cached: true } : {}),
       seconds: Math.round(o.seconds * 1000) / 1000,
       counterexamples: o.counterexamples.length,
       reason: o.reason,

@@ -8,6 +8,7 @@ import {
 } from "../../core/diagnostic/index.ts";
 import { exitCodes } from "../../answer/exit-code.ts";
 import type { CommandName } from "../../answer/index.ts";
+import type { ProofStore } from "../../api/proof-store.ts";
 import type { Settings } from "./settings.ts";
 import { EarlyCounterexample } from "./early-counterexample.ts";
 import type { Outcome } from "./outcome.ts";
@@ -20,19 +21,48 @@ import { prepareDirectory, writeInto, wroteText } from "./write-files.ts";
 import { epochMilliseconds, processStart } from "../../runtime/clock.ts";
 import { options } from "./options.ts";
 
-/** Runs a command: its work in a child process, and here progress, Ctrl-C, files and output. Comes back with the exit code. */
+/** Runs a command: its work in a child process, and here progress, Ctrl-C, files and output. Returns the exit code. With
+ *  `--watch` it runs again after each change, until it is interrupted. */
 export async function runCommand(
   command: CommandName,
   settings: Settings,
   terminal: Terminal,
   signals: Signals,
 ): Promise<number> {
+  if (!settings.watch) return runOnce(command, settings, terminal, signals);
+  const [{ ProofStore }, { watchFiles }] = await Promise.all([
+    import("../../api/proof-store.ts"),
+    import("./watch-files.ts"),
+  ]);
+  const watch = { store: new ProofStore(), written: new Set<string>() };
+  const { spec, config, libraries = [] } = settings.request;
+  const paths = [spec, ...(config === undefined ? [] : [config]), ...libraries];
+  // the page is opened once
+  const run = (): Promise<number> =>
+    runOnce(command, { ...settings, open: settings.open && watch.written.size === 0 }, terminal, signals, watch);
+  return watchFiles(paths, terminal, signals.soon, run, watch.written);
+}
+
+/** What `--watch` keeps between runs. */
+interface Watch {
+  readonly store: ProofStore;
+  /** The absolute paths of the output files. */
+  readonly written: Set<string>;
+}
+
+async function runOnce(
+  command: CommandName,
+  settings: Settings,
+  terminal: Terminal,
+  signals: Signals,
+  watch?: Watch,
+): Promise<number> {
   const order: RunOrder = {
     command,
     settings,
     color: (terminal.color || terminal.errorColor) && !settings.json,
     width: terminal.width,
-    startedAt: processStart(),
+    startedAt: watch === undefined ? processStart() : epochMilliseconds(),
   };
   const blocked = settings.out === null ? null : prepareDirectory(settings.out);
   if (blocked !== null) {
@@ -53,12 +83,9 @@ export async function runCommand(
     signals.soon.removeEventListener("abort", stopping);
   };
   try {
-    const outcome = await runSupervised(
-      order,
-      progress,
-      signals,
-      isWatched ? (draft) => early.offer(draft) : undefined,
-    );
+    const onDraft = isWatched ? (draft: Outcome) => early.offer(draft) : undefined;
+    const outcome = await runSupervised(order, progress, signals, { onDraft, store: watch?.store });
+    for (const { name } of outcome.files) watch?.written.add(resolve(outcome.directory ?? ".", name));
     quiet();
     const code = present(early.rest(outcome), settings, terminal);
     process.exitCode = code;

@@ -2,6 +2,7 @@ import type { Answer } from "../../answer/index.ts";
 import type { Options } from "../../api/options.ts";
 import { readSpec } from "../../api/read-spec.ts";
 import { scopeOf } from "../../api/scope.ts";
+import { hashOf } from "../../api/suite/inputs.ts";
 import { invariant } from "../../base/invariant.ts";
 import { restrictDataAccess } from "../../frontend/model/data-access.ts";
 import { diskHost } from "../../frontend/model/disk-host.ts";
@@ -19,7 +20,7 @@ interface Supervisor extends Pick<Options, "signal" | "poll"> {
 
 /** Reads the model, runs the command, and returns the answer in the forms that are shown. */
 export async function runOrder(order: RunOrder, { emit, signal, poll }: Supervisor): Promise<Outcome> {
-  const { command, settings, texts } = order;
+  const { command, settings, texts, proofs } = order;
   if (order.access !== undefined) restrictDataAccess(order.access);
   const row = commands[command];
   invariant("ask" in row, "only a command that asks something of a model is supervised");
@@ -39,6 +40,7 @@ export async function runOrder(order: RunOrder, { emit, signal, poll }: Supervis
     onProgress: (progress) => emit({ kind: "step", progress }),
     onNote: (text) => emit({ kind: "note", text }),
     onProfile: (profile) => emit({ kind: "profile", forms: profileForms(profile, model, order) }),
+    keptProofs: proofs && { proofs, digest: hashOf, onProved: (proved) => emit({ kind: "proved", proofs: proved }) },
     onDraft: (draft) => emit({ kind: "draft", outcome: shown(draft) }),
   });
   const answer = await row.ask(model, options(), settings);

@@ -5,24 +5,31 @@ import type { Outcome } from "./outcome.ts";
 import type { RunMessage, RunOrder } from "./run-messages.ts";
 import type { Signals } from "./signals.ts";
 import type { Reporter } from "../../api/options.ts";
+import type { ProofStore } from "../../api/proof-store.ts";
 
 /** Runs a command in a supervised child process. If a limit or Ctrl-C kills it, the outcome is its last partial result,
- *  else `unknown` up to the last step that it finished. Throws `InternalError` for a bug of Talus. */
+ *  else `unknown` up to the last step that it finished. Throws `InternalError` for a bug of Talus. `induct` reuses and
+ *  extends the proofs in `store`. */
 export async function runSupervised(
   order: RunOrder,
   reporter: Reporter,
   signals: Signals,
-  onDraft?: (outcome: Outcome) => void,
+  {
+    onDraft,
+    store,
+  }: { readonly onDraft?: ((outcome: Outcome) => void) | undefined; readonly store?: ProofStore | undefined } = {},
 ): Promise<Outcome> {
   let known: KnownSoFar = { depth: -1, terms: 0, states: null, solver: null, profile: null };
   const { options } = order.settings;
-  const ending = await supervise<RunMessage, Outcome>("run-worker", order, {
+  const input = store === undefined || order.command !== "induct" ? order : { ...order, proofs: store.proofs };
+  const ending = await supervise<RunMessage, Outcome>("run-worker", input, {
     ...signals,
     megabytes: options.memoryMegabytes ?? null,
     timeoutSeconds: options.timeoutSeconds ?? null,
     graceSeconds: options.checkpointFolder === undefined ? undefined : tuning.disk.graceSeconds,
     onEvent: (message) => {
       if (message.kind === "note") return reporter.note(message.text);
+      if (message.kind === "proved") return store?.add(message.proofs);
       if (message.kind === "step") reporter.step(message.progress);
       if (message.kind === "draft") onDraft?.(message.outcome);
       known = learn(known, message);
@@ -33,7 +40,7 @@ export async function runSupervised(
   return (await import("./cut-short.ts")).outcomeOfCutShort(ending.reason, known, order);
 }
 
-function learn(known: KnownSoFar, message: Exclude<RunMessage, { kind: "note" }>): KnownSoFar {
+function learn(known: KnownSoFar, message: Exclude<RunMessage, { kind: "note" | "proved" }>): KnownSoFar {
   if (message.kind === "profile") return { ...known, profile: message.forms };
   if (message.kind === "scope") return { ...known, scope: message.scope };
   if (message.kind === "draft") return { ...known, draft: message.outcome };

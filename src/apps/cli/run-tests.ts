@@ -1,12 +1,6 @@
 import { appendFileSync, readFileSync } from "node:fs";
 import { basename, dirname } from "node:path";
-import {
-  type Diagnostic,
-  hasErrors,
-  paintFor,
-  renderDiagnostic,
-  renderDiagnostics,
-} from "../../core/diagnostic/index.ts";
+import { type Diagnostic, hasErrors, renderDiagnostic, renderDiagnostics } from "../../core/diagnostic/index.ts";
 import { exitCodes } from "../../answer/index.ts";
 import {
   allWarnings,
@@ -25,7 +19,7 @@ import {
 import type { Settings } from "./settings.ts";
 import type { Signals } from "./signals.ts";
 import type { Terminal } from "./terminal.ts";
-import { changeBelow, stateOf } from "./watch-files.ts";
+import { watchFiles } from "./watch-files.ts";
 import { resultsFolder, writeInto } from "./write-files.ts";
 
 /** The cache of earlier results, in `resultsFolder`. */
@@ -34,14 +28,8 @@ const resultsFile = "results.json";
 /** `talus test`: checks the models, prints and writes what was found, and comes back with the exit code. With `--watch`
  *  it does so again after each change, until it is interrupted. */
 export async function runTests(settings: Settings, terminal: Terminal, signals: Signals): Promise<number> {
-  for (;;) {
-    const before = settings.watch ? stateOf(settings.paths) : "";
-    const code = await runOnce(settings, terminal, signals);
-    process.exitCode = code;
-    if (!settings.watch || signals.soon.aborted) return code;
-    terminal.tell(`${paintFor(terminal.errorColor).faint("Watching for changes; press Ctrl-C to stop.")}\n`);
-    if (!(await changeBelow(settings.paths, before, signals.soon))) return code;
-  }
+  const run = (): Promise<number> => runOnce(settings, terminal, signals);
+  return settings.watch ? watchFiles(settings.paths, terminal, signals.soon, run) : (process.exitCode = await run());
 }
 
 async function runOnce(settings: Settings, terminal: Terminal, signals: Signals): Promise<number> {

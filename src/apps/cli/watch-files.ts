@@ -1,7 +1,9 @@
 import { statSync } from "node:fs";
-import { dirname } from "node:path";
+import { dirname, resolve } from "node:path";
 import { filesBelow, kindOf } from "../../api/suite/index.ts";
+import { paintFor } from "../../core/diagnostic/index.ts";
 import { callAfter } from "../../runtime/timers.node.ts";
+import type { Terminal } from "./terminal.ts";
 
 /** Files that a model may depend on. */
 const watched = /\.(?:tla|cfg|json|ndjson|csv)$/;
@@ -9,23 +11,49 @@ const watched = /\.(?:tla|cfg|json|ndjson|csv)$/;
 /** The polling interval, in milliseconds. */
 const pause = 500;
 
-/** A text that changes with the files of these folders, and with those beside single files. */
-export function stateOf(paths: readonly string[]): string {
+/** Calls `run`, and again after each change in these folders or beside these files. Returns its last exit code once
+ *  `signal` is aborted. `written`: the absolute paths of the files that the runs write, which are not watched. */
+export async function watchFiles(
+  paths: readonly string[],
+  terminal: Terminal,
+  signal: AbortSignal,
+  run: () => Promise<number>,
+  written: ReadonlySet<string> = new Set(),
+): Promise<number> {
+  for (;;) {
+    const before = stateOf(paths);
+    const code = await run();
+    process.exitCode = code;
+    if (signal.aborted) return code;
+    terminal.tell(`${paintFor(terminal.errorColor).faint("Watching for changes; press Ctrl-C to stop.")}\n`);
+    if (!(await changeBelow(paths, before, written, signal))) return code;
+  }
+}
+
+type State = readonly { readonly path: string; readonly changed: number }[];
+
+/** The files of these folders, and those beside single files. */
+function stateOf(paths: readonly string[]): State {
   const files = paths.flatMap((path) => {
     const deep = kindOf(path) === "folder";
     return filesBelow(deep ? path : dirname(path), { deep });
   });
   return files
     .filter((path) => watched.test(path))
-    .map((path) => `${path} ${statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0}`)
-    .join("\n");
+    .map((path) => ({ path, changed: statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0 }));
 }
 
 /** Waits until the files are in another state than `before`; false where the signal comes first. */
-export async function changeBelow(paths: readonly string[], before: string, signal: AbortSignal): Promise<boolean> {
+async function changeBelow(
+  paths: readonly string[],
+  before: State,
+  written: ReadonlySet<string>,
+  signal: AbortSignal,
+): Promise<boolean> {
+  const textOf = (state: State): string => JSON.stringify(state.filter(({ path }) => !written.has(resolve(path))));
   while (!signal.aborted) {
-    if (stateOf(paths) !== before) return true;
-    await new Promise<void>((resolve) => callAfter(pause, resolve));
+    if (textOf(stateOf(paths)) !== textOf(before)) return true;
+    await new Promise<void>((done) => callAfter(pause, done));
   }
   return false;
 }

@@ -1,4 +1,5 @@
 import type { Span } from "../../base/span.ts";
+import type { Config } from "../../frontend/config/config.ts";
 import { claimed } from "../../frontend/lower/always-true.ts";
 import { load } from "../../frontend/module/load.ts";
 import { findModel } from "../../frontend/model/find-model.ts";
@@ -17,8 +18,8 @@ export interface Claim {
 
 /** What the configuration next to the spec names, where this file defines it, and what theorems say is always true, in the
  *  order of the text. Nothing without a configuration. */
-export function claimsOf(view: View, { host }: Place): readonly Claim[] {
-  const { config } = readConfigFile(findModel(view.path, null, host).config, host);
+export function claimsOf(view: View, place: Place): readonly Claim[] {
+  const config = configOf(view.path, place);
   if (config === null) return [];
   const scope = view.scopes.rootScope();
   const claims = (kind: Claim["kind"], names: readonly { readonly text: string }[]): readonly Claim[] =>
@@ -37,6 +38,11 @@ export function claimsOf(view: View, { host }: Place): readonly Claim[] {
     ...claims("property", config.properties),
     ...theorems.filter(({ span }) => span.file === view.path),
   ].sort((a, b) => a.span.start - b.span.start);
+}
+
+/** The configuration next to a spec; null if there is none. */
+export function configOf(path: string, { host }: Place): Config | null {
+  return readConfigFile(findModel(path, null, host).config, host).config;
 }
 
 /** The texts that an answer about the model of a file depends on, by path. */

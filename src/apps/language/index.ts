@@ -2,7 +2,7 @@
 // Output: plain data with spans, in UTF-16 offsets. Nothing here knows a protocol. Start reading at `view.ts`, then
 // `names-of-module.ts`.
 export { type Call, callAt } from "./call-at.ts";
-export { claimsOf, type Claim, modelTexts } from "./claims.ts";
+export { claimsOf, configOf, type Claim, modelTexts } from "./claims.ts";
 export { definitionsIn } from "./definitions-in.ts";
 export { describe, type Description } from "./describe.ts";
 export { findingsOf, modelOf } from "./findings.ts";

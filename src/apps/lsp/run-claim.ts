@@ -6,10 +6,14 @@ import { noSettings, type Settings } from "../cli/settings.ts";
 import { systemRefusal } from "../cli/system-refusal.ts";
 import { epochMilliseconds } from "../../runtime/clock.ts";
 import type { Reporter } from "../../api/options.ts";
+import { ProofStore } from "../../api/proof-store.ts";
+
+/** The commands that an editor can run. */
+export const editorCommands = ["check", "prove", "induct", "explain"] as const;
 
 /** What a code lens asks: a command about one invariant or property of a file, or about all (`name` is null). */
 export interface RunRequest {
-  readonly command: "check" | "prove" | "explain";
+  readonly command: (typeof editorCommands)[number];
   readonly uri: string;
   readonly name: string | null;
 }
@@ -20,7 +24,7 @@ export interface RunAnswer {
   readonly headline: string;
   /** What the command line shows. */
   readonly text: string;
-  /** A page in HTML that shows the counterexample. */
+  /** A page in HTML that shows the counterexample, or the table of an induction. */
   readonly page: string | null;
 }
 
@@ -32,11 +36,15 @@ export interface Ran extends RunAnswer {
 /** Seconds where nobody has named others. */
 const timeoutSeconds = 60;
 
+/** What `induct` has proved in this process. */
+const store = new ProofStore();
+
 /** Runs a command in a child process, on `texts` in place of the files of these paths. A claim that is named is checked alone,
- *  and deadlocks are not looked for. `server`: the options of `talus lsp`. */
+ *  and deadlocks are not looked for. Without one, the candidate of `induct` is `configured`, the invariants of the
+ *  configuration. `server`: the options of `talus lsp`. */
 export async function runClaim(
   { command, name }: RunRequest,
-  claim: { readonly path: string; readonly isProperty: boolean },
+  claim: { readonly path: string; readonly isProperty: boolean; readonly configured: readonly string[] },
   server: Settings,
   texts: Readonly<Record<string, string>>,
   reporter: Reporter,
@@ -44,19 +52,26 @@ export async function runClaim(
 ): Promise<Ran> {
   const [invariants, properties] = claim.isProperty ? [[], [name ?? ""]] : [[name ?? ""], []];
   const alone = name === null ? {} : { invariants, properties, deadlock: false };
+  const candidate = name === null ? claim.configured : [name];
+  if (command === "induct" && candidate.length === 0)
+    return unanswered("error", "The configuration names no INVARIANT: list the conjuncts of the candidate there.");
   const settings: Settings = {
     ...noSettings,
     request: { ...server.request, spec: claim.path, ...alone },
-    options: { timeoutSeconds, ...server.options },
+    options: { timeoutSeconds, ...server.options, ...(command === "induct" ? { candidate } : {}) },
     html: true,
   };
   const order = { command, settings, color: false, width: 100, startedAt: epochMilliseconds(), texts };
   try {
-    return answerOf(await runSupervised(order, reporter, { soon: signal, now: signal }));
+    return answerOf(await runSupervised(order, reporter, { soon: signal, now: signal }, { store }));
   } catch (error) {
     const headline = systemRefusal(error) ?? reportBug(error, ["lsp", command, claim.path]).message.trim();
-    return { verdict: "unknown", headline, text: headline, page: null, brief: "unknown" };
+    return unanswered("unknown", headline);
   }
+}
+
+function unanswered(verdict: string, headline: string): Ran {
+  return { verdict, headline, text: headline, page: null, brief: verdict };
 }
 
 function answerOf({ json, text, messages, files }: Outcome): Ran {
@@ -72,7 +87,8 @@ function answerOf({ json, text, messages, files }: Outcome): Ran {
   };
 }
 
-function briefly({ verdict, depth, complete }: Outcome["json"]): string {
+function briefly({ command, verdict, depth, complete }: Outcome["json"]): string {
+  if (command === "induct" && verdict === "violated") return "not inductive";
   const steps = depth === 1 ? "1 step" : `${depth} steps`;
   switch (verdict) {
     case "holds":

@@ -4,11 +4,11 @@ import {
   MessageType,
   ShowMessageNotification,
 } from "vscode-languageserver/node";
-import { type Claim, claimsOf } from "../language/index.ts";
+import { type Claim, claimsOf, configOf } from "../language/index.ts";
 import { options } from "../cli/options.ts";
 import { toldProgress } from "../cli/progress.ts";
 import type { Settings } from "../cli/settings.ts";
-import { type Ran, runClaim, type RunAnswer, type RunRequest } from "./run-claim.ts";
+import { editorCommands, type Ran, runClaim, type RunAnswer, type RunRequest } from "./run-claim.ts";
 import { isFile, pathOf, type Workspace } from "./workspace.ts";
 import type { Reporter } from "../../api/options.ts";
 
@@ -22,11 +22,10 @@ interface Offer {
   readonly command: RunRequest["command"];
 }
 
-/** `prove` does not take properties of whole behaviours. */
 const offersOf: Readonly<Record<Claim["kind"], readonly RunRequest["command"][]>> = {
-  invariant: ["check", "prove", "explain"],
-  property: ["check", "explain"],
-  theorem: ["prove"],
+  invariant: ["check", "prove", "induct", "explain"],
+  property: ["check", "prove", "explain"],
+  theorem: ["prove", "induct"],
 };
 
 /** What an editor does by itself. */
@@ -60,12 +59,13 @@ export function runCommands(
     const view = workspace.view(path);
     const claims = view === null ? [] : claimsOf(view, workspace.place);
     const isProperty = claims.some((claim) => claim.name === name && claim.kind === "property");
+    const configured = configOf(path, workspace.place)?.invariants.map(({ text }) => text) ?? [];
     // An untitled buffer runs as if saved in the working directory: certificates and trace pages extend it by name.
     const module = isFile(path) || path.endsWith(".tla") ? undefined : view?.loaded.root.name.text;
     const spec = module === undefined ? path : `${module}.tla`;
     const buffers = spec === path ? workspace.texts : { ...workspace.texts, [spec]: workspace.texts[path] };
     const ran = await withProgress(connection, request, token, (reporter, signal) =>
-      runClaim(request, { path: spec, isProperty }, settings, buffers, reporter, signal),
+      runClaim(request, { path: spec, isProperty, configured }, settings, buffers, reporter, signal),
     );
     answers.set(keyOf(uri, name), { ran, texts });
     const { verdict, headline, brief, text, page } = ran;
@@ -113,7 +113,7 @@ function isRequest(value: unknown): value is RunRequest {
     return false;
   const { command, uri, name } = value;
   return (
-    ["check", "prove", "explain"].some((one) => one === command) &&
+    editorCommands.some((one) => one === command) &&
     typeof uri === "string" &&
     (name === null || typeof name === "string")
   );

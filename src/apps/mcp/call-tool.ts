@@ -1,5 +1,6 @@
 import { basename, dirname } from "node:path";
 import { terminalText } from "../../core/diagnostic/terminal-text.ts";
+import { ProofStore } from "../../api/proof-store.ts";
 import { hashOf } from "../../api/suite/inputs.ts";
 import { type GivenOptions, optionsOf } from "../cli/options.ts";
 import { readOptions } from "../cli/read-options.ts";
@@ -27,6 +28,9 @@ export type ToolInput = Readonly<Record<string, string | number | boolean | read
 const limits = { timeoutSeconds: 30, memoryMegabytes: 2048 };
 /** Characters of an answer. */
 const longest = 4_000;
+
+/** What `induct` has proved in this process. */
+const store = new ProofStore();
 
 /** Runs the command of a tool as the command line does: supervised, within limits, from the same settings. `server`: what
  *  `talus mcp` was given. `roots`: the client's folders. Throws `UsageError` for a value that an option does not take. */
@@ -68,7 +72,8 @@ export async function callTool(
   const order = { command, settings, color: false, width: 100, startedAt: epochMilliseconds() };
   const folders = [...withoutDiskRoots([".", dirname(spec)]), ...server.allowRead, ...roots];
   const access = { folders, environment: server.allowEnvironment };
-  return answerOf(await runSupervised({ ...order, access }, reporter, { soon: signal, now: signal }), folder, results);
+  const outcome = await runSupervised({ ...order, access }, reporter, { soon: signal, now: signal }, { store });
+  return answerOf(outcome, folder, results);
 }
 
 /** Writes the files of an outcome, and the whole text where it is too long for an answer; names them at the end. */

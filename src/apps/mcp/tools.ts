@@ -7,8 +7,10 @@ export interface Tool {
   readonly about: string;
   /** Its arguments besides options, with a text for each; `needs` lists those that must be there. */
   readonly operands: Readonly<Partial<Record<Operand, string>>>;
-  readonly needs: readonly Operand[];
+  readonly needs: readonly (Operand | ToolOption)[];
   readonly options: readonly ToolOption[];
+  /** For the options that mean something else here. */
+  readonly texts?: Readonly<Partial<Record<ToolOption, string>>>;
 }
 
 export type Operand = "spec" | "trace" | "expression";
@@ -22,6 +24,8 @@ const optionTexts = {
   "no-deadlock": "do not check for deadlock",
   length: "check behaviours of up to this many steps; an error beyond that bound is only a warning",
   "beyond-length": "report an error beyond length as the verdict",
+  safety: "properties that the candidate must imply; default: the configured invariants",
+  full: "list every obligation with the lemmas that it needs, and all variables of each state",
   mutant: "check only the mutant with this number, and show its trace",
   timeout: "time limit in seconds; undecided checks are reported as unknown",
 } as const;
@@ -63,6 +67,16 @@ export const tools: Readonly<Record<string, Tool>> = {
     needs: ["spec"],
     options: [...model, "no-deadlock", "timeout"],
   },
+  induct: {
+    command: "induct",
+    about:
+      "Check that a candidate invariant is inductive. Returns the open obligations with counterexamples to induction. " +
+      "Add lemmas and call it again: proved obligations are cached.",
+    operands: { spec },
+    needs: ["spec", "inv"],
+    options: [...model, "safety", "full", "timeout"],
+    texts: { inv: "the conjuncts of the candidate, types included: names or expressions" },
+  },
   explain: {
     command: "explain",
     about: "Explain a counterexample: the failing subformula, its values, and the steps that caused them.",
@@ -100,19 +114,21 @@ export function annotationsOf({ command }: Tool): Readonly<Record<string, boolea
 }
 
 /** The arguments of a tool, as a JSON schema. */
-export function inputSchema({ operands, needs, options: names }: Tool): Readonly<Record<string, unknown>> {
+export function inputSchema({ operands, needs, options: names, texts: own }: Tool): Readonly<Record<string, unknown>> {
   const texts = Object.entries(operands).map(([name, description]) => [name, { type: "string", description }] as const);
   return {
     type: "object",
-    properties: Object.fromEntries([...texts, ...names.map((name) => [name, optionSchema(name)] as const)]),
+    properties: Object.fromEntries([
+      ...texts,
+      ...names.map((name) => [name, optionSchema(name, own?.[name])] as const),
+    ]),
     required: needs,
     additionalProperties: false,
   };
 }
 
-function optionSchema(name: ToolOption): Readonly<Record<string, unknown>> {
+function optionSchema(name: ToolOption, description: string = optionTexts[name]): Readonly<Record<string, unknown>> {
   const { value, repeatable }: OptionEntry = options[name];
-  const description = optionTexts[name];
   if (repeatable === true) return { type: "array", items: { type: "string" }, description };
   if (value === null) return { type: "boolean", description };
   return { type: value === "K" || value === "N" || value === "SECONDS" ? "number" : "string", description };

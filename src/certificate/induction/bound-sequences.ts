@@ -83,6 +83,9 @@ export function boundSequences(
   return walk(type, [], variable.name);
 }
 
+/** Whether `boundSequences` may take a bound from this conjunct. */
+export const boundsLength = (machine: Machine, conjunct: Expr): boolean => boundsIn(machine, conjunct, []).length > 0;
+
 const quantified = (place: ArgumentPath): string => (place.some((keys) => keys.size > 1) ? "\\A x \\in D : " : "");
 
 const isExpr = (a: Argument): a is Expr => a.kind !== "lambda";

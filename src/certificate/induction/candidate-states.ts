@@ -6,7 +6,7 @@ import { type Machine, type Step, Unsupported, initialStep, predicate } from "..
 import { isLimit } from "../../eval/symbolic/unwinding.ts";
 import { FALSE, TRUE, type Term, not } from "../../solver/term/term-table.ts";
 import { splitConjuncts } from "../../eval/problem/split-conjuncts.ts";
-import { boundSequences, mentionsSequences } from "./bound-sequences.ts";
+import { boundSequences, boundsLength, mentionsSequences } from "./bound-sequences.ts";
 import { withGreatestWitness } from "./greatest-witness.ts";
 
 /** All states that a predicate allows, as a guarded state. */
@@ -16,6 +16,12 @@ export interface CandidateStates {
   /** of which these conditions leave exactly those where the predicate is TRUE when it is evaluated as a state
    *  predicate. */
   readonly holds: readonly Term[];
+  /** The same conditions by conjunct. `step` depends on a "type" and on a "shape", which bounds a length, for example. */
+  readonly tests: readonly {
+    readonly written: Expr;
+    readonly holds: readonly Term[];
+    readonly role: "type" | "shape" | "lemma";
+  }[];
   /** Where the predicate enumerates an infinite set. It may be TRUE there, so `holds` admits these states. */
   readonly doubts: readonly Failure[];
   /** `holds` excludes the states that exceed a limit of the evaluator. Initiation must then exclude them, too. */
@@ -45,7 +51,10 @@ export function candidateStates(machine: Machine, candidate: NamedExpr, size = 0
   const explored = (parts: typeof conjuncts): Step =>
     initialStep(picking, { kind: "and", items: parts.map(bounded), span: candidate.span });
   let step = explored([...constant, ...dependent]);
-  if (openVariables(step).length > 0) step = explored([...constant, ...dependent, ...others]);
+  const isExploredWhole = openVariables(step).length > 0;
+  if (isExploredWhole) step = explored([...constant, ...dependent, ...others]);
+  const hasSequences = [...constant, ...dependent].some((c) => isSequenceType(program, c.assignment?.expr ?? c.expr));
+  const isShape = (e: Expr): boolean => isExploredWhole || (hasSequences && boundsLength(picking, e));
   const wrong = step.failures.find((f) => f.guard === TRUE || (f.guard !== FALSE && losesStates[f.kind]));
   if (wrong !== undefined && wrong.kind !== "unassigned")
     throw new Unsupported(
@@ -62,11 +71,14 @@ export function candidateStates(machine: Machine, candidate: NamedExpr, size = 0
     const { holds, fails, failures } = predicate(machine, withGreatestWitness(program, c.expr), step.state, null);
     const doubts = failures.filter(isInfinite);
     const doubt = machine.m.terms.any(doubts.map(({ guard }) => guard));
-    return { holds: [holds, not(fails)].map((t) => machine.m.terms.or(t, doubt)), doubts, failures };
+    const role = c.assignment !== null ? "type" : isShape(c.expr) ? "shape" : "lemma";
+    const conditions = [holds, not(fails)].map((t) => machine.m.terms.or(t, doubt));
+    return { written: c.expr, role, holds: conditions, doubts, failures } as const;
   });
   return {
     step,
     holds: tests.flatMap((t) => t.holds),
+    tests,
     doubts: tests.flatMap((t) => t.doubts),
     assumesLimits: [step, ...tests].some(({ failures }) => failures.some(isLimit)),
   };
@@ -181,6 +193,9 @@ function assignmentOf(program: Program, e: Expr): AssignmentConjunct | null {
         };
   return { variable: left.variable, expr, constant: levelOf(program, right) === 0 };
 }
+
+const isSequenceType = (program: Program, e: Expr): boolean =>
+  e.kind === "builtin" && e.arguments.some((side) => side.kind !== "lambda" && mentionsSequences(program, side));
 
 /** The assignment with its sequences bounded, if there are any. */
 function withBounds(machine: Machine, { variable, expr }: AssignmentConjunct, conjuncts: readonly Expr[]): Expr {

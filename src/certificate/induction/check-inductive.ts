@@ -8,6 +8,9 @@ import { createMachine } from "../../eval/unrolling/create-machine.ts";
 import { type Disagreement, Probe, type Sample, testInvariant } from "../cross-check/index.ts";
 import type { NamedAction } from "../../eval/problem/named-actions.ts";
 import type { Reporter } from "../../eval/verdict/report.ts";
+import { FiniteSupport, withSupport } from "./finite-support.ts";
+import type { KeptProofs } from "./kept-proof.ts";
+import { ProofCache } from "./proof-cache.ts";
 import { Induction } from "./induction.ts";
 import { infiniteSet, isOpen, type Obligation, type Share, undecided } from "./obligation.ts";
 import type { RefuteOptions } from "./refute.ts";
@@ -34,6 +37,12 @@ export interface InductOptions {
   readonly onDecided?: ((obligations: readonly Obligation[]) => void) | undefined;
   /** Go on after an obligation without a first-order proof, so that each gets its own status. Absent: false. */
   readonly triesAll?: boolean;
+  /** Also find the support of quantifier-free obligations, if `length` is 1. Absent: false. */
+  readonly findsSupport?: boolean;
+  /** With `findsSupport`: proofs to reuse. */
+  readonly kept?: KeptProofs | undefined;
+  /** Set by `checkInductive`, from `kept`. */
+  readonly cache?: ProofCache | undefined;
   readonly view: NamedExpr | null;
   /** See `RefuteOptions`. */
   readonly preferredState?: RefuteOptions["preferredState"];
@@ -78,7 +87,7 @@ export interface InductReport {
 
 /** Checks that a predicate is an inductive invariant: Init => P, P /\ Next => P', P => Safety, the second one for each
  *  conjunct and action; and that Next, CONSTRAINT and ACTION_CONSTRAINT can be evaluated wherever P holds, since what
- *  cannot be evaluated says nothing about successors. */
+ *  cannot be evaluated says nothing about successors. If all obligations hold and some are cached, all are proved again. */
 export async function checkInductive(
   problem: Problem,
   options: InductOptions,
@@ -88,7 +97,18 @@ export async function checkInductive(
     options.length >= 1 && options.maxErrors >= 1,
     "k-induction assumes at least one state, and an obligation has at least one counterexample",
   );
+  const { kept } = options;
+  if (kept === undefined) return checkOnce(problem, options, reporter);
+  const cache = new ProofCache(problem, options, kept);
+  const report = await checkOnce(problem, { ...options, cache }, reporter);
+  if (!report.proved || cache.hits === 0) return report;
+  reporter.note("All obligations hold. Checking them again without the cache.");
+  return checkInductive(problem, { ...options, kept: { ...kept, proofs: [] } }, reporter);
+}
+
+async function checkOnce(problem: Problem, options: InductOptions, reporter: Reporter): Promise<InductReport> {
   const elapsed = stopwatch();
+  const supports: FiniteSupport[] = [];
   const partsWith = async (size: number | undefined, share = options.budget): Promise<Parts> => {
     const refused = new AbortController();
     const budget = share.child({ signal: refused.signal });
@@ -100,15 +120,17 @@ export async function checkInductive(
     const parts = await checkWithin(problem, { ...sized, budget }, reporter, elapsed, Infinity, () => {
       if (options.unfolds === true) refused.abort();
     });
+    supports.push(...parts.flatMap((part) => part.support ?? []));
     return refused.signal.aborted ? checkWithin(problem, sized, reporter, elapsed, fewUnfoldings) : parts;
   };
   // larger values are costly, and needed only for counterexamples
   const parts = await partsWith(options.size === undefined ? undefined : 1);
   const isUndecided = parts.some((part) => part.isTruncated || part.obligations.some((o) => o.answer === "unknown"));
-  const listed = parts.flatMap((part) => part.obligations);
-  if (!isUndecided || options.size === undefined) return reportOf(problem, options, parts, listed);
-  const { decideUnbounded } = await import("./unbounded-induction.ts");
-  return reportOf(problem, options, parts, await decideUnbounded(problem, options, parts, partsWith));
+  const obligations =
+    isUndecided && options.size !== undefined
+      ? await (await import("./unbounded-induction.ts")).decideUnbounded(problem, options, parts, partsWith)
+      : parts.flatMap((part) => part.obligations);
+  return reportOf(problem, options, parts, await withSupport(obligations, supports, options.budget));
 }
 
 /** All parts have the same limit of `unfoldings`: one of them shows for all that no state needs more. `tooDeep` is called
@@ -146,7 +168,19 @@ async function checkWithin(
       const all = [...finished, ...known()];
       options.onDecided?.(unlessInfinite(all, all, hasInfiniteStep || induction.hasInfiniteStep));
     };
-    const induction = new Induction({ problem, machine, solvers, options, reporter, probe, elapsed, onSettled });
+    const support =
+      options.findsSupport === true && options.length === 1 ? new FiniteSupport(problem, machine, options) : null;
+    const induction = new Induction({
+      problem,
+      machine,
+      solvers,
+      options,
+      reporter,
+      probe,
+      support,
+      elapsed,
+      onSettled,
+    });
     const obligations: Obligation[] = induction.obligations;
     const whole = { kind, conjunct: options.candidate, action: null, steps: 0 };
     let result: T | null = null;
@@ -167,6 +201,7 @@ async function checkWithin(
     hasInfiniteStep ||= induction.hasInfiniteStep;
     return {
       result,
+      support,
       obligations: known(),
       disagreement: induction.disagreement,
       randomStates: induction.randomStates,
@@ -180,6 +215,12 @@ async function checkWithin(
   const initiation = await run("initiation", (induction) => induction.initiation());
   const consecution = await run("consecution", (induction) => induction.consecution());
   const safety = await run("safety", (induction) => induction.safety());
+  return withdrawInfinite([initiation, consecution, safety], hasInfiniteStep);
+}
+
+/** Applies `unlessInfinite` to the finished parts. */
+function withdrawInfinite([initiation, consecution, safety]: Parts, hasInfiniteStep: boolean): Parts {
+  const finished = [initiation, consecution, safety].flatMap((part) => part.obligations);
   const isDoubted = (o: Obligation): boolean => o.answer === "fails" || (isOpen(o) && o.size === undefined);
   const mayLackSteps =
     hasInfiniteStep &&
@@ -210,7 +251,7 @@ function unlessInfinite(
     (kind === "initiation" && lacksInitial) || ((kind === "consecution" || steps > 0) && lacksSteps);
   return obligations.map((o) =>
     isLacking(o) && (o.answer === "holds" || o.size !== undefined)
-      ? { ...o, answer: "unknown", size: undefined, reason: infiniteSet }
+      ? { ...o, answer: "unknown", size: undefined, support: undefined, isCached: undefined, reason: infiniteSet }
       : o,
   );
 }
@@ -259,6 +300,7 @@ export interface Part<T> {
   readonly assumesLimits: boolean;
   /** Null where something is not supported. */
   readonly result: T | null;
+  readonly support: FiniteSupport | null;
   readonly disagreement: Disagreement | null;
   readonly randomStates: number;
   readonly obligations: readonly Obligation[];

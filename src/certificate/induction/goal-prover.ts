@@ -8,7 +8,16 @@ import type { QuantifiedPool, QuantifiedSolver } from "../../solver/index.ts";
 import type { InductOptions } from "./check-inductive.ts";
 import type { FirstOrderObligations, Goal, Hypothesis, Lemma, ObligationGroup } from "./first-order-obligations.ts";
 import type { FirstOrderResults } from "./join-proofs.ts";
-import { describe, jointSupport, type Obligation, type Question, supportOf, undecided } from "./obligation.ts";
+import type { Subject } from "./proof-cache.ts";
+import {
+  describe,
+  fromCache,
+  jointSupport,
+  type Obligation,
+  type Question,
+  supportOf,
+  undecided,
+} from "./obligation.ts";
 
 /** What a `GoalProver` works with. */
 export interface GoalContext {
@@ -56,6 +65,10 @@ export class GoalProver {
 
   constructor(context: GoalContext) {
     this.#cx = context;
+    for (const goal of context.groups.flatMap(goalsOf)) {
+      const support = goal.question.kind === "initiation" ? null : context.options.cache?.lookUp(subjectOf(goal));
+      if (support != null) this.#outcomes.set(goal, fromCache(support));
+    }
   }
 
   /** Tries all open goals in parallel. `onProgress` is called now and then. */
@@ -66,7 +79,9 @@ export class GoalProver {
       pool.each(
         goals.filter((goal) => !this.#isProved(goal) && options.budget.spent() === null),
         async (goal, solver) => {
-          this.#outcomes.set(goal, await this.#prove(goal, rounds[name], solver));
+          const outcome = await this.#prove(goal, rounds[name], solver);
+          this.#outcomes.set(goal, outcome);
+          if (outcome.support !== undefined) options.cache?.record([{ ...subjectOf(goal), support: outcome.support }]);
           if (isDue() && options.budget.spent() === null) onProgress();
         },
       );
@@ -120,7 +135,8 @@ export class GoalProver {
     const actions = groups.flatMap((group) => group.evaluable ?? []);
     if (actions.length === 0) return results;
     const outcomes = actions.map(outcome);
-    const all = outcomes.find((o) => o.answer !== "holds") ?? { ...outcomes[0], support: jointSupport(outcomes) };
+    const shown = outcomes.find((o) => o.isCached) ?? outcomes[0];
+    const all = outcomes.find((o) => o.answer !== "holds") ?? { ...shown, support: jointSupport(outcomes) };
     results.steps?.push({ ...actions[0].question, ...all, seconds: outcomes.reduce((sum, o) => sum + o.seconds, 0) });
     return results;
   }
@@ -146,8 +162,9 @@ export class GoalProver {
         const isRepeated = posed[i + 1]?.lemmas.length === lemmas.length;
         if (isRepeated || options.budget.spent() !== null) continue;
         const support = await this.#ask(goal, { ...hypothesis, lemmas }, attempt, solver);
-        if (support !== null)
-          return { answer: "holds", seconds: seconds(), counterexamples: [], reason: null, support };
+        if (support === null) continue;
+        const proved = { answer: "holds", seconds: seconds(), counterexamples: [], reason: null } as const;
+        return goal.question.kind === "initiation" ? proved : { ...proved, support };
       }
     } catch (error) {
       if (!(error instanceof NotLifted)) throw error;
@@ -184,6 +201,11 @@ export class GoalProver {
 
 const goalsOf = ({ evaluable, goals }: ObligationGroup): readonly Goal[] =>
   evaluable === null ? goals : [evaluable, ...goals];
+
+function subjectOf({ question, claim, action }: Goal): Subject {
+  const reads = [claim, action?.expr].filter((e) => e != null);
+  return { method: "first-order", question: { ...question, action: action?.name ?? null }, reads, size: null };
+}
 
 function lemmasFor(program: Program, goal: Goal, { lemmas }: Hypothesis, attempt: Attempt): readonly Lemma[] {
   if (attempt.lemmas === "all") return lemmas;

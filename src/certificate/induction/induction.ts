@@ -18,7 +18,6 @@ import {
   restrictions,
   stepTargets,
 } from "../../eval/symbolic/index.ts";
-import { disjuncts } from "../../solver/term/disjuncts.ts";
 import { FALSE, TRUE, type Term, not } from "../../solver/term/term-table.ts";
 import type { Failure } from "../../eval/symbolic/context.ts";
 import { isLimit } from "../../eval/symbolic/unwinding.ts";
@@ -27,11 +26,20 @@ import { coveringPaths, type Disagreement, lostPath, pathsIn, type Probe, testFo
 import { type NamedAction, namedActions } from "../../eval/problem/named-actions.ts";
 import type { Reporter } from "../../eval/verdict/report.ts";
 import { splitConjuncts } from "../../eval/problem/split-conjuncts.ts";
+import { type Broken, brokenConjuncts, grouped, isDoubt, type Split } from "./broken-conjuncts.ts";
 import { assumedBy, candidateStates, isInfinite } from "./candidate-states.ts";
 import type { InductOptions } from "./check-inductive.ts";
 import { type Claim, decide } from "./decide.ts";
-import { withGreatestWitness } from "./greatest-witness.ts";
-import { type Obligation, type Question, describe, leftToOthers, noDeadlock, undecided } from "./obligation.ts";
+import type { FiniteSupport, Query } from "./finite-support.ts";
+import {
+  type Obligation,
+  type Question,
+  describe,
+  fromCache,
+  leftToOthers,
+  noDeadlock,
+  undecided,
+} from "./obligation.ts";
 import { type Refutable, refute } from "./refute.ts";
 
 /** What the parts of an induction proof work with. */
@@ -43,28 +51,13 @@ export interface InductionContext {
   readonly reporter: Reporter;
   /** The explicit evaluator of the cross-check; null where that is off. */
   readonly probe: Probe | null;
+  /** Null where no support is wanted. */
+  readonly support: FiniteSupport | null;
   /** Of the whole proof. */
   readonly elapsed: () => number;
   /** Called after each batch of obligations, and after the first that fails. */
   readonly onSettled: () => void;
 }
-
-/** When a conjunct does not hold: it is false, or cannot be evaluated although all conjuncts before it are true. One
- *  that enumerates an infinite set may be true or false. */
-interface Broken {
-  readonly conjunct: NamedExpr;
-  readonly wrong: Term;
-  /** The failures that are limits of the evaluator. */
-  readonly doubts: readonly Failure[];
-  readonly false: Term;
-  /** Parts of that: \A x \in S : P(x) is false for one of the elements. */
-  readonly cases: Split;
-}
-
-type Split = Claim["splits"][number];
-
-/** Parts that an obligation may have in each split. */
-const mostParts = 200;
 
 /** When an action is taken, and the ways to take it: with other arguments, or from another place in the spec. */
 interface Taken {
@@ -75,11 +68,7 @@ interface Taken {
 const excluded: Answer = { kind: "unsat", core: [FALSE] };
 
 /** An obligation that is not decided; it fails where all of `bad` hold. */
-interface Asked extends Claim, Refutable {
-  readonly question: Question;
-}
-
-const isDoubt = (failure: Failure): boolean => isInfinite(failure) || isLimit(failure);
+interface Asked extends Claim, Refutable, Query {}
 
 /** One of the three parts of an induction proof, over the terms of one machine. Obligations are collected for as long as
  *  nothing more is asserted, and then answered side by side. NOTE(witness): which of them a solver has seen before
@@ -271,6 +260,7 @@ export class Induction {
   /** What was asked so far is answered without these terms. */
   async #assert(terms: readonly Term[]): Promise<void> {
     await this.settle();
+    this.#cx.support?.assert(terms);
     for (const t of terms) this.#cx.solvers.assert(t);
   }
 
@@ -300,11 +290,13 @@ export class Induction {
 
   /** All states that the candidate allows. */
   async #appendCandidate(): Promise<void> {
-    const { machine, options } = this.#cx;
-    const { step, holds, doubts, assumesLimits } = candidateStates(machine, assumedBy(options), options.size);
+    const { machine, options, solvers, support } = this.#cx;
+    const states = candidateStates(machine, assumedBy(options), options.size);
+    const { step, holds, doubts, assumesLimits } = states;
     this.assumesLimits = assumesLimits;
     await this.#append(step, [...step.failures.filter(isLimit), ...doubts]);
-    await this.#assert(holds);
+    for (const t of holds) solvers.assert(t);
+    support?.assume(states);
   }
 
   #fromCandidate(): Problem {
@@ -326,31 +318,8 @@ export class Induction {
     return this.#steps[this.#steps.length - 1].state;
   }
 
-  /** The conjuncts of a predicate in the last state. Each is looked at by itself, so that all that break are found. */
   #broken(p: NamedExpr): readonly Broken[] {
-    const { terms } = this.#cx.machine.m;
-    let before: Term = TRUE;
-    const earlier: Failure[] = [];
-    return splitConjuncts(this.#cx.machine.program, p).map((written) => {
-      const conjunct = { ...written, expr: withGreatestWitness(this.#cx.machine.program, written.expr) };
-      const { holds, fails, failures } = predicate(this.#cx.machine, conjunct.expr, this.#last(), null);
-      const infinite = failures.filter(isInfinite);
-      const isUnknown = terms.any(infinite.map(({ guard }) => guard));
-      const wrong = terms.or(terms.and(fails, before), isUnknown);
-      // an error counts only if it is certain that evaluation reaches this conjunct
-      const unreached = earlier.map((f) => ({ ...f, guard: terms.and(f.guard, fails) }));
-      before = terms.all([before, terms.or(holds, isUnknown), terms.or(not(fails), isUnknown)]);
-      earlier.push(...infinite);
-      // the greatest witness may fail where the written conjunct is only false
-      const own = conjunct.expr === written.expr ? failures.filter(isDoubt) : failures;
-      return {
-        conjunct,
-        wrong,
-        doubts: [...own, ...unreached.filter(({ guard }) => guard !== FALSE)],
-        false: terms.and(not(holds), not(fails)),
-        cases: [[wrong], ...this.#grouped(disjuncts(terms, not(holds))).map((t) => [t, not(fails)])],
-      };
-    });
+    return brokenConjuncts(this.#cx.machine, p, this.#last());
   }
 
   /** The last step's selectors by the name of the action. Together they cover every step: what no label covers, if
@@ -368,21 +337,12 @@ export class Induction {
     const rest = terms.and(last.taken, not(terms.any([...guards.values()].flat())));
     if (rest !== FALSE && (await this.#check([rest])).kind !== "unsat") add("Next", rest);
     return new Map(
-      [...guards].map(([name, list]) => [name, { guard: terms.any(list), ways: this.#grouped(list).map((t) => [t]) }]),
-    );
-  }
-
-  /** The terms, or as many disjunctions of them as a split may have parts. */
-  #grouped(terms: readonly Term[]): readonly Term[] {
-    const size = Math.ceil(terms.length / mostParts);
-    if (size <= 1) return terms;
-    return Array.from({ length: Math.ceil(terms.length / size) }, (_, i) =>
-      this.#cx.machine.m.terms.any(terms.slice(i * size, (i + 1) * size)),
+      [...guards].map(([name, list]) => [name, { guard: terms.any(list), ways: grouped(terms, list).map((t) => [t]) }]),
     );
   }
 
   #ask(question: Question, broken: Broken, where: readonly Term[], problem: Problem, ways: Split = []): void {
-    const { conjunct, wrong, doubts, cases } = broken;
+    const { conjunct, wrong, error, doubts, cases } = broken;
     const check: Check = { ...conjunct, role: "required", about: "state" };
     const claimOf = (model: Assignment): Wrong => ({
       kind: model.truth(wrong) ? "evaluation-error" : "violated",
@@ -390,7 +350,7 @@ export class Induction {
     });
     const bad = [...where, this.#cx.machine.m.terms.or(wrong, broken.false)];
     const splits = [cases, ways].filter((parts) => parts.length > 1);
-    this.#open.push({ question, bad, splits, claimOf, doubts, problem });
+    this.#open.push({ question, bad, error, splits, claimOf, doubts, problem });
   }
 
   /** Decides what was asked and is not decided. */
@@ -398,11 +358,13 @@ export class Induction {
     const asked = this.#open;
     this.#open = [];
     if (asked.length === 0) return;
-    const { machine, options, reporter, solvers, elapsed } = this.#cx;
+    const { machine, options, reporter, solvers, support, elapsed } = this.#cx;
     const { share = { rest: 0, of: 1 } } = options;
     const own = asked.filter((_, i) => (this.#asked + i) % share.of === share.rest);
     this.#asked += asked.length;
-    const answers = await decide(own, solvers, async ({ question }, terms, solver, limits) => {
+    const cached = new Map(own.map((one) => [one, support?.lookUp(one) ?? null]));
+    const fresh = own.filter((one) => cached.get(one) === null);
+    const answers = await decide(fresh, solvers, async ({ question }, terms, solver, limits) => {
       if (terms.includes(FALSE)) return excluded;
       reporter.step({
         depth: this.#steps.length - 1,
@@ -416,7 +378,11 @@ export class Induction {
     for (const one of asked) {
       const found = answers.get(one);
       if (found === undefined) {
-        this.obligations.push({ ...one.question, ...undecided, reason: leftToOthers });
+        const kept = cached.get(one);
+        this.obligations.push({
+          ...one.question,
+          ...(kept == null ? { ...undecided, reason: leftToOthers } : fromCache(kept)),
+        });
         continue;
       }
       const { answer, seconds } = found;
@@ -433,6 +399,7 @@ export class Induction {
       if (decided.answer === "fails" && !this.#hasFailed) this.#cx.onSettled();
       this.#hasFailed ||= decided.answer === "fails";
     }
+    support?.record(asked, this.obligations.slice(-asked.length));
     this.#cx.onSettled();
   }
 

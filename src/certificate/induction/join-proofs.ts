@@ -71,7 +71,8 @@ function enter(o: Obligation, results: readonly Obligation[]): Obligation {
   const seconds = own.reduce((sum, result) => sum + result.seconds, o.seconds);
   if (isProved(needed)) {
     const { size, ...rest } = o;
-    return { ...rest, answer: "holds", seconds, reason: null, support: jointSupport(needed) };
+    const isCached = needed.some((result) => result.isCached) || undefined;
+    return { ...rest, answer: "holds", seconds, reason: null, support: jointSupport(needed), isCached };
   }
   const reason = needed.find((result) => result.reason !== null)?.reason ?? null;
   if (reason === null || isSpent(reason)) return { ...o, seconds, reason: reason ?? o.reason };

@@ -19,8 +19,10 @@ export interface Obligation {
   /** Of "unknown": it holds for sets and sequences of up to so many elements. */
   readonly size?: number | undefined;
   /** Of a proved or bounded one: the conjuncts of the candidate that its proof assumes besides the types, by name. A step
-   *  may also assume the conjunct that it preserves. It need not be minimal. Absent: not known. */
+   *  may also assume the conjunct that it preserves. It need not be minimal. Absent: not known, or initiation. */
   readonly support?: readonly string[] | undefined;
+  /** Its proof is from an earlier run. */
+  readonly isCached?: true | undefined;
   /** It stands for all the obligations of its kind that could not be encoded. */
   readonly isPlaceholder?: true;
 }
@@ -37,6 +39,11 @@ export interface Share {
 
 /** The answer to an obligation that nobody has looked at. */
 export const undecided = { answer: "unknown", seconds: 0, counterexamples: [] } as const;
+
+/** Returns the answer to an obligation that an earlier run has proved. */
+export function fromCache(support: readonly string[]): Omit<Obligation, keyof Question> {
+  return { answer: "holds", seconds: 0, counterexamples: [], reason: null, support, isCached: true };
+}
 
 /** The reason of an obligation that is not in the share. */
 export const leftToOthers = "it is left to another job";
@@ -68,7 +75,10 @@ export function firstOpen(obligations: readonly Obligation[]): Obligation | unde
 export const keyOf = (o: Question): string => JSON.stringify([o.kind, o.conjunct.name, o.action, o.steps]);
 
 /** Returns the `support` of an obligation whose proof assumes these conjuncts. */
-export function supportOf({ kind, conjunct }: Question, assumed: readonly NamedExpr[]): readonly string[] {
+export function supportOf(
+  { kind, conjunct }: Question,
+  assumed: readonly { readonly name: string }[],
+): readonly string[] {
   return assumed.map(({ name }) => name).filter((name) => kind !== "consecution" || name !== conjunct.name);
 }
 

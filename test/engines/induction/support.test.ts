@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import type { Checked } from "../../../src/answer/index.ts";
 import { induct, type InductOptions } from "../../../src/api/induct.ts";
+import { toJson, toText } from "../../../src/api/report/index.ts";
 import { describe, statusOf } from "../../../src/certificate/induction/obligation.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";
 
@@ -28,14 +29,57 @@ function check(lines: readonly string[], options: Partial<InductOptions> = {}): 
 const rows = ({ details }: Checked): readonly (readonly unknown[])[] =>
   (details.induction?.obligations ?? []).map((o) => [describe(o, "Inv"), statusOf(o), o.support]);
 
-test("a first-order obligation has the same status and support for any number of workers", async () => {
-  const lines = post("Nat", "Seq(Nat)");
+const finite = post("0..3", "{<<>>, <<0>>}");
+
+test.each([
+  { method: "finite", lines: finite },
+  { method: "first-order", lines: post("Nat", "Seq(Nat)") },
+])("a $method obligation has the same status and support for any number of workers", async ({ lines }) => {
   const [alone, shared] = [await check(lines, { workers: 1 }), await check(lines, { workers: 2 })];
   expect(alone.verdict.kind).toBe("proved");
   expect(rows(shared)).toEqual(rows(alone));
   expect(rows(alone)).toContainEqual(["Inv /\\ Get => Safe'", "proved", ["Issued"]]);
   expect(rows(alone)).toContainEqual(["Inv /\\ Take => Idle'", "proved", []]);
   expect(rows(alone)).toContainEqual(["Inv => Next can be evaluated", "proved", ["Queued"]]);
+  expect(toJson(alone)).toMatchObject({ unneeded: ["Idle", "Got"] });
+});
+
+test("the candidate is inductive without its unneeded lemmas, and not without another one", async () => {
+  const verdictWith = async (...lemmas: string[]): Promise<string> =>
+    (await check(finite, { candidate: ["TypeOK", "Safe", ...lemmas] })).verdict.kind;
+  expect(await verdictWith("Issued", "Queued")).toBe("proved");
+  expect(await verdictWith("Queued")).toBe("violated");
+  expect(await verdictWith("Issued")).toBe("evaluation-error");
+});
+
+test.each([
+  ["bounds a sequence", "x \\in Seq({0})", "Len(x) <= 1"],
+  ["implies a type", "DOMAIN x = {1}", "\\A k \\in {1} : x[k] \\in 0..1"],
+])("a conjunct that %s is needed", async (_, type, lemma) => {
+  const { verdict, details } = await check([
+    "VARIABLES x, y",
+    "Init == x = <<0>> /\\ y = 0",
+    "Next == y' = 0 /\\ x' = IF y = 0 THEN x ELSE <<0>>",
+    "Safe == y = 0 /\\ (x # <<>> => Head(x) >= y)",
+    `Inv == y \\in 0..1 /\\ ${type} /\\ (${lemma}) /\\ y < 2 /\\ Safe`,
+  ]);
+  expect([verdict.kind, details.induction?.unneeded]).toEqual(["proved", ["Inv.4"]]);
+});
+
+test("the terminal shows the open part of the table", async () => {
+  const textOf = async (candidate: readonly string[], full = false): Promise<string> =>
+    toText(await check(finite, { candidate }), { color: false, width: 100, full });
+  expect(await textOf(["TypeOK", "Idle", "Queued", "Safe"])).toMatch(
+    /\n {8}Get\n {2}Safe {2}FAILS\n\n {2}The other \d+ hold\. --full lists/,
+  );
+  expect(await textOf(["Inv"])).toMatch(/All \d+ obligations hold.*\n\nThe proof does not need Idle, Got\./);
+  expect(await textOf(["Inv"], true)).toContain("Inv /\\ Get => Safe'  (by Issued)");
+});
+
+test("beside a failure over Nat, the other obligations say how far they hold", async () => {
+  const answer = await check(post("Nat", "Seq(Nat)"), { candidate: ["TypeOK", "Queued", "Safe"] });
+  expect(rows(answer).filter(([, status]) => status === "undecided")).toEqual([]);
+  expect(toText(answer, { color: false, width: 100 })).toMatch(/The other \d+ hold, \d+ of them up to size 3\./);
 });
 
 test("no step of an action is proved unless the action can be evaluated", async () => {

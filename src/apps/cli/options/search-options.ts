@@ -213,7 +213,7 @@ export const searchOptions = {
     value: null,
     text: "re-run when files change",
     default: null,
-    commands: ["test"],
+    commands: ["induct", "test"],
     read: () => ({ watch: true }),
   },
 } as const satisfies OptionTable;

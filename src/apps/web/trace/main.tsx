@@ -1,8 +1,10 @@
 import { render } from "preact";
-import type { GraphPage, TracePage } from "../../../api/report/index.ts";
+import type { GraphPage, ProofPage, TracePage } from "../../../api/report/index.ts";
+import { remember } from "../../../base/remember.ts";
 import type { Ask, TraceQuestions } from "../questions.ts";
 import { startEngine } from "../start-engine.ts";
 import { GraphView } from "./graph-view.tsx";
+import { ProofView } from "./proof-view.tsx";
 import { TraceView } from "./trace-view.tsx";
 
 const textOf = (id: string): string => document.getElementById(id)?.textContent ?? "";
@@ -18,7 +20,8 @@ function traceView(page: TracePage) {
   const engine = startEngine<TraceQuestions>(library);
   const opened = new Promise<void>((resolve, reject) => {
     const open = (): void => void engine.ask("open", page).then(() => resolve(), reject);
-    addEventListener("load", () => setTimeout(open));
+    if (document.readyState === "complete") setTimeout(open);
+    else addEventListener("load", () => setTimeout(open));
   });
   opened.catch(() => {}); // said where something is asked
   const ask: Ask = async (name, question) => {
@@ -28,7 +31,12 @@ function traceView(page: TracePage) {
   return <TraceView page={page} ask={ask} />;
 }
 
-const page: TracePage | GraphPage = JSON.parse(textOf("page"));
+function viewOf(page: TracePage | GraphPage | ProofPage) {
+  if ("table" in page) return <ProofView page={page} traceView={remember(traceView)} />;
+  return "edges" in page ? <GraphView page={page} /> : traceView(page);
+}
+
+const page: TracePage | GraphPage | ProofPage = JSON.parse(textOf("page"));
 document.title = `${page.spec}: ${page.finding}`;
 const root = document.getElementById("root");
-if (root !== null) render("places" in page && "edges" in page ? <GraphView page={page} /> : traceView(page), root);
+if (root !== null) render(viewOf(page), root);

@@ -1,0 +1,61 @@
+import type { Checked, Induction } from "../../answer/answer.ts";
+import { describe, type Obligation, statusOf } from "../../certificate/induction/obligation.ts";
+import { isCounterexample } from "../../eval/verdict/verdict.ts";
+import type { OutFile } from "./files.ts";
+import { fillPage } from "./fill-page.ts";
+import { type ProofTable, proofTable } from "./proof-table.ts";
+import { toText } from "./text/to-text.ts";
+import type { TracePage } from "./trace-page.ts";
+import { version } from "./version.ts";
+
+/** Everything that the page of an induction shows, as JSON. */
+export interface ProofPage {
+  readonly version: string;
+  readonly spec: string;
+  readonly finding: string;
+  /** What the terminal shows after that sentence. */
+  readonly text: string;
+  readonly table: ProofTable<ProofCell>;
+  readonly unneeded: readonly string[];
+  readonly counterexamples: readonly TracePage[];
+}
+
+/** An obligation on the page. */
+export interface ProofCell extends Pick<Obligation, "reason" | "size" | "support" | "isCached"> {
+  readonly text: string;
+  readonly status: ReturnType<typeof statusOf>;
+  /** The index of its first counterexample in those of the page. */
+  readonly counterexample: number | null;
+}
+
+/** The page of an induction, if the answer has one. `counterexamples`: the pages of those of all obligations, in order. */
+export function proofFiles(answer: Checked, counterexamples: readonly TracePage[]): readonly OutFile[] {
+  const { induction } = answer.details;
+  const text = induction === undefined ? null : fillPage(proofPage(answer, induction, counterexamples));
+  return text === null ? [] : [{ name: `${answer.model.name}_Induction.html`, text }];
+}
+
+function proofPage(answer: Checked, induction: Induction, counterexamples: readonly TracePage[]): ProofPage {
+  const owners = induction.obligations.flatMap((o) => o.counterexamples.filter(isCounterexample).map(() => o));
+  const cellOf = (o: Obligation): ProofCell => {
+    const { reason, size, support, isCached } = o;
+    const counterexample = owners.includes(o) ? owners.indexOf(o) : null;
+    const text = describe(o, induction.candidate.name);
+    return { text, status: statusOf(o), reason, size, support, isCached, counterexample };
+  };
+  const { columns, rows, others } = proofTable(induction);
+  const [finding, ...rest] = toText(answer, { color: false, width: 120 }).split("\n");
+  return {
+    version,
+    spec: answer.model.name,
+    finding,
+    text: rest.join("\n").replace(/^\n+/, ""),
+    table: {
+      columns,
+      rows: rows.map(({ lemma, cells }) => ({ lemma, cells: cells.map((cell) => cell.map(cellOf)) })),
+      others: others.map(cellOf),
+    },
+    unneeded: induction.unneeded ?? [],
+    counterexamples,
+  };
+}

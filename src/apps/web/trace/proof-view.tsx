@@ -1,0 +1,109 @@
+import type { ComponentChild } from "preact";
+import { useState } from "preact/hooks";
+import type { ProofCell, ProofPage, TracePage } from "../../../api/report/index.ts";
+
+interface Props {
+  readonly page: ProofPage;
+  readonly traceView: (page: TracePage) => ComponentChild;
+}
+
+const marks = { proved: "✓", bounded: "≤", failed: "✗", undecided: "?" } as const;
+const legend = { proved: "proved", bounded: "proved up to a size", failed: "fails", undecided: "undecided" } as const;
+
+/** The proof as a table of lemmas by actions. A cell shows its support, and a failed one opens its counterexample. */
+export function ProofView({ page, traceView }: Props) {
+  const [chosen, choose] = useState<ProofCell | null>(null);
+  const { columns, rows, others } = page.table;
+  if (chosen?.counterexample != null)
+    return (
+      <div class="proof-trace">
+        <nav>
+          <button type="button" onClick={() => choose(null)}>
+            ← Back to the table
+          </button>
+          <code>{chosen.text}</code>
+        </nav>
+        {traceView(page.counterexamples[chosen.counterexample])}
+      </div>
+    );
+  const button = (cell: ProofCell) => (
+    <button
+      type="button"
+      class={`${cell.status}${cell.isCached ? " cached" : ""}`}
+      aria-label={`${cell.text}: ${resultOf(cell)}`}
+      title={`${cell.text}: ${resultOf(cell)}`}
+      aria-pressed={cell === chosen}
+      onClick={() => choose(cell)}
+    >
+      {marks[cell.status]}
+    </button>
+  );
+  return (
+    <div class="proof-view">
+      <header>
+        <h1>{page.finding}</h1>
+      </header>
+      <main>
+        <table>
+          <thead>
+            <tr>
+              <td />
+              {columns.map((name) => (
+                <th key={name} scope="col">
+                  <span>{name}</span>
+                </th>
+              ))}
+              <td>Support</td>
+            </tr>
+          </thead>
+          <tbody>
+            {rows.map(({ lemma, cells }) => (
+              <tr key={lemma} class={chosen?.support?.includes(lemma) ? "supports" : ""}>
+                <th scope="row">
+                  {lemma}
+                  {page.unneeded.includes(lemma) && <small> not needed</small>}
+                </th>
+                {cells.map((cell, i) => (
+                  <td key={columns[i]}>{cell.map(button)}</td>
+                ))}
+                <td>{[...new Set(cells.flat().flatMap(({ support = [] }) => support))].join(", ")}</td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+        <ul>
+          {others.map((cell) => (
+            <li key={cell.text}>
+              {button(cell)} <code>{cell.text}</code>
+            </li>
+          ))}
+        </ul>
+        <details open={page.counterexamples.length > 0}>
+          <summary>The result as text</summary>
+          <pre>{page.text}</pre>
+        </details>
+      </main>
+      <footer aria-live="polite">{chosen === null ? <Legend /> : <Details cell={chosen} />}</footer>
+    </div>
+  );
+}
+
+function Legend() {
+  const entries = (["proved", "bounded", "failed", "undecided"] as const).map((s) => `${marks[s]} ${legend[s]}`);
+  return <p>{entries.join(" · ")} · dashed: cached. Select a cell to see its support or its counterexample.</p>;
+}
+
+function Details({ cell }: { readonly cell: ProofCell }) {
+  const { text, support, reason } = cell;
+  return (
+    <p>
+      <code>{text}</code>: {resultOf(cell)}.{" "}
+      {support !== undefined &&
+        (support.length === 0 ? "It needs no other lemma. " : `It needs ${support.join(", ")}. `)}
+      {reason !== null && `Reason: ${reason}.`}
+    </p>
+  );
+}
+
+const resultOf = ({ status, size, isCached }: ProofCell): string =>
+  `${size === undefined ? legend[status] : `proved up to size ${size}`}${isCached ? ", cached" : ""}`;

@@ -1,0 +1,69 @@
+import type { NamedExpr } from "../../core/ir/ir.ts";
+import { splitConjuncts } from "../../eval/problem/split-conjuncts.ts";
+import type { Failure } from "../../eval/symbolic/context.ts";
+import { type Machine, predicate, type StateSym } from "../../eval/symbolic/index.ts";
+import { isLimit } from "../../eval/symbolic/unwinding.ts";
+import { disjuncts } from "../../solver/term/disjuncts.ts";
+import { FALSE, not, type Term, type TermTable, TRUE } from "../../solver/term/term-table.ts";
+import { isInfinite } from "./candidate-states.ts";
+import type { Claim } from "./decide.ts";
+import { withGreatestWitness } from "./greatest-witness.ts";
+
+/** When a conjunct does not hold: it is false, or cannot be evaluated although all conjuncts before it are true. One
+ *  that enumerates an infinite set may be true or false. */
+export interface Broken {
+  readonly conjunct: NamedExpr;
+  readonly wrong: Term;
+  /** It cannot be evaluated, whatever the conjuncts before it are. */
+  readonly error: Term;
+  /** The failures that are limits of the evaluator. */
+  readonly doubts: readonly Failure[];
+  readonly false: Term;
+  /** Parts of that: \A x \in S : P(x) is false for one of the elements. */
+  readonly cases: Split;
+}
+
+export type Split = Claim["splits"][number];
+
+/** Parts that an obligation may have in each split. */
+const mostParts = 200;
+
+/** Whether the failure is a limit of the evaluator. */
+export const isDoubt = (failure: Failure): boolean => isInfinite(failure) || isLimit(failure);
+
+/** The conjuncts of a predicate in a state. Each is looked at by itself, so that all that break are found. */
+export function brokenConjuncts(machine: Machine, p: NamedExpr, state: StateSym): readonly Broken[] {
+  const { terms } = machine.m;
+  let before: Term = TRUE;
+  const earlier: Failure[] = [];
+  return splitConjuncts(machine.program, p).map((written) => {
+    const conjunct = { ...written, expr: withGreatestWitness(machine.program, written.expr) };
+    const { holds, fails, failures } = predicate(machine, conjunct.expr, state, null);
+    const infinite = failures.filter(isInfinite);
+    const isUnknown = terms.any(infinite.map(({ guard }) => guard));
+    const wrong = terms.or(terms.and(fails, before), isUnknown);
+    // an error counts only if it is certain that evaluation reaches this conjunct
+    const unreached = earlier.map((f) => ({ ...f, guard: terms.and(f.guard, fails) }));
+    before = terms.all([before, terms.or(holds, isUnknown), terms.or(not(fails), isUnknown)]);
+    earlier.push(...infinite);
+    // the greatest witness may fail where the written conjunct is only false
+    const own = conjunct.expr === written.expr ? failures.filter(isDoubt) : failures;
+    return {
+      conjunct,
+      wrong,
+      error: fails,
+      doubts: [...own, ...unreached.filter(({ guard }) => guard !== FALSE)],
+      false: terms.and(not(holds), not(fails)),
+      cases: [[wrong], ...grouped(terms, disjuncts(terms, not(holds))).map((t) => [t, not(fails)])],
+    };
+  });
+}
+
+/** The terms, or as many disjunctions of them as a split may have parts. */
+export function grouped(table: TermTable, terms: readonly Term[]): readonly Term[] {
+  const size = Math.ceil(terms.length / mostParts);
+  if (size <= 1) return terms;
+  return Array.from({ length: Math.ceil(terms.length / size) }, (_, i) =>
+    table.any(terms.slice(i * size, (i + 1) * size)),
+  );
+}

@@ -1,0 +1,188 @@
+import { groupBy } from "../../base/group-by.ts";
+import { remember } from "../../base/remember.ts";
+import type { Expr, Problem } from "../../core/ir/ir.ts";
+import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
+import { splitNext } from "../../core/ir/split-next.ts";
+import { splitConjuncts } from "../../eval/problem/split-conjuncts.ts";
+import type { Machine } from "../../eval/symbolic/index.ts";
+import { type Budget, tuning } from "../../runtime/index.ts";
+import { createSolver, type Solver } from "../../solver/index.ts";
+import { FALSE, type Term } from "../../solver/term/term-table.ts";
+import type { CandidateStates } from "./candidate-states.ts";
+import type { InductOptions } from "./check-inductive.ts";
+import { keyOf, nextIsEvaluable, type Obligation, type Question, supportOf } from "./obligation.ts";
+import type { Subject } from "./proof-cache.ts";
+
+/** A quantifier-free obligation: it fails where all of `bad` hold. */
+export interface Query {
+  readonly question: Question;
+  readonly bad: readonly Term[];
+  /** Set if the claim is a conjunct: where it cannot be evaluated. The last term of `bad` blames such an error on an
+   *  earlier conjunct that is broken, too. */
+  readonly error?: Term;
+}
+
+interface Proved extends Query {
+  /** How many terms were asserted before it. */
+  readonly asserted: number;
+}
+
+interface Lemma {
+  readonly name: string;
+  readonly holds: readonly Term[];
+}
+
+/** Finds the support of the proved obligations of one part of an induction of length 1, and keeps them in the cache.
+ *  The solvers that decide obligations have the candidate asserted, which is faster than assuming its conjuncts. So cores
+ *  come from a solver of their own, which also makes them independent of the number of workers. */
+export class FiniteSupport {
+  readonly #problem: Problem;
+  readonly #machine: Machine;
+  readonly #options: InductOptions;
+  /** All that is asserted, except the lemmas. */
+  readonly #asserted: Term[] = [];
+  readonly #proved: Proved[] = [];
+  #lemmas: readonly Lemma[] = [];
+  /** The conjuncts besides the types that shape the encoding of the state. */
+  #shaping: readonly Lemma[] = [];
+
+  constructor(problem: Problem, machine: Machine, options: InductOptions) {
+    this.#problem = problem;
+    this.#machine = machine;
+    this.#options = options;
+  }
+
+  /** The size up to which this part proves its obligations; null: any. */
+  get size(): number | null {
+    return this.#machine.cuts.length > 0 ? (this.#options.size ?? 0) : null;
+  }
+
+  assert(terms: readonly Term[]): void {
+    for (const t of terms) this.#asserted.push(t);
+  }
+
+  /** Takes the place of `assert` for the candidate. */
+  assume({ tests }: CandidateStates): void {
+    const conjuncts = splitConjuncts(this.#problem.program, this.#options.candidate);
+    const named = tests.map((test) => ({ ...test, name: conjuncts.find((c) => c.expr === test.written)?.name ?? "" }));
+    const lemmas = named.filter(({ name, role }) => name !== "" && role !== "type");
+    this.#lemmas = lemmas.filter(({ role }) => role === "lemma");
+    this.#shaping = lemmas.filter(({ role }) => role === "shape");
+    this.assert(named.flatMap((test) => (this.#lemmas.includes(test) ? [] : test.holds)));
+  }
+
+  /** Returns the support of a kept proof; null if there is none. */
+  lookUp(query: Query): readonly string[] | null {
+    const subject = this.#subjectOf(query);
+    return subject === null ? null : (this.#options.cache?.lookUp(subject) ?? null);
+  }
+
+  /** Notes the results of one batch, in its order. */
+  record(batch: readonly Query[], results: readonly Obligation[]): void {
+    const broken = new Set<string | null>();
+    const subjects: Subject[] = [];
+    for (const [i, query] of batch.entries()) {
+      const { answer, isCached, action, kind } = results[i];
+      if (answer !== "holds") broken.add(action);
+      if (answer !== "holds" || isCached === true || kind === "initiation") continue;
+      this.#proved.push({ ...query, asserted: this.#asserted.length });
+      const subject = query.error === FALSE || !broken.has(action) ? this.#subjectOf(query) : null;
+      if (subject !== null) subjects.push(subject);
+    }
+    this.#options.cache?.record(subjects);
+  }
+
+  /** Returns the support of the proved obligations with these keys, as far as `budget` goes. */
+  async find(keys: ReadonlySet<string>, budget: Budget): Promise<ReadonlyMap<string, readonly string[]>> {
+    const wanted = this.#proved.filter(({ question }) => keys.has(keyOf(question)));
+    const found = new Map<Proved, readonly string[]>();
+    if (wanted.length === 0) return new Map();
+    const solver = await createSolver("auto", this.#machine.m.terms, { selfCheck: false });
+    try {
+      let asserted = 0;
+      for (const query of wanted) {
+        for (; asserted < query.asserted; asserted++) solver.assert(this.#asserted[asserted]);
+        const core = await this.#coreOf(query, solver, budget);
+        if (core !== null) found.set(query, supportOf(query.question, [...this.#shaping, ...core]));
+      }
+    } finally {
+      solver.dispose();
+    }
+    this.#options.cache?.record(
+      [...found].flatMap(([query, support]) => {
+        const subject = this.#subjectOf(query);
+        return subject === null ? [] : [{ ...subject, support }];
+      }),
+    );
+    const byKey = [...groupBy(wanted, ({ question }) => keyOf(question))];
+    return new Map(
+      byKey
+        .filter(([, queries]) => queries.every((query) => found.has(query)))
+        .map(([key, queries]) => [key, [...new Set(queries.flatMap((query) => found.get(query) ?? []))]]),
+    );
+  }
+
+  /** Tries the obligation's own conjunct, then all, and then drops one lemma of the core after the other. */
+  async #coreOf({ question, bad, error = FALSE }: Query, solver: Solver, budget: Budget): Promise<Lemma[] | null> {
+    const { terms } = this.#machine.m;
+    const failing = [...bad.slice(0, -1), terms.or(bad[bad.length - 1], error)];
+    if (failing.includes(FALSE)) return [];
+    const own = this.#lemmas.filter(({ name }) => name === question.conjunct.name);
+    const others = this.#lemmas.filter((lemma) => !own.includes(lemma));
+    const coreAmong = async (lemmas: readonly Lemma[]): Promise<Lemma[] | null> => {
+      if (budget.spent() !== null) return null;
+      const assumed = [...failing, ...[...own, ...lemmas].flatMap(({ holds }) => holds)];
+      const answer = await solver.check(assumed, { budget, workSeconds: tuning.support.query });
+      return answer.kind === "unsat" ? lemmas.filter(({ holds }) => holds.some((t) => answer.core.includes(t))) : null;
+    };
+    if (this.#lemmas.length === 0 && error === FALSE) return [];
+    let core = (await coreAmong([])) ?? (await coreAmong(others));
+    for (const lemma of core?.toReversed() ?? [])
+      if (core !== null && core.length > 1 && core.includes(lemma))
+        core = (await coreAmong(core.filter((other) => other !== lemma))) ?? core;
+    return core && [...own, ...core];
+  }
+
+  #subjectOf({ question, error }: Query): Subject | null {
+    const { kind, conjunct, action } = question;
+    const isOfNext = error === undefined && conjunct.name === nextIsEvaluable;
+    if (this.#options.cache === undefined || kind === "initiation" || (error === undefined && !isOfNext)) return null;
+    const steps = isOfNext || kind === "consecution" ? this.#disjunctsOf(action) : [];
+    const reads = isOfNext ? steps : [conjunct.expr, ...steps];
+    return {
+      method: "finite",
+      question: isOfNext ? { ...question, action: "Next" } : question,
+      reads,
+      size: this.size,
+    };
+  }
+
+  /** The disjuncts of Next whose steps may have this label. */
+  readonly #disjunctsOf = remember((label: string | null): readonly Expr[] => {
+    const { program, next } = this.#problem;
+    if (next === null) return [];
+    const mayHaveLabel = (e: Expr): boolean =>
+      [...reachable(e, (part) => evaluatedParts(part, program))].some(
+        (part) => part.kind === "apply" && program.definitions[part.definition].name === label,
+      );
+    const disjuncts = splitNext(program, next).filter(({ name, expr }) => name === label || mayHaveLabel(expr));
+    return label === "Next" || disjuncts.length === 0 ? [next] : disjuncts.map(({ expr }) => expr);
+  });
+}
+
+/** Returns the obligations with the support that the parts can find for them. */
+export async function withSupport(
+  obligations: readonly Obligation[],
+  parts: readonly FiniteSupport[],
+  budget: Budget,
+): Promise<readonly Obligation[]> {
+  const share = budget.child({ workSeconds: tuning.support.total, timeShare: 1 / 2 });
+  let result = obligations;
+  for (const part of parts.toReversed()) {
+    const isWanted = (o: Obligation): boolean =>
+      o.support === undefined && (o.answer === "holds" ? part.size === null : o.size === part.size);
+    const found = await part.find(new Set(result.filter(isWanted).map(keyOf)), share);
+    result = result.map((o) => (isWanted(o) && found.has(keyOf(o)) ? { ...o, support: found.get(keyOf(o)) } : o));
+  }
+  return result;
+}

@@ -1,0 +1,113 @@
+import { expect, test } from "vitest";
+import type { Checked } from "../../../src/answer/index.ts";
+import { induct, type InductOptions } from "../../../src/api/induct.ts";
+import { ProofStore } from "../../../src/api/proof-store.ts";
+import { hashOf } from "../../../src/api/suite/inputs.ts";
+import { statusOf } from "../../../src/certificate/induction/obligation.ts";
+import { modelOfLines } from "../../soundness/model-of-lines.ts";
+
+// Below needs Lower in Copy. Weak is not inductive, so the proof stays unfinished.
+const files = {
+  spec: [
+    "CONSTANT Max",
+    "VARIABLES x, y, z",
+    "ASSUME Max > 0",
+    "I == INSTANCE Inner WITH v <- x, Limit <- Max",
+    "Gap == 0",
+    "Other == 1",
+    "Init == x = 0 /\\ y = 0 /\\ z = 0",
+    "Copy == y' = x + Gap /\\ UNCHANGED <<x, z>>",
+    "Count == I!Step /\\ UNCHANGED <<y, z>>",
+    "Stray == z = 1 /\\ z' = 2 /\\ UNCHANGED <<x, y>>",
+    "Next == Copy \\/ Count \\/ Stray",
+    "TypeOK == x \\in 0..9 /\\ y \\in 0..10 /\\ z \\in 0..2",
+    "Lower == x <= 3",
+    "Below == y <= 3",
+    "Weak == z # 2",
+    "Inv == TypeOK /\\ Lower /\\ Below /\\ Weak",
+  ].join("\n"),
+  config: "INIT Init NEXT Next CONSTANT Max = 3",
+  inner:
+    "---- MODULE Inner ----\nEXTENDS Naturals\nCONSTANT Limit\nVARIABLE v\nLOCAL By == 1\nStep == v < Limit /\\ v' = v + By\n====",
+};
+
+type Edit = readonly [from: string, to: string];
+
+function check(
+  store: ProofStore | null,
+  edits: readonly Edit[],
+  options: Partial<InductOptions> = {},
+): Promise<Checked> {
+  const edited = (text: string): string => edits.reduce((known, [from, to]) => known.replace(from, to), text);
+  const model = modelOfLines([edited(files.spec)], edited(files.config), { "Inner.tla": edited(files.inner) });
+  const keptProofs =
+    store === null ? undefined : { proofs: store.proofs, digest: hashOf, onProved: store.add.bind(store) };
+  return induct(model, { candidate: ["Inv"], workers: 1, crossCheck: false, keptProofs, ...options });
+}
+
+function cells({ details }: Checked): Record<string, string> {
+  const steps = details.induction?.obligations.filter(({ kind }) => kind === "consecution") ?? [];
+  return Object.fromEntries(steps.map((o) => [`${o.action} ${o.conjunct.name}`, o.isCached ? "cached" : statusOf(o)]));
+}
+
+test.each<[string, Edit, string, string]>([
+  ["a comment", ["Gap ==", "\\* note\nGap =="], "cached", "cached"],
+  ["a new lemma", ["/\\ Below", "/\\ (\\A k \\in {7} : x # k) /\\ Below"], "cached", "cached"],
+  ["a lemma outside the support", ["z # 2", "z < 2"], "cached", "cached"],
+  ["a lemma of the support", ["x <= 3", "x <= 4"], "failed", "proved"],
+  ["a dropped lemma", ["Lower /\\ Below", "Below"], "failed", "absent"],
+  ["a definition in an action", ["Gap == 0", "Gap == 1"], "failed", "cached"],
+  ["a LOCAL definition behind an INSTANCE", ["By == 1", "By == 2"], "cached", "failed"],
+  ["an override", ["Max = 3", "Max = 3 Gap <- Other"], "failed", "cached"],
+  ["a constant", ["Max = 3", "Max = 4"], "proved", "failed"],
+  ["a type", ["x \\in 0..9", "x \\in 0..8"], "proved", "proved"],
+  ["an ASSUME", ["Max > 0", "Max > 1"], "proved", "proved"],
+  ["a CONSTRAINT", ["NEXT Next", "NEXT Next CONSTRAINT Lower"], "proved", "proved"],
+])("%s changes only the obligations that read it", async (_, edit, below, lower) => {
+  const store = new ProofStore();
+  expect(Object.values(cells(await check(store, [])))).not.toContain("cached");
+  const found = cells(await check(store, [edit]));
+  expect([found["Copy Below"], found["Count Lower"] ?? "absent"]).toEqual([below, lower]);
+});
+
+test("other options, and obligations that read the environment, do not use the cache", async () => {
+  const store = new ProofStore();
+  await check(store, []);
+  expect(Object.values(cells(await check(store, [], { solver: "sat" })))).not.toContain("cached");
+  const reading: Edit = ["Gap == 0", 'U == INSTANCE IOUtils\nGap == IF "GAP" \\in DOMAIN U!IOEnv THEN 1 ELSE 0'];
+  await check(store, [reading]);
+  expect(cells(await check(store, [reading]))).toMatchObject({ "Copy Below": "proved", "Count Lower": "cached" });
+});
+
+test("a wrong entry never becomes a proof", async () => {
+  const store = new ProofStore();
+  await check(store, []);
+  const forged = new ProofStore();
+  forged.add(store.proofs.map((proof) => ({ ...proof, needs: [] })));
+  const unsupported: Edit = ["Lower /\\ Below /\\ Weak", "Below"];
+  const notes: string[] = [];
+  const answer = await check(forged, [unsupported], { onNote: (note) => notes.push(note) });
+  expect(notes).toEqual([expect.stringContaining("without the cache")]);
+  expect([answer.verdict.kind, cells(answer)["Copy Below"]]).toEqual(["violated", "failed"]);
+});
+
+test("a proof up to a size is not reused for any size, and a first-order one is", async () => {
+  const sets: readonly Edit[] = [
+    ["z = 0", "z = {}"],
+    ["z = 1 /\\ z' = 2", "Cardinality(z) = 1 /\\ z' = {2}"],
+    ["z \\in 0..2", "z \\subseteq Nat"],
+    ["z # 2", "2 \\notin z"],
+  ];
+  const store = new ProofStore();
+  const statusAfter = async (edits: readonly Edit[]): Promise<readonly unknown[]> => {
+    const obligations = (await check(store, edits)).details.induction?.obligations ?? [];
+    const cell = obligations.find((o) => o.action === "Copy" && o.conjunct.name === "Below");
+    return cell === undefined ? [] : [statusOf(cell), cell.isCached ?? false];
+  };
+  expect(await statusAfter(sets)).toEqual(["bounded", false]);
+  expect(await statusAfter(sets)).toEqual(["bounded", true]);
+  // no counterexample has up to three elements
+  const open: readonly Edit[] = [...sets, ["Cardinality(z) = 1", "{3, 4, 5, 6} \\subseteq z"]];
+  expect(await statusAfter(open)).toEqual(["proved", false]);
+  expect(await statusAfter(open)).toEqual(["proved", true]);
+});
