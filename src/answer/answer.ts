@@ -10,10 +10,9 @@ import type { Profile } from "../analysis/profile/index.ts";
 import type { Certificate } from "../certificate/invariant/certificate-module.ts";
 import type { TheoremModule } from "../certificate/tlaps/theorem-module.ts";
 import type { TraceReplay } from "../eval/replay/index.ts";
-import type { Restriction } from "../eval/verdict/restriction.ts";
 import type { Coverage } from "../eval/verdict/coverage.ts";
 import type { Untaken } from "../eval/verdict/untaken.ts";
-import type { Counterexample, Verdict } from "../eval/verdict/verdict.ts";
+import type { Counterexample, Verdict, Restriction } from "../eval/verdict/verdict.ts";
 import type { NamedExpr, Problem } from "../core/ir/ir.ts";
 import type { EngineName } from "./engine-names.ts";
 import type { Model } from "../frontend/model/index.ts";
@@ -162,7 +161,7 @@ export interface GraphPlaces {
     readonly height: number;
     readonly lines: readonly string[];
   }[];
-  /** One for all steps between two states. */
+  /** One edge for all steps between two states. */
   readonly edges: readonly (GraphEdge & {
     readonly x: number; // the position of the label
     readonly y: number;

@@ -1,6 +1,6 @@
 import { absurd } from "../base/invariant.ts";
-import { type Restriction, restrictionText } from "../eval/verdict/restriction.ts";
-import type { Verdict } from "../eval/verdict/verdict.ts";
+import { restrictionText } from "../eval/verdict/restriction.ts";
+import type { Verdict, Restriction } from "../eval/verdict/verdict.ts";
 import { asOperand } from "../eval/problem/as-operand.ts";
 import type { Hypothesis, Trace } from "../core/trace/trace.ts";
 

@@ -1,6 +1,5 @@
 import type { NamedExpr } from "../core/ir/ir.ts";
-import type { Restriction } from "../eval/verdict/restriction.ts";
-import type { Counterexample } from "../eval/verdict/verdict.ts";
+import type { Counterexample, Restriction } from "../eval/verdict/verdict.ts";
 
 /** The result of testing a conjunct with a failed obligation on reachable states. */
 export type LemmaTest = FalseLemma | UnrefutedLemma | UntestedLemma;

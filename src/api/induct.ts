@@ -63,23 +63,23 @@ export interface InductOptions
     | "keptProofs"
   > {
   readonly candidate: readonly string[];
-  /** Obligations to decide; absent: all. */
+  /** The part of the obligations to decide. If it is absent, all are decided. */
   readonly share?: Share;
   /** Obligations that jobs have decided. No query is run, and the answer combines their results. */
   readonly decided?: Decided;
 }
 
-/** Obligations that were decided, and what is known besides. */
+/** Decided obligations, with the vacuity warnings, statistics and solver of the run that decided them. */
 export type Decided = Pick<Induction, "obligations" | "empty"> & Pick<InductReport, "stats" | "solver">;
 
-/** What is checked: the problem, the candidate and what it has to imply. */
+/** The input of an induction: the problem, the candidate, and the safety properties that it has to imply. */
 interface Task {
   readonly problem: Problem;
   readonly constantInit: NamedExpr | null;
   readonly candidate: NamedExpr;
   /** The candidate without derived types. */
   readonly written: NamedExpr;
-  /** The candidate means what the user wrote. */
+  /** Whether `candidate` is equivalent to `written`. */
   readonly isEquivalent: boolean;
   readonly annotations: Types;
   readonly safety: readonly NamedExpr[];
@@ -102,7 +102,7 @@ export async function induct(given: Model, options: InductOptions): Promise<Chec
     const report = { ...bareResult(wrong), ...base, solver: "none" };
     return checked("induct", model, problem, report, diagnostics, run);
   }
-  const onDecided = drafts(model, problem, stated, options, run);
+  const onDecided = draftListener(model, problem, stated, options, run);
   const decided = options.decided ?? (await decide(task, options, run, onDecided));
   if ("code" in decided) return refused("induct", model, [...diagnostics, decided], run);
   const { empty, stats, solver } = decided;
@@ -129,7 +129,7 @@ export async function induct(given: Model, options: InductOptions): Promise<Chec
     "induct",
     model,
     problem,
-    crossChecked(problem, report, run, requiring(problem, claimed)),
+    crossChecked(problem, report, run, withOnlyInvariants(problem, claimed)),
     diagnostics,
     run,
     {
@@ -139,7 +139,7 @@ export async function induct(given: Model, options: InductOptions): Promise<Chec
   );
 }
 
-/** What is wrong with the question, or worth knowing, before anything is decided. */
+/** Returns the errors and warnings about the model and the options, without deciding any obligation. */
 export function findingsOfInduction(model: Model, options: InductOptions): readonly Diagnostic[] {
   return posedInduction(model, options).diagnostics;
 }
@@ -167,7 +167,7 @@ type OnDecided = (obligations: readonly Obligation[]) => void;
 
 /** Returns a listener that hands the obligations so far to `onDraft`, so that they survive a later limit. A draft is
  *  never a proof. */
-function drafts(
+function draftListener(
   model: Model,
   problem: Problem,
   stated: Omit<Induction, "obligations" | "empty" | "missing">,
@@ -186,7 +186,7 @@ function drafts(
   };
 }
 
-/** Decides the obligations here. A finding where the solver cannot be used. */
+/** Decides the obligations on this machine. Returns a diagnostic if the solver cannot be used. */
 async function decide(
   { problem, constantInit, candidate, safety, view, annotations }: Task,
   options: InductOptions,
@@ -228,13 +228,13 @@ async function decide(
         run.reporter,
       ),
     );
-    return { ...report, obligations: revised(report.obligations), empty: emptyFindings(report, problem) };
+    return { ...report, obligations: revised(report.obligations), empty: vacuityWarnings(report, problem) };
   } catch (error) {
     return unusableSolver(solver, error);
   }
 }
 
-/** The lemmas that neither the safety properties nor the invariants of the configuration need. */
+/** Returns the lemmas that neither the safety properties nor the invariants of the configuration need. */
 function unneededIn(
   { problem, written, safety }: Task,
   length: number,
@@ -244,24 +244,24 @@ function unneededIn(
   return length > 1 ? [] : unneededLemmas(problem.program, written, [...safety, ...required], obligations);
 }
 
-/** For which other constants the candidate is an inductive invariant, too. */
+/** Determines for which other values of the constants the candidate is also an inductive invariant. */
 async function anySizeOf({ problem, candidate, safety }: Task, run: Run): Promise<AnySize> {
-  return (await provedSizes(requiring(problem, safety), candidate, run)).anySize;
+  return (await provedSizes(withOnlyInvariants(problem, safety), candidate, run)).anySize;
 }
 
-/** The problem that checks these invariants and nothing else. */
-function requiring(problem: Problem, invariants: readonly NamedExpr[]): Problem {
+/** Returns the problem with these invariants as its only checks. Its constraints are kept. */
+function withOnlyInvariants(problem: Problem, invariants: readonly NamedExpr[]): Problem {
   const required = invariants.map((p) => ({ ...p, role: "required" as const, about: "state" as const }));
   return { ...problem, checkDeadlock: false, checks: [...checksOf(problem, "restriction"), ...required] };
 }
 
-function emptyFindings({ hasInitialState, impossible }: InductReport, problem: Problem): readonly Diagnostic[] {
+function vacuityWarnings({ hasInitialState, impossible }: InductReport, problem: Problem): readonly Diagnostic[] {
   return hasInitialState
     ? untakenFindings(impossible.map(({ name, defined }) => ({ name, span: defined, steps: null })))
     : [noStates(problem, "initial")];
 }
 
-/** What the candidate leaves out about the values of variables. */
+/** Suggests type conjuncts for the variables that the candidate leaves untyped. */
 async function missingTypes(model: Model, { problem, candidate }: Task, run: Run): Promise<readonly string[]> {
   const { lowered } = model;
   const untyped = untypedVariables(problem.program, candidate).map((v) => v.id);
@@ -287,7 +287,7 @@ function unknown(o: Obligation): Verdict {
   return { kind: "unknown", depth: -1, reason, detail };
 }
 
-/** Resolves the names of the candidate and of what has to follow. */
+/** Resolves the names of the candidate, the safety properties and the view. */
 function taskOf(
   model: Model,
   options: InductOptions,
@@ -307,8 +307,8 @@ function taskOf(
     ...view.diagnostics,
     ...candidates.diagnostics,
     ...(safety?.diagnostics ?? []),
-    ...notOfStates("--inv", options.candidate, candidates.problem),
-    ...notOfStates("--safety", options.safety ?? [], safety?.problem ?? null),
+    ...statePredicateErrors("--inv", options.candidate, candidates.problem),
+    ...statePredicateErrors("--safety", options.safety ?? [], safety?.problem ?? null),
   ];
   const diagnostics = [...new Map(all.map((d) => [JSON.stringify(d), d])).values()];
   const wanted = candidates.problem === null ? [] : namedIn(candidates.problem, options.candidate);
@@ -342,8 +342,12 @@ function taskOf(
   return { task, diagnostics };
 }
 
-/** E730 for each name that `namedIn` would leave out. */
-function notOfStates(option: string, names: readonly string[], problem: Problem | null): readonly Diagnostic[] {
+/** Returns E730 for each name that is not a state predicate, which `namedIn` would silently drop. */
+function statePredicateErrors(
+  option: string,
+  names: readonly string[],
+  problem: Problem | null,
+): readonly Diagnostic[] {
   if (problem === null) return [];
   const spanOf = (name: string): Span => problem.checks.find((check) => check.name === name)?.span ?? noSpan;
   return names
@@ -351,7 +355,7 @@ function notOfStates(option: string, names: readonly string[], problem: Problem 
     .map((name) => runDiagnostic("E730", { name, option }, spanOf(name)));
 }
 
-/** Those that were named, without what the configuration's properties add. */
+/** Returns the invariants with these names, without those that come from the configuration's properties. */
 function namedIn(problem: Problem, names: readonly string[]): readonly NamedExpr[] {
   return checksOf(problem, "required", "state").filter((p) => names.includes(p.name));
 }

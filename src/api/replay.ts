@@ -73,8 +73,10 @@ export function replayed(
   return { kind: "replayed", command, model, replay, trace, ...(trace.hypothesis && { problem }), warnings, stats };
 }
 
-/** The trace of a file in terms of the problem's variables, with what is to be said about it; null where it does not
- *  fit. E707 to E709, W710. */
+/**
+ * Reads a trace file and maps it to the problem's variables; `trace` is null if it does not fit. Raises E707 to E709
+ * and W710.
+ */
 function readFittingTrace(
   path: string,
   model: Model,

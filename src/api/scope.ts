@@ -1,8 +1,8 @@
 import type { Checked, CommandName } from "../answer/index.ts";
 import type { Obligation } from "../eval/verdict/obligation.ts";
 import { asOperand } from "../eval/problem/as-operand.ts";
-import { constraintsOf, type Restriction, restricted, restrictionsOf } from "../eval/verdict/restriction.ts";
-import type { Verdict } from "../eval/verdict/verdict.ts";
+import { constraintsOf, restricted, restrictionsOf } from "../eval/verdict/restriction.ts";
+import type { Verdict, Restriction } from "../eval/verdict/verdict.ts";
 import { type Model, pose } from "../frontend/model/index.ts";
 import { decideObligations } from "../portfolio/obligations/decide-obligations.ts";
 import { forInduction, listObligations } from "../portfolio/obligations/list-obligations.ts";

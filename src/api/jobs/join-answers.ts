@@ -1,7 +1,6 @@
 import { joinCoverage } from "../../eval/verdict/coverage.ts";
 import type { Details } from "../../answer/answer.ts";
-import type { Restriction } from "../../eval/verdict/restriction.ts";
-import type { Verdict } from "../../eval/verdict/verdict.ts";
+import type { Verdict, Restriction } from "../../eval/verdict/verdict.ts";
 import { isFirstStepsRestriction } from "../../frontend/model/first-steps.ts";
 import type { PlainAnswer } from "../../portfolio/result.ts";
 import { compareResults, reach, strengthOf, traceLength } from "../../portfolio/rank.ts";

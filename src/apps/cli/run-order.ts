@@ -18,7 +18,7 @@ interface Supervisor extends Pick<Options, "signal" | "poll"> {
   readonly emit: (message: RunMessage) => void;
 }
 
-/** Reads the model, runs the command, and returns the answer in the forms that are shown. */
+/** Reads the model, runs the command, and returns the formatted answer. */
 export async function runOrder(order: RunOrder, { emit, signal, poll }: Supervisor): Promise<Outcome> {
   const { command, settings, texts, proofs } = order;
   if (order.access !== undefined) restrictDataAccess(order.access);

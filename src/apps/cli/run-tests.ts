@@ -25,8 +25,10 @@ import { resultsFolder, writeInto } from "./write-files.ts";
 /** The cache of earlier results, in `resultsFolder`. */
 const resultsFile = "results.json";
 
-/** `talus test`: checks the models, prints and writes what was found, and comes back with the exit code. With `--watch`
- *  it does so again after each change, until it is interrupted. */
+/**
+ * Runs `talus test`: checks the models, prints and writes the results, and returns the exit code. With `--watch` it
+ * repeats that after each change, until it is interrupted.
+ */
 export async function runTests(settings: Settings, terminal: Terminal, signals: Signals): Promise<number> {
   const run = (): Promise<number> => runOnce(settings, terminal, signals);
   return settings.watch ? watchFiles(settings.paths, terminal, signals.soon, run) : (process.exitCode = await run());

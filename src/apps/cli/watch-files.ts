@@ -43,7 +43,7 @@ function stateOf(paths: readonly string[]): State {
     .map((path) => ({ path, changed: statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0 }));
 }
 
-/** Waits until the files are in another state than `before`; false where the signal comes first. */
+/** Waits until the snapshot of the files differs from `before`. Returns false if the signal is aborted first. */
 async function changeBelow(
   paths: readonly string[],
   before: State,

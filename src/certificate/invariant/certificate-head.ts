@@ -1,4 +1,5 @@
-import { type Restriction, restrictionText } from "../../eval/verdict/restriction.ts";
+import { restrictionText } from "../../eval/verdict/restriction.ts";
+import type { Restriction } from "../../eval/verdict/verdict.ts";
 
 /** The claim that a certificate's header comment states. */
 export interface CertificateClaim {

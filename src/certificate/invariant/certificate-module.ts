@@ -3,7 +3,6 @@ import type { Expr, NamedExpr, Program, VariableId } from "../../core/ir/ir.ts";
 import type { Shape } from "../../transforms/finite-domains/shape.ts";
 import type { TransitionSystem } from "../../transforms/finite-domains/transition-system.ts";
 import type { ModelValue } from "../../core/value/value.ts";
-import type { Restriction } from "../../eval/verdict/restriction.ts";
 import { certificateHead } from "./certificate-head.ts";
 import { wrappedLines } from "./clause-layout.ts";
 import type { Cube } from "../../transforms/finite-domains/cube.ts";
@@ -14,6 +13,7 @@ import { extendsList, hasLengths, neededModules } from "./needed-modules.ts";
 import { namedValues } from "./named-values.ts";
 import { shapeConjuncts } from "./shape-text.ts";
 import type { Names } from "../../transforms/text/value-text.ts";
+import type { Restriction } from "../../eval/verdict/verdict.ts";
 
 /** An inductive invariant as TLA+ text over the spec's own variables. */
 export interface Certificate {

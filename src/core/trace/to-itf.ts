@@ -6,15 +6,8 @@ import { actionText } from "./print-trace.ts";
 import type { ActionLabel, Trace } from "./trace.ts";
 import { printType, type Types } from "./type.ts";
 import type { QuintSpec } from "./quint-notation.ts";
-import { typedItf } from "./typed-itf.ts";
+import { typedItf, type ItfExpr } from "./typed-itf.ts";
 import { isSummaryName } from "../value/summary.ts";
-
-/** An expression of the Informal Trace Format (Apalache ADR-015). */
-export type ItfExpr =
-  | boolean
-  | string
-  | readonly ItfExpr[]
-  | { readonly [key: string]: ItfExpr | readonly (readonly [ItfExpr, ItfExpr])[] };
 
 export interface ItfTrace {
   readonly "#meta": { readonly [key: string]: unknown };

@@ -1,7 +1,13 @@
 import { domainList, isFunction, rangeList, shownRecord, type Value } from "../value/index.ts";
-import type { ItfExpr } from "./to-itf.ts";
 import { parseType, type Type, type Types } from "./type.ts";
 import { isJsonObject } from "./from-tlc-json.ts";
+
+/** An expression of the Informal Trace Format (Apalache ADR-015). */
+export type ItfExpr =
+  | boolean
+  | string
+  | readonly ItfExpr[]
+  | { readonly [key: string]: ItfExpr | readonly (readonly [ItfExpr, ItfExpr])[] };
 
 /** Apalache turns the model value `a` into the string "ModelValue_a". */
 export const modelValuePrefix = "ModelValue_";

@@ -1,12 +1,6 @@
 import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Problem } from "../../core/ir/ir.ts";
-import type { Verdict } from "./verdict.ts";
-
-/** A section of the configuration that keeps a run from examining every state, with the name of its definition. */
-export interface Restriction {
-  readonly kind: "CONSTRAINT" | "ACTION_CONSTRAINT" | "VIEW";
-  readonly name: string;
-}
+import type { Verdict, Restriction } from "./verdict.ts";
 
 /** Returns the constraints of a problem. Behaviours that violate them are not followed further. */
 export function constraintsOf(problem: Problem): readonly Restriction[] {

@@ -1,7 +1,6 @@
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import type { Span } from "../../base/span.ts";
 import type { Trace } from "../../core/trace/trace.ts";
-import type { Restriction } from "./restriction.ts";
 
 /** What an engine found. `depth` counts steps: a trace of 8 states has depth 7. `within`: what the run did not look
  *  beyond, and may hide errors; absent where it is known to have hidden nothing. */
@@ -101,4 +100,10 @@ export function isCounterexample(verdict: Verdict): verdict is Counterexample {
 /** Whether the spec has ended the search with `TLCSet("exit", TRUE)`, before any error. */
 export function isExitVerdict(verdict: Verdict): boolean {
   return verdict.kind === "unknown" && verdict.cause === "exit";
+}
+
+/** A section of the configuration that keeps a run from examining every state, with the name of its definition. */
+export interface Restriction {
+  readonly kind: "CONSTRAINT" | "ACTION_CONSTRAINT" | "VIEW";
+  readonly name: string;
 }
