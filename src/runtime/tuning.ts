@@ -440,6 +440,8 @@ export const tuning = {
     longQuery: 20,
     /** The search for larger counterexamples before those attempts. It is completed after them. */
     earlySearch: 5,
+    /** The search for larger counterexamples once an obligation has failed. Most of it proves that there are none. */
+    furtherSearch: 5,
     /** The walk that tells growing integers from bounded ones: long enough for a small counter to reach its bound. */
     walk: 1200,
     /**

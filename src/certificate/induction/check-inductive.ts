@@ -44,6 +44,8 @@ export interface InductOptions {
   /** Set by `checkInductive`, from `kept`. */
   readonly cache?: ProofCache | undefined;
   readonly view: NamedExpr | null;
+  /** Failed obligations of a pass with a smaller `size`. Their counterexamples are kept. */
+  readonly refuted?: readonly Obligation[];
   /** See `RefuteOptions`. */
   readonly preferredState?: RefuteOptions["preferredState"];
   readonly solver: string;
@@ -109,14 +111,18 @@ export async function checkInductive(
 async function checkOnce(problem: Problem, options: InductOptions, reporter: Reporter): Promise<InductReport> {
   const elapsed = stopwatch();
   const supports: FiniteSupport[] = [];
-  const partsWith = async (size: number | undefined, share = options.budget): Promise<Parts> => {
+  const partsWith = async (
+    size: number | undefined,
+    share = options.budget,
+    refuted: readonly Obligation[] = [],
+  ): Promise<Parts> => {
     const refused = new AbortController();
     const budget = share.child({ signal: refused.signal });
-    // the second pass starts its list again, so only its failures are news
+    // a later pass starts its list again, so only its failures are news
     const onDecided = (known: readonly Obligation[]): void => {
-      if (size !== options.size || known.some((o) => o.answer === "fails")) options.onDecided?.(known);
+      if (size === 1 || known.some((o) => o.answer === "fails")) options.onDecided?.(known);
     };
-    const sized = { ...options, size, onDecided, budget: share };
+    const sized = { ...options, size, onDecided, budget: share, refuted };
     const parts = await checkWithin(problem, { ...sized, budget }, reporter, elapsed, Infinity, () => {
       if (options.unfolds === true) refused.abort();
     });

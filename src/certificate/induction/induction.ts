@@ -36,6 +36,7 @@ import {
   type Question,
   describe,
   fromCache,
+  keyOf,
   leftToOthers,
   noDeadlock,
   undecided,
@@ -406,6 +407,8 @@ export class Induction {
   /** Looks for the counterexamples of an obligation whose query is satisfiable. See NOTE(witness). */
   async #refute(asked: Asked): Promise<Omit<Obligation, "seconds">> {
     const { machine, options, solvers } = this.#cx;
+    const known = options.refuted?.find((o) => keyOf(o) === keyOf(asked.question));
+    if (known !== undefined) return known;
     const witness = await solvers.witness();
     const query = { ...asked, doubts: [...asked.doubts, ...this.#doubts] };
     const found = await refute(machine, this.#steps, query, options, (terms, limits) =>

@@ -19,7 +19,7 @@ export async function decideUnbounded(
   problem: Problem,
   options: InductOptions,
   smallest: Parts,
-  partsWith: (size: number | undefined, budget: Budget) => Promise<Parts>,
+  partsWith: (size: number | undefined, budget: Budget, refuted: readonly Obligation[]) => Promise<Parts>,
 ): Promise<readonly Obligation[]> {
   const { program, init, next } = problem;
   const { budget, length, onDecided } = options;
@@ -33,14 +33,24 @@ export async function decideUnbounded(
   const listed = (): readonly Obligation[] => parts.flatMap((part) => part.obligations);
   const isRefuted = (): boolean => listed().some((o) => o.answer === "fails");
   const isOver = (): boolean => budget.spent() !== null;
-  let isEnlarged = !isTruncated;
-  const enlarge = async (workSeconds?: number): Promise<void> => {
-    if (isEnlarged || isOver()) return;
-    const share = workSeconds === undefined ? budget : budget.child({ workSeconds });
-    const larger = await partsWith(options.size, share);
-    isEnlarged =
-      share.spent() === null || isOver() || larger.some((p) => p.obligations.some((o) => o.answer === "fails"));
-    if (isEnlarged) parts = [best(parts[0], larger[0]), best(parts[1], larger[1]), best(parts[2], larger[2])];
+  const { size: maxSize = 1, triesAll = false } = options;
+  let size = isTruncated ? 1 : maxSize;
+  // `induct` takes one size at a time: each costs several times the one before, and most counterexamples are small
+  const enlarge = async (workSeconds = Infinity): Promise<void> => {
+    const limited = (seconds: number): Budget => (seconds < Infinity ? budget.child({ workSeconds: seconds }) : budget);
+    const unrefuted = limited(workSeconds);
+    let refuted: Budget | undefined;
+    while (size < maxSize && !isOver()) {
+      const share = isRefuted() ? (refuted ??= limited(tuning.integerProofs.furtherSearch)) : unrefuted;
+      const larger = triesAll ? size + 1 : maxSize;
+      const failed = listed().filter((o) => o.counterexamples.length >= options.maxErrors);
+      const found = await partsWith(larger, share, failed);
+      const isCut = share.spent() !== null && !isOver();
+      if (isCut && !isRefuted() && !found.some((part) => part.obligations.some((o) => o.answer === "fails"))) return;
+      parts = [best(parts[0], found[0], isCut), best(parts[1], found[1], isCut), best(parts[2], found[2], isCut)];
+      size = larger;
+      if (isCut) return;
+    }
   };
   if (!isTruncated && !isEncodable()) return listed();
   if (isRefuted()) await enlarge();
@@ -85,13 +95,15 @@ function isNeeded(section: ObligationGroup["section"], parts: Parts, length: num
 }
 
 /** Returns the larger part, but keeps what only the smaller one has decided. */
-function best<T>(smaller: Part<T>, larger: Part<T>): Part<T> {
+function best<T>(smaller: Part<T>, larger: Part<T>, isCut: boolean): Part<T> {
   if (larger.result === null) return smaller;
   const before = new Map(smaller.obligations.map((o) => [keyOf(o), o]));
   const obligations = larger.obligations.map((o) => {
     const known = before.get(keyOf(o));
     if (o.answer !== "unknown" || o.size !== undefined || known === undefined) return o;
-    return known.answer === "fails" ? known : { ...o, size: known.size };
+    // a spent share of the budget is not a limit of the run
+    const isSettled = known.answer !== "unknown" || known.size !== undefined;
+    return known.answer === "fails" || (isCut && isSettled) ? known : { ...o, size: known.size };
   });
   return { ...larger, obligations };
 }
