@@ -60,8 +60,9 @@ function joinSection(
   const missing = isPartial && hasProgress ? results.filter((o) => !keys.has(keyOf(o)) && isWorthARow(o)) : [];
   const joined = [...entered, ...missing];
   const obstacle = results.find((o) => o.answer !== "holds");
-  if (obstacle === undefined || joined.some(isOpen) || !(isPartial || listed.some(isOpen))) return joined;
-  return [...joined.filter((o) => keyOf(o) !== keyOf(obstacle) || o.answer === "fails"), { ...obstacle, ...undecided }];
+  const isUnproved = joined.some((o) => isOpen(o) || o.answer === "fails");
+  if (obstacle === undefined || isUnproved || !(isPartial || listed.some(isOpen))) return joined;
+  return [...joined.filter((o) => keyOf(o) !== keyOf(obstacle)), { ...obstacle, ...undecided }];
 }
 
 function enter(o: Obligation, results: readonly Obligation[]): Obligation {
