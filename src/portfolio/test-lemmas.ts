@@ -1,7 +1,6 @@
 import type { Checked, EngineName, LemmaTest } from "../answer/index.ts";
 import { checksOf } from "../core/ir/checks-of.ts";
 import type { Check, NamedExpr, Problem } from "../core/ir/ir.ts";
-import { confirm } from "../eval/verdict/confirm.ts";
 import { isCounterexample } from "../eval/verdict/verdict.ts";
 import { type Model, pose } from "../frontend/model/index.ts";
 import { tuning } from "../runtime/index.ts";
@@ -30,17 +29,12 @@ export async function testLemmas(
   const tests: LemmaTest[] = [];
   let open = lemmas.map((lemma): Check => ({ ...lemma, role: "required", about: "state" }));
   while (open.length > 0 && run.budget.spent() === null) {
-    const tested = checking(problem, open);
-    const answer = await search(model, tested, run, workSeconds);
+    const answer = await search(model, checking(problem, open), run, workSeconds);
     const { verdict } = answer;
     const lemma = "property" in verdict ? open.find(({ name }) => name === verdict.property) : undefined;
     if (lemma === undefined || !isCounterexample(verdict))
       return [...tests, ...open.map((one) => unrefuted(one, answer))];
-    const kind = verdict.kind === "violated" ? "violated" : "evaluation-error";
-    const replayed = confirm(tested, verdict.trace, { kind, check: lemma });
-    tests.push(
-      isCounterexample(replayed) ? { lemma, status: "false", counterexample: replayed } : unrefuted(lemma, answer),
-    );
+    tests.push({ lemma, status: "false", counterexample: verdict });
     open = open.filter((one) => one !== lemma);
   }
   return tests;

@@ -1,5 +1,6 @@
 import type { Checked, Induction } from "../../answer/index.ts";
 import type { Obligation, ObligationKind, ObligationResult } from "../../eval/verdict/obligation.ts";
+import { falseLemmas } from "../../answer/lemma-test.ts";
 import { absurd } from "../../base/invariant.ts";
 import { restrictionText } from "../../eval/verdict/restriction.ts";
 import { temporalOf, type Verdict } from "../../eval/verdict/verdict.ts";
@@ -59,7 +60,7 @@ function resultOf(obligation: Obligation, evidence: Evidence): ObligationResult 
   }
 }
 
-/** A counterexample to induction need not be reachable, so it violates no invariant. */
+/** A counterexample to induction need not be reachable, so only a lemma test can violate an invariant. */
 function ofInduction(
   { kind, name, required }: Obligation,
   induction: Induction,
@@ -69,6 +70,10 @@ function ofInduction(
   const { obligations, parts } = induction;
   const steps = obligations.filter((one) => one.kind !== "safety");
   if (kind === "inductive" && steps.some((one) => one.answer === "fails")) return { status: "violated" };
+  const isFalse = falseLemmas(induction.lemmaTests).some(
+    ({ lemma, counterexample }) => lemma.name === name && counterexample.kind === "violated",
+  );
+  if (kind === "invariant" && isFalse) return { status: "violated" };
   const isCovered = required || (kind === "invariant" && parts.includes(name));
   const isProved = verdict.kind === "proved" && obligations.every((one) => one.answer === "holds");
   return isCovered && isProved ? claimOf(verdict) : null;
@@ -113,6 +118,7 @@ const limits = { timeout: "the time limit was reached", memory: "memory ran out"
 function whyOpen({ kind }: Obligation, { verdict, details }: Evidence): string {
   if (kind === "periodic") return "_PERIODIC is not supported";
   if (details.induction !== undefined && verdict.kind !== "unknown") return "the induction failed";
+  if ("trace" in verdict && verdict.trace.hypothesis !== undefined) return "the trace need not be reachable";
   if ((details.search?.violations ?? 0) > 0) return "another check was violated";
   if (verdict.kind !== "holds" && verdict.kind !== "proved" && verdict.kind !== "unknown")
     return "the run stopped at an error";

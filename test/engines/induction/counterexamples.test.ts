@@ -99,6 +99,18 @@ describe("minimization", () => {
   });
 });
 
+test("a failure that needs two elements is listed once", async () => {
+  const spec = [
+    "VARIABLES s, x",
+    "Init == s = {} /\\ x = 0",
+    "Next == (\\E a, b \\in s : a < b) /\\ x' = 1 /\\ s' = s",
+    "Inv == s \\subseteq Nat /\\ x = 0",
+  ];
+  const answer = await run(spec);
+  expect(assumed(answer)).toBe("s = {0, 1}, x = 0");
+  expect(answer.details.induction?.obligations.map(statusOf).filter((one) => one !== "proved")).toEqual(["failed"]);
+});
+
 describe("false or weak", () => {
   const relay = [
     "CONSTANT Node",
@@ -160,6 +172,15 @@ describe("false or weak", () => {
     const answer = await run(spec, `${plain} VIEW View CONSTRAINT Low`, options);
     expect(statuses(answer)).toEqual({ "x # 8": "false", "x # 7": "true" });
     expect(textOf(answer)).toContain("x # 7 holds in every reachable state within CONSTRAINT Low");
+  });
+
+  test("a configured invariant that is false is listed as violated", async () => {
+    const answer = await run([...counter, "Low == x # 4", "Even == x # 5"], `${plain} INVARIANTS Low Even`);
+    const invariants = answer.obligations?.filter(({ kind }) => kind === "invariant");
+    expect(invariants?.map(({ name, result }) => `${name} ${result.status}`)).toEqual([
+      "Low violated",
+      "Even unchecked",
+    ]);
   });
 
   test("an error of the spec leaves the lemma untested", async () => {

@@ -19,8 +19,10 @@ export function counterexamplesLines(answer: Checked, induction: Induction, styl
   const { obligations, candidate, lemmaTests = [] } = induction;
   const paint = paintFor(style.color);
   const refuted = falseLemmas(lemmaTests);
+  const isWanted = (o: Obligation): boolean =>
+    style.full === true || (answer.details.explanation !== undefined && o.counterexamples.includes(answer.verdict));
   const isShown = (o: Obligation): boolean =>
-    !refuted.some(({ lemma }) => lemma.name === o.conjunct.name) || (style.full === true && o.kind !== "initiation");
+    !refuted.some(({ lemma }) => lemma.name === o.conjunct.name) || (isWanted(o) && o.kind !== "initiation");
   const sentence = (test: LemmaTest): string =>
     (test.status === "false" ? paint.error : paint.warning)(lemmaSentence(test));
   return [
