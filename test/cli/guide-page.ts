@@ -39,6 +39,8 @@ function patch(text: string, hunk: string): string {
   return parts.join(without(/^-.*\n/gm));
 }
 
+const typicalCoverage = "up to 10 steps, in 5,468 reachable states and on 1,296 random walks";
+
 /** The commands of a block, each with its output; an empty line before all but the first. */
 async function renewSession(body: string, run: (words: readonly string[]) => Promise<Printed>): Promise<string> {
   const sessions: string[] = [];
@@ -46,7 +48,9 @@ async function renewSession(body: string, run: (words: readonly string[]) => Pro
     const words = [...line.slice("$ talus ".length).matchAll(/"([^"]*)"|'([^']*)'|(\S+)/g)];
     const { stdout, stderr } = await run(words.map(([, double, single, plain]) => double ?? single ?? plain));
     const timeless = stdout.replace(/^( {2}(?:holds {2}|FAILS {2}|unknown)) +[\d.]+ s/gm, "$1    0.01 s");
-    sessions.push(`${line}\n${findingsOf(stderr)}${timeless}`);
+    // how far a short search gets changes with the cost of any engine
+    const steady = timeless.replace(/(may only be weak: it holds) .*/g, `$1 ${typicalCoverage}.`);
+    sessions.push(`${line}\n${findingsOf(stderr)}${steady}`);
   }
   return sessions.join("\n");
 }
