@@ -340,6 +340,8 @@ export const tuning = {
     guards: 10,
     /** The process that starves in a lasso. */
     starvation: 1,
+    /** The successors of the state in which a lasso stutters, to tell whether fairness could exclude it. */
+    lastSuccessors: 0.25,
     /** The inner actions of all steps of a trace, and one test before it tries the step's own values for a large set. */
     stepNames: 2,
     stepChoice: 0.05,

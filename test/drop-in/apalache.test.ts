@@ -136,6 +136,14 @@ test("--cinit chooses constants from and inside values of Gen", async () => {
   expect((await apalache("check --cinit=C --inv=I G.tla")).code).toBe(12);
 });
 
+test("a lasso is reported although its last state has too many successors to enumerate", async () => {
+  const lines = ["EXTENDS Integers", "VARIABLE f", "Init == f = [i \\in 1..9 |-> 0]"];
+  const next = "Next == \\E d \\in [1..9 -> 0..20] : f' = [i \\in 1..9 |-> (f[i] + d[i] + 1) % 21]";
+  enterFolder({ "L.tla": module("L", ...lines, next, "Full == []<>(\\E i \\in 1..9 : f[i] # 20)") });
+  const { code, output } = await apalache("check --temporal=Full --length=2 L.tla");
+  expect([code, output.match(/^State \d+/gm)]).toEqual([12, ["State 2"]]);
+});
+
 test("both directories get the files, and a trace with parameters replays", async () => {
   const lines = ["EXTENDS Integers", "CONSTANT (* @type: Seq(Int); *) N", "VARIABLE (* @type: Int -> Int; *) f"];
   enterFolder({ "P.tla": module("P", ...lines, "C == N = <<3>>", "Init == f = N", "Next == f' = f", "I == f # N") });

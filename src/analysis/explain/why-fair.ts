@@ -4,6 +4,7 @@ import { EvaluationError } from "../../eval/explicit/index.ts";
 import type { Expr, Problem, Program } from "../../core/ir/ir.ts";
 import type { Trace } from "../../core/trace/index.ts";
 import { equalValues, printValue } from "../../core/value/index.ts";
+import { metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
 import { applied, type DisabledAction, disabledActions } from "./disabled.ts";
 import { readsOf } from "./reads.ts";
 import { evaluate, instancesOf, makeScene, type Scene } from "./scene.ts";
@@ -94,11 +95,13 @@ function withoutFairness({ program, next }: Problem, scenes: readonly Scene[], l
   return { kind: "no fairness", stops, remedy: `WF_${allVariables(program)}(${action})` };
 }
 
-/** Whether some step leads to a different state; true if that cannot be evaluated. */
+/** Whether some step leads to a different state; true if that cannot be evaluated within its budget. */
 function canChange({ evaluator, values, enter }: Scene, next: Expr): boolean {
   enter();
+  const search = (): boolean =>
+    evaluator.successors(next, values).some((s) => s.values.some((value, v) => !equalValues(value, values[v])));
   try {
-    return evaluator.successors(next, values).some((s) => s.values.some((value, v) => !equalValues(value, values[v])));
+    return metered(tuning.budgets.lastSuccessors * ticksPerSecond, search).result ?? true;
   } catch (error) {
     if (error instanceof EvaluationError) return true;
     throw error;
