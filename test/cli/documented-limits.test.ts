@@ -98,7 +98,7 @@ const exceed: Readonly<Record<string, () => Promise<Outcome>>> = {
     }),
   "Choice from Seq(S) or an infinite SUBSET": () =>
     symbolic({ init: "x \\in Seq({1})", next: "x' = x", inv: "Len(x) < 9" }),
-  "The same with a stated bound": () => symbolic({ init: "x \\in {s \\in Seq({1}) : Len(s) <= 65}", next: "x' = x" }),
+  "The same with a stated bound": () => symbolic({ init: "x \\in {s \\in Seq({1}) : Len(s) <= 257}", next: "x' = x" }),
   "Finite domains": () => exportModel(spec({ next: "x' = x + 1" })),
   Walk: () => simulate(spec({ next: "x' = x + 1", inv: "x <= 100" }), { walks: 20, workers: 1 }),
   "Choices in one step": () =>

@@ -92,6 +92,7 @@ const rows: readonly (readonly [init: string, inv: string, ...expected: string[]
   ["x = <<Entry(1), Entry(2)>>", "x[1].n + 1 # x[2].n", "violated 0", "Int"],
   ["x = [k \\in {1, 2} |-> Entry(k)]", "x[2].id = 2 /\\ x[1].n * 0 = 0", "holds 2", "Int"],
   ["x \\in {0} \\cup Gen(2)", "x # 7", "violated 0", "{x \\in SUBSET Int : Cardinality(x) <= 2}"],
+  ["x = Gen(100)", "Len(x) < 100 \\/ x[100]", "violated 0", "{x \\in Seq(BOOLEAN) : Len(x) <= 100}"],
   // a choice from a generated set
   [
     "x \\in Gen(9)",

@@ -189,8 +189,8 @@ function pickFields(
   return { guard: m.terms.all(guards), value: areDistinct ? m.function(cells) : functionOf(cx, cells, span) };
 }
 
-/** Longer sequences, and larger subsets of an infinite set, are refused where they are asked for. */
-const maxSize = 64;
+/** Larger choices from an infinite set are rejected. A sequence costs less: its elements are not compared in pairs. */
+const maxSizes = { set: 64, sequence: 256 };
 
 function pickBounded(
   cx: Context,
@@ -207,6 +207,7 @@ function pickBounded(
     const isSmall = lessOrEqual(cx, cardinality(cx, value, span), cx.m.ground(most), span);
     return { guard: cx.m.terms.and(guard, isSmall), value };
   }
+  const maxSize = set.set.kind === "powerset" ? maxSizes.set : maxSizes.sequence;
   if (most > maxSize)
     throw new Unsupported(
       `a nondeterministic choice of up to ${most} elements from an infinite set; the limit is ${maxSize}`,
