@@ -1,0 +1,22 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import type { Pair } from "./suites.ts";
+
+/** Returns one suite of apalache-lines.tsv: command lines from the scripts, workflows and texts of Apalache's users, without
+ *  their output directories. `exit` and `cpu` are Apalache's exit code and processor seconds; `-` is none. */
+export function apalacheLines(suite: string, root: string): readonly Pair[] {
+  const lines = readFileSync(join(root, "bench/speed/apalache-lines.tsv"), "utf8").trimEnd().split("\n");
+  const rows = lines.map((line) => line.split("\t")).filter(([name]) => name === suite);
+  return rows.map(([, source, folder, line, , exit, cpu], i) => {
+    const [repository] = source.split("@");
+    const [command, ...rest] = line.split(" ");
+    const peerArgs = (out: string): readonly string[] => [command, `--out-dir=${out}`, ...rest];
+    return {
+      name: `${i + 1} ${repository}`,
+      folder: join(repository.replace("/", "+"), folder),
+      args: (out) => ["apalache", ...peerArgs(out)],
+      peerArgs,
+      recorded: { exit: exit === "-" ? null : Number(exit), cpuSeconds: cpu === "-" ? null : Number(cpu) },
+    };
+  });
+}
