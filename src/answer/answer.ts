@@ -79,6 +79,8 @@ export interface Details {
   readonly liveness?: readonly (Certificate & { readonly proves: string })[];
   /** From `induct`: the proof obligations and their results. */
   readonly induction?: Induction;
+  /** From an undecided `prove`: the lemmas that it found to be inductive. */
+  readonly learned?: Learned;
   /** From `explore`: the statistics that TLC prints after a search. `whole` is true if no state is left. */
   readonly search?: SearchStatistics & { readonly whole: boolean };
   /** From `explore`, if it was requested. */
@@ -217,6 +219,23 @@ export interface Induction {
   /** Whether the conjuncts with a failed obligation are false or only weak. Absent in a partial result. */
   readonly lemmaTests?: readonly LemmaTest[];
   readonly suggestions?: Suggestions | undefined;
+}
+
+/** An inductive invariant that is too weak for the properties. */
+export interface Learned {
+  /** A name that the spec does not use, and the conjuncts in TLA+. They give each variable a type. */
+  readonly name: string;
+  readonly conjuncts: readonly string[];
+  /** The lemmas given by option that are not among them. */
+  readonly unproved: readonly string[];
+  /** A step from a state of these conjuncts and of all invariants that violates `property`, with its values in TLA+. */
+  readonly blocked: {
+    readonly property: string;
+    readonly action: string;
+    readonly before: Readonly<Record<string, string>>;
+    /** The variables that change. */
+    readonly after: Readonly<Record<string, string>>;
+  } | null;
 }
 
 /** Conjectured lemmas. Each holds in all sampled reachable states, and is not proved. */

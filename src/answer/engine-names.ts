@@ -7,6 +7,15 @@ export const engineNames = ["bounded", "explore", "walks", "proof"] as const;
 export type EngineName = (typeof engineNames)[number];
 
 /** The strategies that `prove` runs in parallel. */
-export const proofEngineNames = ["ic3", "guards", "houdini", "smaller", "mining", "spacer", "inductive"] as const;
+export const proofEngineNames = [
+  "ic3",
+  "guards",
+  "houdini",
+  "smaller",
+  "mining",
+  "spacer",
+  "inductive",
+  "lemmas",
+] as const;
 
 export type ProofEngineName = (typeof proofEngineNames)[number];

@@ -4,7 +4,7 @@ import { prove as run } from "../portfolio/commands/prove.ts";
 import type { OptionsOf } from "./options.ts";
 
 export type ProveOptions = OptionsOf<
-  "strategies" | "encoding" | "seed" | "workers" | "besideOthers" | "profile" | "onProfile" | "onDraft"
+  "strategies" | "lemmas" | "encoding" | "seed" | "workers" | "besideOthers" | "profile" | "onProfile" | "onDraft"
 >;
 
 /** Proves the properties by inferring an inductive invariant, or finds a counterexample. `details.certificate` has the

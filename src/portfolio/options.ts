@@ -83,6 +83,8 @@ export interface PlainOptions {
   readonly engines?: readonly EngineName[];
   /** Proof strategies to run in parallel. Default: all that apply. */
   readonly strategies?: readonly ProofEngineName[];
+  /** Names or expressions that `prove` tries first as lemmas. They are candidates, and never assumptions. */
+  readonly lemmas?: readonly string[];
   /** Distinct counterexamples to look for; for `simulate`, errors of different causes. Default 1. For `explore` with
    *  `continue`, the number of traces; default 100, and the first violation of each property always gets one. */
   readonly maxErrors?: number;

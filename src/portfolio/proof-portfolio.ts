@@ -1,3 +1,4 @@
+import type { Details, Learned } from "../answer/answer.ts";
 import { InternalError } from "../base/invariant.ts";
 import type { ProofResult } from "../engines/prover/prove-options.ts";
 import type { Verdict } from "../eval/verdict/verdict.ts";
@@ -36,10 +37,26 @@ export async function runProofPortfolio(subject: Subject, options: ProofPortfoli
     const copy = request.strategy.name === inWorker ? copyOf(subject.model) : null;
     return (copy === null ? inlineExecutor(subject) : workerExecutor(copy, heapForHelper()))(request, listener);
   };
+  let learned: Learned | undefined;
+  const withLearned = (result: ProofResult): ProofResult & Result<Details> =>
+    learned === undefined || result.verdict.kind !== "unknown"
+      ? result
+      : { ...result, details: { ...result.details, learned } };
   const policy: Policy<string> = {
     endsAt: ({ attempts }) => endOfProof(attempts),
-    weight: ({ attempts }, name) =>
-      weightOf(requests.find((r) => r.strategy.name === name)?.strategy ?? traceByWalks, attempts),
+    weight: ({ attempts }, name) => {
+      const own = (one: string): number =>
+        weightOf(requests.find((r) => r.strategy.name === one)?.strategy ?? traceByWalks, attempts);
+      if (proofTraits(name).candidates !== "searched") return own(name);
+      const others = attempts.filter((a) => a.isRunning && a.engine !== name);
+      return (
+        own(name) *
+        Math.max(
+          1,
+          others.reduce((sum, a) => sum + own(a.engine), 0),
+        )
+      );
+    },
     react: (portfolio, attempt, event) => {
       if (event.kind === "note") return run.reporter.note(event.text);
       const isErrorReachable = portfolio.attempts.some((a) => a.isErrorReachable === true);
@@ -54,6 +71,11 @@ export async function runProofPortfolio(subject: Subject, options: ProofPortfoli
       }
       if ("answer" in event && strengthOf(event.answer.verdict) === "complete" && !isErrorReachable)
         onKnown?.(event.answer);
+      if (event.kind === "bound" && isBetter(event.answer.details.learned, learned)) {
+        learned = event.answer.details.learned;
+        if (portfolio.attempts.every((a) => a.answer === null || a.answer.verdict.kind === "unknown"))
+          onKnown?.(withLearned(unfinished("incomplete")));
+      }
       if (attempt.isRunning || proofTraits(attempt.engine).domains !== "infers") return;
       const mining = requests.find(({ strategy }) => proofTraits(strategy.name).candidates === "mined");
       if (mining !== undefined && isUnbounded(attempt) && !hasWideIntegers(subject.problem)) {
@@ -68,7 +90,13 @@ export async function runProofPortfolio(subject: Subject, options: ProofPortfoli
   };
   const portfolio = new Portfolio(executor, policy, inWorker === undefined ? 1 : 2, run);
   for (const request of requests) portfolio.add(request, request.strategy.delay);
-  return bestProof(await portfolio.run(), subject);
+  return withLearned(bestProof(await portfolio.run(), subject));
+}
+
+/** Prefers the lemmas that include more of the given ones, and then the more numerous ones. */
+function isBetter(found: Learned | undefined, known: Learned | undefined): boolean {
+  if (found === undefined || known === undefined) return found !== undefined;
+  return (known.unproved.length - found.unproved.length || found.conjuncts.length - known.conjuncts.length) >= 0;
 }
 
 function weightOf({ name, weight }: ProofStrategy, attempts: readonly Attempt<string>[]): number {

@@ -9,8 +9,9 @@ export interface ProofTraits {
   readonly applies?: (problem: Problem, options: PlainOptions) => boolean;
   /** "infers": it finds the finite domains, and takes the spare threads. "needs": it is useless without them. */
   readonly domains?: "infers" | "needs";
-  /** Where its candidate lemmas come from: the invariants alone, all predicates of the spec, or templates. */
-  readonly candidates?: "invariants" | "stated" | "mined";
+  /** Where its candidate lemmas come from: the invariants alone, all predicates of the spec, templates, or a
+   *  search from counterexamples to induction. */
+  readonly candidates?: "invariants" | "stated" | "mined" | "searched";
   /** How it may improve a known proof: "size" with a proof for any size, "length" with a shorter invariant. */
   readonly improves?: "size" | "length";
   /**
@@ -34,6 +35,7 @@ const table: Readonly<Record<ProofEngineName, ProofTraits>> = {
   mining: { candidates: "mined", ifWide: "sooner" },
   spacer: { ifWide: "sooner" },
   inductive: { candidates: "invariants", ifWide: "first" },
+  lemmas: { applies: (_, { besideOthers }) => besideOthers !== true, candidates: "searched" },
 };
 
 const byName: ReadonlyMap<string, ProofTraits> = new Map(Object.entries(table));

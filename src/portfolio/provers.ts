@@ -6,6 +6,7 @@ import { engineOptions, proveOneWay, proveWithGuards, silentOptions } from "./pr
 import { proveSmaller } from "./proof/prove-smaller.ts";
 import { hasWideIntegers } from "./proof/integers/has-wide-integers.ts";
 import type { Templates } from "./proof/integers/invariant-search.ts";
+import type { LemmaOptions } from "./proof/lemmas/learned.ts";
 import { noProof } from "./result.ts";
 import type { Task } from "./strategy.ts";
 
@@ -24,8 +25,9 @@ export const provers: Readonly<Record<ProofEngineName, (task: Task) => Promise<P
   /** IC3 with the guards of actions as further predicates. */
   guards: ({ model, problem, options, run }) => proveWithGuards(model, problem(), options, silentOptions(run)),
   /** Houdini over the predicates that the spec states; then IC3 with the inductive ones as lemmas. */
-  houdini: async ({ model, problem, options, run, onPartial }) => {
-    const { report, lemmas } = await proveByStated(model, problem(), options, silentOptions(run));
+  houdini: async (task) => {
+    const { model, problem, options, run, onPartial } = task;
+    const { report, lemmas } = await proveByStated(model, problem(), options, silentOptions(run), publisher(task));
     if (report !== null || lemmas.length === 0) return report;
     onPartial(noProof); // its weight drops from here on
     return proveWithGuards(model, problem(), options, silentOptions(run), lemmas);
@@ -48,7 +50,18 @@ export const provers: Readonly<Record<ProofEngineName, (task: Task) => Promise<P
     const { proveAsWritten } = await import("./proof/prove-as-written.ts");
     return proveAsWritten(model, problem(), engineOptions(model, problem(), options, silentOptions(run)));
   },
+  /** Quantified lemmas that exclude one counterexample to induction after another. */
+  lemmas: async (task) => {
+    const { model, problem, options, run } = task;
+    const { proveByLemmas } = await import("./proof/lemmas/prove-by-lemmas.ts");
+    const own = engineOptions(model, problem(), options, silentOptions(run));
+    return proveByLemmas(model, problem(), { ...own, given: options.lemmas, onLearned: publisher(task) });
+  },
 };
+
+/** Returns a function that reports inductive lemmas as a partial result. Only `prove` prints them. */
+const publisher = ({ options, onPartial }: Task): LemmaOptions["onLearned"] =>
+  options.besideOthers === true ? undefined : (learned) => onPartial({ ...noProof, details: { learned } });
 
 const refuted: StepProgress = { depth: 0, seconds: 0, terms: 0, hasRefutedCandidates: true };
 
@@ -56,16 +69,16 @@ const refuted: StepProgress = { depth: 0, seconds: 0, terms: 0, hasRefutedCandid
  * Runs the strategies for unbounded integers. Unless the user chose them, they run only if integers are wide, so that
  * finite models do not load Z3.
  */
-async function overIntegers(
-  { model, problem, options, run }: Task,
-  stages: readonly Templates[],
-): Promise<ProofResult | null> {
+async function overIntegers(task: Task, stages: readonly Templates[]): Promise<ProofResult | null> {
+  const { model, problem, options, run } = task;
   if (problem().program.variables.length === 0 || (options.isChosen !== true && !hasWideIntegers(problem())))
     return null;
   const { proveOverIntegers } = await import("./proof/integers/prove-integers.ts");
   return proveOverIntegers(model, problem(), stages, {
     ...engineOptions(model, problem(), options, silentOptions(run)),
     besideOthers: options.besideOthers,
+    given: options.lemmas,
+    onLearned: publisher(task),
     onRefuted: options.besideOthers === true ? () => run.reporter.step(refuted) : undefined,
   });
 }

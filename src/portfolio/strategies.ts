@@ -23,6 +23,7 @@ export const proofStrategies: readonly ProofStrategy<ProofEngineName>[] = [
   proofStrategy("mining"),
   proofStrategy("spacer"),
   proofStrategy("inductive"),
+  proofStrategy("lemmas"),
 ];
 
 const resultOf = (answer: Checked): ReturnType<typeof withoutModel> => withoutModel(infinityAsLimit(answer));

@@ -482,6 +482,31 @@ export const tuning = {
     seeds: 60,
     /** Mutations of a counterexample to induction: enough to change each irrelevant part of a small state. */
     mutations: 40,
+    /** The sample of a proof: at first, for each later portion, as a share of all work, and its size. */
+    sample: { first: 0.5, portion: 0.2, share: 0.3, states: 40_000 },
+    /** The walks from a state that no lemma excludes. Each of their states can refute several false lemmas at once. */
+    walks: { count: 4, length: 15 },
+    /** Unbounded integers and sequences are searched up to these sizes: enough to order four terms and three entries. */
+    maxInteger: 4,
+    maxLength: 3,
+    /** Sampled integers up to this size are taken to be bounded by the spec or its constraints. */
+    maxFinite: 6,
+    /** Encoding Init and one step, and one query. */
+    encoding: 10,
+    query: 10,
+    /** A new solver after so many lemmas, since the old one would go on assigning those that were dropped. */
+    lemmasPerSolver: 40,
+    /** The search ends after this much work. Without quorums it rarely finds more than the other strategies. */
+    seconds: { withQuorums: 400, without: 15 },
+    /** Its delay for quorums over unbounded integers, for which neither IC3 nor the linear templates have lemmas. */
+    quorumDelay: 6,
+    /** The first report of the lemmas that are inductive so far; later ones follow when the work has doubled. */
+    firstReport: 2,
+    /** Validating such lemmas, and the query for a step that they do not exclude. */
+    report: 10,
+    blockingQuery: 0.5,
+    /** Mined candidates are reported before Spacer only if they are this few: pruning them takes a query for each. */
+    maxReported: 40,
     /** The suggestions of `induct`: the sample, all work, the obligations that get some, and the lemmas for each. */
     suggest: { sample: 0.25, states: 4000, seconds: 1.5, obligations: 3, count: 2 },
   },
@@ -513,6 +538,8 @@ export const tuning = {
     /** It ends within a small budget, so it gets the thread. With wide integers it starts at once. On other models IC3
      *  runs the same test after it has the finite domains, and also finds unreachable actions, so IC3 gets a head start. */
     inductive: { delay: 0.5, weight: 30 },
+    /** By then the others have found nearly all of their proofs. Its weight is relative to all of them together. */
+    lemmas: { delay: 30, weight: 1 },
   },
 
   check: {

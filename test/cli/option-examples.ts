@@ -102,6 +102,7 @@ export const examples: Readonly<Record<string, string>> = {
   "--engine": "explore",
   "split --engine": "explore",
   "--strategy": "houdini",
+  "--lemma": "FALSE",
   "--mutant": "1 | @/M.tla",
   "--threshold": "100 | @/M.tla --next Jump --no-deadlock",
   "--parts": "1",

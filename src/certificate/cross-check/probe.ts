@@ -28,11 +28,16 @@ export interface Successors {
 export class Probe {
   readonly sampler = new Sampler(1);
   readonly levelled: Levelled;
-  #ticksLeft: number = tuning.crossCheck.ticks;
+  #ticksLeft: number;
   readonly #tooCostly = new Set<Expr>();
   readonly #ticksAtOnce: number;
 
-  constructor({ program, checkDeadlock }: Problem, ticksAtOnce: number = tuning.crossCheck.ticksAtOnce) {
+  constructor(
+    { program, checkDeadlock }: Problem,
+    ticksAtOnce: number = tuning.crossCheck.ticksAtOnce,
+    ticksInAll: number = tuning.crossCheck.ticks,
+  ) {
+    this.#ticksLeft = ticksInAll;
     this.#ticksAtOnce = ticksAtOnce;
     this.levelled = createLevelled(program, { sampler: this.sampler, deadlock: checkDeadlock });
   }

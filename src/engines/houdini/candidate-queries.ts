@@ -14,6 +14,18 @@ export interface Refutation {
   readonly states: readonly (readonly Value[])[];
 }
 
+/** The answer to one obligation. `after` is null if the error is in `before` or in Next; `excludes` tells whether a
+ *  candidate is false in `before`. */
+export type Outcome =
+  | { readonly kind: "holds"; readonly support: readonly Candidate[] }
+  | {
+      readonly kind: "fails";
+      readonly before: readonly Value[];
+      readonly after: readonly Value[] | null;
+      readonly excludes: (candidate: Candidate) => boolean;
+    }
+  | { readonly kind: "unknown" };
+
 /** The queries of Houdini on one system and one incremental solver. */
 export class CandidateQueries {
   readonly typed: TypedSystem;
@@ -60,6 +72,35 @@ export class CandidateQueries {
     for (const query of [[badInitially], [bad, ...candidates.map((c) => c.current)]])
       if ((await this.#check(query)).kind !== "unsat") return false;
     return true;
+  }
+
+  /** Decides whether a step from the assumed candidates preserves the goal; without a goal, whether they exclude errors. */
+  async attempt(goal: Candidate | null, assumed: readonly Candidate[], workSeconds?: number): Promise<Outcome> {
+    const { machine, current, next, bad } = this.typed.system;
+    const negated = goal === null ? [bad] : [next.when, not(goal.next)];
+    const answer = await this.#check([...negated, ...assumed.map((c) => c.current)], workSeconds);
+    if (answer.kind === "unknown") return { kind: "unknown" };
+    if (answer.kind === "unsat")
+      return { kind: "holds", support: assumed.filter((c) => answer.core.includes(c.current)) };
+    const { model } = answer;
+    return {
+      kind: "fails",
+      before: decodeState(machine.m, current.state, null, model).values,
+      after: goal === null ? null : decodeState(machine.m, next.state, null, model).values,
+      excludes: (candidate) => !model.truth(candidate.current),
+    };
+  }
+
+  /** Returns the initial states that refute some of the candidates. */
+  refuteInitially(candidates: readonly Candidate[]): Promise<Refutation> {
+    return this.#refuteIn("initial", [], candidates);
+  }
+
+  /** Returns the largest subset that every step preserves, whether or not it preserves the type invariant. */
+  async preserved(candidates: readonly Candidate[]): Promise<readonly Candidate[]> {
+    const { terms } = this.typed.system.machine.m;
+    const { broken } = await this.#refuteIn("next", [terms.all(candidates.map((c) => c.current))], candidates);
+    return broken.size === 0 ? candidates : this.preserved(candidates.filter((c) => !broken.has(c)));
   }
 
   async #refuteIn(

@@ -14,21 +14,36 @@ import { CandidateQueries } from "./candidate-queries.ts";
 import { Houdini } from "./houdini.ts";
 import { conjunction, typedSystem } from "./typed-system.ts";
 
+export interface InductivePart {
+  readonly conjuncts: readonly NamedExpr[];
+  readonly isSafe: boolean;
+  /** A set or sequence was cut to `size` elements, so the conjuncts need not be inductive in the problem. */
+  readonly isTruncated: boolean;
+}
+
+export interface PartOptions {
+  readonly safetySeconds?: number;
+  /** The elements of an unbounded set or sequence. Default 0: it is unsupported. */
+  readonly size?: number | undefined;
+  /** Called with a part that does not exclude the errors, while its solver is open. */
+  readonly onWeak?: ((part: InductivePart, queries: CandidateQueries) => Promise<void>) | undefined;
+}
+
 /** Runs Houdini on the conjuncts of the predicates, which also provide the types. Returns the inductive ones, and with
  *  `safetySeconds` whether they exclude the problem's errors. Null: a variable has no type left, or the budget ended. */
 export async function inductivePart(
   problem: Problem,
   predicates: readonly NamedExpr[],
   budget: Budget,
-  safetySeconds?: number,
-): Promise<{ readonly conjuncts: readonly NamedExpr[]; readonly isSafe: boolean } | null> {
+  { safetySeconds, size = 0, onWeak }: PartOptions = {},
+): Promise<InductivePart | null> {
   const { program, init } = problem;
   if (init === null) return null;
   const machine = createMachine(program, "mixed");
   // the lemmas are of use even if a check cannot be encoded over their types
   const unchecked = { ...withoutChecks(problem, "required"), checkDeadlock: false };
-  const houdini = new Houdini({ problem: unchecked, constantInit: null }, machine, { size: 0 }, budget);
-  let conjuncts: readonly NamedExpr[] | null = null;
+  const houdini = new Houdini({ problem: unchecked, constantInit: null }, machine, { size }, budget);
+  let part: InductivePart | null = null;
   try {
     const { state } = initialStep(machine, init);
     const all = predicates.flatMap((predicate) => splitConjuncts(program, predicate));
@@ -46,13 +61,16 @@ export async function inductivePart(
     });
     if (found === null) return null;
     const keys = new Set(found.lemmas.map(({ expr }) => expressionKey(expr)));
-    conjuncts = possible.filter(({ expr }) => keys.has(expressionKey(expr)));
-    if (safetySeconds === undefined) return { conjuncts, isSafe: false };
-    const typed = typedSystem({ problem, constantInit: null }, found.queries.typed.types, machine, 0);
+    const conjuncts = possible.filter(({ expr }) => keys.has(expressionKey(expr)));
+    part = { conjuncts, isSafe: false, isTruncated: found.queries.typed.isTruncated };
+    if (safetySeconds === undefined) return part;
+    const typed = typedSystem({ problem, constantInit: null }, found.queries.typed.types, machine, size);
     const queries = new CandidateQueries(typed, houdini.solver, budget, safetySeconds);
-    return { conjuncts, isSafe: await queries.isSafe(queries.candidates(conjuncts.map(({ expr }) => expr))) };
+    if (await queries.isSafe(queries.candidates(conjuncts.map(({ expr }) => expr)))) return { ...part, isSafe: true };
+    await onWeak?.(part, queries);
+    return part;
   } catch (error) {
-    if (isUnsupported(error)) return conjuncts && { conjuncts, isSafe: false };
+    if (isUnsupported(error)) return part;
     throw error;
   } finally {
     houdini.solver.dispose();

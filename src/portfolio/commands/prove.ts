@@ -1,4 +1,4 @@
-import type { Checked } from "../../answer/index.ts";
+import type { Checked, Details } from "../../answer/index.ts";
 import { mergeObligations } from "../../eval/verdict/obligation.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { type Model, pose } from "../../frontend/model/index.ts";
@@ -11,22 +11,23 @@ import type { ProofResult } from "../../engines/prover/prove-options.ts";
 import { judge, type Refusals, refusalsOf } from "../run/judge.ts";
 import { begin } from "../run/options.ts";
 import { afterCompleteSearch, withBehaviours, type WithBehaviours } from "../proof/prove-behaviours.ts";
+import { lemmaErrors, refutedLemmas } from "../proof/lemmas/given-lemmas.ts";
 import { proveModel } from "../proof/prove-model.ts";
 import { violatesLiveness } from "../rank.ts";
 import { refused } from "../run/refused.ts";
 import { workersFor } from "../run/workers.ts";
 import { withVeto } from "../veto-proofs.ts";
 import type { Options } from "../options.ts";
-import { allVerdicts } from "../../eval/verdict/result.ts";
+import { allVerdicts, type Result } from "../../eval/verdict/result.ts";
 import { infinityAsLimit } from "../../eval/verdict/infinity-as-limit.ts";
 
 /** Proves the properties by inferring an inductive invariant, or finds a counterexample. `details.certificate` has the
  *  invariant, which is parsed again and validated before the proof is reported. */
-export async function prove(model: Model, options: Options = {}): Promise<Checked> {
+export async function prove(given: Model, options: Options = {}): Promise<Checked> {
   const { run, veto } = withVeto(begin(options));
-  const { problem: posed, diagnostics } = pose(model);
-  if (posed === null || model.lowered === null) return refused("prove", model, diagnostics, run);
-  const problem = options.besideOthers === true ? posed : asked(model, posed);
+  const model = await withLemmas(given, options.lemmas);
+  const { problem, diagnostics } = posedFor(model, options);
+  if (problem === null) return refused("prove", model, diagnostics, run);
   const workers = options.profile === true ? 1 : workersFor(options.workers);
   const refusals = ({ verdict }: ProofResult): Refusals => {
     // without a proof, only the state graph checks liveness
@@ -53,7 +54,10 @@ export async function prove(model: Model, options: Options = {}): Promise<Checke
   const draft = (known: ProofResult): void => {
     const { certificate } = known.details;
     if (certificate !== undefined && problem.liveness.length > 0) return; // `withBehaviours` reports them
-    const whole = answer({ report: known, certificates: [] }, certificate === undefined ? {} : detailsOf(certificate));
+    const whole = answer(
+      { report: known, certificates: [] },
+      certificate === undefined ? learnedIn(known) : detailsOf(certificate),
+    );
     options.onDraft?.(whole, run.budget.millisecondsLeft());
   };
   const report = veto(await proveModel(model, problem, options, run, { workers, onKnown: draft }));
@@ -66,7 +70,7 @@ export async function prove(model: Model, options: Options = {}): Promise<Checke
       : found;
   };
   if (certificate === undefined || !allVerdicts(report).some((v) => v.kind === "proved"))
-    return withSafety({ report: await afterCompleteSearch(report, task), certificates: [] }, {});
+    return withSafety({ report: await afterCompleteSearch(report, task), certificates: [] }, learnedIn(report));
   const theorem = await theoremOfCertificate(certificate, problem, model, report);
   const details = { ...detailsOf(certificate), ...(theorem === null ? {} : { theorem }) };
   if (problem.liveness.length === 0) return answer({ report, certificates: [] }, details);
@@ -90,3 +94,21 @@ function withProofsOf({ obligations = [] }: Checked, answer: Checked): Checked {
 function asked({ request }: Model, problem: Problem): Problem {
   return request.invariants === undefined || request.properties !== undefined ? problem : { ...problem, liveness: [] };
 }
+
+async function withLemmas(model: Model, lemmas: readonly string[] = []): Promise<Model> {
+  if (lemmas.length === 0) return model;
+  const { givenFor, including } = await import("../../frontend/model/read-model.ts"); // loads the parser
+  return including(model, [givenFor("--lemma", lemmas)]);
+}
+
+/** Returns the problem to prove, or null after an error in the model or in a lemma. */
+function posedFor(model: Model, options: Options): Pick<ReturnType<typeof pose>, "problem" | "diagnostics"> {
+  const { problem: posed, diagnostics } = pose(model);
+  if (posed === null || model.lowered === null) return { problem: null, diagnostics };
+  const errors = lemmaErrors(model, options.lemmas);
+  if (errors.length > 0) return { problem: null, diagnostics: [...diagnostics, ...errors] };
+  const problem = options.besideOthers === true ? posed : asked(model, posed);
+  return { problem, diagnostics: [...diagnostics, ...refutedLemmas(model, problem, options.lemmas)] };
+}
+
+const learnedIn = ({ details: { learned } }: Result<Details>): Details => (learned === undefined ? {} : { learned });

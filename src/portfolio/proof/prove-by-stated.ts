@@ -1,17 +1,35 @@
-import { proveStated, type StatedResult } from "./prove-stated.ts";
-import { statedPredicates } from "../../transforms/predicates/stated-predicates.ts";
+import { proveStated, regrouped, type StatedResult } from "./prove-stated.ts";
 import type { Problem } from "../../core/ir/ir.ts";
+import type { PartOptions } from "../../engines/houdini/inductive-part.ts";
 import type { Model } from "../../frontend/model/index.ts";
+import { isPrintable } from "../../frontend/print/index.ts";
+import { tuning } from "../../runtime/index.ts";
+import { proofModule } from "./integers/proof-module.ts";
+import { statedLemmas } from "./lemmas/given-lemmas.ts";
+import { type LemmaOptions, learnedFrom } from "./lemmas/learned.ts";
 import { engineOptions, type OneWayOptions } from "./prove-one-way.ts";
 import type { Options } from "../options.ts";
 
-/** What the spec says of single states, as a proof, or as lemmas for one. */
+/** Runs Houdini on the given lemmas and the spec's state predicates. The result is a proof, or lemmas for one. */
 export function proveByStated(
   model: Model,
-  problem: Problem,
+  posed: Problem,
   options: Options,
   own: OneWayOptions,
+  onLearned?: LemmaOptions["onLearned"],
 ): Promise<StatedResult> {
-  const stated = model.lowered === null ? [] : statedPredicates(model.lowered, problem);
-  return proveStated({ ...problem, liveness: [] }, stated, engineOptions(model, problem, options, own), own.reporter);
+  const problem = { ...posed, liveness: [] };
+  const stated = statedLemmas(model, posed, options.lemmas);
+  const engine = engineOptions(model, posed, options, own);
+  const onWeak: PartOptions["onWeak"] = async ({ conjuncts, isTruncated }, queries) => {
+    const lemmas = regrouped(problem.program, stated, conjuncts).map(({ expr }) => expr);
+    // an unprintable conjunct is missing from `lemmas`, and the others may depend on it
+    const isExact = !isTruncated && conjuncts.every(({ expr }) => isPrintable(problem.program, expr));
+    const module = proofModule(model, problem, options.lemmas);
+    const learned = await learnedFrom(module, { types: [], lemmas }, queries, { ...engine, isExact });
+    if (learned !== null) onLearned?.(learned);
+  };
+  // in `check`, the mined candidates deal with unbounded sets
+  const size = options.besideOthers === true ? 0 : tuning.integerProofs.searchSize;
+  return proveStated(problem, stated, engine, own.reporter, { size, onWeak: onLearned && onWeak });
 }

@@ -19,6 +19,7 @@ import type { ProofStrategy } from "../strategy.ts";
 import { untypedVariables } from "../../certificate/induction/candidate-states.ts";
 import { type Budget, tuning, workwatch } from "../../runtime/index.ts";
 import { hasWideIntegers, startsWide } from "./integers/has-wide-integers.ts";
+import { proofModule } from "./integers/proof-module.ts";
 import { proofTraits } from "../proof-traits.ts";
 import { type Options, plainOptions } from "../options.ts";
 
@@ -39,7 +40,7 @@ export async function proveModel(
   run: Run,
   { workers, isForAll = false, onKnown }: ProveModelOptions,
 ): Promise<ProofResult> {
-  const plan = planOf(problem, options, workers);
+  const plan = planOf(problem, options, workers, await hasWideQuorums(model, problem, options));
   const report = await runProofPortfolio({ model, problem, run }, { ...plan, onKnown });
   if (options.besideOthers === true) return report; // `check` does not wait for other sizes
   const { generalizing: effort, generalizingSmaller } = tuning.prove;
@@ -62,12 +63,19 @@ export async function proveModel(
   return countAnySize(inferred) > countAnySize(best) || isCounterexample(inferred.verdict) ? inferred : best;
 }
 
+/** Whether the spec has quorums and unbounded integers, so that the search for lemmas starts early. */
+async function hasWideQuorums(model: Model, problem: Problem, { besideOthers, strategies }: Options): Promise<boolean> {
+  if (besideOthers === true || strategies !== undefined || !hasWideIntegers(problem)) return false;
+  const { hasQuorums } = await import("./lemmas/lemma-module.ts");
+  return hasQuorums(proofModule(model, problem));
+}
+
 const countAnySize = (report: ProofResult): number =>
   allVerdicts(report).find((v) => v.kind === "proved")?.anySize?.sets.length ?? 0;
 
 /** The strategies that apply, with the threads of each. A second thread goes to the smaller model if there is one, and
  *  otherwise to IC3; a third to the guards. */
-function planOf(problem: Problem, options: Options, workers: number): ProofPortfolioOptions {
+function planOf(problem: Problem, options: Options, workers: number, hasQuorums: boolean): ProofPortfolioOptions {
   const names =
     options.strategies ?? proofEngineNames.filter((name) => proofTraits(name).applies?.(problem, options) ?? true);
   const strategies = proofStrategies.filter(({ name }) => names.includes(name));
@@ -79,7 +87,9 @@ function planOf(problem: Problem, options: Options, workers: number): ProofPortf
   const isWide = hasWideIntegers(problem);
   const headStart = isWide && startsWide(problem) ? tuning.integerProofs.headStart : 0;
   const delayOf = ({ name, delay }: ProofStrategy): number => {
-    const { ifWide } = proofTraits(name);
+    const { ifWide, candidates } = proofTraits(name);
+    if (candidates === "stated" && (options.lemmas?.length ?? 0) > 0) return 0;
+    if (candidates === "searched" && hasQuorums) return tuning.lemmas.quorumDelay;
     return ifWide === "first" && isWide ? 0 : ifWide === "sooner" ? delay - headStart : delay;
   };
   // the portfolio applies these options itself

@@ -2,7 +2,7 @@ import { isPrintable } from "../../frontend/print/index.ts";
 import { stopwatch, tuning } from "../../runtime/index.ts";
 import type { NamedExpr, Problem, Program } from "../../core/ir/ir.ts";
 import type { InductReport } from "../../certificate/induction/check-inductive.ts";
-import { inductivePart } from "../../engines/houdini/inductive-part.ts";
+import { inductivePart, type PartOptions } from "../../engines/houdini/inductive-part.ts";
 import { keyOf, namedActions } from "../../eval/problem/named-actions.ts";
 import type { Reporter } from "../../eval/verdict/report.ts";
 import { constraintsOf, restricted } from "../../eval/verdict/restriction.ts";
@@ -28,18 +28,24 @@ export async function proveStated(
   stated: readonly NamedExpr[],
   options: ProveOptions,
   reporter: Reporter,
+  houdini: Pick<PartOptions, "size" | "onWeak"> = {},
 ): Promise<StatedResult> {
   const { budget } = options;
   const seconds = stopwatch();
   const nothing = { report: null, lemmas: [] };
   if ((await settledAtFirst(problem, options, reporter)) !== null) return nothing;
-  const part = await inductivePart(problem, stated, budget, tuning.budgets.houdiniSafety);
+  const part = await inductivePart(problem, stated, budget, {
+    ...houdini,
+    safetySeconds: tuning.budgets.houdiniSafety,
+  });
   if (part === null) return nothing;
-  const lemmas = regrouped(problem.program, stated, part.conjuncts);
+  const conjuncts = regrouped(problem.program, stated, part.conjuncts);
+  const lemmas = part.isTruncated ? [] : conjuncts;
   if (!part.isSafe) return { report: null, lemmas };
-  const certificate = certificateOf(problem, lemmas, options);
+  const certificate = certificateOf(problem, conjuncts, options);
+  const limit = part.isTruncated ? { workSeconds: tuning.integerProofs.validation } : {};
   // Z3 compares sums at once, and bits one by one
-  const checked = await options.recheck(certificate, { budget, encoding: "integers" });
+  const checked = await options.recheck(certificate, { budget: budget.child(limit), encoding: "integers" });
   return { report: checked.proved ? reportOf(problem, certificate, checked, seconds()) : null, lemmas };
 }
 
@@ -89,7 +95,11 @@ export function reportOf(
 }
 
 /** Returns the stated predicates that consist of conjuncts of `part`, and the printable conjuncts that are in none. */
-function regrouped(program: Program, stated: readonly NamedExpr[], part: readonly NamedExpr[]): readonly NamedExpr[] {
+export function regrouped(
+  program: Program,
+  stated: readonly NamedExpr[],
+  part: readonly NamedExpr[],
+): readonly NamedExpr[] {
   const holds = new Set(part.map(({ expr }) => expr));
   const others = new Set(holds);
   const whole: NamedExpr[] = [];

@@ -96,7 +96,8 @@ function testsOf(a: Term): readonly Atom[] {
 const isEmpty = (set: Value | undefined): boolean => set !== undefined && elementsIn(set).length === 0;
 
 function comparisons(a: Term, b: Term): readonly Atom[] {
-  if (a.guard !== null && b.guard !== null) return [];
+  const isSize = ({ expr }: Term): boolean => expr.kind === "builtin" && expr.operator === "Cardinality";
+  if ((a.guard !== null && b.guard !== null) || (isSize(a) && isSize(b))) return [];
   const isMember = (x: Term, set: Term): boolean =>
     set.type.length === 1 && set.type[0].kind === "set" && set.sort.part("element") === x.sort.root;
   if (isMember(a, b)) return [relation("\\in", a, b)];

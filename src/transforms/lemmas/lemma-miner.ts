@@ -41,6 +41,7 @@ interface Table extends Vocabulary {
 /** Instances of one prefix in a bad state that are separated. */
 const maxBadRows = 16;
 const binderCost = 0.2;
+const identityCost = 0.3;
 /** Longer clauses are searched only if no shorter one excludes the state. */
 const usualLiterals = 3;
 
@@ -77,7 +78,11 @@ export class LemmaMiner {
   /** Requires all further lemmas to hold in the state. Precondition: it has the types. */
   admit(state: Row): void {
     this.#admitted.push(state);
-    this.#tabulate(state);
+  }
+
+  /** Returns the given formulas below this cost that hold in all samples. */
+  plausible(maxCost: number): readonly Conjecture[] {
+    return this.#options.given.filter(({ expr, cost }) => cost < maxCost && this.refutation(expr) === undefined);
   }
 
   /** Never returns this formula again. */
@@ -153,27 +158,33 @@ function tableOf(vocabulary: Vocabulary): Table {
   return { ...vocabulary, table: new TruthTable(atoms.length), lastOf };
 }
 
-/** Returns the clauses of `size` literals that hold in the table, and fail for a valuation of the first bad state. */
+/** Returns the clauses of `size` literals that hold in the table, and fail for a valuation of the first bad state. The
+ *  premise that two binders differ is not counted. */
 function clausesOf(table: Table, bad: readonly (readonly Int32Array[])[], size: number): readonly Scored[] {
+  const { atoms, binders, identity, memberships, lastOf } = table;
+  const length = size - memberships;
   const instances = bad.reduce((sum, rows) => sum + rows.length, 0);
-  return spread(table.table.novel(bad[0]), maxBadRows).flatMap((row) =>
-    table.table.separators(row, size, table.lastOf).map((chosen): Scored => {
-      spend(20 + (instances >> 1));
-      const agrees = (other: Int32Array): boolean => chosen.every((a) => bitOf(other, a) === bitOf(row, a));
-      // "some quorum has" reads better than "every quorum has a member that lacks"
-      const costOf = (a: number): number =>
-        table.atoms[a].cost + (table.atoms[a].expr.kind === "exists" ? bitOf(row, a) / 100 : 0);
-      let expr: Expr | undefined;
-      return {
-        cost: chosen.reduce((sum, a) => sum + costOf(a), binderCost * table.binders.length),
-        excluded: bad.filter((rows) => rows.some(agrees)).length,
-        expr: () => {
-          expr ??= negation(table, chosen, row);
-          return expr;
-        },
-      };
-    }),
-  );
+  const scored = (chosen: readonly number[], row: Int32Array): Scored => {
+    spend(20 + (instances >> 1));
+    const agrees = (other: Int32Array): boolean => chosen.every((a) => bitOf(other, a) === bitOf(row, a));
+    // "some quorum has" reads better than "every quorum has a member that lacks"
+    const costOf = (a: number): number =>
+      a === identity ? identityCost : atoms[a].cost + (atoms[a].expr.kind === "exists" ? bitOf(row, a) / 100 : 0);
+    let expr: Expr | undefined;
+    return {
+      cost: chosen.reduce((sum, a) => sum + costOf(a), binderCost * binders.length + memberships),
+      excluded: bad.filter((rows) => rows.some(agrees)).length,
+      expr: () => {
+        expr ??= negation(table, chosen, row);
+        return expr;
+      },
+    };
+  };
+  return spread(length < 1 ? [] : bad[0], maxBadRows).flatMap((row) => {
+    const differ = identity >= 0 && bitOf(row, identity) === 0;
+    const distinct = differ ? table.table.separators(row, length + 1, lastOf, identity) : [];
+    return [...table.table.separators(row, length, lastOf), ...distinct].map((chosen) => scored(chosen, row));
+  });
 }
 
 /** Returns the clause that forbids these values of the atoms, as an implication. Its conclusion is the most complex

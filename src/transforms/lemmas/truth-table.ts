@@ -47,11 +47,12 @@ export class TruthTable {
   }
 
   /** Returns sets of `size` atoms on which no row agrees with `bad`: hitting sets of the differences. The search
-   *  branches on a row that differs in few atoms. `lastOf` gives the atoms that may complete a set. */
+   *  branches on a row that differs in few atoms. `lastOf` gives the atoms that may complete a set; `first`, if given, is in each. */
   separators(
     bad: Int32Array,
     size: number,
     lastOf: (chosen: readonly number[]) => Int32Array,
+    first = -1,
   ): readonly (readonly number[])[] {
     const width = (this.#rows.length + 31) >> 5;
     const agreeing = Array.from({ length: size }, () => new Int32Array(width));
@@ -63,6 +64,7 @@ export class TruthTable {
       if (found.length >= maxFound || (chosen.length > 0 && rows.every((word) => word === 0))) return;
       const isLast = chosen.length === size - 1;
       const branches = isLast ? this.#common(rows, bad, allowed, lastOf(chosen)) : this.#fewest(rows, bad, allowed);
+      if (chosen.length === 0 && first >= 0) branches.fill(0)[first >> 5] = 1 << first;
       const left = isLast ? allowed : allowed.slice();
       for (let w = 0; w < branches.length; w++)
         for (let rest = branches[w]; rest !== 0; rest &= rest - 1) {

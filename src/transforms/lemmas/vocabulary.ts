@@ -12,6 +12,10 @@ import type { Quorums, SpecLanguage } from "./spec-language.ts";
 export interface Vocabulary {
   readonly binders: readonly Binder[];
   readonly atoms: readonly Formula[];
+  /** The binders that amount to a literal, as `\A m \in votes[n]` does to `m \in votes[n]`. */
+  readonly memberships: number;
+  /** The atom `n = p` of two binders over the same constant set; -1 if there is none. */
+  readonly identity: number;
   /** Returns a bit vector over the atoms for each instance of the binders in a state. */
   readonly valuations: (state: Row) => readonly Int32Array[];
 }
@@ -37,34 +41,55 @@ export function vocabulariesOf(
   states: readonly Row[],
   language: SpecLanguage,
 ): readonly Vocabulary[] {
-  return scopesOf(types, states, language.glossary, isOverParts).map((scope) => {
-    const { binders } = scope;
-    const rows = spread(scope.rows, trialRows);
-    const plain = atomsOf(scope, rows, language).slice(0, maxAtoms);
-    const groups: readonly Group[] = [
-      { atoms: plain, truths: (row) => plain.map(({ holds }) => holds(row)) },
-      ...(binders.length > 2 ? [] : language.quorums.map((quorums) => quorumAtoms(scope, rows, quorums, language))),
-    ];
-    const atoms = groups.flatMap((group) => group.atoms);
-    const valuation = (row: Row): Int32Array => {
-      spend(atoms.length * ticks.element);
-      const bits = new Int32Array((atoms.length + 31) >> 5);
-      let i = 0;
-      for (const group of groups) for (const truth of group.truths(row)) bits[i >> 5] |= Number(truth) << i++;
-      return bits;
-    };
-    const instances = (state: Row): readonly Row[] =>
-      binders.reduce<readonly Row[]>(
-        (outer, { values }) =>
-          spread(
-            outer.flatMap((row) => values(row).map((v) => [...row, v])),
-            maxRows,
-          ),
-        [state],
-      );
-    return { binders, atoms, valuations: (state) => instances(state).map(valuation) };
-  });
+  const scopes = scopesOf(types, states, language.glossary, isOverParts);
+  return scopes
+    .filter((scope) => membershipsOf(scope) <= 1)
+    .map((scope) => {
+      const { binders } = scope;
+      const rows = spread(scope.rows, trialRows);
+      const plain = atomsOf(scope, rows, language).slice(0, maxAtoms);
+      const groups: readonly Group[] = [
+        { atoms: plain, truths: (row) => plain.map(({ holds }) => holds(row)) },
+        ...(binders.length > 2 || membershipsOf(scope) > 0
+          ? []
+          : language.quorums.map((quorums) => quorumAtoms(scope, rows, quorums, language))),
+      ];
+      const atoms = groups.flatMap((group) => group.atoms);
+      const valuation = (row: Row): Int32Array => {
+        spend(atoms.length * ticks.element);
+        const bits = new Int32Array((atoms.length + 31) >> 5);
+        let i = 0;
+        for (const group of groups) for (const truth of group.truths(row)) bits[i >> 5] |= Number(truth) << i++;
+        return bits;
+      };
+      const instances = (state: Row): readonly Row[] =>
+        binders.reduce<readonly Row[]>(
+          (outer, { values }) =>
+            spread(
+              outer.flatMap((row) => values(row).map((v) => [...row, v])),
+              maxRows,
+            ),
+          [state],
+        );
+      const identity =
+        binders.length > 1 && binders[0].key === binders[1].key
+          ? atoms.findIndex(({ expr, uses }) => uses === 3 && isIdentity(expr))
+          : -1;
+      return {
+        binders,
+        atoms,
+        memberships: membershipsOf(scope),
+        identity,
+        valuations: (state) => instances(state).map(valuation),
+      };
+    });
 }
+
+const membershipsOf = ({ binders }: Scope): number =>
+  binders.filter(
+    ({ bound, uses, operands: [{ type, isKey }] }) =>
+      bound !== null && uses !== 0 && isKey !== true && type[0].kind === "finite",
+  ).length;
 
 /** Returns at most `count` of the items, evenly spaced. */
 export const spread = <T>(items: readonly T[], count: number): readonly T[] =>

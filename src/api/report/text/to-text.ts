@@ -24,6 +24,7 @@ import { summaryText } from "./summary-text.ts";
 import { traceText } from "./trace-text.ts";
 import { verdictsText } from "./verdict-text.ts";
 import { obligationsText } from "./obligations-text.ts";
+import { learnedText } from "./learned-text.ts";
 import { mutationText } from "./mutation-text.ts";
 
 /** What of an answer is shown. */
@@ -136,7 +137,9 @@ function mainText(answer: Checked, options: TextOptions): string {
   }
   if (walks !== undefined) return `${text}\n${walksText(walks, details.coverage, isCounterexample(verdict))}\n`;
   const proof = [verdict, ...answer.others].find((v) => v.kind === "proved");
-  return proof === undefined ? text : `${text}${proofText(proof, details.liveness ?? [], options)}`;
+  return proof === undefined
+    ? `${text}${learnedText(details.learned, answer)}`
+    : `${text}${proofText(proof, details.liveness ?? [], options)}`;
 }
 
 /** Certificates of up to so many lines are shown. */

@@ -40,13 +40,21 @@ export const searchOptions = {
   },
   strategy: {
     value: "NAME,...",
-    text: "proof strategies to run in parallel: ic3, guards, houdini, smaller, mining, spacer, inductive (default: all that apply)",
+    text: "proof strategies to run in parallel: ic3, guards, houdini, smaller, mining, spacer, inductive, lemmas (default: all that apply)",
     default: null,
     repeatable: true,
     commands: ["prove"],
     read: (value) => ({
       options: { strategies: value.list().map((name) => choice("strategy", proofEngineNames, name)) },
     }),
+  },
+  lemma: {
+    value: "EXPR,...",
+    text: "state predicates to try first as lemmas; each is proved before it is used",
+    default: null,
+    repeatable: true,
+    commands: ["prove"],
+    read: (value) => ({ options: { lemmas: value.list() } }),
   },
   "accept-other-builds": {
     value: null,

@@ -1,5 +1,4 @@
 import type { Expr } from "../../../core/ir/ir.ts";
-import { statedPredicates } from "../../../transforms/predicates/stated-predicates.ts";
 import { remember } from "../../../base/remember.ts";
 import { sampleOf } from "../../../certificate/cross-check/index.ts";
 import { Probe } from "../../../certificate/cross-check/probe.ts";
@@ -105,8 +104,8 @@ export class InvariantSearch {
   }
 
   #statedPredicates(): readonly Stated[] {
-    const { model, problem, invariants } = this.#module;
-    const stated = model.lowered === null ? [] : statedPredicates(model.lowered, problem);
+    const { problem, invariants } = this.#module;
+    const stated = this.#module.stated();
     const probe = new Probe(problem);
     return [...invariants.map(({ expr }) => expr), ...statedCandidates(problem, stated)].map((expr) => {
       const predicate = { name: "a candidate", expr, span: expr.span };

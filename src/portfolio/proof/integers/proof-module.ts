@@ -11,6 +11,7 @@ import { type Model, pose, takenNames, writtenExpressions } from "../../../front
 import { isPrintable, printExpression } from "../../../frontend/print/index.ts";
 import { type Glossary, glossaryOf } from "../../../transforms/integers/glossary.ts";
 import { NameSupply } from "../../../transforms/text/name-supply.ts";
+import { givenLemmas, statedLemmas } from "../lemmas/given-lemmas.ts";
 
 /** A problem with all that is needed to build candidate invariants for it, and to write them down. */
 export interface ProofModule {
@@ -20,12 +21,15 @@ export interface ProofModule {
   readonly glossary: Glossary;
   /** The printable invariants of the problem. */
   readonly invariants: readonly NamedExpr[];
+  /** The lemmas that the user has given; those followed by the state predicates of the spec. */
+  readonly given: readonly NamedExpr[];
+  readonly stated: () => readonly NamedExpr[];
   /** Prints an expression on one line. This and `certificate` throw `Unsupported` if an operator is overridden. */
   readonly textOf: (e: Expr) => string;
   readonly certificate: (conjuncts: readonly Expr[]) => Certificate;
 }
 
-export function proofModule(model: Model, problem: Problem): ProofModule {
+export function proofModule(model: Model, problem: Problem, lemmas: readonly string[] = []): ProofModule {
   const { program } = problem;
   const { variables } = program;
   const taken = new Set([...takenNames(model), ...variables.map((v) => v.name)]);
@@ -57,5 +61,7 @@ export function proofModule(model: Model, problem: Problem): ProofModule {
   });
   const constantInit = model.request.constantInit === undefined ? null : pose(model).constantInit;
   const glossary = glossaryOf(problem, model.lowered?.overridden ?? [], textOf, supply);
-  return { model, problem, constantInit, invariants, glossary, textOf, certificate };
+  const given = givenLemmas(model, lemmas);
+  const stated = (): readonly NamedExpr[] => statedLemmas(model, problem, lemmas);
+  return { model, problem, constantInit, invariants, given, stated, glossary, textOf, certificate };
 }

@@ -10,6 +10,7 @@ import { SolverUnavailable } from "../../../solver/index.ts";
 import type { ProveOptions, ProofResult } from "../../../engines/prover/prove-options.ts";
 import { reportOf } from "../prove-stated.ts";
 import { settledAtFirst } from "../../../engines/prover/settled-at-first.ts";
+import { type LemmaOptions, learnedFrom } from "../lemmas/learned.ts";
 import { InvariantSearch, type Mined, type Templates } from "./invariant-search.ts";
 import { type ProofModule, proofModule } from "./proof-module.ts";
 
@@ -19,12 +20,12 @@ export async function proveOverIntegers(
   model: Model,
   posed: Problem,
   stages: readonly Templates[],
-  options: ProveOptions,
+  options: ProveOptions & LemmaOptions,
 ): Promise<ProofResult> {
   const problem = { ...posed, liveness: [] };
   const settled = await settledAtFirst(problem, options, silentReporter);
   if (settled !== null) return settled;
-  return new IntegerProof(proofModule(model, problem), options).run(stages);
+  return new IntegerProof(proofModule(model, problem, options.given), options).run(stages);
 }
 
 /** Whether a random walk shows an error, so that there is no proof to look for. */
@@ -40,11 +41,11 @@ export function isRefutedBySample(problem: Problem): boolean {
 
 class IntegerProof {
   readonly #module: ProofModule;
-  readonly #options: ProveOptions;
+  readonly #options: ProveOptions & LemmaOptions;
   readonly #seconds = stopwatch();
   #reason = "no inductive invariant was found; state one for talus induct, or bound the integers with a CONSTRAINT";
 
-  constructor(module: ProofModule, options: ProveOptions) {
+  constructor(module: ProofModule, options: ProveOptions & LemmaOptions) {
     this.#module = module;
     this.#options = options;
   }
@@ -87,13 +88,30 @@ class IntegerProof {
       found = stronger ?? found;
       const report = stronger === null ? null : await this.#certify(stronger, "houdini");
       if (report !== null) return report;
+      if (stronger !== null && templates === 0 && stronger.lemmas.length <= tuning.lemmas.maxReported)
+        await this.#report(stronger);
       const isSearchDue = templates === 0 && this.#options.besideOthers !== true;
       const shallow = isSearchDue ? await this.#search(tuning.integerProofs.shallowSearch) : null;
       if (shallow !== null && hasError(shallow)) return shallow;
     }
     found ??= await search.houdini("types");
     const solved = found === null ? null : await search.spacer(found);
-    return solved === null ? null : this.#certify(solved, "spacer");
+    const report = solved === null ? null : await this.#certify(solved, "spacer");
+    if (report === null && found !== null && !stages.includes("types")) await this.#report(found);
+    return report;
+  }
+
+  /** Reports the lemmas, unless they would need a validation: that would delay the search for a proof. */
+  async #report({ queries, lemmas }: Mined): Promise<void> {
+    const { onLearned, budget } = this.#options;
+    const { types, isTruncated } = queries.typed;
+    if (onLearned === undefined || isTruncated || budget.spent() !== null) return;
+    const kept = (await queries.irredundant(lemmas)).map(({ expr }) => expr);
+    const learned = await learnedFrom(this.#module, { types, lemmas: kept }, queries, {
+      ...this.#options,
+      isExact: true,
+    });
+    if (learned !== null) onLearned(learned);
   }
 
   /** Validates the fewest lemmas that suffice in the system; then all, which deadlock freedom or larger sets may need. */

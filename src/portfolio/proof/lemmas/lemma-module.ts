@@ -1,3 +1,4 @@
+import { sampleOf, statesWithin } from "../../../certificate/cross-check/sample.ts";
 import { namedValues } from "../../../certificate/invariant/named-values.ts";
 import type { Expr, Problem } from "../../../core/ir/ir.ts";
 import { domainList, equalValues, isFunction, isInteger, makeSet, type Value } from "../../../core/value/index.ts";
@@ -12,7 +13,6 @@ import { type Conjecture, LemmaMiner } from "../../../transforms/lemmas/lemma-mi
 import { specLanguage } from "../../../transforms/lemmas/spec-language.ts";
 import { spread } from "../../../transforms/lemmas/vocabulary.ts";
 import { effectLemmas } from "../../../transforms/predicates/effect-lemmas.ts";
-import { statedPredicates } from "../../../transforms/predicates/stated-predicates.ts";
 import { NameSupply } from "../../../transforms/text/name-supply.ts";
 import type { ProofModule } from "../integers/proof-module.ts";
 
@@ -56,13 +56,13 @@ const costs = { stated: 0.5, effect: 3.5 };
 
 /** Returns a miner whose clauses compete with the spec's own predicates, the effects of its actions and `more`. */
 export function minerFor(
-  { model, problem, glossary }: ProofModule,
+  { problem, glossary, stated: predicates }: ProofModule,
   types: readonly StateType[],
   samples: readonly Row[],
   canPrint: (e: Expr) => boolean,
   more: readonly Conjecture[] = [],
 ): LemmaMiner {
-  const stated = statedCandidates(problem, model.lowered === null ? [] : statedPredicates(model.lowered, problem));
+  const stated = statedCandidates(problem, predicates());
   const effects = problem.next === null ? [] : effectLemmas(problem.program, problem.next);
   const given = [
     ...stated.map((expr) => ({ expr, cost: costs.stated })),
@@ -71,4 +71,14 @@ export function minerFor(
   ];
   const language = specLanguage(problem, glossary, spread(samples, 12), canPrint);
   return new LemmaMiner({ language, types, samples, given, canPrint });
+}
+
+/** Whether the spec names a set of quorums. */
+export function hasQuorums({ model, problem, glossary }: ProofModule): boolean {
+  const states = sampleOf(problem)
+    .walks.flatMap(statesWithin)
+    .slice(0, 1)
+    .map(({ values }) => values);
+  const print = specPrinter(model, problem);
+  return states.length > 0 && specLanguage(problem, glossary, states, (e) => print(e) !== null).quorums.length > 0;
 }

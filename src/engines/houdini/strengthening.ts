@@ -1,0 +1,185 @@
+import type { Expr } from "../../core/ir/ir.ts";
+import { type Budget, checkpoint, tuning } from "../../runtime/index.ts";
+import { autoSolver } from "../../solver/auto-solver.ts";
+import type { Solver } from "../../solver/solver.ts";
+import type { Row } from "../../transforms/integers/scopes.ts";
+import { badVariants } from "../../transforms/lemmas/bad-variants.ts";
+import type { Conjecture, LemmaMiner } from "../../transforms/lemmas/lemma-miner.ts";
+import { CandidateQueries, type Outcome } from "./candidate-queries.ts";
+import type { Candidate, TypedSystem } from "./typed-system.ts";
+
+/** The concrete side of the search. */
+export interface Concrete {
+  readonly samples: readonly Row[];
+  /** Returns some successors of a state within the constraints. */
+  readonly successors: (state: Row) => readonly Row[];
+  readonly below: (limit: number) => number;
+}
+
+export interface StrengtheningOptions {
+  readonly typed: TypedSystem;
+  readonly miner: LemmaMiner;
+  readonly concrete: Concrete;
+  /** The type invariant of the proof, which may be wider than that of the system, and the invariants to prove. */
+  readonly type: Expr;
+  readonly invariants: readonly Expr[];
+  readonly maxLiterals: number;
+  readonly budget: Budget;
+}
+
+/** "progress": a lemma was added or dropped. "untyped": the types must admit this state. "stuck": the clauses of this
+ *  length allow no proof, or a query was not decided. */
+export type Turn =
+  | { readonly kind: "inductive"; readonly lemmas: readonly Expr[] }
+  | { readonly kind: "untyped"; readonly state: Row }
+  | { readonly kind: "progress" | "stuck" };
+
+/** Houdini over all clauses of the miner, without listing them (compare Endive: Schultz et al., FMCAD'22). Starting
+ *  from the errors, it proves only the lemmas that an unsat core needs, and mines one for each counterexample to
+ *  induction. If no clause excludes a counterexample, then every inductive invariant of clauses admits its successors,
+ *  which refute lemmas as reachable states do. No result is trusted. */
+export class Strengthening {
+  readonly #options: StrengtheningOptions;
+  /** The lemmas that nothing has refuted, with their costs. */
+  readonly #alive = new Map<Candidate, number>();
+  /** The lemmas under which each goal is known to hold; the goal null is the absence of errors. */
+  readonly #supports = new Map<Candidate | null, readonly Candidate[]>();
+  readonly #type: readonly Candidate[];
+  #solver: Solver;
+  #queries: CandidateQueries;
+  #mined = 0;
+
+  constructor(options: StrengtheningOptions) {
+    this.#options = options;
+    this.#solver = autoSolver(options.typed.system.machine.m.terms, {});
+    this.#queries = new CandidateQueries(options.typed, this.#solver, options.budget, tuning.lemmas.query);
+    this.#type = this.#queries.candidates([options.type]);
+  }
+
+  get queries(): CandidateQueries {
+    return this.#queries;
+  }
+
+  /** Adds a conjecture as a lemma, and returns it; null if it cannot be encoded, or fails in an initial state. */
+  async add({ expr, cost }: Conjecture): Promise<Candidate | null> {
+    const { miner, type } = this.#options;
+    const [lemma = null] = this.#queries.candidates([expr]);
+    const refuted = lemma === null ? null : await this.#queries.refuteInitially([lemma]);
+    miner.reject(expr);
+    for (const state of refuted?.states ?? []) if (miner.holds(type, state)) miner.admit(state);
+    if (lemma === null || refuted?.broken.size !== 0) return null;
+    this.#alive.set(lemma, cost);
+    return lemma;
+  }
+
+  /** Works on the first open obligation. */
+  async turn(): Promise<Turn> {
+    await checkpoint(this.#options.budget.signal);
+    const needed = new Set<Candidate>();
+    const goals = [null, ...this.#type];
+    for (const goal of goals) {
+      const support = this.#supports.get(goal);
+      if (support === undefined || !support.every((lemma) => this.#alive.has(lemma))) return this.#prove(goal, needed);
+      for (const lemma of support.filter((one) => !needed.has(one))) {
+        needed.add(lemma);
+        goals.push(lemma);
+      }
+    }
+    return { kind: "inductive", lemmas: (await this.#minimal([...needed])).map(({ expr }) => expr) };
+  }
+
+  /** Drops the lemmas that fail in one of these states. */
+  dropRefuted(states: readonly Row[]): void {
+    const { miner } = this.#options;
+    for (const lemma of this.#alive.keys())
+      if (!states.every((state) => miner.holds(lemma.expr, state))) this.#alive.delete(lemma);
+  }
+
+  /** Returns the lemmas that are inductive together, without those that simpler ones imply. */
+  async inductivePart(): Promise<readonly Candidate[]> {
+    return this.#queries.irredundant(await this.#queries.preserved(this.#byCost([...this.#alive.keys()])));
+  }
+
+  dispose(): void {
+    this.#solver.dispose();
+  }
+
+  #byCost(lemmas: readonly Candidate[]): readonly Candidate[] {
+    return lemmas.toSorted((a, b) => (this.#alive.get(a) ?? 0) - (this.#alive.get(b) ?? 0));
+  }
+
+  /** Offers the goal the lemmas that are needed anyway, then known ones, and then new ones. */
+  async #prove(goal: Candidate | null, needed: ReadonlySet<Candidate>): Promise<Turn> {
+    const offered = [...needed];
+    for (;;) {
+      const outcome = await this.#queries.attempt(goal, offered);
+      if (outcome.kind === "unknown") return { kind: "stuck" };
+      if (outcome.kind === "holds") {
+        this.#supports.set(goal, outcome.support);
+        return { kind: "progress" };
+      }
+      const [known] = this.#byCost([...this.#alive.keys()].filter(outcome.excludes));
+      const lemma = known ?? (await this.#mine(goal, offered, outcome.before));
+      if (lemma === null) return this.#admit(goal, outcome);
+      offered.push(lemma);
+      await checkpoint(this.#options.budget.signal);
+    }
+  }
+
+  async #mine(goal: Candidate | null, offered: readonly Candidate[], state: Row): Promise<Candidate | null> {
+    const { miner, concrete, invariants, maxLiterals, typed, budget } = this.#options;
+    const isBad = (one: Row): boolean =>
+      offered.every(({ expr }) => miner.holds(expr, one)) &&
+      (goal === null
+        ? invariants.some((expr) => miner.fails(expr, one))
+        : concrete.successors(one).some((next) => miner.fails(goal.expr, next)));
+    if (++this.#mined % tuning.lemmas.lemmasPerSolver === 0) {
+      this.#solver.dispose();
+      this.#solver = autoSolver(typed.system.machine.m.terms, {});
+      this.#queries = new CandidateQueries(typed, this.#solver, budget, tuning.lemmas.query);
+    }
+    for (const conjecture of miner.against(badVariants(state, concrete.samples, isBad, concrete.below), maxLiterals)) {
+      const lemma = await this.add(conjecture);
+      if (lemma !== null || budget.spent() !== null) return lemma;
+    }
+    return null;
+  }
+
+  /** Admits the successor of a state that no lemma excludes, and some behaviours from there. */
+  #admit(goal: Candidate | null, { after }: Extract<Outcome, { kind: "fails" }>): Turn {
+    const { miner, concrete, type, invariants } = this.#options;
+    if (goal === null || after === null) return { kind: "stuck" };
+    if (!miner.holds(type, after)) return { kind: "untyped", state: after };
+    if (this.#type.includes(goal)) return { kind: "stuck" };
+    const states = [after];
+    for (let walk = 0; walk < tuning.lemmas.walks.count; walk++)
+      for (let [at, left] = [after, tuning.lemmas.walks.length as number]; left > 0; left--) {
+        const next = concrete.successors(at).filter((state) => miner.holds(type, state));
+        if (next.length === 0) break;
+        states.push(...next);
+        at = next[concrete.below(next.length)];
+      }
+    if (states.some((state) => invariants.some((expr) => miner.fails(expr, state)))) return { kind: "stuck" };
+    for (const state of states) miner.admit(state);
+    this.#alive.delete(goal);
+    this.dropRefuted(states);
+    return { kind: "progress" };
+  }
+
+  /** Drops each lemma, the costliest first, without which the goals that it supports still hold. */
+  async #minimal(lemmas: readonly Candidate[]): Promise<readonly Candidate[]> {
+    let kept = this.#byCost(lemmas);
+    for (const lemma of kept.toReversed()) {
+      const rest = kept.filter((one) => one !== lemma);
+      let isSpare = true;
+      for (const goal of [null, ...this.#type, ...rest]) {
+        if (!isSpare || this.#supports.get(goal)?.includes(lemma) !== true) continue;
+        const outcome = await this.#queries.attempt(goal, rest);
+        if (outcome.kind === "holds") this.#supports.set(goal, outcome.support);
+        else isSpare = false;
+      }
+      if (isSpare) kept = rest;
+    }
+    return kept;
+  }
+}

@@ -1,0 +1,181 @@
+import { Probe } from "../../../certificate/cross-check/probe.ts";
+import { junction } from "../../../core/ir/build.ts";
+import { checksOf } from "../../../core/ir/checks-of.ts";
+import { expressionKey } from "../../../core/ir/expression-key.ts";
+import type { Expr, Problem } from "../../../core/ir/ir.ts";
+import { type Concrete, Strengthening, type Turn } from "../../../engines/houdini/strengthening.ts";
+import { typedSystem } from "../../../engines/houdini/typed-system.ts";
+import type { ProofResult, ProveOptions } from "../../../engines/prover/prove-options.ts";
+import { settledAtFirst } from "../../../engines/prover/settled-at-first.ts";
+import { StateSample } from "../../../engines/simulation/state-sample.ts";
+import { isUnsupported } from "../../../eval/symbolic/index.ts";
+import { createMachine } from "../../../eval/unrolling/create-machine.ts";
+import { silentReporter } from "../../../eval/verdict/report.ts";
+import type { Model } from "../../../frontend/model/index.ts";
+import {
+  type Budget,
+  checkpoint,
+  metered,
+  stopwatch,
+  ticksPerSecond,
+  tuning,
+  workwatch,
+} from "../../../runtime/index.ts";
+import { SolverUnavailable } from "../../../solver/index.ts";
+import type { Row } from "../../../transforms/integers/scopes.ts";
+import type { LemmaMiner } from "../../../transforms/lemmas/lemma-miner.ts";
+import { type ProofModule, proofModule } from "../integers/proof-module.ts";
+import { reportOf } from "../prove-stated.ts";
+import { type LemmaOptions, learnedFrom } from "./learned.ts";
+import { hasQuorums, minerFor, sampledTypes, specPrinter } from "./lemma-module.ts";
+import { type SearchTypes, searchTypes } from "./search-types.ts";
+
+/** Longer clauses exclude more counterexamples, and more of them hold in the sample by accident. */
+const clauseLengths = [3, 4];
+/** Types that have grown so often will not settle. */
+const maxWidenings = 4;
+/** The cost below which a given formula was written by the user. */
+const statedCost = 1;
+
+/** Proves the problem by quantified lemmas, which it mines from sampled states and selects by counterexamples to
+ *  induction among small values. Null if it finds no proof; `onLearned` gets the inductive lemmas meanwhile. Nothing of
+ *  the search is trusted: `proved` requires that `recheck` validates the text. */
+export async function proveByLemmas(
+  model: Model,
+  posed: Problem,
+  options: ProveOptions & LemmaOptions,
+): Promise<ProofResult | null> {
+  const problem = { ...posed, liveness: [] };
+  if (problem.program.variables.length === 0 || (await settledAtFirst(problem, options, silentReporter)) !== null)
+    return null;
+  try {
+    return await new LemmaProof(proofModule(model, problem, options.given), new StateSample(posed), options).run();
+  } catch (error) {
+    if (isUnsupported(error) || error instanceof SolverUnavailable) return null;
+    throw error;
+  }
+}
+
+class LemmaProof {
+  readonly #module: ProofModule;
+  readonly #sample: StateSample;
+  readonly #options: ProveOptions & LemmaOptions;
+  readonly #budget: Budget;
+  readonly #seconds = stopwatch();
+  readonly #worked = workwatch();
+  /** States that the types must admit, besides the sample. */
+  readonly #outliers: Row[] = [];
+  #sampling = 0;
+  #reportAt: number = tuning.lemmas.firstReport;
+  #reported: string | null = null;
+
+  constructor(module: ProofModule, sample: StateSample, options: ProveOptions & LemmaOptions) {
+    this.#module = module;
+    this.#sample = sample;
+    this.#options = options;
+    const workSeconds = tuning.lemmas.seconds[hasQuorums(module) ? "withQuorums" : "without"];
+    this.#budget = options.budget.child({ workSeconds, timeoutSeconds: null });
+  }
+
+  async run(): Promise<ProofResult | null> {
+    while (this.#sampling < tuning.lemmas.sample.first && (await this.#grow()) !== null);
+    if (this.#sample.states.length === 0) return null;
+    for (let i = 0; i < clauseLengths.length && this.#outliers.length <= maxWidenings; ) {
+      const ended = await this.#attempt(clauseLengths[i]);
+      if (ended === null || "verdict" in ended) return ended;
+      if (ended.kind === "untyped") this.#outliers.push(ended.state);
+      else i++;
+    }
+    return null;
+  }
+
+  /** One search with fixed types. Returns a proof, the turn that ended it, or null if no search can succeed. */
+  async #attempt(maxLiterals: number): Promise<ProofResult | Turn | null> {
+    const module = this.#module;
+    const { problem, glossary } = module;
+    const samples = this.#sample.states;
+    const states = [...samples, ...this.#outliers];
+    const sampled = sampledTypes(glossary, states);
+    const types = searchTypes(sampled, states, glossary, checksOf(problem, "restriction").length > 0 ? 1 : 0);
+    const print = specPrinter(module.model, problem);
+    const miner = minerFor(module, sampled, samples, (e) => print(e) !== null);
+    const invariants = checksOf(problem, "required", "state").map(({ expr }) => expr);
+    if (invariants.some((expr) => samples.some((state) => miner.fails(expr, state)))) return null;
+    await checkpoint(this.#budget.signal);
+    const { result: typed } = metered(tuning.lemmas.encoding * ticksPerSecond, () =>
+      typedSystem(module, types.searched, createMachine(problem.program, "bits"), tuning.lemmas.maxLength),
+    );
+    if (typed === undefined) return null;
+    const type = junction("and", types.proved);
+    const concrete = concreteOf(problem, samples);
+    const search = new Strengthening({ typed, miner, concrete, type, invariants, maxLiterals, budget: this.#budget });
+    try {
+      for (const conjecture of miner.plausible(statedCost)) await search.add(conjecture);
+      const turn = await this.#turns(search, miner, types);
+      if (this.#budget.spent() !== null) return null;
+      const proof = turn.kind === "inductive" ? await this.#validate(types, turn.lemmas) : null;
+      if (proof === null && turn.kind !== "untyped") await this.#report(search, types);
+      return proof ?? (turn.kind === "inductive" ? null : turn);
+    } finally {
+      search.dispose();
+    }
+  }
+
+  /** Takes turns until one ends the search. Between them the sample grows, and inductive lemmas are reported. */
+  async #turns(search: Strengthening, miner: LemmaMiner, types: SearchTypes): Promise<Turn> {
+    const type = junction("and", types.proved);
+    for (;;) {
+      const turn = await search.turn();
+      if (turn.kind !== "progress" || this.#budget.spent() !== null) return turn;
+      const added = (this.#sampling < tuning.lemmas.sample.share * this.#worked() ? await this.#grow() : null) ?? [];
+      const state = added.find((one) => !miner.holds(type, one));
+      if (state !== undefined) return { kind: "untyped", state };
+      search.dropRefuted(added);
+      if (this.#worked() >= this.#reportAt) await this.#report(search, types);
+    }
+  }
+
+  /** Returns the states of one more portion of the sample; null if it is complete. */
+  async #grow(): Promise<readonly Row[] | null> {
+    const { portion, states: maxStates } = tuning.lemmas.sample;
+    const { states, isExhausted } = this.#sample;
+    const { length } = states;
+    if (isExhausted || length >= maxStates || this.#budget.spent() !== null) return null;
+    this.#sample.grow(portion, maxStates);
+    this.#sampling += portion;
+    await checkpoint(this.#budget.signal);
+    return states.slice(length);
+  }
+
+  async #validate({ proved, isFinite }: SearchTypes, lemmas: readonly Expr[]): Promise<ProofResult | null> {
+    const certificate = this.#module.certificate([...proved, ...lemmas]);
+    const budget = this.#options.budget.child({ workSeconds: tuning.integerProofs.validation, timeoutSeconds: null });
+    const checked = await this.#options.recheck(certificate, { budget, encoding: isFinite ? "bits" : "integers" });
+    if (!checked.proved) return null;
+    return { ...reportOf(this.#module.problem, certificate, checked, this.#seconds()), engine: "lemmas" };
+  }
+
+  async #report(search: Strengthening, { proved: types }: SearchTypes): Promise<void> {
+    const lemmas = (await search.inductivePart()).map(({ expr }) => expr);
+    const key = lemmas.map(expressionKey).join();
+    const options = { ...this.#options, budget: this.#budget, isExact: false };
+    const learned =
+      key === this.#reported ? null : await learnedFrom(this.#module, { types, lemmas }, search.queries, options);
+    if (learned !== null) this.#options.onLearned?.(learned);
+    this.#reported = key;
+    this.#reportAt = 2 * this.#worked();
+  }
+}
+
+function concreteOf(problem: Problem, samples: readonly Row[]): Concrete {
+  const probe = new Probe(problem, tuning.crossCheck.ticksAtOnce, Infinity);
+  const { next } = problem;
+  const [ofStates, ofSteps] = (["state", "step"] as const).map((about) => checksOf(problem, "restriction", about));
+  const successors = (state: Row): readonly Row[] => {
+    if (next === null || !ofStates.every((check) => probe.truth(check, 1, state) === true)) return [];
+    const found = probe.successors(next, state);
+    const states = found !== undefined && "states" in found ? found.states : [];
+    return states.filter((after) => ofSteps.every((check) => probe.truth(check, 1, state, after) === true));
+  };
+  return { samples, successors, below: (limit) => probe.sampler.below(limit) };
+}
