@@ -13,6 +13,8 @@ export const benchmarks = {
   protocols: { about: "proofs of the protocols of Endive or Recomp-Verify" },
   "integer-proofs": { about: "proofs over unbounded integers" },
   invariants: { about: "induct on published inductive invariants, and on mutants" },
+  "lemma-cache": { about: "induct after one more lemma, with and without its cache" },
+  witness: { about: "cvc5 on Z3's unsat answers, and TLC on certificates" },
   load: { about: "the portfolio's answers and times, idle and under load" },
   engines: { about: "plain check beside the best of its engines" },
   workers: { about: "speed-up from threads" },

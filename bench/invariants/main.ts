@@ -58,7 +58,7 @@ export async function main(args: readonly string[], root: string): Promise<numbe
 }
 
 /** Copies the modules of a folder, with the edits, and writes the configuration. */
-function prepare(
+export function prepare(
   { constants, behaviour = "INIT Init NEXT Next" }: Row,
   from: string,
   to: string,

@@ -67,7 +67,7 @@ export async function main(args: readonly string[], root: string): Promise<numbe
     const file = join(out, `${name.replace("/", "-")}.cfg`);
     writeFileSync(file, config);
     const proof = join(out, name.replace("/", "-"));
-    const options = ["--config", file, ...(values.tlapm === undefined ? [] : ["--out", proof])];
+    const options = ["--config", file, "--out", proof];
     const spec = instance === undefined ? one.spec : join(out, "Wrapper.tla");
     if (instance !== undefined) {
       const wrapper = wrapperOf(join(one.directory, one.spec), config, instance);

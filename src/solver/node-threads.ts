@@ -1,5 +1,6 @@
 import type { TermTable } from "./term/term-table.ts";
 import { heapForHelper } from "../runtime/memory.node.ts";
+import { recordingUnsat } from "./record-unsat.ts";
 import type { SatOptions } from "./sat-solver.ts";
 import type { Solver } from "./solver.ts";
 import type { ThreadPort } from "./solver-thread.ts";
@@ -24,7 +25,7 @@ export async function z3Thread({ megabytes = defaultMegabytes, worker }: Z3Optio
 
 /** Returns Z3 as an incremental solver. */
 export async function z3Solver(table: TermTable, options: Z3Options = {}): Promise<Solver> {
-  return new ThreadSolver("z3-wasm", table, await z3Thread(options));
+  return recordingUnsat(new ThreadSolver("z3-wasm", table, await z3Thread(options)), table);
 }
 
 /** Returns the built-in SAT solver, running in its own thread. */

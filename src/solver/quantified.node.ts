@@ -2,6 +2,7 @@ import { checkpoint, spend, ticks, ticksPerSecond, tuning } from "../runtime/ind
 import { InternalError } from "../base/invariant.ts";
 import { type Z3Options, z3Thread } from "./node-threads.ts";
 import type { QuantifiedSolver } from "./quantified.ts";
+import { recordRefuted } from "./record-unsat.ts";
 import { Slices } from "./slices.ts";
 import { SolverThread } from "./solver-thread.ts";
 
@@ -42,13 +43,18 @@ export async function quantifiedSolver(signal: AbortSignal, options: Z3Options =
   };
   const twoSlices = new Slices(Infinity);
   return {
-    refutes: async (lines, maxSeconds = tuning.z3.quantifiedQuery) =>
-      (await solve([...lines, "(check-sat)"], twoSlices, maxSeconds)) === "unsat",
+    async refutes(lines, maxSeconds = tuning.z3.quantifiedQuery) {
+      const isRefuted = (await solve([...lines, "(check-sat)"], twoSlices, maxSeconds)) === "unsat";
+      if (isRefuted) recordRefuted(lines);
+      return isRefuted;
+    },
     async unsatCore(lines, assumed, maxSeconds) {
       const check = [`(check-sat-assuming (${assumed.join(" ")}))`, "(get-unsat-core)"];
       const answer = await solve(["(set-option :produce-unsat-cores true)", ...lines, ...check], twoSlices, maxSeconds);
       const core = /^unsat\s+\(([^()]*)\)$/.exec(answer)?.[1].split(/\s+/);
-      return core === undefined ? null : assumed.filter((name) => core.includes(name));
+      if (core === undefined) return null;
+      recordRefuted([...lines, ...assumed.map((name) => `(assert ${core.includes(name) ? name : `(not ${name})`})`)]);
+      return assumed.filter((name) => core.includes(name));
     },
     async solveHorn(lines, maxSeconds) {
       const answer = await solve([...lines, "(check-sat)", "(get-model)"], new Slices(), maxSeconds);
