@@ -3,7 +3,7 @@ import { join } from "node:path";
 import type { Pair } from "./suites.ts";
 
 /** Returns one suite of apalache-lines.tsv: command lines from the scripts, workflows and texts of Apalache's users, without
- *  their output directories. `exit` and `cpu` are Apalache's exit code and processor seconds; `-` is none. */
+ *  their output directories. `exit` and `cpu` are Apalache's exit code and processor seconds, or `-`. */
 export function apalacheLines(suite: string, root: string): readonly Pair[] {
   const lines = readFileSync(join(root, "bench/speed/apalache-lines.tsv"), "utf8").trimEnd().split("\n");
   const rows = lines.map((line) => line.split("\t")).filter(([name]) => name === suite);
