@@ -108,6 +108,10 @@ const exceed: Readonly<Record<string, () => Promise<Outcome>>> = {
       candidate: ["x \\subseteq Nat", "Inv"],
       workers: 1,
     }),
+  "Recursion, first-order": () => {
+    const next = "x' = LET RECURSIVE Down(_) Down(n) == IF n = 0 THEN <<>> ELSE Down(n - 1) IN Down(Len(x))";
+    return induct(spec({ init: "x = <<>>", next, inv: "x \\in Seq(Nat)" }), { candidate: ["Inv"], workers: 1 });
+  },
   "Invariant inference": () =>
     proveWithin(
       { candidates: 0, spacer: 1e-5, deepSearch },

@@ -29,6 +29,7 @@ const grammar: Readonly<Record<string, readonly string[]>> = {
     "FoldLeft(LAMBDA acc, k : 2 * acc + k, 0, <<<I>, <I>>>)",
     "Total({0, 1, 2}, <F>)",
     "Cardinality(<S>)",
+    "Cardinality({k \\in <I>..<I> : k # <I>})",
     "Len(<Q>)",
     "<Q>[<I>]",
     "<F>[<I>]",

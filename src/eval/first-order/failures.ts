@@ -5,9 +5,10 @@ import { reaches } from "../../core/ir/reaches.ts";
 import { applyArithmetic } from "./arithmetic.ts";
 import { countedQuorums, isFromCounts } from "./counted-quorums.ts";
 import { all, any, type Formula, no, not, yes } from "./formula.ts";
+import { scopeOfBody } from "./function-value.ts";
 import { applyHigherOrder } from "./higher-order.ts";
 import { combinations, comparedCount, operand } from "./lift-builtin.ts";
-import { groundWays, type LiftedSet, nothing, NotLifted, test } from "./lifted.ts";
+import { groundWays, type Lifted, type LiftedSet, nothing, NotLifted, same, test } from "./lifted.ts";
 import { asFunction, type Lifter, type Scope } from "./lifter.ts";
 import { truthsUntil } from "./short-circuit.ts";
 
@@ -51,7 +52,8 @@ export function failures(lifter: Lifter, e: Expr, scope: Scope, isAction = false
     case "forall":
       return inside(lifter, e.bindings, e.body, scope, isAction);
     case "function":
-      return inside(lifter, e.bindings, e.body, scope);
+      if (e.self !== null) requireTermination(lifter.value(e, scope));
+      return inside(lifter, e.bindings, e.body, scopeOfBody(lifter, e, scope));
     case "set":
       requireComparable(lifter.set(e, scope));
       return any(e.elements.map((x) => of(x)));
@@ -127,6 +129,11 @@ export function failures(lifter: Lifter, e: Expr, scope: Scope, isAction = false
 /** Throws NotLifted unless all elements can be compared, without which there is no set of them. */
 function requireComparable(set: LiftedSet, added: LiftedSet = set): void {
   added.sample((v) => set.has(v));
+}
+
+/** Throws NotLifted unless the recursion of the function ends at each key. */
+function requireTermination(f: Lifted): void {
+  test(f, (v) => asFunction(v).domain.some((key) => same(asFunction(v).at(key), asFunction(v).at(key))));
 }
 
 function inside(

@@ -45,6 +45,7 @@ export function interval(vocabulary: Vocabulary, low: Formula, high: Formula): L
   const set: LiftedSet = {
     ...integers(vocabulary, (x) => all([atMost(low, x), atMost(x, high)])),
     isFinite: true,
+    bounds: { low, high },
     size: () => choose(atMost(low, high), `(+ (- ${high} ${low}) 1)`, "0"),
     ...(isShort ? { cover: () => Array.from({ length: Math.max(0, count) }, (_, i) => ground(first + i)) } : {}),
   };

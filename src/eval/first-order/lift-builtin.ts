@@ -1,5 +1,7 @@
 import { builtins } from "../../core/ir/builtins.ts";
+import { freeLocals } from "../../core/ir/free-locals.ts";
 import type { Argument, Expr } from "../../core/ir/ir.ts";
+import { sameExpression } from "../../core/ir/same-expression.ts";
 import type { Value } from "../../core/value/index.ts";
 import { all, any, type Formula, iff, no, not } from "./formula.ts";
 import { applyArithmetic } from "./arithmetic.ts";
@@ -89,12 +91,21 @@ export function liftBuiltin(lifter: Lifter, e: Builtin, scope: Scope): Lifted {
     case "#": {
       const counted = comparedCount(lifter, e, scope);
       if (counted !== null) return truth(counted);
+      noteComparedItems(lifter, arg(0), arg(1), scope);
       const equal = same(value(0), value(1));
       return truth(e.operator === "=" ? equal : not(equal));
     }
     default:
       return overCombinations(lifter, e, scope);
   }
+}
+
+/** A lemma that compares two items of one sequence, as in `s[j] # s[i]`, is often about first occurrences. */
+function noteComparedItems(lifter: Lifter, a: Expr, b: Expr, scope: Scope): void {
+  if (a.kind !== "select" || b.kind !== "select" || a.argument.kind !== "local" || b.argument.kind !== "local") return;
+  if (!sameExpression(a.function, b.function, new Map([...freeLocals(a).keys()].map((id) => [id, id])))) return;
+  const f = lifter.value(a.function, scope);
+  if (f.kind === "function") f.assumeFirstOccurrences?.();
 }
 
 const groundOr = (value: Value | null): Lifted => (value === null ? nothing : ground(value));

@@ -76,6 +76,8 @@ export interface LiftedSet {
   readonly isIntegers?: boolean;
   /** The set is `1..length`, with a length that is not negative. */
   readonly length?: Formula;
+  /** The set is `low..high`. */
+  readonly bounds?: { readonly low: Formula; readonly high: Formula };
   /** The set is the union of these. */
   readonly parts?: readonly [LiftedSet, LiftedSet];
   /** The set is `{at(x) : x \in domain}`. */
@@ -93,6 +95,8 @@ export interface LiftedFunction {
   /** The keys of a tuple or record, in the order of values; null: they are not known one by one. */
   readonly keys: readonly Value[] | null;
   at(key: Lifted): Lifted;
+  /** Of a sequence in the state: asserts that each of its items has a first occurrence. */
+  assumeFirstOccurrences?(): void;
 }
 
 export const ground = (value: Value): Lifted => ({ kind: "ground", value });
@@ -179,6 +183,12 @@ export function integerTerm(v: Single): Formula | null {
   if (v.kind === "integer") return v.term;
   if (v.kind !== "ground" || (typeof v.value !== "number" && typeof v.value !== "bigint")) return null;
   return v.value < 0 ? `(- ${-v.value})` : String(v.value);
+}
+
+/** Returns the one term that stands for the value, if it has one. */
+export function scalarTerm(v: Lifted): { readonly sort: string; readonly term: Formula } | undefined {
+  if (v.kind === "integer") return { sort: "Int", term: v.term };
+  return v.kind === "cases" ? v.code : v.kind === "element" ? v : undefined;
 }
 
 /** Returns the cover of a union of sets, if each has one. */

@@ -7,7 +7,9 @@ import { mentionedVariables } from "../../core/ir/mentioned-variables.ts";
 import { reaches } from "../../core/ir/reaches.ts";
 import { domainList, exactText, printValue, rangeList, type Value } from "../../core/value/index.ts";
 import { all, any, type Formula, no, not, yes } from "./formula.ts";
+import { countInInterval } from "./cardinality.ts";
 import { choice } from "./choice.ts";
+import { functionValue } from "./function-value.ts";
 import { onceForEachKey } from "./once-for-each-key.ts";
 import { chosenFrom } from "./chosen-subsets.ts";
 import { countedQuorums } from "./counted-quorums.ts";
@@ -153,7 +155,8 @@ export class Lifter {
     switch (e.kind) {
       case "variable": {
         const value = (scope.primed ? scope.next : scope.now)[e.variable];
-        if (value === undefined) throw new NotLifted("a variable has no value yet");
+        if (value === undefined)
+          throw new NotLifted(`${this.evaluator.program.variables[e.variable].name} is read before it is constrained`);
         return value;
       }
       case "local":
@@ -242,7 +245,7 @@ export class Lifter {
         return make(sets, (values) => this.value(e.body, this.withValues(e.bindings, values, scope)));
       }
       case "function":
-        return this.#function(e, scope);
+        return functionValue(this, e, scope);
       case "choose":
         return choice(this, e, scope);
       case "builtin":
@@ -367,11 +370,11 @@ export class Lifter {
   applied(e: Extract<Expr, { kind: "apply" }>, scope: Scope): Scope {
     const { parameters, recursive, name } = this.evaluator.program.definitions[e.definition];
     const locals = this.#arguments(parameters, e.arguments, scope, noLocals);
-    return { ...(recursive ? this.#unfolded(name, scope) : scope), locals };
+    return { ...(recursive ? this.unfolded(name, scope) : scope), locals };
   }
 
   /** Recursion is unfolded, which ends only where constants decide its conditions. */
-  #unfolded(name: string, scope: Scope): Scope {
+  unfolded(name: string, scope: Scope): Scope {
     const unfoldings = (scope.unfoldings ?? 0) + 1;
     if (!this.vocabulary.hasArithmetic) throw new NotLifted(`${name} is recursive`);
     if (unfoldings > maxUnfoldings)
@@ -419,7 +422,7 @@ export class Lifter {
     const bound = scope.locals.get(id);
     if (bound === undefined) throw new NotLifted("a name has no value here");
     if (bound.kind === "value") return null;
-    const outer = bound.recursiveName === undefined ? scope : this.#unfolded(bound.recursiveName, scope);
+    const outer = bound.recursiveName === undefined ? scope : this.unfolded(bound.recursiveName, scope);
     return {
       body: bound.body,
       scope: { ...outer, locals: this.#arguments(bound.parameters, args, scope, bound.locals) },
@@ -478,27 +481,15 @@ export class Lifter {
     });
   }
 
-  #function(e: Extract<Expr, { kind: "function" }>, scope: Scope): Lifted {
-    if (e.self !== null) throw new NotLifted("a function is recursive");
-    const sets = e.bindings.map((b) => this.set(b.set, scope));
-    const keys = sets.map((_, i) => i + 1);
-    const parts = (key: Lifted): readonly Lifted[] =>
-      sets.length === 1 ? [key] : keys.map((k) => each(key, (v) => asFunction(v).at(ground(k))));
-    return {
-      kind: "function",
-      domain: sets.length === 1 ? sets[0] : product(keys, sets),
-      keys: null,
-      at: onceForEachKey(this.vocabulary, (key) => this.value(e.body, this.withValues(e.bindings, parts(key), scope))),
-    };
-  }
-
   #filter(e: Extract<Expr, { kind: "filter" }>, scope: Scope): Lifted {
     if (this.isOneValue(e)) return this.#literal(this.constant(e));
     const quorums = countedQuorums(this, e, scope);
     if (quorums !== null) return quorums;
     const base = this.set(e.binding.set, scope);
-    const set = filtered(base, (v) => this.truth(e.body, this.withValues([e.binding], [v], scope)));
-    return this.vocabulary.hasArithmetic ? { ...set, arbitrary: base.arbitrary } : set;
+    const passes = (v: Lifted): Formula => this.truth(e.body, this.withValues([e.binding], [v], scope));
+    const set = filtered(base, passes);
+    const size = (): Formula | undefined => base.bounds && countInInterval(base.bounds, passes, this.vocabulary);
+    return this.vocabulary.hasArithmetic ? { ...set, arbitrary: base.arbitrary, size } : set;
   }
 }
 

@@ -1,5 +1,5 @@
 import { exactText } from "../../core/value/index.ts";
-import type { Lifted } from "./lifted.ts";
+import { type Lifted, scalarTerm } from "./lifted.ts";
 import type { Vocabulary } from "./sorts.ts";
 
 /** Returns `at` with its results cached for the keys that are scalars. */
@@ -18,7 +18,6 @@ export function onceForEachKey(vocabulary: Vocabulary, at: (key: Lifted) => Lift
 
 function scalarText(v: Lifted): string | null {
   if (v.kind === "ground") return `value ${exactText(v.value)}`;
-  if (v.kind === "integer") return `Int ${v.term}`;
-  const coded = v.kind === "cases" ? v.code : v.kind === "element" ? v : undefined;
+  const coded = scalarTerm(v);
   return coded === undefined ? null : `${coded.sort} ${coded.term}`;
 }

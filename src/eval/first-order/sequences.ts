@@ -1,4 +1,4 @@
-import { all, type Formula, not } from "./formula.ts";
+import { all, any, type Formula, iff, not, yes } from "./formula.ts";
 import { atMost, integer, integerOf, interval } from "./integers.ts";
 import {
   cases,
@@ -6,9 +6,11 @@ import {
   foreignMember,
   functionOf,
   type Lifted,
+  type LiftedFunction,
   type LiftedSet,
   noCode,
   nothing,
+  scalarTerm,
   type Single,
   termOf,
   test,
@@ -36,7 +38,7 @@ export const sequenceOf = (value: Lifted): Sequence => ({
 });
 
 /** Precondition: the length is not negative wherever the value is used. */
-export const sequence = (vocabulary: Vocabulary, { length, at }: Sequence): Lifted => ({
+export const sequence = (vocabulary: Vocabulary, { length, at }: Sequence): LiftedFunction => ({
   kind: "function",
   keys: null,
   domain: { ...interval(vocabulary, "1", length), length },
@@ -65,9 +67,44 @@ export function sequences(vocabulary: Vocabulary, set: LiftedSet): LiftedSet {
     });
   const arbitrary: LiftedSet["arbitrary"] = (parameters) => {
     const [length, item] = [vocabulary.declare(parameters, "Int"), set.arbitrary([...parameters, "Int"])];
-    return (args) => sequence(vocabulary, { length: `(abs ${length(args)})`, at: (i) => item([...args, i]) });
+    let isAssumed = false;
+    const assumeFirstOccurrences = (): void => {
+      if (!isAssumed) vocabulary.assume(firstOccurrences(vocabulary, parameters, item));
+      isAssumed = true;
+    };
+    return (args) => ({
+      ...sequence(vocabulary, { length: `(abs ${length(args)})`, at: (i) => item([...args, i]) }),
+      assumeFirstOccurrences,
+    });
   };
   return withExactPick(described({ has, arbitrary, some: () => noCode("a quantifier ranges over all sequences") }));
+}
+
+/** Returns the axiom that each item, if it is a scalar, has a least positive index. This instance of well-ordering needs
+ *  induction, which Z3 does not do. It is stated in two parts, because Z3 rejects a trigger that its own body matches. */
+function firstOccurrences(
+  vocabulary: Vocabulary,
+  parameters: readonly string[],
+  item: (args: readonly Formula[]) => Lifted,
+): Formula {
+  const sort = scalarTerm(item([...parameters.map((sort) => vocabulary.declare([], sort)([])), "0"]))?.sort;
+  if (sort === undefined) return yes;
+  const termAt = (args: readonly Formula[]): Formula => scalarTerm(item(args))?.term ?? noCode("an item is no scalar");
+  const [occurs, first] = ["Bool", "Int"].map((result) => vocabulary.declare([...parameters, sort], result));
+  const forAll = (last: string, holds: (outer: readonly Formula[], x: Formula) => Formula): Formula => {
+    const violated = (outer: readonly Formula[]): Formula =>
+      outer.length < parameters.length
+        ? vocabulary.exists(parameters[outer.length], (x) => violated([...outer, x]))
+        : vocabulary.exists(last, (x) => not(holds(outer, x)));
+    return not(violated([]));
+  };
+  return all([
+    forAll("Int", (outer, i) => {
+      const key = [...outer, termAt([...outer, i])];
+      return any([not(atMost("1", i)), all([occurs(key), atMost("1", first(key)), atMost(first(key), i)])]);
+    }),
+    forAll(sort, (outer, v) => any([not(occurs([...outer, v])), iff(v, termAt([...outer, first([...outer, v])]))])),
+  ]);
 }
 
 /** Returns the set with a `pick` that tests membership, since `arbitrary` may yield integers outside their range. */

@@ -1,5 +1,5 @@
 import { equalValues, type Value } from "../../core/value/index.ts";
-import { all, any, type Formula, not } from "./formula.ts";
+import { all, any, type Formula, no, not } from "./formula.ts";
 import {
   cases,
   coverOf,
@@ -63,16 +63,24 @@ export const union = (a: LiftedSet, b: LiftedSet, declare: Declare): LiftedSet =
   },
 });
 
-export const filtered = (set: LiftedSet, passes: Check): LiftedSet =>
-  described({
-    cover: () => set.cover?.(),
+export function filtered(set: LiftedSet, passes: Check): LiftedSet {
+  // a recursion over ever smaller sets ends only if removed elements are skipped
+  const among =
+    (check: Check): Check =>
+    (v) => {
+      const isKept = passes(v);
+      return isKept === no ? no : all([isKept, check(v)]);
+    };
+  return described({
+    cover: () => set.cover?.()?.filter((v) => passes(v) !== no),
     isFinite: set.isFinite === true,
     has: (v) => all([set.has(v), passes(v)]),
-    some: (check) => set.some((v) => all([passes(v), check(v)])),
-    pick: (check) => set.pick((v) => all([passes(v), check(v)])),
-    sample: (check) => set.sample((v) => all([passes(v), check(v)])),
+    some: (check) => set.some(among(check)),
+    pick: (check) => set.pick(among(check)),
+    sample: (check) => set.sample(among(check)),
     code: () => set.code(),
   });
+}
 
 /** The set of `f` of elements of these sets; `f` is given one of each. */
 export function mapped(sets: readonly LiftedSet[], f: (values: readonly Lifted[]) => Lifted): LiftedSet {
@@ -215,6 +223,6 @@ export const joined = (sets: LiftedSet): LiftedSet =>
   described({
     has: (v) => sets.some((set) => setOf(set).has(v)),
     some: (check) => sets.some((set) => setOf(set).some(check)),
-    pick: (check) => sets.pick((set) => setOf(set).pick(check)),
+    pick: (check) => sets[sets.cover?.() === undefined ? "pick" : "some"]((set) => setOf(set).pick(check)),
     sample: (check) => sets.sample((set) => setOf(set).sample(check)),
   });

@@ -2,7 +2,7 @@ import { exactText, type Value } from "../../core/value/index.ts";
 import { commonOffset, freeVariables, withCanonicalNames } from "./bound-variables.ts";
 import { haveCommonMembers } from "./free-sets.ts";
 import { filtered } from "./sets.ts";
-import { all, any, call, type Formula, no, not, yes } from "./formula.ts";
+import { all, any, call, type Formula, iff, no, not, yes } from "./formula.ts";
 import {
   type Declare,
   foreignMember,
@@ -28,6 +28,15 @@ export type Quorums =
   | { readonly kind: "counted"; readonly condition: Formula }
   | { readonly kind: "listed"; readonly name: string; readonly sets: readonly Value[] };
 
+/** A function of the set of the integers `k` that satisfy `holds`. */
+interface Auxiliary {
+  readonly holds: Formula;
+  readonly of: ReturnType<Declare>;
+}
+
+/** Each pair of related auxiliary functions has an axiom. */
+const maxRelated = 12;
+
 /** The length of a term that `shared` repeats. */
 const maxUnnamed = 200;
 
@@ -45,6 +54,8 @@ export class Vocabulary {
   /** Counts the terms that mention all of them. */
   #enclosed = 0;
   readonly #auxiliaries = new Map<string, readonly ReturnType<Declare>[]>();
+  /** The auxiliary functions that depend on no bound variable, by name. */
+  readonly #closed = new Map<string, readonly Auxiliary[]>();
   readonly #definitions = new Map<string, string>();
   /** The subsets that are chosen now are parts of a state whose sets are finite. */
   choosesFiniteSets = false;
@@ -115,11 +126,12 @@ export class Vocabulary {
 
   /** Asserts an axiom for all values of the bound variables `args`. Precondition: it only defines new symbols, so every
    *  model of the other formulas can be extended to satisfy it. */
-  assume(axiom: Formula, args: readonly Formula[]): void {
+  assume(axiom: Formula, args: readonly Formula[] = freeVariables(axiom)): void {
     const free = this.#parametersOf(axiom);
     if (free.args.some((name) => !args.includes(name))) throw new NotLifted("a choice depends on a hidden variable");
     const violated = free.args.reduce((body, name, i) => `(exists ((${name} ${free.sorts[i]})) ${body})`, not(axiom));
-    this.#lines.push(`(assert ${not(violated)})`);
+    const line = `(assert ${not(violated)})`;
+    if (axiom !== yes && !this.#lines.includes(line)) this.#lines.push(line);
   }
 
   /** Returns integer functions with these parameters that depend only on `name` and on the set of the integers that satisfy
@@ -131,20 +143,42 @@ export class Vocabulary {
     axiom: (functions: readonly ReturnType<Declare>[]) => Formula,
   ): readonly ReturnType<Declare>[] {
     const variable = `x${this.#bound.push({ sort: "Int" })}`;
-    let set: Formula;
+    let body: Formula;
     try {
-      set = `(exists ((${variable} Int)) ${holds(variable)})`;
+      body = holds(variable);
     } finally {
       this.#bound.pop();
     }
+    const set = `(exists ((${variable} Int)) ${body})`;
     const { args, sorts } = this.#parametersOf(set);
     const key = [name, ...sorts, withCanonicalNames(`${args.join(" ")} ${set}`)].join(" ");
     const known = this.#auxiliaries.get(key);
     const symbols = known ?? signatures.map((own) => this.declare([...sorts, ...own], "Int"));
     const functions = symbols.map((f) => (own: readonly Formula[]) => f([...args, ...own]));
-    if (known === undefined) this.assume(axiom(functions), args);
+    if (known !== undefined) return functions;
     this.#auxiliaries.set(key, symbols);
+    this.assume(axiom(functions), args);
+    if (args.length === 0 && signatures.length === 1)
+      this.#relate(
+        name,
+        { holds: body.replaceAll(new RegExp(`\\b${variable}\\b`, "g"), "k"), of: symbols[0] },
+        signatures[0],
+      );
     return functions;
+  }
+
+  /** States that the function equals each earlier one of its name if their sets are equal. */
+  #relate(name: string, added: Auxiliary, sorts: readonly string[]): void {
+    const earlier = this.#closed.get(name) ?? [];
+    if (earlier.length >= maxRelated) return;
+    this.#closed.set(name, [...earlier, added]);
+    for (const other of earlier) {
+      const differs = (args: readonly Formula[]): Formula =>
+        args.length === sorts.length
+          ? not(iff(added.of(args), other.of(args)))
+          : this.exists(sorts[args.length], (x) => differs([...args, x]));
+      this.assume(any([`(exists ((k Int)) ${not(iff(added.holds, other.holds))})`, not(differs([]))]), []);
+    }
   }
 
   /** Returns the term, or a name for it if it is long. Z3 shares the uses of a name. */

@@ -97,6 +97,49 @@ const specs = [
       "Inv == x \\in Nat /\\ y = 0 /\\ \\E k \\in Nat : x = 2 * k",
     ],
   },
+  {
+    name: "the maximum of clocks",
+    guard: ") + 1",
+    mutant: ") - 1",
+    lines: [
+      "Max(S) == CHOOSE m \\in S : \\A o \\in S : o <= m",
+      'Init == x = [p \\in {"a", "b"} |-> 0] /\\ y = {}',
+      "Next == \\E p \\in DOMAIN x : LET t == Max({x[r] : r \\in DOMAIN x}) + 1 IN x' = [x EXCEPT ![p] = t] /\\ y' = y \\cup {t}",
+      'Inv == x \\in [{"a", "b"} -> Nat] /\\ y \\subseteq Nat /\\ \\A t \\in y : \\E p \\in DOMAIN x : t <= x[p]',
+    ],
+  },
+  {
+    name: "a recursive sum beside a log",
+    guard: "@ + a",
+    mutant: "@ + 1",
+    lines: [
+      "RECURSIVE Sum(_)",
+      "Sum(S) == IF S = {} THEN 0 ELSE LET p == CHOOSE p \\in S : TRUE IN x[p] + Sum(S \\ {p})",
+      'P == {"a", "b"}',
+      "Init == x = [p \\in P |-> 5] /\\ y = <<>>",
+      "Next == \\E p, r \\in P : \\E a \\in 0..x[p] : p # r /\\ x' = [x EXCEPT ![p] = @ - a, ![r] = @ + a] /\\ y' = Append(y, a)",
+      "Inv == x \\in [P -> Nat] /\\ y \\in Seq(Nat) /\\ Sum(P) = 10",
+    ],
+  },
+  {
+    name: "a map with integer keys",
+    guard: "x \\cup {k}",
+    mutant: "x",
+    lines: [
+      "Init == x = {} /\\ y = <<>>",
+      "Next == \\E k, v \\in Nat : x' = x \\cup {k} /\\ y' = (k :> v) @@ y",
+      "Inv == x \\subseteq Nat /\\ y \\in [x -> Nat]",
+    ],
+  },
+  {
+    name: "the size of a set",
+    guard: "(\\A i \\in x : i < y)",
+    lines: [
+      "Init == x = {} /\\ y = 0",
+      "Next == x' = x \\cup {y} /\\ y' = y + 1",
+      "Inv == x \\subseteq Nat /\\ y \\in Nat /\\ (\\A i \\in x : i < y) /\\ Cardinality(x) = y",
+    ],
+  },
 ];
 
 test.each(nightly ? specs : specs.slice(0, 2))("$name is proved, and its mutant is not", async (spec) => {

@@ -89,6 +89,26 @@ test.each([
     "LET RECURSIVE S(_) S(k) == IF k = 0 THEN 0 ELSE x[k] + S(k - 1) IN S(3) >= x[2]",
     "LET RECURSIVE S(_) S(k) == IF k = 0 THEN 0 ELSE x[k] + S(k - 1) IN S(4) >= x[2]",
   ],
+  [
+    "Seq(Nat)",
+    "LET Zeros(n) == Cardinality({k \\in 1..n : x[k] = 0}) IN x # <<>> => Zeros(Len(x)) - Zeros(Len(x) - 1) \\in 0..1",
+    "LET Zeros(n) == Cardinality({k \\in 1..n : x[k] = 0}) IN x # <<>> => Zeros(Len(x)) = Zeros(Len(x) - 1)",
+  ],
+  [
+    "Seq(Nat)",
+    "LET Count(v) == Cardinality({k \\in DOMAIN x : x[k] = v}) IN x # <<>> /\\ x[1] = 3 => Count(x[1]) = Count(3)",
+    "LET Count(v) == Cardinality({k \\in DOMAIN x : x[k] = v}) IN x # <<>> => Count(x[1]) = Count(3)",
+  ],
+  [
+    "SUBSET (1..3)",
+    "LET f[T \\in SUBSET x] == IF T = {} THEN 0 ELSE 1 + Max({f[T \\ {k}] : k \\in T}) IN f[x] = Cardinality(x)",
+    "LET f[k \\in 1..3] == IF k = 0 THEN 0 ELSE Cardinality(x) + f[k - 1] IN f[3] >= 0",
+  ],
+  [
+    "Seq(Nat)",
+    "\\A k \\in DOMAIN x : \\E i \\in DOMAIN x : x[i] = x[k] /\\ \\A j \\in 1..(i - 1) : x[j] # x[i]",
+    "\\A i \\in DOMAIN x : \\A j \\in 1..(i - 1) : x[j] # x[i]",
+  ],
   // SelectSeq, @@, and elements that carry sequences
   [
     "Seq(Nat)",

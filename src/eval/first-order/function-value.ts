@@ -1,0 +1,32 @@
+import type { Expr } from "../../core/ir/ir.ts";
+import { each, ground, type Lifted } from "./lifted.ts";
+import { asFunction, type Lifter, type Scope } from "./lifter.ts";
+import { onceForEachKey } from "./once-for-each-key.ts";
+import { product } from "./sets.ts";
+
+type FunctionExpr = Extract<Expr, { kind: "function" }>;
+
+/** Returns `[x \in S |-> e]`, whose body is encoded where it is applied. */
+export function functionValue(lifter: Lifter, e: FunctionExpr, scope: Scope): Lifted {
+  const sets = e.bindings.map((b) => lifter.set(b.set, scope));
+  const keys = sets.map((_, i) => i + 1);
+  const parts = (key: Lifted): readonly Lifted[] =>
+    sets.length === 1 ? [key] : keys.map((k) => each(key, (v) => asFunction(v).at(ground(k))));
+  let inner: Scope | undefined;
+  return {
+    kind: "function",
+    domain: sets.length === 1 ? sets[0] : product(keys, sets),
+    keys: null,
+    at: onceForEachKey(lifter.vocabulary, (key) => {
+      inner ??= scopeOfBody(lifter, e, scope);
+      return lifter.value(e.body, lifter.withValues(e.bindings, parts(key), inner));
+    }),
+  };
+}
+
+/** Returns the scope with the name of a recursive function bound to its next unfolding. */
+export function scopeOfBody(lifter: Lifter, e: FunctionExpr, scope: Scope): Scope {
+  if (e.self === null) return scope;
+  const value = functionValue(lifter, e, lifter.unfolded("a function", scope));
+  return { ...scope, locals: new Map(scope.locals).set(e.self, { kind: "value", value }) };
+}
