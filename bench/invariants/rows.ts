@@ -217,7 +217,11 @@ const further: readonly Row[] = [
     module: "ZeusReliableCommit_IndProofs",
     constants: "R_NODES = {0, 1, 2} R_MAX_EPOCH = 4 R_MAX_VERSION = 4",
     edit: ["ZeusReliableCommit_IndProofs", /ASSUME A0 ==.*/, "ASSUME A0 == TRUE"], // it says ~(a < b) <=> a <= b
-    mutant: ["ZeusReliableCommit", /(\nRSendVals\(n\) ==[\s\S]*?)\(rAliveNodes \\ \{n\}\) \\subseteq rKeyRcvedACKs\[n\]/, "$1TRUE"],
+    mutant: [
+      "ZeusReliableCommit",
+      /(\nRSendVals\(n\) ==[\s\S]*?)\(rAliveNodes \\ \{n\}\) \\subseteq rKeyRcvedACKs\[n\]/,
+      "$1TRUE",
+    ],
   },
   {
     ...scimitar,

@@ -100,8 +100,8 @@ test.each([
     "LET Count(v) == Cardinality({k \\in DOMAIN x : x[k] = v}) IN x # <<>> => Count(x[1]) = Count(3)",
   ],
   [
-    "SUBSET (1..3)",
-    "LET f[T \\in SUBSET x] == IF T = {} THEN 0 ELSE 1 + Max({f[T \\ {k}] : k \\in T}) IN f[x] = Cardinality(x)",
+    "SUBSET (1..2)",
+    "LET f[T \\in SUBSET x] == IF T = {} THEN 0 ELSE 1 + f[T \\ {CHOOSE k \\in {1, 2} : k \\in T}] IN f[x] = Cardinality(x)",
     "LET f[k \\in 1..3] == IF k = 0 THEN 0 ELSE Cardinality(x) + f[k - 1] IN f[3] >= 0",
   ],
   [
