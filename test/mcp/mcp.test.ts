@@ -72,7 +72,7 @@ test("an agent reads little before it begins", async () => {
     "replay",
     "evaluate",
   ]);
-  expect(JSON.stringify(tools).length).toBeLessThan(8_400);
+  expect(JSON.stringify(tools).length).toBeLessThan(8_600);
   expect(client.getInstructions()).toContain('"unknown" is never a success');
 });
 
@@ -98,6 +98,7 @@ test.each<[string, Readonly<Record<string, unknown>>, string]>([
 test.each<[string, Readonly<Record<string, unknown>>, string, string]>([
   ["check", { ...endless, length: 10 ** 7, timeout: 1 }, "unknown", "Unknown: the time"],
   ["check", { spec: "Count.tla", inv: ["Smal"] }, "error", "error E320: the invariant 'Smal' is not defined"],
+  ["prove", { spec: "Count.tla", lemma: ["Smal"] }, "error", "error E"],
   ["check", { spec: "Gone.tla" }, "error", "error E"],
   ["check", { spec: "Count.tla", length: -1 }, "error", "--length takes an integer of at least 0, not '-1'"],
   ["init", { spec: "Count.tla" }, "error", "error E713: the spec already has a configuration"],
@@ -127,6 +128,7 @@ test("induct reuses the obligations of earlier calls, but not for a proof", asyn
     call("induct", { spec: "Count.tla", inv: ["n \\in 0..9", ...lemmas], safety: ["n < 7"] });
   const first = await induct("n # 7");
   expect(first.text).toMatch(/^Verdict: violated\n.* is not an inductive invariant[^]*Counterexample/);
+  expect(first.text).toMatch(/strengthen the candidate[^]*Conjectures/);
   expect(first.text).not.toContain("cached");
   expect((await induct("n # 7", "n # 8")).text).toMatch(/holds .* => \(n # 7\)' +\(cached\)/);
   const last = await induct("n # 7", "Fine");

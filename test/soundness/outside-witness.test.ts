@@ -45,9 +45,10 @@ test.runIf(hasCvc5)("cvc5 contradicts no unsat answer in the proofs of our specs
       ...(constantInit === undefined ? [] : ["--cinit", constantInit]),
     ]),
     ...["integers/Lease", "integers/Ledger", "classics/TwoPhaseCommit"].map((s) => ["prove", `${root}specs/${s}.tla`]),
+    ...["SynodProof", "RaftProof"].map((s) => ["induct", `${root}specs/consensus/${s}.tla`, "--inv", "Inv"]),
   ];
   for (const words of runs)
-    await talus.run([...words, "--timeout", "15"], {}, { environment: { TALUS_UNSAT_FOLDER: folder } });
+    await talus.run([...words, "--timeout", "60"], {}, { environment: { TALUS_UNSAT_FOLDER: folder } });
   const { confirmed, open, refuted, unread } = confirmUnsat(folder, "cvc5", 1);
   process.stderr.write(`\ncvc5 confirmed ${confirmed} of Z3's unsat answers, and left ${open} open.\n`);
   expect([...refuted, ...unread].map((path) => readFileSync(path, "utf8"))).toEqual([]);

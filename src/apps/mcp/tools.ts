@@ -26,6 +26,7 @@ const optionTexts = {
   "beyond-length": "report an error beyond length as the verdict",
   safety: "properties that the candidate must imply; default: the configured invariants",
   full: "list every obligation with the lemmas that it needs, and all variables of each state",
+  lemma: "state predicates to try first as lemmas: names or expressions",
   mutant: "check only the mutant with this number, and show its trace",
   timeout: "time limit in seconds; undecided checks are reported as unknown",
 } as const;
@@ -65,7 +66,7 @@ export const tools: Readonly<Record<string, Tool>> = {
     about: "Prove the properties of a model by inferring an inductive invariant, or find a counterexample.",
     operands: { spec },
     needs: ["spec"],
-    options: [...model, "no-deadlock", "timeout"],
+    options: [...model, "lemma", "no-deadlock", "timeout"],
   },
   induct: {
     command: "induct",
