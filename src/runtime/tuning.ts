@@ -500,10 +500,11 @@ export const tuning = {
     seconds: { withQuorums: 400, without: 15 },
     /** Its delay for quorums over unbounded integers, for which neither IC3 nor the linear templates have lemmas. */
     quorumDelay: 6,
-    /** The first report of the lemmas that are inductive so far; later ones follow when the work has doubled. */
-    firstReport: 2,
+    /** The first report of the lemmas that are inductive so far; later ones follow when the work has tripled.
+     *  Validating one may take as long, or half of the work so far. */
+    firstReport: 3,
     /** Validating such lemmas, and the query for a step that they do not exclude. */
-    report: 10,
+    report: 30,
     blockingQuery: 0.5,
     /** Mined candidates are reported before Spacer only if they are this few: pruning them takes a query for each. */
     maxReported: 40,

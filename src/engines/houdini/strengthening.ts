@@ -115,7 +115,7 @@ export class Strengthening {
       const outcome = await this.#queries.attempt(goal, offered);
       if (outcome.kind === "unknown") return { kind: "stuck" };
       if (outcome.kind === "holds") {
-        this.#supports.set(goal, outcome.support);
+        this.#supports.set(goal, await this.#pruned(goal, outcome.support, offered));
         return { kind: "progress" };
       }
       const [known] = this.#byCost([...this.#alive.keys()].filter(outcome.excludes));
@@ -124,6 +124,22 @@ export class Strengthening {
       offered.push(lemma);
       await checkpoint(this.#options.budget.signal);
     }
+  }
+
+  /** Returns a support without the unproved lemmas that the goal can do without, since each becomes a goal itself. */
+  async #pruned(
+    goal: Candidate | null,
+    core: readonly Candidate[],
+    offered: readonly Candidate[],
+  ): Promise<readonly Candidate[]> {
+    let [support, rest] = [core, offered];
+    for (const lemma of this.#byCost(offered).toReversed()) {
+      if (lemma === goal || this.#supports.has(lemma) || !support.includes(lemma)) continue;
+      const others = rest.filter((one) => one !== lemma);
+      const outcome = await this.#queries.attempt(goal, others);
+      if (outcome.kind === "holds") [support, rest] = [outcome.support, others];
+    }
+    return support;
   }
 
   async #mine(goal: Candidate | null, offered: readonly Candidate[], state: Row): Promise<Candidate | null> {

@@ -15,6 +15,8 @@ export interface Atom extends Test {
   readonly cost: number;
   /** Its negation says as much of a quorum as it does itself, as that of `<` does and that of `=` does not. */
   readonly isTwoSided: boolean;
+  /** Few proofs need it, so the basic language lacks it. */
+  readonly isRare?: boolean;
 }
 
 /** A sort with more literals is not an enumeration. */
@@ -46,7 +48,7 @@ export function atomsOf(scope: Omit<Scope, "rows">, rows: readonly Row[], langua
   ];
   const distinct = new Map<string, Atom>();
   for (const atom of atoms) if (!distinct.has(expressionKey(atom.expr))) distinct.set(expressionKey(atom.expr), atom);
-  return [...distinct.values()];
+  return [...distinct.values()].filter(({ isRare }) => isRare !== true || !language.isBasic);
 }
 
 const negations = { "=": "#", "<": "\\geq", "\\in": "\\notin", "\\subseteq": null } as const;
@@ -87,10 +89,10 @@ function testsOf(a: Term): readonly Atom[] {
     const empty: Side = { expr: { kind: "set", elements: [], span }, uses: 0, guard: null, at: a.at };
     return [{ ...relation("=", a, empty, costs.constant), holds: (row) => isEmpty(a.at(row)) }];
   }
-  const { constants } = a.sort.root;
+  const { constants, isOrdered } = a.sort.root;
   const isIndex = a.expr.kind === "local" && isNumeric(a.type);
   if (!isNumeric(a.type) || isIndex || constants.size > maxConstants) return [];
-  return [...constants].map((c) => relation("=", a, fixed(c), costs.constant));
+  return [...constants].map((c) => ({ ...relation("=", a, fixed(c), costs.constant), isRare: isOrdered }));
 }
 
 const isEmpty = (set: Value | undefined): boolean => set !== undefined && elementsIn(set).length === 0;
@@ -109,7 +111,7 @@ function comparisons(a: Term, b: Term): readonly Atom[] {
     const subsets = a.type[0].kind === "set" ? [[a, b] as const, [b, a] as const] : [];
     return [
       relation("=", a, b, costs.collection),
-      ...subsets.map(([x, y]) => relation("\\subseteq", x, y, 3 * costs.collection)),
+      ...subsets.map(([x, y]) => ({ ...relation("\\subseteq", x, y, 3 * costs.collection), isRare: true })),
     ];
   }
   // scalars without a guard are among the finite tests

@@ -39,7 +39,7 @@ interface Table extends Vocabulary {
 }
 
 /** Instances of one prefix in a bad state that are separated. */
-const maxBadRows = 16;
+const maxBadRows = 40;
 const binderCost = 0.2;
 const identityCost = 0.3;
 /** Longer clauses are searched only if no shorter one excludes the state. */
@@ -183,7 +183,9 @@ function clausesOf(table: Table, bad: readonly (readonly Int32Array[])[], size: 
   return spread(length < 1 ? [] : bad[0], maxBadRows).flatMap((row) => {
     const differ = identity >= 0 && bitOf(row, identity) === 0;
     const distinct = differ ? table.table.separators(row, length + 1, lastOf, identity) : [];
-    return [...table.table.separators(row, length, lastOf), ...distinct].map((chosen) => scored(chosen, row));
+    return [...table.table.separators(row, length, lastOf), ...distinct]
+      .filter((chosen) => chosen.filter((a) => a >= table.exclusiveFrom).length < 2)
+      .map((chosen) => scored(chosen, row));
   });
 }
 

@@ -25,6 +25,8 @@ export interface Quorums {
 /** The parts of a spec from which lemmas are written, beyond those of the glossary. */
 export interface SpecLanguage {
   readonly glossary: Glossary;
+  /** Lemmas use only the commonest atoms, and at most one quorum. Far fewer of them hold by accident. */
+  readonly isBasic: boolean;
   readonly sorts: Sorts;
   readonly quorums: readonly Quorums[];
   /** The spec's own operators on one or two values. */
@@ -85,7 +87,14 @@ export function specLanguage(
       isUsable({ kind: "apply", definition: d.id, arguments: d.parameters.map(() => literal(0)), span }),
   );
   const quorums = quorumsOf(problem, glossary, states, isUsable, (e) => compile(e, { binders: [] }));
-  return { glossary, sorts: new Sorts(problem), quorums, operators: operators.slice(0, maxOperators), compile };
+  return {
+    glossary,
+    isBasic: false,
+    sorts: new Sorts(problem),
+    quorums,
+    operators: operators.slice(0, maxOperators),
+    compile,
+  };
 }
 
 /** Returns the sets that Next chooses from or tests, or that the spec defines, whose elements intersect pairwise. */

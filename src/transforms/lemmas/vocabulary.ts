@@ -14,6 +14,8 @@ export interface Vocabulary {
   readonly atoms: readonly Formula[];
   /** The binders that amount to a literal, as `\A m \in votes[n]` does to `m \in votes[n]`. */
   readonly memberships: number;
+  /** A lemma has at most one of the atoms from this one on. */
+  readonly exclusiveFrom: number;
   /** The atom `n = p` of two binders over the same constant set; -1 if there is none. */
   readonly identity: number;
   /** Returns a bit vector over the atoms for each instance of the binders in a state. */
@@ -43,7 +45,7 @@ export function vocabulariesOf(
 ): readonly Vocabulary[] {
   const scopes = scopesOf(types, states, language.glossary, isOverParts);
   return scopes
-    .filter((scope) => membershipsOf(scope) <= 1)
+    .filter((scope) => membershipsOf(scope) <= (language.isBasic ? 0 : 1))
     .map((scope) => {
       const { binders } = scope;
       const rows = spread(scope.rows, trialRows);
@@ -75,9 +77,11 @@ export function vocabulariesOf(
         binders.length > 1 && binders[0].key === binders[1].key
           ? atoms.findIndex(({ expr, uses }) => uses === 3 && isIdentity(expr))
           : -1;
+      const exclusiveFrom = language.isBasic ? plain.length : atoms.length;
       return {
         binders,
         atoms,
+        exclusiveFrom,
         memberships: membershipsOf(scope),
         identity,
         valuations: (state) => instances(state).map(valuation),
@@ -133,7 +137,9 @@ function quorumAtoms(scope: Scope, rows: readonly Row[], quorums: Quorums, langu
     inner,
     rows.map((row, i) => [...row, elements[i % elements.length]]),
     { ...language, glossary: { ...glossary, bound: (after, within) => glossary.bound(after, [...within, named]) } },
-  ).filter(({ uses, expr }) => (uses & bit) !== 0 && !isIdentity(expr));
+  ).filter(
+    ({ uses, expr }) => (uses & bit) !== 0 && !isIdentity(expr) && (!language.isBasic || isBasic(expr, uses !== bit)),
+  );
   const signed = tests
     .flatMap((test, i) => [{ test, i, isNegated: false }, ...(test.isTwoSided ? [{ test, i, isNegated: true }] : [])])
     .slice(0, maxAtoms / 2);
@@ -171,6 +177,15 @@ function quorumAtoms(scope: Scope, rows: readonly Row[], quorums: Quorums, langu
     });
   };
   return { atoms, truths };
+}
+
+/** Whether a quorum is commonly said to satisfy the atom: it has reached a number, has an entry, or has sent a message.
+ *  `isRelative`: the atom also mentions another binder. */
+function isBasic(e: Expr, isRelative: boolean): boolean {
+  if (e.kind === "builtin") return e.operator === "<" && isRelative;
+  return (
+    e.kind === "exists" || (e.kind === "and" && e.items.some((one) => one.kind === "builtin" && one.operator === "="))
+  );
 }
 
 /** Whether the atom compares two bound variables, which says nothing of a whole quorum. */

@@ -60,7 +60,7 @@ export function minerFor(
   types: readonly StateType[],
   samples: readonly Row[],
   canPrint: (e: Expr) => boolean,
-  more: readonly Conjecture[] = [],
+  { more = [], isBasic = false }: { readonly more?: readonly Conjecture[]; readonly isBasic?: boolean },
 ): LemmaMiner {
   const stated = statedCandidates(problem, predicates());
   const effects = problem.next === null ? [] : effectLemmas(problem.program, problem.next);
@@ -70,7 +70,7 @@ export function minerFor(
     ...more,
   ];
   const language = specLanguage(problem, glossary, spread(samples, 12), canPrint);
-  return new LemmaMiner({ language, types, samples, given, canPrint });
+  return new LemmaMiner({ language: { ...language, isBasic }, types, samples, given, canPrint });
 }
 
 /** Whether the spec names a set of quorums. */

@@ -30,8 +30,12 @@ import { type LemmaOptions, learnedFrom } from "./learned.ts";
 import { hasQuorums, minerFor, sampledTypes, specPrinter } from "./lemma-module.ts";
 import { type SearchTypes, searchTypes } from "./search-types.ts";
 
-/** Longer clauses exclude more counterexamples, and more of them hold in the sample by accident. */
-const clauseLengths = [3, 4];
+/** A richer language excludes more counterexamples, and more of its clauses hold in the sample by accident. */
+const stages = [
+  { isBasic: true, maxLiterals: 3 },
+  { isBasic: false, maxLiterals: 3 },
+  { isBasic: false, maxLiterals: 4 },
+] as const;
 /** Types that have grown so often will not settle. */
 const maxWidenings = 4;
 /** The cost below which a given formula was written by the user. */
@@ -80,8 +84,8 @@ class LemmaProof {
   async run(): Promise<ProofResult | null> {
     while (this.#sampling < tuning.lemmas.sample.first && (await this.#grow()) !== null);
     if (this.#sample.states.length === 0) return null;
-    for (let i = 0; i < clauseLengths.length && this.#outliers.length <= maxWidenings; ) {
-      const ended = await this.#attempt(clauseLengths[i]);
+    for (let i = 0; i < stages.length && this.#outliers.length <= maxWidenings; ) {
+      const ended = await this.#attempt(stages[i]);
       if (ended === null || "verdict" in ended) return ended;
       if (ended.kind === "untyped") this.#outliers.push(ended.state);
       else i++;
@@ -90,7 +94,7 @@ class LemmaProof {
   }
 
   /** One search with fixed types. Returns a proof, the turn that ended it, or null if no search can succeed. */
-  async #attempt(maxLiterals: number): Promise<ProofResult | Turn | null> {
+  async #attempt({ isBasic, maxLiterals }: (typeof stages)[number]): Promise<ProofResult | Turn | null> {
     const module = this.#module;
     const { problem, glossary } = module;
     const samples = this.#sample.states;
@@ -98,7 +102,7 @@ class LemmaProof {
     const sampled = sampledTypes(glossary, states);
     const types = searchTypes(sampled, states, glossary, checksOf(problem, "restriction").length > 0 ? 1 : 0);
     const print = specPrinter(module.model, problem);
-    const miner = minerFor(module, sampled, samples, (e) => print(e) !== null);
+    const miner = minerFor(module, sampled, samples, (e) => print(e) !== null, { isBasic });
     const invariants = checksOf(problem, "required", "state").map(({ expr }) => expr);
     if (invariants.some((expr) => samples.some((state) => miner.fails(expr, state)))) return null;
     await checkpoint(this.#budget.signal);
@@ -158,12 +162,13 @@ class LemmaProof {
   async #report(search: Strengthening, { proved: types }: SearchTypes): Promise<void> {
     const lemmas = (await search.inductivePart()).map(({ expr }) => expr);
     const key = lemmas.map(expressionKey).join();
-    const options = { ...this.#options, budget: this.#budget, isExact: false };
+    const budget = this.#budget.child({ workSeconds: Math.max(tuning.lemmas.firstReport, this.#worked() / 2) });
+    const options = { ...this.#options, budget, isExact: false };
     const learned =
       key === this.#reported ? null : await learnedFrom(this.#module, { types, lemmas }, search.queries, options);
     if (learned !== null) this.#options.onLearned?.(learned);
     this.#reported = key;
-    this.#reportAt = 2 * this.#worked();
+    this.#reportAt = 3 * this.#worked();
   }
 }
 

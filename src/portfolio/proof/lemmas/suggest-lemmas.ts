@@ -48,7 +48,7 @@ export async function suggestLemmas(
     const types = sampledTypes(module.glossary, [...samples, ...failed.map(({ state }) => state)]);
     const linear = mineCandidates(types, spread(samples, 2 * tuning.lemmas.seeds), [], module.glossary, 0);
     const more = linear.slice(0, tuning.integerProofs.candidates).map((expr) => ({ expr, cost: linearCost }));
-    return minerFor(module, types, samples, (e) => print(e) !== null, more);
+    return minerFor(module, types, samples, (e) => print(e) !== null, { more });
   });
   if (miner === undefined) return undefined;
   const probe = new Probe(problem);
