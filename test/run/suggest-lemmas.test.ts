@@ -79,6 +79,11 @@ test("a conjunct that is false in a reachable state gets no suggestion", async (
   expect([answer.verdict.kind, lemmasOf(answer)]).toEqual(["violated", []]);
 });
 
+test("a predicate with an effect is not a candidate", async () => {
+  const lines = [...smallPost, "Sent == PrintT(sent) /\\ TRUE => \\A n \\in sent : n <= issued"];
+  expect(lemmasOf(await inducted(lines, ["TypeOK", "Safe"]))[0]).toMatch(/== \\A /);
+});
+
 test("the JSON names the obligations that a suggestion addresses", async () => {
   expect(toJson(await inducted(smallPost, ["TypeOK", "Safe"])).suggestions).toMatchObject({
     lemmas: expect.arrayContaining([expect.objectContaining({ excludes: [{ conjunct: "Safe", action: "Take" }] })]),

@@ -38,11 +38,14 @@ export interface SpecLanguage {
 /** The binders of a scope, and those within an atom. */
 const maxBinders = 10;
 const maxOperators = 24;
+/** Sets of quorums, and the quorums in one. */
 const maxQuorums = 2;
+const maxFamily = 256;
 /** Ticks of one evaluation: more than any lemma takes on a small state. */
 const maxTicks = 200_000;
 
-const hasEffect = reaches((e) => e.kind === "builtin" && builtin(e.operator).effect !== undefined);
+/** Whether evaluating an expression may print, write a file, or draw a random value. */
+export const hasEffect = reaches((e) => e.kind === "builtin" && builtin(e.operator).effect !== undefined);
 
 /** `states`: a few reachable states. `canPrint` tells whether a closed expression can be written in the spec. */
 export function specLanguage(
@@ -131,6 +134,7 @@ function quorumsOf(
 
 function areQuorums(family: Value | undefined, members: SetValue): boolean {
   const quorums = family === undefined ? [] : elementsIn(family).map(elementsIn);
+  if (quorums.length > maxFamily) return false;
   spend(quorums.length ** 2 * ticks.element);
   return (
     quorums.length > 0 &&

@@ -10,7 +10,7 @@ import type { Row } from "../../../transforms/integers/scopes.ts";
 import { statedCandidates } from "../../../transforms/integers/stated-candidates.ts";
 import { typeOf } from "../../../transforms/integers/type-of.ts";
 import { type Conjecture, LemmaMiner } from "../../../transforms/lemmas/lemma-miner.ts";
-import { specLanguage } from "../../../transforms/lemmas/spec-language.ts";
+import { hasEffect, specLanguage } from "../../../transforms/lemmas/spec-language.ts";
 import { spread } from "../../../transforms/lemmas/vocabulary.ts";
 import { effectLemmas } from "../../../transforms/predicates/effect-lemmas.ts";
 import { NameSupply } from "../../../transforms/text/name-supply.ts";
@@ -68,7 +68,7 @@ export function minerFor(
     ...stated.map((expr) => ({ expr, cost: costs.stated })),
     ...effects.map((expr) => ({ expr, cost: costs.effect })),
     ...more,
-  ];
+  ].filter(({ expr }) => !hasEffect(problem.program, expr));
   const language = specLanguage(problem, glossary, spread(samples, 12), canPrint);
   return new LemmaMiner({ language: { ...language, isBasic }, types, samples, given, canPrint });
 }

@@ -4,6 +4,7 @@ import type { Obligation } from "../../../certificate/induction/obligation.ts";
 import type { Expr, NamedExpr, Problem } from "../../../core/ir/ir.ts";
 import { mentionedVariables } from "../../../core/ir/mentioned-variables.ts";
 import { StateSample } from "../../../engines/simulation/state-sample.ts";
+import { isUnsupported } from "../../../eval/symbolic/index.ts";
 import type { Model } from "../../../frontend/model/index.ts";
 import { type Budget, checkpoint, metered, ticksPerSecond, tuning } from "../../../runtime/index.ts";
 import { mineCandidates } from "../../../transforms/integers/mine-candidates.ts";
@@ -39,7 +40,8 @@ export async function suggestLemmas(
   const print = specPrinter(model, problem);
   let left = limits.seconds * ticksPerSecond;
   const limited = <T>(run: () => T): T | undefined => {
-    const { result, ticks } = left > 0 && budget.spent() === null ? metered(left, run) : { ticks: 0 };
+    const { result, ticks } =
+      left > 0 && budget.spent() === null ? metered(left, () => unlessUnsupported(run)) : { ticks: 0 };
     left -= ticks;
     return result;
   };
@@ -93,12 +95,21 @@ export function suggestTypes(model: Model, problem: Problem, variables: readonly
   if (samples.length === 0) return [];
   const { glossary } = proofModule(model, problem);
   const types = sampledTypes(glossary, samples);
+  if (variables.some((v) => types[v].length === 0)) return [];
   const open = { ...glossary, variables: variables.map((v) => glossary.variables[v]) };
-  const texts = typeInvariant(
-    variables.map((v) => types[v]),
-    open,
-  ).map(specPrinter(model, problem));
+  const own = variables.map((v) => types[v]);
+  const texts = (unlessUnsupported(() => typeInvariant(own, open)) ?? []).map(specPrinter(model, problem));
   return texts.every((text) => text !== null) ? texts : [];
+}
+
+/** A bound variable is named after the text of its set, which may have none. */
+function unlessUnsupported<T>(run: () => T): T | undefined {
+  try {
+    return run();
+  } catch (error) {
+    if (isUnsupported(error)) return undefined;
+    throw error;
+  }
 }
 
 function sampled(problem: Problem): readonly Row[] {
