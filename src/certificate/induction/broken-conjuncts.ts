@@ -16,6 +16,8 @@ export interface Broken {
   readonly wrong: Term;
   /** It cannot be evaluated, whatever the conjuncts before it are. */
   readonly error: Term;
+  /** The conjuncts before it. */
+  readonly preceding: readonly NamedExpr[];
   /** The failures that are limits of the evaluator. */
   readonly doubts: readonly Failure[];
   readonly false: Term;
@@ -36,7 +38,7 @@ export function brokenConjuncts(machine: Machine, p: NamedExpr, state: StateSym)
   const { terms } = machine.m;
   let before: Term = TRUE;
   const earlier: Failure[] = [];
-  return splitConjuncts(machine.program, p).map((written) => {
+  return splitConjuncts(machine.program, p).map((written, i, all) => {
     const conjunct = { ...written, expr: withGreatestWitness(machine.program, written.expr) };
     const { holds, fails, failures } = predicate(machine, conjunct.expr, state, null);
     const infinite = failures.filter(isInfinite);
@@ -52,6 +54,7 @@ export function brokenConjuncts(machine: Machine, p: NamedExpr, state: StateSym)
       conjunct,
       wrong,
       error: fails,
+      preceding: all.slice(0, i),
       doubts: [...own, ...unreached.filter(({ guard }) => guard !== FALSE)],
       false: terms.and(not(holds), not(fails)),
       cases: [[wrong], ...grouped(terms, disjuncts(terms, not(holds))).map((t) => [t, not(fails)])],

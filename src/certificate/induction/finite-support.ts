@@ -1,6 +1,6 @@
 import { groupBy } from "../../base/group-by.ts";
 import { remember } from "../../base/remember.ts";
-import type { Expr, Problem } from "../../core/ir/ir.ts";
+import type { Expr, NamedExpr, Problem } from "../../core/ir/ir.ts";
 import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
 import { splitNext } from "../../core/ir/split-next.ts";
 import { splitConjuncts } from "../../eval/problem/split-conjuncts.ts";
@@ -20,6 +20,7 @@ export interface Query {
   /** Set if the claim is a conjunct: where it cannot be evaluated. The last term of `bad` blames such an error on an
    *  earlier conjunct that is broken, too. */
   readonly error?: Term;
+  readonly preceding?: readonly NamedExpr[];
 }
 
 interface Proved extends Query {
@@ -74,7 +75,8 @@ export class FiniteSupport {
   /** Returns the support of a kept proof; null if there is none. */
   lookUp(query: Query): readonly string[] | null {
     const subject = this.#subjectOf(query);
-    return subject === null ? null : (this.#options.cache?.lookUp(subject) ?? null);
+    const { cache } = this.#options;
+    return subject === null ? null : (cache?.lookUp(subject) ?? cache?.lookUp(afterPreceding(subject, query)) ?? null);
   }
 
   /** Notes the results of one batch, in its order. */
@@ -86,8 +88,9 @@ export class FiniteSupport {
       if (answer !== "holds") broken.add(action);
       if (answer !== "holds" || isCached === true || kind === "initiation") continue;
       this.#proved.push({ ...query, asserted: this.#asserted.length });
-      const subject = query.error === FALSE || !broken.has(action) ? this.#subjectOf(query) : null;
-      if (subject !== null) subjects.push(subject);
+      const subject = this.#subjectOf(query);
+      const mayHideError = query.error !== FALSE && broken.has(action);
+      if (subject !== null) subjects.push(mayHideError ? afterPreceding(subject, query) : subject);
     }
     this.#options.cache?.record(subjects);
   }
@@ -185,4 +188,9 @@ export async function withSupport(
     result = result.map((o) => (isWanted(o) && found.has(keyOf(o)) ? { ...o, support: found.get(keyOf(o)) } : o));
   }
   return result;
+}
+
+/** The weaker claim of a conjunct whose errors are blamed on the conjuncts before it. */
+function afterPreceding(subject: Subject, { preceding = [] }: Query): Subject {
+  return { ...subject, reads: [...subject.reads, ...preceding.map(({ expr }) => expr)] };
 }

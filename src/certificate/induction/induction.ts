@@ -343,7 +343,7 @@ export class Induction {
   }
 
   #ask(question: Question, broken: Broken, where: readonly Term[], problem: Problem, ways: Split = []): void {
-    const { conjunct, wrong, error, doubts, cases } = broken;
+    const { conjunct, wrong, error, preceding, doubts, cases } = broken;
     const check: Check = { ...conjunct, role: "required", about: "state" };
     const claimOf = (model: Assignment): Wrong => ({
       kind: model.truth(wrong) ? "evaluation-error" : "violated",
@@ -351,7 +351,7 @@ export class Induction {
     });
     const bad = [...where, this.#cx.machine.m.terms.or(wrong, broken.false)];
     const splits = [cases, ways].filter((parts) => parts.length > 1);
-    this.#open.push({ question, bad, error, splits, claimOf, doubts, problem });
+    this.#open.push({ question, bad, error, preceding, splits, claimOf, doubts, problem });
   }
 
   /** Decides what was asked and is not decided. */

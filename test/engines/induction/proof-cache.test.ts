@@ -111,3 +111,17 @@ test("a proof up to a size is not reused for any size, and a first-order one is"
   expect(await statusAfter(open)).toEqual(["proved", false]);
   expect(await statusAfter(open)).toEqual(["proved", true]);
 });
+
+test("an obligation whose error is blamed on an earlier lemma is reused only after that lemma", async () => {
+  const store = new ProofStore();
+  const after = async (lemmas: string): Promise<string> => {
+    const edit: Edit = [
+      "Inv == TypeOK /\\ Lower /\\ Below /\\ Weak",
+      `Part == 6 \\div (2 - z) > 0\nInv == TypeOK /\\ ${lemmas}`,
+    ];
+    return cells(await check(store, [edit]))["Stray Part"];
+  };
+  expect(await after("Weak /\\ Part")).toBe("proved");
+  expect(await after("Weak /\\ Part /\\ Lower")).toBe("cached");
+  expect(await after("Part /\\ Weak")).toBe("failed");
+});
