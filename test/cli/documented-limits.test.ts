@@ -86,7 +86,7 @@ const exceed: Readonly<Record<string, () => Promise<Outcome>>> = {
   "Set, symbolic": () => symbolic({ init: "x \\in 0..1", inv: "{f[1] : f \\in [1..15 -> {x, 2}]} # {}" }),
   "Quantifier over SUBSET": () =>
     symbolic({ init: "x \\in 0..1", inv: "\\E s \\in SUBSET (1..19) : Cardinality(s) = x + 19" }),
-  "Cases of an operand": () => symbolic({ init: "x \\in Nat", inv: 'ToString(x) # ""' }),
+  "Cases of an operand": () => symbolic({ init: "x \\in Nat", inv: 'ToString(<<x>>) # ""' }),
   "Recursion, symbolic": () => symbolic({ more: deep, inv: "Deep(x + 401) > 0" }),
   "Recursion over unbounded data": () => symbolic({ more: deep, init: "x \\in Nat", inv: "Deep(x) >= 0" }),
   "Interval with symbolic bounds": () => symbolic({ init: "x \\in Nat", inv: "{2 * i : i \\in 1..x} # {1}" }),

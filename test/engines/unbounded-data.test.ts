@@ -50,7 +50,7 @@ x \in Nat /\ y = {} | y' = y \cup {CHOOSE i \in x..x+10 : i \notin y} /\ x' = x
 x \in Nat /\ y = 0 | UNCHANGED <<x, y>>
   Cardinality({i \in 1..x : i > 0}) = x | an interval with symbolic bounds may have more than 64 elements, too many to enumerate at 1..x
   x < 7 => Triangle(x) # 21 | violated 0
-  ToString(x) # "" | ToString has an argument with too many possible values
+  ToString(<<x>>) # "" | ToString has an argument with too many possible values
   \A k \in Nat : k * k # -1 - x | E514 0
 x \in Nat /\ y = 1 | x' = x + 1 /\ y' = IF x < 20 THEN 2^x ELSE 32
   y <= 2^19 | holds
@@ -110,6 +110,11 @@ x = {} /\ y = "none" | \E s \in STRING : s \notin x /\ x' = x \cup {s} /\ y' = s
   x # {} => (CHOOSE s \in x : TRUE) \in x | only some elements of STRING were tried
 x = {} /\ y = 0 | \E b \in SUBSET STRING : Cardinality(b) <= 3 /\ x' = b /\ y' = y
   Cardinality(x) < 3 | violated 1
+x \in Nat /\ y = {} | x' = x + 1 /\ y' = y \cup {"key" \o ToString(x)}
+  "x" \notin y /\ "key07" \notin y /\ "key" \o ToString(x) \notin y | holds
+  {"key7", "key9"} \subseteq y => x # 10 | violated 3
+  \A s \in y : Len(s) > 3 | ToString of an integer with too many possible values is supported only if
+  "key1" \o ToString(x) \notin y | ToString is used in strings of similar patterns
 x = 0 /\ y = 0 | x' = x + RandomElement({1, 2}) /\ y' = y
   x >= 0 | holds
   x # 5 | violated 3

@@ -50,6 +50,21 @@ y \in x => y \in {"a", "b"}
 \E s \in S : s \notin x /\ s # y`),
   },
   {
+    name: "numbered strings",
+    sets: ["Nat"],
+    twin: "0..12",
+    init: String.raw`x \in S /\ y = {}`,
+    actions: lines(String.raw`
+y' = y \cup {"k" \o ToString(x)} /\ x' = x + 1
+y' = y \ {"k" \o ToString(x - 2)} /\ x' = x + 2
+y' = y \cup {"k" \o ToString(3), ToString(x - 1)} /\ x' = x - 1`),
+    invariants: lines(String.raw`
+"k" \o ToString(x) \notin y
+Cardinality(y) < 4
+"k4" \notin y \/ "k5" \notin y
+"-1" \notin y \/ "k0" \notin y`),
+  },
+  {
     name: "CHOOSE",
     sets: ["0..2^32"],
     twin: "0..200",
@@ -90,7 +105,7 @@ const length = 3;
 const problemFor = (set: string, init: string, actions: readonly string[], invariant: string) =>
   problemOf(
     String.raw`---- MODULE Spec ----
-EXTENDS Integers, FiniteSets, TLC, Randomization
+EXTENDS Integers, FiniteSets, Sequences, TLC, Randomization
 VARIABLES x, y
 S == ${set}
 Init == ${init}

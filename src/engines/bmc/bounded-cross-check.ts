@@ -40,6 +40,7 @@ export class BoundedCrossCheck {
   /** Call after each depth, before the constraints on the last of `states` are asserted. */
   async unrolled(states: readonly StateSym[]): Promise<void> {
     const machine = this.#machine;
+    if (machine.limits.numbered) return; // the states hold placeholders, which no walk has
     const hasIntegers = knowsIntegers(this.#solver.name) || machine.m.terms.integers.variables > 0;
     // The solver for pruning has the same assertions and has most guards encoded already, but it knows no integers.
     const check: Encoding["check"] = async (assumptions, limits) =>

@@ -115,13 +115,14 @@ async function searchWith(
     { ...limits, size: mostElements, composites: mostComposites },
     options.profiler ?? null,
   );
-  // a total function is evaluated on demand, too late for the doubts about its symmetry
-  machine.exchanges = limits.totals ? [] : exchanges;
+  // a total function is evaluated on demand, too late for the doubts about its symmetry; a numbered string may be a symmetric one
+  machine.exchanges = limits.totals || limits.numbered ? [] : exchanges;
   let mentioned: ReadonlySet<string> | undefined;
   if (options.unwinds !== false)
     machine.strings = {
       mentioned: () => (mentioned ??= mentionedStrings(problem)),
       fresh: new Set(),
+      numbered: new Map(),
       chosenAt: null,
       areInspected: false,
     };

@@ -2,11 +2,19 @@ import type { Limits, Machine } from "../../eval/symbolic/index.ts";
 import type { CheckOptions } from "../../eval/verdict/report.ts";
 import { tuning } from "../../runtime/index.ts";
 
-/** The limits of NOTE(unwinding). */
-export type UnwindingLimits = Pick<Limits, "unwinding" | "unfoldings" | "totals" | "skolems">;
+const raisable = ["unwinding", "unfoldings", "totals", "skolems", "numbered"] as const;
+
+/** The limits of NOTE(unwinding), and the encodings that start only after a search without them has failed. */
+export type UnwindingLimits = Pick<Limits, (typeof raisable)[number]>;
 
 /** The first search unwinds nothing: most specs do not need it, and a static bound costs no query. */
-export const noUnwinding: UnwindingLimits = { unwinding: 0, unfoldings: Infinity, totals: false, skolems: false };
+export const noUnwinding: UnwindingLimits = {
+  unwinding: 0,
+  unfoldings: Infinity,
+  totals: false,
+  skolems: false,
+  numbered: false,
+};
 
 /** Returns the limits for another search, with those doubled that `machine` has exceeded; null if none can grow. */
 export function raiseLimits(
@@ -20,18 +28,11 @@ export function raiseLimits(
   const startsCounting = isTooDeep && limits.unfoldings === Infinity && m.terms.integers.variables > 0;
   const unwinding = exceeded.has("unwinding") ? raised(limits.unwinding) : limits.unwinding;
   const unfoldings = startsCounting || exceeded.has("unfoldings") ? raised(limits.unfoldings) : limits.unfoldings;
-  const { totals, skolems } = limits;
-  const startsTotals = !totals && exceeded.has("totals");
   const isUnwound = exceeded.has("offsets") && exceeded.has("unwinding") && limits.unwinding === last;
-  const startsSkolems = !skolems && (exceeded.has("skolems") || isUnwound);
-  // both need quantifier elimination
-  if (startsTotals || startsSkolems)
-    return {
-      unwinding: unwinding || first,
-      unfoldings,
-      totals: totals || startsTotals,
-      skolems: skolems || startsSkolems,
-    };
-  const isSame = unwinding === limits.unwinding && unfoldings === limits.unfoldings;
-  return isSame ? null : { unwinding, unfoldings, totals, skolems };
+  const totals = limits.totals || exceeded.has("totals");
+  const skolems = limits.skolems || exceeded.has("skolems") || isUnwound;
+  const numbered = limits.numbered || exceeded.has("numbered");
+  // total functions and Skolem constants need quantifier elimination
+  const next = { unwinding: totals || skolems ? unwinding || first : unwinding, unfoldings, totals, skolems, numbered };
+  return raisable.every((limit) => next[limit] === limits[limit]) ? null : next;
 }

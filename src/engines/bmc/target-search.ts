@@ -11,6 +11,7 @@ import {
   readsSkolem,
   type Step,
   type Target,
+  withoutPlaceholders,
 } from "../../eval/symbolic/index.ts";
 import type { Assertions } from "../../eval/unrolling/assertions.ts";
 import { differs } from "../../eval/unrolling/differs.ts";
@@ -25,6 +26,7 @@ import type { OpenChecks } from "./open-checks.ts";
 import { counterexample, errorAt, type Subject, subjectOf } from "./subject.ts";
 import { boundedReplay, unlessSpurious } from "./bounded-replay.ts";
 import { confirmTotals } from "../../eval/verdict/confirm-totals.ts";
+import type { Value } from "../../core/value/value.ts";
 
 /** The part of a bounded search that its queries need. */
 export interface Unrolling {
@@ -228,17 +230,26 @@ function statesOf({ machine, steps }: Unrolling, model: Assignment): readonly Tr
   return steps.map((s, i) => decodeState(machine.m, s.state, i === 0 ? null : s.labels, model));
 }
 
+/** `statesOf` as the explicit evaluator has them; see NOTE(numbered strings). */
+function writtenStates(unrolling: Unrolling, model: Assignment): readonly TraceState[] {
+  const written = (value: Value): Value => withoutPlaceholders(unrolling.machine, model, value);
+  return statesOf(unrolling, model).map(({ values, action }) => ({
+    values: values.map(written),
+    action: action && { ...action, arguments: action.arguments.map((a) => ({ ...a, value: written(a.value) })) },
+  }));
+}
+
 /** `statesOf` for a lasso, whose replay takes the model's choices from the states. */
 export function witnessedStates(unrolling: Unrolling, model: Assignment): readonly TraceState[] {
   const { machine, steps } = unrolling;
-  return statesOf(unrolling, model).map((state, i) => {
+  return writtenStates(unrolling, model).map((state, i) => {
     if (machine.m.terms.integers.variables === 0) return state;
     return { ...state, witnesses: [...new Set([...decodeChosen(machine.m, steps[i].chosen, model).values()].flat())] };
   });
 }
 
-function traceOf(unrolling: Unrolling, model: Assignment): Trace {
-  return { variables: unrolling.machine.program.variables.map((v) => v.name), states: statesOf(unrolling, model) };
+function traceOf(unrolling: Unrolling, model: Assignment, decode = statesOf): Trace {
+  return { variables: unrolling.machine.program.variables.map((v) => v.name), states: decode(unrolling, model) };
 }
 
 /** Returns the verdict of the explicit evaluator, which follows the model's choices. */
@@ -249,12 +260,23 @@ export function replayModel(
   following: Step | null,
 ): Verdict {
   const { problem, machine, steps } = unrolling;
-  const chosen = [...steps, ...(following === null ? [] : [following])].map((s) =>
-    decodeChosen(machine.m, s.chosen, model),
+  const chosen = [...steps, ...(following === null ? [] : [following])].map(
+    (s) =>
+      new Map(
+        [...decodeChosen(machine.m, s.chosen, model)].map(([id, values]) => [
+          id,
+          values.map((v) => withoutPlaceholders(machine, model, v)),
+        ]),
+      ),
   );
   const replay = (): Verdict =>
     unlessSpurious(machine, steps.length - 2, () =>
-      (machine.limits.totals ? confirmTotals : confirm)(problem, traceOf(unrolling, model), claim, chosen),
+      (machine.limits.totals ? confirmTotals : confirm)(
+        problem,
+        traceOf(unrolling, model, writtenStates),
+        claim,
+        chosen,
+      ),
     );
   const isDoubtful = claim.kind === "deadlock" && claim.doubtful === true;
   if (machine.m.terms.integers.variables === 0 && !isDoubtful) return replay();

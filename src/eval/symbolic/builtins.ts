@@ -24,6 +24,7 @@ import { joinText, lengthOfText, onTextOr, subText, tailOfText } from "./strings
 import type { Sym } from "./sym.ts";
 import { doubtNames } from "./first-choice.ts";
 import { inspectStrings } from "./fresh-strings.ts";
+import { numberedString } from "./numbered-strings.ts";
 
 /** The guarded values of the built-in operators that are not predicates. */
 export const operators: { readonly [N in Exclude<BuiltinName, PredicateName>]: Rule<Sym> } = {
@@ -56,7 +57,7 @@ export const operators: { readonly [N in Exclude<BuiltinName, PredicateName>]: R
   Infinity: unsupported,
   Seq: unary(({ m }, base) => m.lazy({ kind: "sequences", base })),
   Len: unary(either(lengthOfText, sequences.length)),
-  "\\o": binary(concatenation),
+  "\\o": numberedOr(binary(concatenation)),
   Append: binary(sequences.append),
   Head: unary(sequences.head),
   Tail: unary(either(tailOfText, sequences.tail)),
@@ -78,7 +79,7 @@ export const operators: { readonly [N in Exclude<BuiltinName, PredicateName>]: R
     ),
   RandomElement: randomElement,
   Any: unsupported,
-  ToString: unary(toText),
+  ToString: numberedOr(unary(toText)),
   TLCEval: unary(evaluated),
   BagToSet: unary(bagToSet),
   SetToBag: unary(setToBag),
@@ -111,6 +112,10 @@ function randomElement(cx: Context, e: BuiltinExpr): Sym {
   if (set.kind !== "set" || set.elements.length > 0) return unsupported(cx, e);
   fail(cx, TRUE, "random", e.span);
   return cx.m.ground(false);
+}
+
+function numberedOr(rule: Rule<Sym>): Rule<Sym> {
+  return (cx, e) => numberedString(cx, e) ?? rule(cx, e);
 }
 
 function calculated(operator: Arithmetic): Rule<Sym> {
@@ -191,9 +196,10 @@ function toText(cx: Context, value: Sym, span: Span): Sym {
   if (failures.length > 0)
     throw new Unsupported("ToString of a function that may have undefined values is not supported", span);
   const alternatives = alternativesOf(cx, s, cx.machine.limits.expansion);
+  if (alternatives === null && s.kind === "integer") cx.machine.exceeded.add("numbered");
   if (alternatives === null) throw new Unsupported("ToString has an argument with too many possible values", span);
   doubtNames(cx, alternatives);
-  inspectStrings(cx);
+  inspectStrings(cx, span);
   const texts = new Map<Sym & { kind: "ground" }, Term>();
   for (const a of alternatives) {
     const text = cx.m.ground(exactText(a.value.value));

@@ -80,7 +80,7 @@ function atLeastTwo({ m: { terms } }: Context, cells: readonly Guarded<Sym>[]): 
  *  other cells are listed, or also compared if they have too many values. */
 export function inOrder(cx: Context, cells: readonly Guarded<Sym>[], span: Span): readonly Guarded<Sym>[] {
   if (cells.length <= 1) return cells;
-  orderStrings(cx, cells);
+  orderStrings(cx, cells, span);
   const joined: Guarded<Sym>[] = [];
   for (const p of partsOf(setOfCells(cx, cells, span))) joined.push(...cellsOfSet(cx.m, p.value));
   if (joined.every((c) => c.value.kind === "ground")) return joined;

@@ -107,7 +107,7 @@ export interface Machine {
   /** Whether something was refused because of `Limits.recursion`. */
   isTooDeep: boolean;
   /** The limits that were found too small; see NOTE(unwinding). "offsets": a CHOOSE was enumerated up to `unwinding`. */
-  readonly exceeded: Set<"unwinding" | "unfoldings" | "totals" | "skolems" | "offsets">;
+  readonly exceeded: Set<"unwinding" | "unfoldings" | "totals" | "skolems" | "numbered" | "offsets">;
   /** Whether errors may be missing from the formulas, because an operand or the elements of a huge interval were skipped. */
   omitsErrors: boolean;
   /** Null: undefined values are failures. Otherwise see NOTE(free choice). */
@@ -156,6 +156,8 @@ export interface Limits {
   readonly totals: boolean;
   /** Whether a CHOOSE over a wide interval is encoded by NOTE(Skolem constants). */
   readonly skolems: boolean;
+  /** Whether ToString of an integer is encoded by NOTE(numbered strings). */
+  readonly numbered: boolean;
   /** Outcomes of an action's conjuncts that are kept apart before they are merged. */
   readonly outcomes: number;
   /** Elements of the largest value that is chosen from Seq(S), or from SUBSET S of an infinite S; 0: such a choice is
@@ -172,6 +174,7 @@ export const defaultLimits: Limits = {
   unwinding: 0,
   totals: false,
   skolems: false,
+  numbered: false,
   outcomes: 32,
   size: 0,
 };

@@ -61,7 +61,7 @@ function givenValue(cx: Context, e: Expr): Value | null {
   const value = cx.machine.constantValue(e);
   const changed = value === null ? [] : cx.machine.exchanges.filter((exchange) => exchange.changes(value));
   doubt(cx, changed, TRUE);
-  if (value !== null) inspectStrings(cx); // it may have computed some
+  if (value !== null) inspectStrings(cx, e.span); // it may have computed some
   return value;
 }
 

@@ -1,8 +1,9 @@
 import type { Span } from "../../base/span.ts";
 import { domainList, isFunction, rangeList } from "../../core/value/apply.ts";
 import type { Value } from "../../core/value/value.ts";
-import type { Context } from "./context.ts";
+import { type Context, Unsupported } from "./context.ts";
 import type { Guarded, Sym } from "./sym.ts";
+import type { Numbered } from "./numbered-strings.ts";
 
 /** NOTE(fresh strings): a choice from STRING ranges over the strings of the spec, those of earlier choices, and one new
  *  string. Every behaviour is among these up to a renaming of the strings that the spec does not mention.
@@ -11,6 +12,8 @@ export interface FreshStrings {
   /** Returns every string that the problem mentions. */
   readonly mentioned: () => ReadonlySet<string>;
   readonly fresh: Set<Value>;
+  /** The placeholders of NOTE(numbered strings), which are among the fresh ones. */
+  readonly numbered: Map<string, Numbered>;
   /** The first choice from STRING. */
   chosenAt: Span | null;
   /** An operator has computed a string, looked into one, or ordered fresh ones. */
@@ -24,22 +27,30 @@ export function nextStrings(cx: Context, strings: FreshStrings, span: Span): rea
   while (mentioned.has(name)) name += "_";
   strings.fresh.add(name);
   strings.chosenAt ??= span;
-  if (strings.areInspected) inspectStrings(cx);
+  if (strings.areInspected || strings.numbered.size > 0) inspectStrings(cx, span);
   return [...mentioned, ...strings.fresh];
 }
 
-/** Notes that the precondition of NOTE(fresh strings) does not hold. */
-export function inspectStrings({ machine: { strings, cuts } }: Context): void {
+/** Notes that the precondition of NOTE(fresh strings) does not hold. Throws `Unsupported` if there are numbered strings. */
+export function inspectStrings({ machine: { strings, cuts } }: Context, span: Span): void {
   if (strings === null) return;
+  if (strings.numbered.size > 0) throw inspectedNumbered(span);
   strings.areInspected = true;
   const text = "only some elements of STRING were tried, and the spec computes or orders strings";
   if (strings.chosenAt !== null && !cuts.some((cut) => cut.text === text)) cuts.push({ text, span: strings.chosenAt });
 }
 
+export const inspectedNumbered = (span: Span): Unsupported =>
+  new Unsupported(
+    "ToString of an integer with too many possible values is supported only if strings are just compared",
+    span,
+  );
+
 /** Notes that the cells are sorted, which tells fresh strings apart. */
-export function orderStrings(cx: Context, cells: readonly Guarded<Sym>[]): void {
+export function orderStrings(cx: Context, cells: readonly Guarded<Sym>[], span: Span): void {
   const fresh = cx.machine.strings?.fresh;
-  if (fresh !== undefined && fresh.size > 0 && cells.some(({ value }) => mayHave(value, fresh))) inspectStrings(cx);
+  if (fresh !== undefined && fresh.size > 0 && cells.some(({ value }) => mayHave(value, fresh)))
+    inspectStrings(cx, span);
 }
 
 function mayHave(s: Sym, fresh: ReadonlySet<Value>): boolean {

@@ -33,6 +33,7 @@ export {
   stepTargets,
 } from "./targets.ts";
 export { readsSkolem } from "./choose-in-interval.ts";
+export { withoutPlaceholders } from "./numbered-strings.ts";
 export { exceededBy } from "./unwinding.ts";
 export { listSets } from "./list-sets.ts";
 export { pruneState } from "./prune.ts";

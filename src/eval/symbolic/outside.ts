@@ -15,7 +15,7 @@ export function outsideValue(cx: Context, name: Sym, args: Sym, span: Span): Sym
   const alternatives = alternativesOf(cx, args, cx.machine.limits.expansion);
   if (alternatives === null) throw new Unsupported(`${name.value} has an argument with too many possible values`, span);
   doubtNames(cx, alternatives);
-  inspectStrings(cx);
+  inspectStrings(cx, span);
   const results = new Map<Ground, Term>();
   for (const { guard, value } of alternatives) {
     invariant(typeof value.value === "object" && value.value.kind === "tuple", "Outside is applied to a sequence");

@@ -41,7 +41,7 @@ export function onTexts(
   span: Span,
   result: (...values: Value[]) => Value | null,
 ): Sym {
-  inspectStrings(cx);
+  inspectStrings(cx, span);
   let rows: readonly { readonly guard: Term; readonly values: readonly Ground[] }[] = [
     { guard: cx.m.terms.all([]), values: [] },
   ];
