@@ -93,7 +93,7 @@ const protocols: readonly Row[] = [
     module: "tcp_proof",
     options: ["--inv", "IndInv"],
     constants: "Peers = {A, B}",
-    mutant: ["tcp", 'IsPrefix(<<"SYN,ACK">>, network[local])', "network[local] # <<>>"],
+    mutant: ["tcp", 'IsPrefix(<<"ACK">>, network[local])', "network[local] # <<>>"],
   },
   {
     name: "BinarySearch",

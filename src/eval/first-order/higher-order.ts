@@ -56,22 +56,26 @@ const itemsOf = ({ length, at }: Sequence): readonly Lifted[] | null =>
 
 function fold(ways: readonly Way[], base: Lifted, step: Operator, vocabulary: Vocabulary): Result {
   const steps: (() => Formula)[] = [];
-  let accumulator = base;
+  let accumulator = compact(base, vocabulary);
   for (const { when, value } of ways) {
     const next = step(value, accumulator);
     steps.push(() => all([when, next.fails()]));
-    accumulator = cases([
+    const merged = cases([
       { when, value: next.value },
       { when: not(when), value: accumulator },
     ]);
-    if (accumulator.kind === "integer") accumulator = integer(vocabulary.shared(accumulator.term, "Int"));
-    if (accumulator.kind === "truth") accumulator = truth(vocabulary.shared(accumulator.holds, "Bool"));
-    if (accumulator.kind === "cases" && accumulator.ways.length > maxCases) {
-      if (isInteger(accumulator) !== yes) noCode("a fold has too many possible values");
-      accumulator = integer(vocabulary.shared(integerOf(accumulator), "Int"));
-    }
+    accumulator = compact(merged, vocabulary);
   }
   return { value: accumulator, fails: () => any(steps.map((fails) => fails())) };
+}
+
+/** Returns the value with names for its long terms. A step repeats its accumulator, which would grow exponentially. */
+function compact(value: Lifted, vocabulary: Vocabulary): Lifted {
+  if (value.kind === "truth") return truth(vocabulary.shared(value.holds, "Bool"));
+  if (value.kind !== "ground" && isInteger(value) === yes) return integer(vocabulary.shared(integerOf(value), "Int"));
+  if (value.kind !== "cases") return value;
+  if (value.ways.length > maxCases) noCode("a fold has too many possible values");
+  return { ...value, ways: value.ways.map((way) => ({ ...way, when: vocabulary.shared(way.when, "Bool") })) };
 }
 
 /** Each element that may be absent doubles the cases of an accumulator. */

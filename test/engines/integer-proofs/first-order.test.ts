@@ -171,3 +171,36 @@ test("the subset from which a state is computed is not taken to be finite", asyn
   const type = "x \\in {{k % 2 : k \\in A} : A \\in SUBSET Nat}";
   await expect(followsFrom("x' = x", type, "IsFiniteSet(x)")).rejects.toThrow("a set may be infinite");
 });
+
+test.each([
+  ["Few", true],
+  ["Nat", false],
+])(
+  "behind an INSTANCE, a step that stores a constant overridden by %s keeps sets finite: %s",
+  async (set, isFinite) => {
+    const inner = [
+      "---- MODULE Inner ----",
+      "EXTENDS Integers",
+      "CONSTANT S",
+      "VARIABLE x",
+      "LOCAL Stored == S",
+      "Step == x' = Stored",
+      `Top == ${hasMaximum}`,
+      "====",
+    ];
+    const lines = [
+      "CONSTANT S",
+      "VARIABLE x",
+      "I == INSTANCE Inner",
+      "Few == 0..3",
+      "Init == x = {}",
+      "Next == I!Step",
+    ];
+    const checks = ["Type == x \\subseteq Nat", "Inv == I!Top"];
+    const config = `INIT Init NEXT Next INVARIANTS Type Inv CONSTANT S <- ${set}`;
+    const { problem } = pose(modelOfLines([...lines, ...checks], config, { "Inner.tla": inner.join("\n") }));
+    if (problem === null) throw new Error("the lines are a spec");
+    const queries = new SizeQuestions(problem, "arithmetic", createEvaluator(problem.program), refutes);
+    expect(await queries.follows(problem.checks[0].expr, problem.checks[1])).toBe(isFinite);
+  },
+);
