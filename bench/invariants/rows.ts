@@ -50,7 +50,7 @@ const protocols: readonly Row[] = [
     folder: `${examples}/Paxos`,
     module: "Paxos",
     options: ["--inv", "Inv"],
-    constants: `${quorums} None = None Ballot = {0, 1, 2}`,
+    constants: `${quorums} None = None Ballot = {0, 1, 2} Ballot = [Voting] {0, 1, 2}`,
     isRefuted: true,
   },
   {

@@ -15,6 +15,11 @@ import { truthsUntil } from "./short-circuit.ts";
 /** When evaluating the expression may fail. More than that is possible, as parts are asked that need not be
  *  evaluated. `isAction`: it is a conjunct of Init or Next, where TLC explores the disjuncts after a true one, too. */
 export function failures(lifter: Lifter, e: Expr, scope: Scope, isAction = false): Formula {
+  const encode = (): Formula => encodeFailures(lifter, e, scope, isAction);
+  return isAction ? encode() : lifter.knownFailures.get(e, scope, lifter.vocabulary, encode);
+}
+
+function encodeFailures(lifter: Lifter, e: Expr, scope: Scope, isAction: boolean): Formula {
   const branch = (x: Expr, inner: Scope = scope): Formula => failures(lifter, x, inner, isAction);
   const of = (x: Expr, inner: Scope = scope): Formula => failures(lifter, x, inner);
   const holds = (x: Expr): Formula => lifter.truth(x, scope);

@@ -33,6 +33,7 @@ import {
   truthOf,
   withKeys,
 } from "./lifted.ts";
+import { ScopeCache } from "./scope-cache.ts";
 import { filtered, image, mapped, product } from "./sets.ts";
 import { truthsUntil } from "./short-circuit.ts";
 import type { Vocabulary } from "./sorts.ts";
@@ -59,11 +60,6 @@ type Bound =
       readonly locals: ReadonlyMap<LocalId, Bound>;
       readonly recursiveName?: string;
     };
-
-interface Encoded {
-  readonly scope: Scope;
-  recall(): Lifted | undefined;
-}
 
 const noLocals: Scope["locals"] = new Map();
 
@@ -92,7 +88,9 @@ export class Lifter {
   readonly #depends: (e: Argument) => boolean;
   readonly #dependsOnOpen: (e: Argument) => boolean;
   readonly #isOver: () => boolean;
-  readonly #values = new WeakMap<Scope["locals"], Map<Expr, Encoded>>();
+  /** The results of `failures`, outside actions. */
+  readonly knownFailures = new ScopeCache<Formula>();
+  readonly #values = new ScopeCache<Lifted>();
   #parts = 0;
 
   /** `open`: those of the free sets that may have any number of elements; `isOver`: there is no time for more. */
@@ -131,19 +129,10 @@ export class Lifter {
     return enumerated(this.value(e, scope), this.vocabulary, isField);
   }
 
-  /** A definition, an argument or a guard is encoded once for each scope. */
   value(e: Expr, scope: Scope): Lifted {
-    const inScope = this.#values.get(scope.locals) ?? new Map<Expr, Encoded>();
-    const known = inScope.get(e);
-    const isSame =
-      known?.scope.now === scope.now && known.scope.next === scope.next && known.scope.primed === scope.primed;
-    const found = isSame ? known.recall() : undefined;
-    if (found !== undefined) return found;
-    this.#values.set(scope.locals, inScope);
-    const { value, recall } = this.vocabulary.cached(() => this.#encode(e, scope));
+    const value = this.#values.get(e, scope, this.vocabulary, () => this.#encode(e, scope));
     if ((value.kind === "truth" ? value.holds : value.kind === "integer" ? value.term : "").length > maxText)
       throw new NotLifted("the spec is too large");
-    inScope.set(e, { scope, recall });
     return value;
   }
 
@@ -242,7 +231,8 @@ export class Lifter {
       case "map": {
         const sets = e.bindings.map((b) => this.set(b.set, scope));
         const make = this.vocabulary.hasArithmetic ? image : mapped;
-        return make(sets, (values) => this.value(e.body, this.withValues(e.bindings, values, scope)));
+        const set = make(sets, (values) => this.value(e.body, this.withValues(e.bindings, values, scope)));
+        return { ...set, has: onceForEachKey(this.vocabulary, set.has) };
       }
       case "function":
         return functionValue(this, e, scope);

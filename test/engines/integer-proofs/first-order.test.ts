@@ -204,3 +204,8 @@ test.each([
     expect(await queries.follows(problem.checks[0].expr, problem.checks[1])).toBe(isFinite);
   },
 );
+
+test("a definition is encoded once, however often it is used", async () => {
+  const chain = Array.from({ length: 30 }, (_, i) => `D${i + 1} == D${i} /\\ D${i}`);
+  expect(await follows("Seq(Nat)", `LET D0 == x = <<>> \\/ x[1] >= 0 ${chain.join(" ")} IN D30`)).toBe(true);
+});
