@@ -15,7 +15,7 @@ import { truthsUntil } from "./short-circuit.ts";
 /** When evaluating the expression may fail. More than that is possible, as parts are asked that need not be
  *  evaluated. `isAction`: it is a conjunct of Init or Next, where TLC explores the disjuncts after a true one, too. */
 export function failures(lifter: Lifter, e: Expr, scope: Scope, isAction = false): Formula {
-  const encode = (): Formula => encodeFailures(lifter, e, scope, isAction);
+  const encode = (): Formula => lifter.bounded(encodeFailures(lifter, e, scope, isAction), "Bool");
   return isAction ? encode() : lifter.knownFailures.get(e, scope, lifter.vocabulary, encode);
 }
 

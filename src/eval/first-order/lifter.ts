@@ -68,8 +68,9 @@ const mostParts = 200_000;
 
 const maxUnfoldings = 24;
 
-/** The length of one formula. A recursion that depends on the state multiplies it at each level. */
+/** The length of one formula, and of one that is repeated at each use. */
 const maxText = 4_000_000;
+const maxRepeated = 100_000;
 
 /** All subsets of a set of more elements are not looked at one by one. */
 const mostChosen = 12;
@@ -130,10 +131,17 @@ export class Lifter {
   }
 
   value(e: Expr, scope: Scope): Lifted {
-    const value = this.#values.get(e, scope, this.vocabulary, () => this.#encode(e, scope));
-    if ((value.kind === "truth" ? value.holds : value.kind === "integer" ? value.term : "").length > maxText)
-      throw new NotLifted("the spec is too large");
-    return value;
+    return this.#values.get(e, scope, this.vocabulary, () => {
+      const value = this.#encode(e, scope);
+      if (value.kind === "integer") return { ...value, term: this.bounded(value.term, "Int") };
+      return value.kind === "truth" ? truth(this.bounded(value.holds, "Bool")) : value;
+    });
+  }
+
+  /** Returns the term, or a name for a very long one, so that nested definitions do not multiply its text. */
+  bounded(term: Formula, sort: string): Formula {
+    if (term.length > maxText) throw new NotLifted("the spec is too large");
+    return term.length > maxRepeated ? this.vocabulary.shared(term, sort) : term;
   }
 
   #encode(e: Expr, scope: Scope): Lifted {

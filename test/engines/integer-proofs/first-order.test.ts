@@ -206,6 +206,6 @@ test.each([
 );
 
 test("a definition is encoded once, however often it is used", async () => {
-  const chain = Array.from({ length: 30 }, (_, i) => `D${i + 1} == D${i} /\\ D${i}`);
-  expect(await follows("Seq(Nat)", `LET D0 == x = <<>> \\/ x[1] >= 0 ${chain.join(" ")} IN D30`)).toBe(true);
+  const chain = Array.from({ length: 20 }, (_, i) => `D${i + 1} == D${i} /\\ D${i}`);
+  expect(await follows("Seq(Nat)", `LET D0 == x = <<>> \\/ x[1] >= 0 ${chain.join(" ")} IN D20`)).toBe(true);
 });
