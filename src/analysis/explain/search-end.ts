@@ -110,7 +110,7 @@ function compare(a: Passed, b: Passed): number {
 
 function nextOfLog(scene: Scene, property: Expr): SearchEnd["next"] {
   for (const e of reachable(property, (part) => evaluatedParts(part, scene.program))) {
-    if (e.kind !== "builtin" || !["<=", ">"].includes(e.operator)) continue;
+    if (e.kind !== "builtin" || !["\\leq", ">"].includes(e.operator)) continue;
     const [position, length] = e.arguments;
     const log = lengthOf(scene.program, length);
     const found = log === null ? null : elementAt(scene, log, position);

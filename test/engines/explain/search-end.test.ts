@@ -18,8 +18,8 @@ Init == l = 1 /\\ x = 0
 const config = "INIT Init\nNEXT Next\nPROPERTY Followed\nCHECK_DEADLOCK FALSE\n";
 
 /** What is told of the line that the actions cannot follow. */
-async function told(actions: string): Promise<string> {
-  const text = `${spec}Next == /\\ ${actions}\n        /\\ l' = l + 1\n====`;
+async function told(actions: string, head = spec): Promise<string> {
+  const text = `${head}Next == /\\ ${actions}\n        /\\ l' = l + 1\n====`;
   const model = readModel({ spec: "Follow.tla" }, memoryHost({ "Follow.tla": text, "Follow.cfg": config }));
   const answer = await explore(model);
   const end = answer.details.end;
@@ -68,4 +68,9 @@ test("the step differs from what the line says of the state after it", async () 
                l = 2
     "
   `);
+});
+
+test("the log is found in a property that compares only with <=", async () => {
+  const head = spec.replace("l > Len(Log)", "~(l <= Len(Log))");
+  expect(await told('Is("set") /\\ Set(1)', head)).toContain("No step matches Log[2]");
 });
