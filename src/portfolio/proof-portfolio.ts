@@ -1,5 +1,6 @@
 import type { Details, Learned } from "../answer/answer.ts";
 import { InternalError } from "../base/invariant.ts";
+import type { Problem } from "../core/ir/ir.ts";
 import type { ProofResult } from "../engines/prover/prove-options.ts";
 import type { Verdict } from "../eval/verdict/verdict.ts";
 import { bareResult, type Result } from "../eval/verdict/result.ts";
@@ -11,6 +12,7 @@ import { inlineExecutor, type Request, type StrategyExecutor, type Subject, work
 import { failureWarnings, isRefuted } from "./failures.ts";
 import { type Policy, Portfolio } from "./portfolio.ts";
 import { hasWideIntegers } from "./proof/integers/has-wide-integers.ts";
+import { setsNamedBy } from "./proof/sets-named-by.ts";
 import { traceByWalks } from "./proof/trace-by-walks.ts";
 import { proofTraits } from "./proof-traits.ts";
 import { strengthOf } from "./rank.ts";
@@ -43,19 +45,14 @@ export async function runProofPortfolio(subject: Subject, options: ProofPortfoli
       ? result
       : { ...result, details: { ...result.details, learned } };
   const policy: Policy<string> = {
-    endsAt: ({ attempts }) => endOfProof(attempts),
+    endsAt: ({ attempts }) => endOfProof(attempts, subject.problem),
     weight: ({ attempts }, name) => {
       const own = (one: string): number =>
         weightOf(requests.find((r) => r.strategy.name === one)?.strategy ?? traceByWalks, attempts);
       if (proofTraits(name).candidates !== "searched") return own(name);
       const others = attempts.filter((a) => a.isRunning && a.engine !== name);
-      return (
-        own(name) *
-        Math.max(
-          1,
-          others.reduce((sum, a) => sum + own(a.engine), 0),
-        )
-      );
+      const total = others.reduce((sum, a) => sum + own(a.engine), 0);
+      return own(name) * Math.max(1, total);
     },
     react: (portfolio, attempt, event) => {
       if (event.kind === "note") return run.reporter.note(event.text);
@@ -122,10 +119,11 @@ const isDecided = ({ answer, isRunning }: Attempt<string>): boolean =>
   answer !== null && !isRunning && answer.verdict.kind !== "unknown" && answer.verdict.kind !== "holds";
 
 /**
- * Returns the second at which `prove` ends. A proof ends the run, unless its invariant is hard to read and another
- * strategy may improve on it: `smaller` with a proof for any size, or `guards` with a shorter invariant.
+ * Returns the second at which `prove` ends. A proof ends the run, unless its invariant is hard to read or names elements
+ * of a set, and another strategy may improve on it: `smaller` with a proof for any size, or `guards` with a shorter
+ * invariant.
  */
-function endOfProof(attempts: readonly Attempt<string>[]): number {
+function endOfProof(attempts: readonly Attempt<string>[], problem: Problem): number {
   const [main, ...others] = attempts;
   if (main.failure !== null || attempts.some(isRefuted)) return 0;
   const decided = attempts.filter(isDecided);
@@ -142,7 +140,10 @@ function endOfProof(attempts: readonly Attempt<string>[]): number {
     others.some((a) => proofTraits(a.engine).improves === what && a.isRunning);
   const mayShorten = mayImprove("length") && !others.some(isDecided) && clauses < hopelessClauses;
   const maxWait = mayImprove("size") ? generalWait : mayShorten ? shorterWait : 0;
-  return clauses <= readableClauses ? 0 : since + Math.min(maxWait, Math.max(minWait, 2 * since));
+  const fixesSize = ({ answer }: Attempt<string>): boolean =>
+    answer !== null && setsNamedBy(answer, problem).length > 0;
+  const isFinal = clauses <= readableClauses && !(mayImprove("size") && decided.every(fixesSize));
+  return isFinal ? 0 : since + Math.min(maxWait, Math.max(minWait, 2 * since));
 }
 
 function unfinished(reason: "interrupted" | "timeout" | "incomplete"): Result {

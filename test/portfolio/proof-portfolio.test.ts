@@ -15,9 +15,9 @@ import { bareResult } from "../../src/eval/verdict/result.ts";
 import { modelOfLines } from "../soundness/model-of-lines.ts";
 
 /** A strategy finds a proof with so many clauses after so many work seconds; that of `smaller` is for any size. */
-type Script = readonly [name: string, seconds: number, clauses: number];
+type Script = readonly [name: string, seconds: number, clauses: number, text?: string];
 
-function requestOf([name, seconds, clauses]: Script): Request {
+function requestOf([name, seconds, clauses, text = ""]: Script): Request {
   const run: Strategy["run"] = async ({ run: { budget } }) => {
     for (let spent = 0; spent < seconds; spent += 0.05) {
       if (budget.signal.aborted) return bareResult({ kind: "unknown", depth: 0, reason: "interrupted", detail: "" });
@@ -25,7 +25,7 @@ function requestOf([name, seconds, clauses]: Script): Request {
       await checkpoint(budget.signal);
     }
     const anySize = { sets: name === "smaller" ? ["Node"] : [], quorums: [] };
-    const texts = { module: "M", text: "", config: "", invariant: "Inv" };
+    const texts = { module: "M", text, config: "", invariant: "Inv" };
     const certificate = { ...texts, property: null, constants: [], length: 1, clauses };
     const proof = bareResult({ kind: "proved", invariant: "", properties: [], anySize });
     return { ...proof, engine: name, details: { certificate } };
@@ -34,7 +34,7 @@ function requestOf([name, seconds, clauses]: Script): Request {
 }
 
 async function reportOf(requests: readonly Request[], invariants: readonly string[] = []): Promise<ProofResult> {
-  const text = "---- MODULE Spec ----\nVARIABLE x\nInit == x = 0\nNext == x' = x\n====\n";
+  const text = '---- MODULE Spec ----\nVARIABLE x\nNode == {"a", "b"}\nInit == x = 0\nNext == x\' = x\n====\n';
   const model = readModel({ spec: "Spec.tla", invariants }, memoryHost({ "Spec.tla": text }));
   const { problem } = pose(model);
   if (problem === null) return expect.unreachable();
@@ -97,6 +97,10 @@ test.each(["ic3", "guards", "houdini"])("a long proof by %s waits for one of any
 
 test("a readable proof ends the run", async () => {
   expect(await winnerOf(["ic3", 100, 11], ["guards", 1, 3], ["smaller", 1.5, 2])).toBe("guards");
+});
+
+test("a readable proof that names an element waits for one of any size", async () => {
+  expect(await winnerOf(["ic3", 100, 11], ["guards", 1, 3, 'x # "a"'], ["smaller", 1.5, 2])).toBe("smaller");
 });
 
 test("only the main strategy's proof waits for a shorter one by the guards", async () => {

@@ -48,6 +48,7 @@ export class Vocabulary {
   /** Elements with a name, by sort; there are no others where it is not open. */
   readonly #elements = new Map<string, { readonly named: Set<string>; readonly isOpen: boolean }>();
   readonly #enumerations = new Map<string, string>();
+  readonly #setNames: string[] = [];
   #names = 0;
   /** The enclosing bound variables x1, x2, ... */
   readonly #bound: { readonly sort: string }[] = [];
@@ -88,6 +89,12 @@ export class Vocabulary {
     } finally {
       this.#bound.pop();
     }
+  }
+
+  /** Sorts are numbered: Z3's search depends on its symbols, and must not depend on what the spec calls a set. */
+  #sortOf(name: string): string {
+    if (!this.#setNames.includes(name)) this.#setNames.push(name);
+    return `set_${this.#setNames.indexOf(name)}`;
   }
 
   /** Returns an uninterpreted sort without other uses. */
@@ -243,7 +250,7 @@ export class Vocabulary {
 
   /** A set of any number of values, at least one, or of those with these names. They are model values or strings. */
   sized(name: string, only: readonly string[] | null = null, isString = false): LiftedSet {
-    const sort = sortOf(name);
+    const sort = this.#sortOf(name);
     const known = this.#sets.get(sort);
     if (known !== undefined) return known;
     const set = this.#sort(sort, () => null, null, isString);
@@ -255,7 +262,7 @@ export class Vocabulary {
 
   /** An element of a set that was made by `sized`, by its name. */
   named(name: string, element: string): Lifted {
-    const sort = sortOf(name);
+    const sort = this.#sortOf(name);
     const named = this.#elements.get(sort)?.named;
     const term = termOfElement(element);
     if (named?.has(element) === false) this.#lines.push(`(declare-const ${term} ${sort})`);
@@ -279,8 +286,8 @@ export class Vocabulary {
         ? set.some((q) => same(q, v))
         : all([within(setOf(v), base), set.some((q) => within(setOf(q), setOf(v)))]),
     );
-    this.#lines.push(`(declare-fun ${sort}_has (${sort} ${sortOf(of)}) Bool)`);
-    this.#quorums.set(key, { sort, of: sortOf(of), quorums });
+    this.#lines.push(`(declare-fun ${sort}_has (${sort} ${this.#sortOf(of)}) Bool)`);
+    this.#quorums.set(key, { sort, of: this.#sortOf(of), quorums });
     this.#sets.set(key, set);
     return set;
   }
@@ -325,7 +332,6 @@ export class Vocabulary {
   }
 }
 
-const sortOf = (name: string): string => `set_${name}`;
 const termOfElement = (name: string): Formula => `|element ${name}|`;
 
 /** Are all elements together a quorum, and each set that contains one, whatever their number? */

@@ -3,13 +3,13 @@ import { silentReporter } from "../../eval/verdict/report.ts";
 import { isCounterexample } from "../../eval/verdict/verdict.ts";
 import { allVerdicts, mapVerdicts } from "../../eval/verdict/result.ts";
 import type { Problem } from "../../core/ir/ir.ts";
-import { printValue } from "../../core/value/index.ts";
 import { freeSets } from "../../eval/first-order/free-sets.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import { certificateText } from "../../certificate/validate/certificate-text.ts";
 import type { Run } from "../run/options.ts";
 import { generalCertificate } from "./general-certificate.ts";
 import { proveWithGuards, silentOptions } from "./prove-one-way.ts";
+import { setsNamedBy } from "./sets-named-by.ts";
 import { type ProvedSizes, provedSizes } from "./proved-sizes.ts";
 import { recheckInModel } from "../../certificate/validate/recheck-in-model.ts";
 import { proofEngineNames } from "../../answer/engine-names.ts";
@@ -137,13 +137,6 @@ async function forAnySize(
   if (other === null) return known;
   if (isCounterexample(other.verdict)) return other;
   return (await ifBetter(other)) ?? (named.length > 0 ? await general(other) : null) ?? known;
-}
-
-/** Returns the spec's free sets of strings that have an element in the certificate, which thereby fixes their size. */
-function setsNamedBy({ details: { certificate } }: ProofResult, { program }: Problem): readonly string[] {
-  return freeSets(program)
-    .filter(({ elements }) => elements.some((v) => typeof v === "string" && certificate?.text.includes(printValue(v))))
-    .map(({ name }) => name);
 }
 
 /** The proof with an invariant that holds for any size of these sets; null where none can be made from that of `report`. */

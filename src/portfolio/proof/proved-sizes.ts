@@ -4,7 +4,7 @@ import type { AnySize } from "../../eval/verdict/verdict.ts";
 import { createEvaluator } from "../../eval/explicit/index.ts";
 import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
 import { quantifiedSolver } from "../../solver/index.ts";
-import type { Budget } from "../../runtime/index.ts";
+import { type Budget, workwatch } from "../../runtime/index.ts";
 import { printValue } from "../../core/value/index.ts";
 import type { Run } from "../run/options.ts";
 import { shareOfRun, workOf } from "../run/share-of-run.ts";
@@ -38,8 +38,10 @@ export async function provedSizes(
   const evaluator = createEvaluator(program);
   const candidates = freeSets(program);
   const budget = shareOfRun(run.budget, (candidates.length + 1) * patience);
-  // a failed attempt must not use up the work for the next
-  const newAttempt = (): Budget => budget.child({ workSeconds: workOf(patience) });
+  // a failed attempt must not use up the work for the next, which also gets what earlier ones have left
+  const worked = workwatch();
+  let attempts = 0;
+  const newAttempt = (): Budget => budget.child({ workSeconds: ++attempts * workOf(patience) - worked() });
   let attempt = newAttempt();
   const isOver = (): boolean => attempt.spent() !== null;
   const askable = await askableSets(problem, types, candidates, evaluator, isOver);

@@ -80,3 +80,24 @@ test.each([
 ])("%s preserves %s (%s): %s", async (next, clause, lines, expected) => {
   expect(await answer(next, clause, lines)).toBe(expected);
 });
+
+test("the solver's input does not depend on the name of a set", async () => {
+  const scriptsFor = async (set: string): Promise<readonly string[]> => {
+    const lines = [
+      "VARIABLE s",
+      "Init == s = {}",
+      `Next == s' \\in SUBSET ${set}`,
+      `Inv == s \\subseteq ${set} /\\ s = {}`,
+    ];
+    const text = ["---- MODULE Spec ----", `CONSTANT ${set}`, ...lines, "===="].join("\n");
+    const problem = problemOf(text, `INIT Init NEXT Next INVARIANT Inv CONSTANT ${set} = {a, b}`);
+    const [candidate] = checksOf(problem, "required", "state");
+    const scripts: string[] = [];
+    const record = async (script: readonly string[]): Promise<boolean> => scripts.push(script.join("\n")) > 0;
+    await holdForAll(problem, candidate, freeSets(problem.program), createEvaluator(problem.program), record);
+    return scripts;
+  };
+  const scripts = await scriptsFor("Node");
+  expect(scripts.join()).toContain("declare-sort");
+  expect(await scriptsFor("Peer")).toEqual(scripts);
+});
