@@ -4,9 +4,13 @@ import { fileURLToPath } from "node:url";
 
 /** Tests that start processes, browsers or servers, or that search for long. */
 const integration = [
-  "test/{api,cli,drop-in,editors,fuzz,jobs,lsp,mcp,page,quint,specs,suite}/**/*.test.ts",
-  "test/engines/*/{command,random,random-liveness,growing-graph,our-specs,claims,mutated-traces}.test.ts",
-  "test/run/prove-{sizes,by-progress}.test.ts",
+  "test/{editors,fuzz,specs}/**/*.test.ts",
+  "test/apps/{apalache,cli,lsp,mcp,tlc,web}/*.test.ts",
+  "test/api/{jobs,suite}/*.test.ts",
+  "test/api/{browser,documented-examples,licenses}.test.ts",
+  "test/frontend/quint/*.test.ts",
+  "test/{analysis,certificate,engines,eval/replay,portfolio,transforms}/**/{command,random,random-liveness,growing-graph,our-specs,claims,mutated-traces}.test.ts",
+  "test/portfolio/proof/prove-{sizes,by-progress}.test.ts",
   "test/released/formats.test.ts",
 ];
 

@@ -3,7 +3,7 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
-import { renewPage } from "../../test/cli/guide-page.ts";
+import { renewPage } from "../../test/apps/cli/guide-page.ts";
 import { inductions, type LoadModel, membership, models } from "./models.ts";
 import { type Measured, runModel } from "./run-model.ts";
 import { outputOf, startProcess } from "../run-process.ts";

@@ -3,7 +3,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { expect, inject, test } from "vitest";
-import { hasBrowser, open } from "../page/browser.ts";
+import { hasBrowser, open } from "../apps/web/browser.ts";
 
 const bundled = join(inject("dist"), "browser.js");
 

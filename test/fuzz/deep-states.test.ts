@@ -5,8 +5,8 @@ import { printValue } from "../../src/core/value/print.ts";
 import { checkBounded } from "../../src/engines/bmc/index.ts";
 import { silentReporter } from "../../src/eval/verdict/report.ts";
 import { allVerdicts } from "../../src/eval/verdict/result.ts";
-import { plainOptions } from "../engines/explore/plain-options.ts";
-import { specOf } from "../explicit/spec.ts";
+import { plainOptions } from "../engines/bfs/plain-options.ts";
+import { specOf } from "../eval/explicit/spec.ts";
 import { mostlyDecided } from "./mostly-decided.ts";
 
 // The step window relaxes nothing before the third step, and a random walk rarely meets one given state. So these specs

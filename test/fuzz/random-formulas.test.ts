@@ -14,7 +14,7 @@ import { printValue } from "../../src/core/value/print.ts";
 import type { Value } from "../../src/core/value/value.ts";
 import { problemOf } from "./problem-of.ts";
 import { temporalArbitrary } from "./temporal-arbitrary.ts";
-import { plainOptions } from "../engines/explore/plain-options.ts";
+import { plainOptions } from "../engines/bfs/plain-options.ts";
 
 const runs = process.env.TALUS_NIGHTLY === undefined ? 25 : 1000;
 const options = { ...plainOptions, seed: 0 };

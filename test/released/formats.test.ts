@@ -6,9 +6,9 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, onTestFinished, test } from "vitest";
 import { writePlayground } from "../../build.js";
-import { talus } from "../cli/talus.ts";
-import { hasBrowser, open } from "../page/browser.ts";
-import { serve } from "../page/serve.ts";
+import { talus } from "../apps/cli/talus.ts";
+import { hasBrowser, open } from "../apps/web/browser.ts";
+import { serve } from "../apps/web/serve.ts";
 
 const fixtures = fileURLToPath(new URL("fixtures", import.meta.url));
 

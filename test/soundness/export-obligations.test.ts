@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { exitCodeOf, exportModel, memoryHost } from "../../src/index.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
-import { module } from "../cli/talus.ts";
+import { module } from "../apps/cli/talus.ts";
 
 const gate = module(
   "Gate",

@@ -5,7 +5,7 @@ import { createEvaluator, EvaluationError } from "../../src/eval/explicit/index.
 import { pose } from "../../src/frontend/model/index.ts";
 import { check, exitCodeOf, explore, memoryHost, type Model, prove, simulate } from "../../src/index.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
-import { module } from "../cli/talus.ts";
+import { module } from "../apps/cli/talus.ts";
 
 const library = module(
   "Lib",

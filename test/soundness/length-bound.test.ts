@@ -3,7 +3,7 @@ import { engineNames, exitCodeOf } from "../../src/answer/index.ts";
 import { toJson } from "../../src/api/report/index.ts";
 import { check } from "../../src/api/check.ts";
 import { engines } from "../../src/portfolio/commands/engines.ts";
-import { talus } from "../cli/talus.ts";
+import { talus } from "../apps/cli/talus.ts";
 import { counterModel, splitAndMerge } from "./counter-model.ts";
 
 const cycle = "Next == x' = (x + 1) % 5\n";

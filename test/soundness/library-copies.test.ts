@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { check, exitCodeOf, memoryHost } from "../../src/index.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
-import { module } from "../cli/talus.ts";
+import { module } from "../apps/cli/talus.ts";
 
 const generated = "x = Gen(2) /\\ x \\subseteq {1}";
 const fold = "RECURSIVE ApaFoldSet(_, _, _)\nApaFoldSet(Op(_, _), v, S) == v";

@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 import { models } from "../../bench/integer-proofs/models.ts";
 import { confirmCertificates } from "../../bench/witness/confirm-certificates.ts";
 import { confirmUnsat } from "../../bench/witness/confirm-unsat.ts";
-import { module, talus } from "../cli/talus.ts";
+import { module, talus } from "../apps/cli/talus.ts";
 import { installed } from "../installed.ts";
 import { isNightly } from "../nightly.ts";
 import { temporaryFolder } from "../temporary-folder.ts";

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { type Files, module, talus } from "../cli/talus.ts";
+import { type Files, module, talus } from "../apps/cli/talus.ts";
 
 const tank = (folder: string, top: number): Files => ({
   [`${folder}/Tank.tla`]: module("Tank", "VARIABLE x", "Init == x = 0", `Next == x' = ${top}`, "Safe == x # 4"),

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { readModel } from "../../src/frontend/model/read-model.ts";
 import { type Checked, check, type CheckOptions, memoryHost, type Model } from "../../src/index.ts";
-import { module } from "../cli/talus.ts";
+import { module } from "../apps/cli/talus.ts";
 
 const library = module(
   "Lib",

@@ -8,7 +8,7 @@ const functionLimit = 75;
 const longFiles: Readonly<Record<string, string>> = {
   "src/runtime/tuning.ts": "the one table of tuning constants",
   "test/fuzz/rows.test.ts": "one table of rows",
-  "test/library/library-rows.ts": "one table of rows",
+  "test/frontend/module/library/library-rows.ts": "one table of rows",
 };
 
 /** Functions over the limit as `file: name`, and why each is better whole. */

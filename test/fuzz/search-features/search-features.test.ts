@@ -12,7 +12,7 @@ import type { Verdict } from "../../../src/eval/verdict/verdict.ts";
 import { pose } from "../../../src/frontend/model/index.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
-import { plainOptions } from "../../engines/explore/plain-options.ts";
+import { plainOptions } from "../../engines/bfs/plain-options.ts";
 import { installed } from "../../installed.ts";
 import { type Combination, combinations, filesOf, type State } from "./combination.ts";
 import { type Expected, referenceSearch, traceFault } from "./reference-search.ts";

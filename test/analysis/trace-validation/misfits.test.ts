@@ -1,0 +1,64 @@
+import { expect, test } from "vitest";
+import { jsonOf, misfitsOf } from "../../../src/core/log/index.ts";
+import { placeText } from "../../../src/core/trace/index.ts";
+import {
+  makeFunction,
+  makeRecord,
+  makeSet,
+  makeTuple,
+  modelValue,
+  printValue,
+  type Value,
+} from "../../../src/core/value/index.ts";
+
+const [s1, s2] = [modelValue("s1"), modelValue("s2")];
+const terms = makeFunction([
+  [s1, 1],
+  [s2, 2],
+]);
+const message = makeRecord([
+  ["from", s1],
+  ["log", makeTuple([1, makeSet([s1, s2])])],
+]);
+const messages = makeSet([message, makeRecord([["from", s2]])]);
+
+test.each<[Value, string, readonly string[]]>([
+  [3, "3", []],
+  [3, "4", ["v: 3, 4"]],
+  [3, '"3"', ['v: 3, the string "3", not a number']],
+  [2n ** 60n, '{"#bigint": "1152921504606846976"}', []],
+  [true, "null", []],
+  ["a", '"a"', []],
+  [s1, '"s1"', []],
+  [s1, '"s2"', ["v: s1, s2"]],
+  [terms, '{"s2": 2}', []],
+  [terms, '{"s1": 2, "s2": 3}', ["v[s1]: 1, 2", "v[s2]: 2, 3"]],
+  [terms, '{"s3": 1}', ["v.s3: nothing, 1"]],
+  [terms, '{"#map": [["s1", 1]]}', ['v: (s1 :> 1 @@ s2 :> 2), {"#map":[["s1",1]]}']],
+  [terms, '{"#map": [["s2", 2], ["s1", 1]]}', []],
+  [message, '{"log": [1, ["s2", "s1"]]}', []],
+  [message, '{"log": [2, null]}', ["v.log[1]: 1, 2"]],
+  [message, '{"log": [1]}', ["v.log: <<1, {s1, s2}>>, [1]"]],
+  [makeSet([1, 2]), "{}", ["v: {1, 2}, {}"]],
+  [makeSet([]), "{}", []],
+  [3, "{}", ["v: 3, {}"]],
+  [makeSet([1, 2]), "[2, 1]", []],
+  [makeSet([1, 2]), "[1]", ["v: {1, 2}, [1]"]],
+  [makeSet([1, 2]), '{"#tup": [1, 2]}', ['v: {1, 2}, {"#tup":[1,2]}']],
+  [messages, '[{}, {"from": "s1"}]', []], // what is said first fits both, and has to leave one of them
+  [
+    messages,
+    '[{"from": "s1"}, {"from": "s1"}]',
+    ['v: {[from |-> s2], [from |-> s1, log |-> <<1, {s1, s2}>>]}, [{"from":"s1"},{"from":"s1"}]'],
+  ],
+])("%s is said to be %s", (value, said, expected) => {
+  const found = misfitsOf(value, JSON.parse(said)).map(
+    (m) => `${placeText("v", m.path)}: ${m.value === null ? "nothing" : printValue(m.value)}, ${m.said}`,
+  );
+  expect(found).toEqual(expected);
+});
+
+test.each<Value>([5, 2n ** 60n, "a", s1, terms, message, messages, makeTuple([]), makeSet([])])(
+  "a value fits what a log would write of it: %s",
+  (value) => expect(misfitsOf(value, jsonOf(value))).toEqual([]),
+);

@@ -1,0 +1,40 @@
+import { expect, test } from "vitest";
+import { headline } from "../../../../src/answer/index.ts";
+import { refusalSentence } from "../../../../src/api/report/index.ts";
+import { diskHost } from "../../../../src/frontend/model/disk-host.ts";
+import { memoryHost } from "../../../../src/frontend/model/memory-host.ts";
+import { readModel } from "../../../../src/frontend/model/read-model.ts";
+import { trace } from "../../../../src/api/index.ts";
+import { type Bugs, Cluster } from "./implementation.ts";
+
+/** A run with three acceptors and three proposers, as the spec sees it: "" where it allows the log. */
+async function judged(seed: number, bugs: Bugs): Promise<string> {
+  let state = seed;
+  const random = (below: number): number => {
+    state = (Math.imul(state, 1103515245) + 12345) & 0x7fffffff;
+    return (state >> 8) % below;
+  };
+  const cluster = new Cluster(["a1", "a2", "a3"], 1, bugs, random);
+  for (let i = 0; i < 150; i++) {
+    const proposer = 1 + random(3);
+    cluster.turn(proposer, 1, `v${proposer}`);
+  }
+  const host = memoryHost({ "run.ndjson": cluster.log.join("\n") }, diskHost());
+  const constants = ["MaxAttempts = 99", "Proposers = {1, 2, 3}", "Values = {v1, v2, v3}", "Rounds = {1}"];
+  const spec = "specs/multi-paxos/MultiPaxos.tla";
+  const answer = await trace(readModel({ spec, constants }, host), { logs: ["run.ndjson"] });
+  if (answer.kind === "checked") return headline(answer.verdict);
+  return answer.result.kind === "refused" ? refusalSentence(answer.result.refusal) : "";
+}
+
+const seeds = Array.from({ length: 8 }, (_, i) => i + 1);
+
+test("the spec allows what the implementation does", async () => {
+  expect(await Promise.all(seeds.map((seed) => judged(seed, {})))).toEqual(seeds.map(() => ""));
+});
+
+test.each<Bugs>([{ takesFirst: true }, { forgetsPromise: true }])("its log gives a bug away: %o", async (bugs) => {
+  let found = "";
+  for (let seed = 1; seed <= 60 && found === ""; seed++) found = await judged(seed, bugs);
+  expect(found).toMatchSnapshot();
+});

@@ -1,0 +1,35 @@
+import { exitCodeOf } from "../../../src/answer/index.ts";
+import { trace, type TraceOptions } from "../../../src/api/index.ts";
+import { toText } from "../../../src/api/report/index.ts";
+import { diskHost } from "../../../src/frontend/model/disk-host.ts";
+import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
+import { readModel } from "../../../src/frontend/model/read-model.ts";
+
+export const door = `VARIABLE inside
+Init == inside = {}
+Enter(p) == inside = {} /\\ inside' = {p}
+Leave(p) == p \\in inside /\\ inside' = {}
+Next == \\E p \\in {"a", "b"} : Enter(p) \\/ Leave(p)
+`;
+
+/** A text, or the values of its lines. */
+export type Log = string | readonly unknown[];
+
+export type Settings = Partial<TraceOptions> & { readonly config?: string };
+
+/** Validates logs against the body of a module. `outcome` is the exit code with the codes of the diagnostics. */
+export async function validate(body: string, logs: readonly Log[], { config = "", ...options }: Settings = {}) {
+  const texts = logs.map((log) => (typeof log === "string" ? log : log.map((line) => JSON.stringify(line)).join("\n")));
+  const files = Object.fromEntries(texts.map((text, i) => [`log${i + 1}`, text]));
+  const spec = {
+    "M.tla": `---- MODULE M ----\nEXTENDS Integers, TLC\n${body}\n====`,
+    "M.cfg": `INIT Init NEXT Next ${config}`,
+  };
+  const model = readModel({ spec: "M.tla" }, memoryHost({ ...spec, ...files }, diskHost()));
+  const answer = await trace(model, { logs: Object.keys(files), ...options });
+  return {
+    answer,
+    outcome: [exitCodeOf(answer), ...answer.warnings.map(({ code }) => code)].join(" "),
+    text: [...answer.warnings.map(({ message }) => message), toText(answer, { color: false, width: 100 })].join("\n"),
+  };
+}

@@ -1,0 +1,70 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { explicitLayers } from "../../../src/analysis/compare/explicit-layers.ts";
+import { type Layer, symbolicLayers } from "../../../src/eval/unrolling/symbolic-states.ts";
+import type { Problem } from "../../../src/core/ir/ir.ts";
+import { splitNext } from "../../../src/core/ir/split-next.ts";
+import { startingWith } from "../../../src/frontend/model/first-steps.ts";
+import { printValue } from "../../../src/core/value/print.ts";
+import { messageSpecArbitrary } from "../../fuzz/message-spec-arbitrary.ts";
+import { problemOf } from "../../fuzz/problem-of.ts";
+import { specArbitrary } from "../../fuzz/spec-arbitrary.ts";
+
+const runs = process.env.TALUS_NIGHTLY === undefined ? 30 : 500;
+const config = "INIT Init\nNEXT Next\nCONSTRAINT Bound\nCONSTANTS P = {p1, p2}\n N = N\n";
+const depth = 3;
+
+/** Of each depth up to an error of evaluation: all states so far, and whether there was an error or, if that is asked, a
+ *  deadlock. */
+function upTo(searches: readonly (readonly Layer[])[], asksForDeadlocks: boolean): readonly string[] {
+  const upToHere = Array.from({ length: depth + 1 }, (_, k) => {
+    const layers = searches.flatMap((search) => search.slice(0, k + 1));
+    const states = layers.flatMap((l) => l.states.map((values) => values.map((v) => printValue(v)).join(" | ")));
+    const fails = layers.some((l) => l.fails);
+    return `${[...new Set(states)].sort().join("; ")}${fails ? " fails" : asksForDeadlocks && layers.some((l) => l.deadlocks) ? " deadlocks" : ""}`;
+  });
+  const failing = upToHere.findIndex((line) => line.endsWith(" fails"));
+  return failing < 0 ? upToHere : upToHere.slice(0, failing + 1);
+}
+
+/** The parts of a problem, one for each sequence of so many first actions. */
+function parts(problem: Problem, steps: number): readonly Problem[] {
+  const actions = problem.next === null ? [] : splitNext(problem.program, problem.next).map(({ name }) => name);
+  const sequences = Array.from({ length: steps }).reduce<readonly (readonly string[])[]>(
+    (before) => before.flatMap((first) => actions.map((action) => [...first, action])),
+    [[]],
+  );
+  return sequences.map((first) => startingWith(problem, first));
+}
+
+test.each([
+  ["", specArbitrary(), true],
+  [" without a look at deadlocks", specArbitrary(), false],
+  [" of messages", messageSpecArbitrary(), true],
+  [" of messages, without a look at deadlocks", messageSpecArbitrary(), false],
+])(
+  "the parts of random specs%s, by their first actions, have the states of the whole",
+  async (_, arbitrary, checkDeadlock) => {
+    await fc.assert(
+      fc.asyncProperty(arbitrary, async (spec) => {
+        const problem = problemOf(spec, `${config}CHECK_DEADLOCK ${checkDeadlock ? "TRUE" : "FALSE"}\n`);
+        const whole = upTo([explicitLayers(problem, depth, 2000)], checkDeadlock);
+        for (const steps of [1, 2]) {
+          const some = parts(problem, steps);
+          expect(
+            upTo(
+              some.map((part) => explicitLayers(part, depth, 2000)),
+              checkDeadlock,
+            ),
+            spec,
+          ).toEqual(whole);
+          if (steps > 1) continue;
+          const symbolic = await Promise.all(some.map((part) => symbolicLayers(part, depth, 2000)));
+          expect(upTo(symbolic, checkDeadlock), spec).toEqual(whole);
+        }
+      }),
+      { numRuns: runs },
+    );
+  },
+  3_600_000,
+);

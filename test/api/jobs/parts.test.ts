@@ -1,0 +1,131 @@
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { diskHost } from "../../../src/frontend/model/disk-host.ts";
+import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
+import type { ModelRequest } from "../../../src/frontend/model/index.ts";
+import { readModel } from "../../../src/frontend/model/read-model.ts";
+import {
+  type Answered,
+  answerIn,
+  answerToText,
+  bundleOf,
+  idOf,
+  type Job,
+  jobOf,
+  joinAnswers,
+  newJob,
+  splitterOf,
+  spread,
+} from "../../../src/api/jobs/index.ts";
+import { askEngine } from "../../../src/api/jobs/answer-job.ts";
+import { engines } from "../../../src/portfolio/commands/engines.ts";
+import { strengthOf } from "../../../src/portfolio/rank.ts";
+
+interface Row {
+  readonly spec: string;
+  readonly config: string;
+  readonly distinct: number | null;
+}
+
+const rows = ["small", "classics"].flatMap((folder) =>
+  (JSON.parse(readFileSync(`specs/${folder}/expect.json`, "utf8")) as readonly Row[]) // our own file
+    .filter(({ distinct }) => distinct !== null && distinct < 2_000)
+    .map(
+      ({ spec, config }): ModelRequest => ({ spec: `specs/${folder}/${spec}`, config: `specs/${folder}/${config}` }),
+    ),
+);
+
+const asSent = (value: unknown): unknown => JSON.parse(JSON.stringify(value));
+
+async function answered(job: Job, given = readModel(job.request, diskHost())): Promise<Answered> {
+  const { model, problem, shown, ...answer } = await askEngine(job, given);
+  const sent = answerIn(answerToText(answer));
+  expect(sent?.verdict).toEqual(answer.verdict);
+  return { job, answer: sent ?? answer };
+}
+
+/** The strength of a verdict, and the steps to the error or those that were searched. */
+function told({ answer: { verdict } }: Answered): string {
+  const steps = "trace" in verdict ? verdict.trace.states.length : strengthOf(verdict) === "bounded" ? "all" : "";
+  return `${strengthOf(verdict)} ${steps}`;
+}
+
+test.each(rows)("the parts of $config say together what the whole says", async (request) => {
+  const model = readModel(request, diskHost());
+  const split = splitterOf(model);
+  let parts = 0;
+  for (const engine of ["bounded", "explore"] as const) {
+    const options = { timeoutSeconds: 60, length: 5, besideOthers: true };
+    const whole = newJob({ bundle: "", request, engine, options });
+    const jobs = engine === "explore" ? split(whole) : spread(whole, split, 12);
+    parts += jobs.length;
+    if (jobs.length === 0) continue;
+    const answers = await Promise.all(jobs.map((job) => answered(job)));
+    expect(told({ job: whole, answer: joinAnswers(answers) })).toBe(told(await answered(whole)));
+  }
+  expect(parts).toBeGreaterThan(0);
+});
+
+test("an action without a value on steps of another one is not an error", async () => {
+  const text = `---- MODULE M ----
+VARIABLE x
+Init == x = 0
+Some == x' = 3
+None == x' = "none"
+Next == Some \\/ None
+====`;
+  const model = readModel({ spec: "M.tla" }, memoryHost({ "M.tla": text }));
+  const whole = newJob({ bundle: "", request: model.request, engine: "explore", options: { timeoutSeconds: 60 } });
+  const verdictOf = async (job: Job): Promise<string> => {
+    const { verdict } = await engines.explore({ ...model, request: job.request }, job.options);
+    return verdict.kind;
+  };
+  expect(await verdictOf(whole)).toBe("holds");
+  const parts = splitterOf(model)(whole);
+  expect(await Promise.all(parts.map(verdictOf))).toContain("evaluation-error");
+  const answers = await Promise.all(parts.map((job) => answered(job, { ...model, request: job.request })));
+  expect(joinAnswers(answers).verdict.kind).toBe("unknown");
+});
+
+test("a job is named by all that its answer depends on, and read back as it was", () => {
+  const { hash } = bundleOf(readModel({ spec: "specs/small/Counter.tla" }, diskHost()));
+  const job = newJob({
+    bundle: hash,
+    request: { spec: "specs/small/Counter.tla", invariants: ["Even"], first: ["Add"] },
+    engine: "bounded",
+    options: { timeoutSeconds: 5, length: 3 },
+  });
+  const read = jobOf(asSent(job));
+  expect(read).toEqual(job);
+  expect(read && idOf(read)).toBe(idOf(job));
+  const others = [
+    { ...job, bundle: "other" },
+    { ...job, options: { ...job.options, length: 4 } },
+  ];
+  expect(new Set([job, ...others].map(idOf)).size).toBe(3);
+});
+
+test("only what a job can have is taken from a text", () => {
+  const options = { timeoutSeconds: 5 };
+  const job = newJob({ bundle: "b", request: { spec: "A.tla" }, engine: "bounded", options });
+  expect(jobOf(asSent({ ...job, options: { ...options, solver: "z3-native" } }))).toBeNull();
+  expect(jobOf(asSent({ ...job, request: { spec: ["A.tla"] } }))).toBeNull();
+  expect(jobOf(asSent({ ...job, engine: "constructor" }))).toBeNull();
+  expect(jobOf(null)).toBeNull();
+});
+
+test.each(["bounded", "explore"] as const)("steps of a part of %s have the names of their actions", async (engine) => {
+  const text = `---- MODULE M ----
+EXTENDS Naturals
+VARIABLE x
+Init == x = 0
+Add(n) == x' = x + n
+Double == x > 0 /\\ x' = 2 * x
+Next == (\\E n \\in 1..2 : Add(n)) \\/ Double
+====`;
+  const request = { spec: "M.tla", invariants: ["x < 4"], deadlock: false, first: ["Add", "Double"] };
+  const model = readModel(request, memoryHost({ "M.tla": text }));
+  const { verdict } = await engines[engine](model, { timeoutSeconds: 60 });
+  const actions = "trace" in verdict ? verdict.trace.states.map(({ action }) => action?.name ?? null) : [];
+  expect(actions).toEqual([null, "Add", "Double"]);
+});

@@ -1,0 +1,136 @@
+import { expect, test } from "vitest";
+import type { Checked } from "../../../src/answer/index.ts";
+import type { OutFile } from "../../../src/api/report/index.ts";
+import { continueRun } from "../../../src/api/jobs/continue-run.ts";
+import {
+  fileOfAnswer,
+  mergeRun,
+  modelOfRun,
+  readJob,
+  runJob,
+  splitRun,
+  unanswered,
+} from "../../../src/api/jobs/index.ts";
+import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
+import type { ModelRequest } from "../../../src/frontend/model/index.ts";
+import { readModel } from "../../../src/frontend/model/read-model.ts";
+import { induct } from "../../../src/api/induct.ts";
+import type { Options } from "../../../src/api/options.ts";
+import type { Combination } from "../../../src/api/sweep.ts";
+
+const spec = `---- MODULE M ----
+EXTENDS Naturals
+CONSTANTS N, Most
+VARIABLE x
+Init == x = 0
+Up == x < N /\\ x' = x + 1
+Down == x > 0 /\\ x' = x - 1
+Next == Up \\/ Down
+Small == x <= Most
+====`;
+
+const request: ModelRequest = {
+  spec: "M.tla",
+  init: "Init",
+  next: "Next",
+  constants: ["Most = 3", "N = 1"],
+  invariants: ["Small"],
+};
+
+/** A folder in memory with the jobs of a check. */
+function folderOf(options: Options, constants = request.constants, combinations?: readonly Combination[]) {
+  const files = new Map<string, string>();
+  const write = (list: readonly OutFile[]): void => list.forEach(({ name, text }) => files.set(name, text));
+  const read = (name: string): string | null => files.get(name) ?? null;
+  write(splitRun(readModel({ ...request, constants }, memoryHost({ "M.tla": spec })), options, combinations));
+  const jobs = (): readonly string[] => [...files.keys()].filter((name) => name.startsWith("job-"));
+  /** Answers a job, or says that its time is over after so many steps. */
+  const answer = async (name: string, steps: number | null = null): Promise<void> => {
+    const found = readJob(name, read);
+    if ("code" in found) throw new Error(found.message);
+    const cut = unanswered("timeout", "");
+    const given =
+      steps === null
+        ? await runJob(found.job, found.bundle, new AbortController().signal)
+        : { ...cut, verdict: { ...cut.verdict, depth: steps } as typeof cut.verdict };
+    write([fileOfAnswer(name, found.job, given)]);
+  };
+  const merge = () => mergeRun(modelOfRun(read), read);
+  return { read, write, jobs, answer, merge };
+}
+
+test("a sweep says for each combination of constants what holds", async () => {
+  const combinations = [["N=2"], ["N=4"], ["N=4", "Most=5"]];
+  const { jobs, answer, merge } = folderOf({ engines: ["explore"], parts: 1 }, request.constants, combinations);
+  expect(jobs()).toEqual(["job-1.json", "job-2.json", "job-3.json"]);
+  await answer("job-1.json");
+  await answer("job-2.json");
+  const merged = await merge();
+  expect(merged.verdict).toMatchObject({ kind: "violated", property: "Small" });
+  expect(merged.warnings.map(({ code }) => code)).toEqual(["W750"]);
+  const kinds = merged.details.sweep?.map(({ constants, verdict }) => [constants, verdict.kind]);
+  expect(kinds).toEqual([
+    [["N=2"], "holds"],
+    [["N=4"], "violated"],
+    [["N=4", "Most=5"], "unknown"],
+  ]);
+  await answer("job-3.json");
+  expect((await merge()).details.sweep?.[2].verdict).toMatchObject({ kind: "holds", complete: true });
+});
+
+test("jobs at their limit are split further, and their parts answer for them", async () => {
+  const { read, write, jobs, answer, merge } = folderOf({ engines: ["explore"], parts: 1, timeoutSeconds: 30 });
+  const further = (): readonly string[] => {
+    const files = continueRun(read);
+    if ("code" in files) throw new Error(files.message);
+    write(files);
+    return files.map(({ name }) => name);
+  };
+  expect(further()).toEqual([]); // a job without an answer is still to be done
+  await answer("job-1.json", 1);
+  expect(await merge()).toMatchObject({ verdict: { kind: "unknown", depth: 1 }, warnings: [{ code: "W752" }] });
+  expect(further()).toEqual(["job-2.json", "job-3.json", "run.json"]); // the first step is Up, or Down
+  expect(further()).toEqual([]);
+  const part = readJob("job-3.json", read);
+  expect("job" in part && part.job.options.timeoutSeconds).toBe(60);
+  expect((await merge()).verdict).toMatchObject({ kind: "unknown", depth: 1 }); // what is known of the whole stays known
+  await answer("job-2.json", 0);
+  await answer("job-3.json");
+  expect(further()).toHaveLength(3);
+  for (const name of jobs().slice(3)) await answer(name);
+  const done = await merge();
+  expect(done.verdict).toMatchObject({ kind: "holds", complete: true });
+  expect(done.warnings).toEqual([]);
+});
+
+const upTo3 = ["Most = 3", "N = 3"];
+
+test("obligations of an induction are jobs, and all of them have to hold", async () => {
+  const induction = { candidate: ["x \\in 0..3", "Small"] };
+  const { jobs, answer, merge } = folderOf({ ...induction, parts: 4 }, upTo3);
+  expect(jobs()).toHaveLength(4);
+  for (const name of jobs().slice(1)) await answer(name);
+  const open = await merge();
+  expect(open).toMatchObject({ command: "induct", verdict: { kind: "unknown" }, warnings: [{ code: "W750" }] });
+  expect(open.details.induction?.obligations.some((o) => o.answer === "holds")).toBe(true);
+  await answer(jobs()[0]);
+  const done = await merge();
+  expect(done).toMatchObject({ verdict: { kind: "proved" }, warnings: [] });
+  const alone = await induct(readModel({ ...request, constants: upTo3 }, memoryHost({ "M.tla": spec })), {
+    ...induction,
+    workers: 1,
+  });
+  const questions = ({ details }: Checked) =>
+    details.induction?.obligations.map((o) => [o.kind, o.conjunct.name, o.action]);
+  expect(questions(done)).toEqual(questions(alone));
+});
+
+test("an obligation that fails has its counterexample, whichever job has found it", async () => {
+  const { jobs, answer, merge } = folderOf({ candidate: ["x \\in 0..3", "x # 2"], parts: 3 }, upTo3);
+  for (const name of jobs()) await answer(name);
+  const { verdict, details } = await merge();
+  expect(verdict).toMatchObject({ kind: "violated", property: "x # 2" });
+  const failed = details.induction?.obligations.filter((o) => o.answer === "fails") ?? [];
+  expect(failed.map((o) => o.action)).toEqual(["Up", "Down"]);
+  expect(failed.map((o) => o.counterexamples.length)).toEqual([1, 1]);
+});

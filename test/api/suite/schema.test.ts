@@ -1,0 +1,43 @@
+import { readFileSync } from "node:fs";
+import Ajv2020 from "ajv/dist/2020.js";
+import { expect, test } from "vitest";
+import { fields } from "../../../src/api/suite/expectation.ts";
+import { readExpectations } from "../../../src/api/suite/read-expectations.ts";
+
+const schema: object = JSON.parse(readFileSync(new URL("../../../docs/talus.schema.json", import.meta.url), "utf8"));
+const conforms = new Ajv2020({ allowUnionTypes: true }).compile(schema);
+
+const values = [
+  "",
+  "all",
+  "text",
+  "holds",
+  "violated",
+  "unknown",
+  "proof",
+  0,
+  3,
+  2.5,
+  -1,
+  true,
+  [],
+  ["Take"],
+  [""],
+  [3],
+  {},
+  { steps: "all", states: 3 },
+  { steps: 2 },
+  { steps: 2, states: "all" },
+  null,
+];
+
+test.each([...Object.keys(fields), "other"])("the schema and the reader take the same values as %s", (field) => {
+  const taken = values.filter((value) => {
+    const text = JSON.stringify({ models: { "Lock.cfg": { [field]: value } } });
+    const codes = readExpectations("talus.json", text).diagnostics.map(({ code }) => code);
+    const isRead = codes.every((code) => code === "E744"); // no schema says what contradicts what
+    expect([value, conforms(JSON.parse(text))]).toEqual([value, isRead]);
+    return isRead;
+  });
+  expect(taken.length > 0).toBe(field !== "other");
+});

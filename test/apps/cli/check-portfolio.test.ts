@@ -1,0 +1,125 @@
+import { expect, test } from "vitest";
+import { type Files, module, talus } from "./talus.ts";
+import { nightlyTest } from "../../nightly.ts";
+
+const model = (config: string, ...lines: readonly string[]): Files => ({
+  "Spec.tla": module("Spec", "EXTENDS Naturals", ...lines),
+  "Spec.cfg": config,
+});
+
+async function checked(files: Files, options = "", environment = {}) {
+  const run = await talus.run(["check", "Spec.tla", "--json", ...options.split(" ").filter(Boolean)], files, {
+    environment,
+  });
+  const json = JSON.parse(run.stdout);
+  return { ...json, code: run.code, codes: json.warnings.map(({ code }: { code: string }) => code) };
+}
+
+const plain = "INIT Init NEXT Next INVARIANT Low";
+const climb = model(plain, "VARIABLE x", "Init == x = 0", "Next == x' = (x + 1) % 20", "Low == x < 14");
+const fan = model(plain, "VARIABLE x", "Init == x = 0", "Next == x' \\in 0..9", "Low == x < 5");
+
+test.each([
+  ["--max-error 2", 12, []],
+  ["--view x", 12, []],
+  ["--solver z3", 0, ["W732"]],
+  ["--profile", 0, ["W732"]],
+  ["--profile --engine bounded", 0, []],
+  ["--profile --engine bounded,explore", 12, ["W733"]],
+  ["--max-error 2 --engine explore,walks", 12, ["W733"]],
+  ["--encoding bits --engine explore", 12, ["W733"]],
+])("with %s, an error after 14 steps gives exit code %d and the warnings %j", async (options, code, codes) => {
+  expect(await checked(climb, options)).toMatchObject({ code, codes });
+});
+
+test.each([[[]], [["--engine", "bounded,explore"]]])(
+  "--max-error with %j gives as many counterexamples as the bounded search",
+  async (more) => {
+    const { stdout } = await talus.run(["check", "Spec.tla", "--max-error", "3", ...more], fan);
+    expect(stdout.match(/Invariant Low is violated/g)).toHaveLength(3);
+  },
+);
+
+test("an engine that wins does not say what it cannot check", async () => {
+  const gates = model(
+    "SPECIFICATION Spec INVARIANT Early PROPERTY Moves",
+    "VARIABLES stage, noise",
+    "Init == stage = 0 /\\ noise = [i \\in 1..8 |-> 0]",
+    "Advance == stage < 14 /\\ stage' = stage + 1 /\\ UNCHANGED noise",
+    "Stir == \\E i \\in 1..8, v \\in 0..5 : noise' = [noise EXCEPT ![i] = v] /\\ UNCHANGED stage",
+    "Spec == Init /\\ [][Advance \\/ Stir]_<<stage, noise>> /\\ WF_stage(Advance)",
+    "Early == stage < 14",
+    "Moves == <>(stage > 0)",
+  );
+  expect(await checked(gates, "--engine walks,proof")).toMatchObject({ code: 12, codes: [] });
+});
+
+nightlyTest("an invariant stays proved while liveness is open, and the answer says that it is incomplete", async () => {
+  const turns = model(
+    "SPECIFICATION Spec INVARIANT Low PROPERTY Served",
+    "VARIABLES x, served",
+    "Init == x = 0 /\\ served = 0",
+    "Next == x' = 1 - x /\\ served' = served + 1",
+    "Spec == Init /\\ [][Next]_<<x, served>> /\\ WF_x(Next)",
+    "Low == x < 2",
+    "Served == []<>(x = 1)",
+  );
+  const { stdout, code } = await talus.run(["check", "Spec.tla", "--engine", "bounded,proof"], turns);
+  expect(stdout).toMatch(/^Incomplete\. No error up to 10 steps/);
+  expect(stdout).toContain("Checks: Served: holds to depth 10; Low, no deadlock: proved.");
+  expect(code).toBe(0);
+});
+
+nightlyTest("a sweep says first that it is incomplete", async () => {
+  const files = model(
+    `${plain} CONSTANT N = 1`,
+    "CONSTANT N",
+    "VARIABLE x",
+    "Init == x = 0",
+    "Next == x' = (x + 1) % N",
+    "Low == x < N",
+  );
+  const { stdout } = await talus.run("check Spec.tla --sweep N=50 --engine bounded,walks".split(" "), files);
+  expect(stdout).toMatch(/^Incomplete\..*\nN=50 +No error up to/);
+});
+
+/** 9^6 states in 49 levels. */
+const dials = model(
+  plain,
+  "VARIABLE d",
+  "Init == d = [i \\in 1..6 |-> 0]",
+  "Next == \\E i \\in 1..6 : d' = [d EXCEPT ![i] = IF @ < 8 THEN @ + 1 ELSE @]",
+  "Low == d[1] < 9",
+);
+
+test.each([
+  ["--workers 8", {}],
+  ["--workers 2", { TMPDIR: "no/such/folder" }],
+])("check %s waits for an explicit search that converges", async (options, environment) => {
+  const { complete, engines } = await checked(dials, `--engine bounded,explore ${options}`, environment);
+  expect(complete).toBe(true);
+  expect(engines[1].distinct).toBe(9 ** 6);
+});
+
+test("check does not wait for an endless counter", async () => {
+  const counter = model(plain, "VARIABLE x", "Init == x = 0", "Next == x' = x + 1", "Low == x >= 0");
+  expect(await checked(counter, "--engine bounded,explore")).toMatchObject({
+    verdict: "holds",
+    complete: false,
+    completion: { command: "check" },
+  });
+});
+
+test("a symmetry group of 5,040 permutations does not hold up the other engines", async () => {
+  const owner = model(
+    "CONSTANT Node = {n1, n2, n3, n4, n5, n6, n7} INIT Init NEXT Next INVARIANT Low SYMMETRY Sym",
+    "INSTANCE TLC",
+    "CONSTANT Node",
+    "VARIABLE owner",
+    "Sym == Permutations(Node)",
+    "Init == owner = {}",
+    "Next == IF owner = {} THEN \\E n \\in Node : owner' = {n} ELSE owner' = {}",
+    "Low == \\A a, b \\in owner : a = b",
+  );
+  expect(await checked(owner)).toMatchObject({ code: 0, complete: true });
+});

@@ -1,0 +1,25 @@
+import { expect, test } from "vitest";
+import { outcomeOfCutShort } from "../../../src/apps/cli/cut-short.ts";
+import { readOptions } from "../../../src/apps/cli/read-options.ts";
+import { unanswered } from "../../../src/apps/cli/unanswered.ts";
+
+test.each([
+  { reason: "memory", complete: false, verdict: "unknown", exitCode: 20 },
+  { reason: "memory", complete: true, verdict: "holds", exitCode: 0 },
+  { reason: "timeout", complete: false, verdict: "holds", exitCode: 0 },
+] as const)("a success (complete: $complete) is $verdict after $reason", ({ reason, complete, verdict, exitCode }) => {
+  const order = {
+    command: "check",
+    settings: readOptions("check", { request: { spec: "M.tla" } }, {}),
+    color: false,
+    width: 100,
+    startedAt: 0,
+  } as const;
+  const draft = unanswered(order, { kind: "holds", depth: 10, complete });
+  const outcome = outcomeOfCutShort(
+    reason,
+    { depth: 10, terms: 0, states: null, solver: null, profile: null, draft },
+    order,
+  );
+  expect(outcome).toMatchObject({ exitCode, json: { verdict }, messages: expect.stringMatching(/^warning W705/) });
+});

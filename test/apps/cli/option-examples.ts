@@ -1,0 +1,189 @@
+// The inputs of option-effects.test.ts. `@` stands for the folder of the files.
+import type { CommandName } from "../../../src/answer/index.ts";
+
+const spec = (name: string, imports: string): string => String.raw`---- MODULE ${name} ----
+EXTENDS Integers, TLC${imports}
+CONSTANT N
+VARIABLES
+  \* @type: Int;
+  x,
+  \* @type: Seq(Int);
+  y
+Init == x = 0 /\ y = <<0>>
+Later == x = 3 /\ y = <<0>>
+Up(n) == x + n <= N /\ x' = x + n /\ UNCHANGED y
+Next == \E n \in 1..2 : Up(n)
+Jump == x = 0 /\ x' = 3 /\ UNCHANGED y
+Type == x \in 0..N /\ y \in {<<0>>}
+Few == x < 1
+Wide == x \in 0..2 /\ y \in {<<0>>}
+Never == <>(x = 9)
+Step == [][x' < 2]_<<x, y>>
+Choose == N = 1
+Zero == 0
+Lax == (y[2] = 0 \/ x >= 0) /\ Next
+Unbounded == x \in Int /\ y \in {<<0>>}
+Random == x = RandomElement(0..3) /\ y = <<0>>
+====`;
+
+const config = "INIT Init NEXT Next INVARIANT Type";
+const state = (x: number): object => ({ x: { "#bigint": String(x) }, y: [{ "#bigint": "0" }] });
+const pluscal = "(* --algorithm count { variable x = 0; { skip } } *)";
+
+export const files: Readonly<Record<string, string>> = {
+  "M.tla": spec("M", ""),
+  "M.cfg": `${config} CONSTANT N = 3`,
+  "Other.cfg": "INIT Later NEXT Jump INVARIANT Few CONSTANT N = 1",
+  "Open.cfg": config,
+  "Stops.cfg": `${config} CONSTANT N = 3 CHECK_DEADLOCK FALSE`,
+  "Bare.tla": spec("Bare", ""),
+  "Uses.tla": spec("Uses", ", Shared"),
+  "Uses.cfg": `${config} CONSTANT N = 3`,
+  "Mistyped.tla": spec("Mistyped", "").replace("Seq(Int)", "Seq(Int"),
+  "Mistyped.cfg": `${config} CONSTANT N = 3`,
+  "lib/Shared.tla": "---- MODULE Shared ----\n====",
+  "Count.tla": `---- MODULE Count ----\n${pluscal}\n====`,
+  "Edited.tla": `---- MODULE Edited ----\n${pluscal}\n\\* BEGIN TRANSLATION (chksum(pcal) \\in STRING /\\ chksum(tla) = "1")\nA == 1\n\\* END TRANSLATION\n====`,
+  "Writes.tla": `---- MODULE Writes ----\nEXTENDS Json\nVARIABLE x\nInit == x = 0\nNext == x' = 1 /\\ JsonSerialize("@/scratch/x.json", x)\n====`,
+  "t.itf.json": JSON.stringify({ vars: ["x", "y"], states: [0, 2, 3].map(state) }),
+  "log.ndjson": '{"x":0}\n{"x":2}\n{"x":3}\n',
+  "gap.ndjson": '{"x":0}\n{"x":3}\n',
+};
+
+/** The operands of each command, with options that keep it in one thread. */
+export const baseLines: Readonly<Record<CommandName, string>> = {
+  check: "@/M.tla --engine bounded",
+  explain: "@/M.tla --engine bounded",
+  prove: "@/M.tla",
+  induct: "@/M.tla --inv Wide",
+  explore: "@/M.tla",
+  simulate: "@/M.tla --walks 20",
+  dfs: "@/M.tla",
+  compare: "@/M.tla",
+  mutate: "@/M.tla --mutant 1",
+  replay: "@/t.itf.json @/M.tla",
+  trace: "@/M.tla @/log.ndjson",
+  tests: "@/M.tla",
+  export: "@/M.tla",
+  parse: "@/M.tla",
+  init: "@/Bare.tla",
+  translate: "@/Count.tla",
+  eval: "N @/M.tla",
+  split: "@/M.tla @/scratch",
+  "run-job": "@/jobs/job-1.json",
+  merge: "@/jobs",
+  test: "",
+  worker: "redis://localhost",
+  mcp: "",
+  lsp: "",
+};
+
+/** By "--option" or "command --option": the option's value, then after "|" the further options of both runs. If these
+ *  begin with a file, they replace the base line. */
+export const examples: Readonly<Record<string, string>> = {
+  "--config": "@/Other.cfg",
+  "--const": "N=1",
+  "tests --const": "N=0",
+  "parse --const": "N=Gone+1",
+  "parse --config": "@/Gone.cfg",
+  "--sweep": "N=1..2",
+  "--init": "Later",
+  "--next": "Jump",
+  "--inv": "Few",
+  "--temporal": "Step",
+  "--safety": "Few",
+  "--cinit": "Choose | --config @/Open.cfg",
+  "--no-deadlock": "",
+  "--check-deadlock": "| --config @/Stops.cfg",
+  "--induct": "Type",
+  "--length": "0",
+  "induct --length": "2",
+  "--beyond-length": "| @/M.tla --engine explore --length 0",
+  "--engine": "explore",
+  "split --engine": "explore",
+  "--strategy": "houdini",
+  "--lemma": "FALSE",
+  "--mutant": "1 | @/M.tla",
+  "--threshold": "100 | @/M.tla --next Jump --no-deadlock",
+  "--parts": "1",
+  "--continue": "| --inv Few",
+  "--max-error": "2 | --inv Few",
+  "explore --max-error": "1 | --inv Few --continue",
+  "--undefined": "skip | --next Lax",
+  "--view": "Zero | --inv Few --max-error 2",
+  "--simulate": "",
+  "--depth": "1",
+  "tests --depth": "0",
+  "--cover": "pairs",
+  "--walks": "1 | @/M.tla --no-deadlock --uniform",
+  "--uniform": "| --no-deadlock",
+  "explore --walks": "1 | --simulate --no-deadlock --uniform",
+  "explore --uniform": "| --simulate --no-deadlock --walks 20",
+  "--tlc": "@/none.jar",
+  "--solver": "z3",
+  "--encoding": "bits | --init Unbounded",
+  "induct --encoding": "bits | @/M.tla --inv Unbounded",
+  "check --no-cross-check": "| --no-deadlock",
+  "explain --no-cross-check": "| --no-deadlock",
+  "--seed": "7 | --init Random",
+  "check --seed": "7 | @/M.tla --engine explore --init Random",
+  "explain --seed": "7 | @/M.tla --engine explore --init Random",
+  "check --workers": "1 | @/M.tla --engine explore",
+  "explain --workers": "1 | @/M.tla --engine explore",
+  "--workers": "1",
+  "--unlogged": "1 | @/M.tla @/gap.ndjson",
+  "--field": "x=ignore",
+  "--actor": "Gone=n",
+  "--checkpoint": "@/scratch | --depth 1",
+  "--allow-write": "@/scratch | @/Writes.tla",
+  "simulate --allow-write": "@/scratch | @/Writes.tla --walks 1 --length 1",
+  "--format": "smtlib",
+  "--explain": "",
+  "--markdown": "",
+  "--coverage": "",
+  "--profile": "",
+  "--full": "",
+  "--out": "@/scratch",
+  "--typed-itf": "| --out @/scratch",
+  "replay --typed-itf": "| @/t.itf.json @/Mistyped.tla",
+  "trace --typed-itf": "| @/Mistyped.tla @/log.ndjson",
+  "replay --full": "| --next Jump",
+  "--html": "",
+  "--open": "",
+  "--graph": "",
+  "init --force": "| @/M.tla",
+  "translate --force": "| @/Edited.tla",
+  "--library": "@/lib",
+  "init --library": "@/lib | @/Uses.tla --force",
+  "translate --library": "@/lib | @/Uses.tla",
+  "split --beyond-length": "| --length 1",
+  "split --json": "",
+  "split --timeout": "5",
+  "split --memory": "500",
+  "worker --json": "",
+  "mcp --json": "",
+  "lsp --json": "",
+};
+
+/** Options that the threads, the supervisor, the terminal or a server acts on, or that need a long search or a fault, with the test that shows their effect. */
+export const testedElsewhere: Readonly<Record<string, string>> = {
+  "--timeout": "apps/cli/supervision.test.ts",
+  "--memory": "apps/cli/supervision.test.ts",
+  "--json": "apps/cli/process.test.ts",
+  "--quiet": "apps/cli/process.test.ts",
+  "--cluster": "api/jobs/queue.test.ts",
+  "--eager-threads": "engines/bfs/our-specs.test.ts",
+  "--disk": "apps/cli/checkpoint.test.ts",
+  "--spill": "apps/cli/checkpoint.test.ts",
+  "--checkpoint-interval": "apps/cli/checkpoint.test.ts",
+  "--no-cross-check": "apps/cli/cross-check.test.ts",
+  "test --workers": "api/suite/talus-test.test.ts",
+  "worker --workers": "api/jobs/queue.test.ts",
+  "--main": "frontend/quint/command.test.ts",
+  "--stdin": "apps/cli/stdin.test.ts",
+  "--update": "api/suite/talus-test.test.ts",
+  "--junit": "api/suite/talus-test.test.ts",
+  "--allow-read": "apps/mcp/access.test.ts",
+  "--allow-env": "apps/mcp/access.test.ts",
+  "--accept-other-builds": "released/formats.test.ts",
+};

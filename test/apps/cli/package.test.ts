@@ -1,0 +1,119 @@
+import { spawnSync } from "node:child_process";
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { fileURLToPath, pathToFileURL } from "node:url";
+import { Client } from "@modelcontextprotocol/client";
+import { StdioClientTransport } from "@modelcontextprotocol/client/stdio";
+import { afterAll, beforeAll, describe, expect, inject, onTestFinished, test } from "vitest";
+import { sourceFiles } from "../../tidy/sources.ts";
+import { renewPage } from "./guide-page.ts";
+import { isNightly } from "../../nightly.ts";
+
+const root = fileURLToPath(new URL("../../..", import.meta.url));
+const folder = mkdtempSync(join(tmpdir(), "talus-install-"));
+const [repository, prefix, project] = ["repository", "prefix", "project"].map((name) => join(folder, name));
+const command = join(prefix, "bin/talus");
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+/** Returns the output of a program, which must succeed without a warning. */
+function run(cwd: string, program: string, ...words: readonly string[]): string {
+  const env = { ...process.env, NODE_EXTRA_CA_CERTS: inject("extraCertificates") };
+  const { status, stdout, stderr } = spawnSync(program, words, { cwd, env, encoding: "utf8" });
+  expect([status, stderr]).toEqual([0, ""]);
+  return stdout;
+}
+
+const npm = (...words: readonly string[]): string =>
+  run(project, "npm", ...words, "--prefer-offline", "--no-audit", "--no-fund", "--loglevel=warn");
+
+/** Commits a copy of the working tree, so that uncommitted changes are tested too. */
+function commitCopy(): void {
+  const sources = ["bin", "docs", "encodings", "specs", "src"];
+  for (const entry of readdirSync(root, { withFileTypes: true }))
+    if (entry.isFile() ? entry.name !== ".git" : sources.includes(entry.name))
+      cpSync(root + entry.name, join(repository, entry.name), { recursive: true });
+  const identity = ["-c", "user.name=Test", "-c", "user.email=test@example.org"];
+  run(repository, "git", "init", "--quiet", "--initial-branch=main");
+  run(repository, "git", "add", ".");
+  run(repository, "git", ...identity, "commit", "--quiet", "--no-gpg-sign", "--message=Copy");
+}
+
+// `npm install -g GIT-URL` cannot work: npm passes `-g` on to the install that should build its temporary clone.
+// For a git URL, npm first installs all development dependencies, so only the nightly run packs one.
+describe(`the tarball that npm packs from a ${isNightly ? "git URL" : "checkout"}`, () => {
+  let tarball: string;
+  beforeAll(() => {
+    commitCopy();
+    mkdirSync(project);
+    if (!isNightly) symlinkSync(`${root}node_modules`, join(repository, "node_modules"), "junction");
+    const source = isNightly ? `git+${pathToFileURL(repository)}` : repository;
+    tarball = join(project, npm("pack", source, "--foreground-scripts=false").trim());
+    npm("install", "--global", "--prefix", prefix, tarball);
+  });
+
+  test("is small", () => {
+    expect(statSync(tarball).size).toBeLessThan(2_200_000);
+  });
+
+  test("runs the first page of the guide after a global install", async () => {
+    const page = readFileSync(`${root}docs/guide/first-ten-minutes.md`, "utf8");
+    const renewed = await renewPage(page, project, async (words) =>
+      spawnSync(command, words, { cwd: project, encoding: "utf8" }),
+    );
+    expect(renewed).toBe(page);
+  });
+
+  test("serves MCP after a global install", async () => {
+    const client = new Client({ name: "test", version: "1" });
+    onTestFinished(() => client.close());
+    await client.connect(new StdioClientTransport({ command, args: ["mcp"], cwd: project }));
+    const answer = await client.callTool({ name: "evaluate", arguments: { expression: "6 * 7" } });
+    expect(answer).toMatchObject({ isError: false, structuredContent: { answer: expect.stringContaining("42") } });
+  });
+
+  test("installs into an empty project, with only Z3 and the MCP library", () => {
+    writeFileSync(join(project, "package.json"), "{}");
+    npm("install", tarball);
+    const installed = readdirSync(join(project, "node_modules")).filter((name) => !name.startsWith("."));
+    expect(installed).toEqual([
+      "@modelcontextprotocol",
+      "@opentelemetry",
+      "async-mutex",
+      "talus",
+      "tslib",
+      "z3-solver",
+      "zod",
+    ]);
+    expect(run(project, "node_modules/.bin/talus", "eval", "6 * 7")).toBe("42\n");
+    expect(existsSync(join(project, "node_modules/talus/types/src/index.d.ts"))).toBe(true);
+  });
+});
+
+test("no link in a page is dead, and none leads out of the package", () => {
+  const { files } = JSON.parse(readFileSync(`${root}package.json`, "utf8")) as { readonly files: readonly string[] };
+  const packed = (path: string): boolean =>
+    ["README.md", "LICENSE"].includes(path) || files.some((entry) => path === entry || path.startsWith(`${entry}/`));
+  const pages = sourceFiles(["README.md", "ARCHITECTURE.md", "CONTRIBUTING.md", "docs"], [".md"]);
+  const dead = pages.flatMap(({ path, text }) =>
+    [...text.replaceAll(/^```[^]*?^```$/gm, "").matchAll(/\]\((?!https?:)([^)#\s]+)(?:#[^)]*)?\)/g)].flatMap(
+      ([, link]) => {
+        const target = join(dirname(path), link).replaceAll("\\", "/");
+        if (!existsSync(root + target)) return [`${path}: ${link}`];
+        return packed(path) && !packed(target) ? [`${path}: ${link} is not in the package`] : [];
+      },
+    ),
+  );
+  expect(dead).toEqual([]);
+});

@@ -1,0 +1,104 @@
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { lineProgress, liveProgress } from "../../../src/apps/cli/progress.ts";
+
+let written = "";
+let now = 0;
+let width = 80;
+const options = {
+  length: 10,
+  color: false,
+  write: (text: string): void => {
+    written += text;
+  },
+  overwrite: (text: string): void => {
+    written += `<over>${text}`;
+  },
+  now: () => now,
+  startedAt: 0,
+  width: () => width,
+};
+
+beforeEach(() => {
+  vi.useFakeTimers();
+  written = "";
+  now = 0;
+});
+afterEach(() => vi.useRealTimers());
+
+test("lines for a pipe: one a finished step, and one every half minute", () => {
+  const progress = lineProgress(options);
+  progress.step({ depth: 0, seconds: 0.4, terms: 120, solver: "sat", done: true });
+  progress.step({ depth: 1, seconds: 0.5, terms: 4120, phase: "solve", solver: "sat" });
+  expect(written).toBe("step 0 of 10 · no error · 0.4 s · 120 terms · sat\n");
+  now = 30_000;
+  vi.advanceTimersByTime(30_000);
+  progress.note("a note");
+  progress.end();
+  progress.step({ depth: 1, seconds: 31, terms: 4120, done: true });
+  expect(written).toBe(
+    "step 0 of 10 · no error · 0.4 s · 120 terms · sat\nstill at step 1 of 10 · solve · 30.0 s · 4,120 terms · sat\na note\n",
+  );
+});
+
+test("a search of many short steps fills no log", () => {
+  const progress = lineProgress(options);
+  for (let depth = 0; depth < 100_000; depth++) {
+    now = depth / 20; // 5 seconds
+    progress.step({ depth, seconds: now / 1000, terms: 0, done: true });
+  }
+  progress.end();
+  expect(written.split("\n").length - 1).toBe(34);
+});
+
+test("a step that takes long after the last one that was finished", () => {
+  const progress = lineProgress(options);
+  progress.step({ depth: 3, seconds: 1, terms: 5, done: true });
+  written = "";
+  now = 30_000;
+  vi.advanceTimersByTime(30_000);
+  progress.end();
+  expect(written).toBe("still running after step 3 of 10 · 30.0 s · 5 terms\n");
+});
+
+test("a live line is written over, keeps counting, and is gone at the end", () => {
+  const progress = liveProgress(options);
+  now = 1000;
+  progress.step({ depth: 2, seconds: 1, terms: 10, phase: "NoSplitBrain" });
+  expect(written).toBe("<over>step 2 of 10 · NoSplitBrain · 1.0 s · 10 terms");
+  written = "";
+  progress.step({ depth: 2, seconds: 1, terms: 11, phase: "solve" });
+  expect(written).toBe("");
+  now = 1500;
+  vi.advanceTimersByTime(500);
+  expect(written).toBe("<over>step 2 of 10 · solve · 1.5 s · 11 terms");
+  written = "";
+  progress.end();
+  expect(written).toBe("<over>");
+});
+
+test("a live line fits the terminal, also after a resize", () => {
+  const progress = liveProgress(options);
+  width = 24;
+  progress.step({ depth: 2, seconds: 1, terms: 10, phase: "NoSplitBrain" });
+  width = 10;
+  vi.advanceTimersByTime(500);
+  progress.end();
+  width = 80;
+  expect(written).toBe("<over>step 2 of 10 · NoSplitB<over>step 2 of<over>");
+});
+
+test("the status line shows each running engine", () => {
+  const progress = liveProgress({ ...options, width: () => 80 });
+  const common = { depth: 3, seconds: 0, terms: 0 };
+  const line = (): string | undefined => {
+    vi.advanceTimersByTime(500);
+    return written.split("<over>").at(-1);
+  };
+  progress.step({ ...common, engine: "bounded" });
+  progress.step({ ...common, engine: "explore", states: { generated: 90_000, distinct: 12_000, queue: 1 } });
+  progress.step({ ...common, engine: "proof", unit: "frame" });
+  expect(line()).toBe("bounded step 3 · explore 12K states · proof frame 3 · 0 s");
+  progress.step({ ...common, engine: "bounded", ended: true });
+  expect(line()).toBe("explore 12K states · proof frame 3 · 0 s");
+  progress.end();
+});

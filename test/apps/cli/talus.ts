@@ -1,0 +1,133 @@
+import { spawn } from "node:child_process";
+import { existsSync, mkdirSync, mkdtempSync, openSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { expect, inject } from "vitest";
+import { afterEachFile } from "../../after-each-file.ts";
+
+export type Files = Readonly<Record<string, string>>;
+
+export interface Settings {
+  readonly environment?: Readonly<Record<string, string>>;
+  /** Ctrl-C after so many seconds. */
+  readonly interruptAfter?: number;
+  /** Ctrl-C when stderr says this for the first time. */
+  readonly interruptAt?: string;
+  /** Ctrl-C when a file of this path exists. */
+  readonly interruptOnFile?: string;
+  /** What to send then in place of one Ctrl-C, and how many milliseconds later. */
+  readonly signals?: readonly NodeJS.Signals[];
+  readonly delay?: number;
+  /** Close stdout at once. */
+  readonly closeOutput?: boolean;
+  /** Where stdout goes instead. */
+  readonly outputFile?: string;
+  /** Lines for stdin; each is written when stdout has answered the one before. */
+  readonly input?: readonly string[];
+  /** All of stdin at once. */
+  readonly piped?: Uint8Array;
+  /** A directory to run in instead of a fresh one. */
+  readonly directory?: string;
+}
+
+export interface Run {
+  readonly code: number | null;
+  readonly stdout: string;
+  readonly stderr: string;
+  readonly directory: string;
+}
+
+const start = join(inject("dist"), "start.mjs");
+const made: string[] = [];
+afterEachFile(() => made.splice(0).forEach((path) => rmSync(path, { recursive: true, force: true })));
+
+/** The command, bundled from the present sources; a process of its own for each run. */
+export const talus = {
+  /** Runs `talus` in a fresh directory that holds `files`. */
+  async run(args: readonly string[], files: Files = {}, settings: Settings = {}): Promise<Run> {
+    const directory = settings.directory ?? mkdtempSync(join(tmpdir(), "talus-test-"));
+    if (settings.directory === undefined) made.push(directory);
+    for (const [name, text] of Object.entries(files)) {
+      mkdirSync(dirname(join(directory, name)), { recursive: true });
+      writeFileSync(join(directory, name), text);
+    }
+    return launch(args, directory, settings);
+  },
+};
+
+/** Runs a command and compares all that it prints with a golden file; times and sizes are left out. No run may show a
+ *  stack. */
+export async function check(name: string, args: readonly string[], files: Files, code: number): Promise<void> {
+  const run = await talus.run(args, files, { environment: { PATH: "" } });
+  const shown = `$ talus ${args.join(" ")}\n--- stdout\n${run.stdout}--- stderr\n${run.stderr}--- exit ${run.code}\n`;
+  expect(shown).not.toMatch(/^\s+at .*\.(js|ts):\d+/m);
+  expect(run.code, shown).toBe(code);
+  const timeless = shown
+    .replace(/^[\d.]+ s \([^)]*\), .*$/gm, "(statistics)")
+    .replace(/^[\d.]+ s, \d+ MB$/gm, "(statistics)")
+    .replace(/ · [\d.]+ s · [\d,]+ terms? · .*$/gm, " · (statistics)")
+    .replace(/^[\d.]+ s, [\d,]+ distinct states .*$/gm, "(statistics)")
+    .replace(/\([\d,]+\/s\) (.*) · [\d.]+ s$/gm, "(rate) $1 · (time)")
+    .replace(/^(## Record #\d+ - )[\d-]+$/gm, "$1(date)")
+    .replace(/"stats":\{[^}]*\}/, '"stats":{}')
+    .replace(/^( {2}(?:holds {2}|FAILS {2}|unknown)) +[\d.]+ s/gm, "$1 (time)")
+    .replace(/"seconds":[\d.e-]+/g, '"seconds":0');
+  await expect(timeless).toMatchFileSnapshot(`golden/${name}.txt`);
+}
+
+/** The text of a module of these lines. */
+export const module = (name: string, ...lines: readonly string[]): string =>
+  [`---- MODULE ${name} ----`, ...lines, "====", ""].join("\n");
+
+/** Milliseconds between signals that count as two. */
+const apart = 200;
+
+function launch(args: readonly string[], directory: string, settings: Settings): Promise<Run> {
+  return new Promise((resolve) => {
+    const { NO_COLOR: _, FORCE_COLOR: __, ...inherited } = process.env;
+    const output = settings.outputFile === undefined ? ("pipe" as const) : openSync(settings.outputFile, "w");
+    const child = spawn(process.execPath, [start, ...args], {
+      cwd: directory,
+      env: { ...inherited, ...settings.environment },
+      stdio: [(settings.input ?? settings.piped) === undefined ? "ignore" : "pipe", output, "pipe"],
+    });
+    const input = [...(settings.input ?? [])];
+    const answerNext = (): void => {
+      const line = input.shift();
+      if (line === undefined) child.stdin?.end();
+      else child.stdin?.write(`${line}\n`);
+    };
+    if (settings.piped !== undefined) child.stdin?.write(settings.piped);
+    answerNext();
+    let stdout = "";
+    let stderr = "";
+    let interrupted = false;
+    const interrupt = (): void => {
+      if (interrupted) return;
+      interrupted = true;
+      const { signals = ["SIGINT"], delay = apart } = settings;
+      signals.forEach((signal, i) => setTimeout(() => child.kill(signal), delay + i * apart));
+    };
+    const { interruptAt, interruptOnFile } = settings;
+    const look =
+      interruptOnFile === undefined
+        ? undefined
+        : setInterval(() => {
+            if (existsSync(interruptOnFile)) interrupt();
+          }, 20);
+    if (settings.closeOutput === true) child.stdout?.destroy();
+    if (settings.interruptAfter !== undefined) setTimeout(() => child.kill("SIGINT"), settings.interruptAfter * 1000);
+    child.stdout?.setEncoding("utf8").on("data", (text: string) => {
+      stdout += text;
+      answerNext();
+    });
+    child.stderr?.setEncoding("utf8").on("data", (text: string) => {
+      stderr += text;
+      if (interruptAt !== undefined && stderr.includes(interruptAt)) interrupt();
+    });
+    child.on("close", (code) => {
+      clearInterval(look);
+      resolve({ code, stdout, stderr, directory });
+    });
+  });
+}

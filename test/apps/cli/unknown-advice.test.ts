@@ -1,0 +1,68 @@
+import { expect, test } from "vitest";
+import { type Checked, type EngineSummary, headline } from "../../../src/answer/index.ts";
+import { nextCommand } from "../../../src/apps/cli/next-command.ts";
+import { DiskFailure } from "../../../src/engines/bfs/disk/disk.ts";
+import type { Verdict } from "../../../src/eval/verdict/verdict.ts";
+import { check, explore, type Model, prove, simulate, toText } from "../../../src/index.ts";
+import { modelOf } from "../../frontend/model/project.ts";
+
+const spec = [
+  "EXTENDS Naturals",
+  "VARIABLE t",
+  "Next == t' = IF t < 3 THEN t + 1 ELSE t",
+  "Spec == t = 0 /\\ [][Next]_t /\\ WF_t(Next)",
+  "RECURSIVE Down(_)",
+  "Down(n) == IF n = 0 THEN TRUE ELSE <>(t = n /\\ Down(n - 1))",
+  "Visits == Down(2)",
+  "Last == t = 3",
+  "Ends == <>Last",
+  "Always == TRUE",
+];
+const model = (config: string): Promise<Model> => modelOf({ "M.tla": spec, "M.cfg": `SPECIFICATION Spec ${config}` });
+const advice = (answer: Checked): string => nextCommand(answer, { out: null, options: {} });
+const one = { workers: 1 };
+
+test.each<[string, string, (model: Model) => Promise<Checked>, string]>([
+  ["explore", "PROPERTY Visits", (m) => explore(m, one), "No engine supports this temporal formula"],
+  ["prove", "PROPERTY Visits", (m) => prove(m, one), "No engine supports this temporal formula"],
+  ["explore", "_PERIODIC Always", (m) => explore(m, one), "No engine supports _PERIODIC"],
+  ["explore", "_POSSIBLE Last", (m) => explore(m, { ...one, depth: 1 }), "raise --depth"],
+  ["check", "_POSSIBLE Last", (m) => check(m, { engines: ["bounded"], length: 1 }), "raise --length"],
+  ["simulate", "PROPERTY Ends", (m) => simulate(m, { ...one, walks: 1, uniform: true }), ": talus check M.tla"],
+  ["prove", "POSTCONDITION Always", (m) => prove(m, one), "To try the other engines: talus check M.tla"],
+])("%s with %s", async (_, config, run, expected) => {
+  expect(advice(await run(await model(config)))).toContain(expected);
+});
+
+test("check reports that all states were seen, and does not suggest more time for an unsupported formula", async () => {
+  const answer = await check(await model("PROPERTY Visits"), { ...one, engines: ["bounded", "proof"] });
+  expect(headline(answer.verdict)).toMatch(/^Unknown: Visits .* Otherwise there is no error in any reachable state\.$/);
+  expect(toText(answer, { color: false, width: 100 })).not.toMatch(/^No error|none found/m);
+  expect(advice(answer)).toMatch(/^No engine supports this temporal formula/);
+});
+
+test.each([
+  ["explore", explore],
+  ["prove", prove],
+])("the Checks line of %s gives the cause without repeating the property", async (_, run) => {
+  const text = toText(await run(await model("PROPERTY Visits"), one), { color: false, width: 100 });
+  expect(text).toContain("Visits: not checked (a temporal formula of this form cannot be checked)");
+});
+
+test("a limit is answered with the option that raises it", async () => {
+  const base = await explore(await model(""), one);
+  const unknown = { kind: "unknown", depth: 1, detail: "" } as const;
+  const after = (verdict: Verdict, engines?: readonly EngineSummary[]): string =>
+    advice({ ...base, verdict, details: { engines }, stats: { ...base.stats, wallSeconds: 900 } });
+  expect(after({ ...unknown, reason: "timeout" })).toBe("To run longer: use --timeout 3600");
+  expect(after({ ...unknown, reason: "memory" })).toContain("--memory");
+  expect(after({ ...unknown, reason: "interrupted" })).toBe("");
+  expect(after(new DiskFailure("the disk is full").verdict(1))).toContain("--disk");
+
+  const gaveUp = { ...unknown, reason: "incomplete" } as const;
+  const running = { verdict: null, depth: 1, seconds: 1, states: null, walks: null, failure: null };
+  expect(after(gaveUp, [{ ...running, engine: "explore" }])).toContain("--timeout");
+  expect(after(gaveUp, [{ ...running, engine: "explore", failure: "memory" }])).toContain("--memory");
+  expect(after(gaveUp, [{ ...running, engine: "explore", verdict: gaveUp }])).toBe("");
+  expect(after(gaveUp, [{ ...running, engine: "walks" }])).toBe("");
+});

@@ -1,0 +1,32 @@
+import { parseAlgorithms, type Place, rememberParsed, type View, viewOf } from "../../../src/apps/language/index.ts";
+import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
+import type { Span } from "../../../src/base/span.ts";
+
+export type Files = Readonly<Record<string, string>>;
+
+/** Texts that an editor has, by path. */
+export function placeOf(files: Files): Place {
+  const parse = rememberParsed();
+  return { host: memoryHost(files), libraries: [], parse, parseAlgorithms: parseAlgorithms(parse) };
+}
+
+/** A file whose text has the cursor at `¦`, which is taken out. */
+export function withCursor(files: Files): {
+  readonly place: Place;
+  readonly view: View;
+  readonly offset: number;
+  readonly viewOf: (path: string) => View | null;
+} {
+  const [path, marked] = Object.entries(files).find(([, text]) => text.includes("¦")) ?? ["", ""];
+  const place = placeOf({ ...files, [path]: marked.replace("¦", "") });
+  const view = viewOf(path, place);
+  if (view === null) throw new Error(`${path} has no module`);
+  return { place, view, offset: marked.indexOf("¦"), viewOf: (other) => viewOf(other, place) };
+}
+
+/** `Spec.tla:3:5 text` */
+export function shown(span: Span, { host }: Place): string {
+  const text = host.read(span.file) ?? "";
+  const lines = text.slice(0, span.start).split("\n");
+  return `${span.file}:${lines.length}:${(lines.at(-1)?.length ?? 0) + 1} ${text.slice(span.start, span.end)}`;
+}

@@ -1,0 +1,97 @@
+import { expect, test } from "vitest";
+import { occurrenceAt, rename } from "../../../src/apps/language/index.ts";
+import { module } from "../cli/talus.ts";
+import { type Files, withCursor } from "./place.ts";
+
+const count = module(
+  "Count",
+  "EXTENDS Naturals",
+  "VARIABLE n",
+  "Init == n = 0",
+  "Next == n' = n + 1",
+  "Small == n < 3",
+);
+
+/** The files after a rename, or why it is refused. */
+function renamed(files: Files, to: string): Files | string {
+  const { place, view, offset, viewOf } = withCursor(files);
+  const occurrence = occurrenceAt(view, offset);
+  if (occurrence === null) return "there is no name";
+  const edits = rename(view, occurrence, to, place, viewOf);
+  if ("refusal" in edits) return edits.refusal;
+  const texts: Record<string, string> = {};
+  for (const { span, text } of [...edits].sort((a, b) => b.span.start - a.span.start)) {
+    const before = texts[span.file] ?? place.host.read(span.file) ?? "";
+    texts[span.file] = before.slice(0, span.start) + text + before.slice(span.end);
+  }
+  return texts;
+}
+
+test("a definition gets another name in modules and configurations", () => {
+  const files = {
+    "Count.tla": count.replace("Small", "Sm¦all"),
+    "Count.cfg": "INVARIANT Small\n",
+    "User.tla": module("User", "EXTENDS Count", "Both == Small /\\ Init"),
+  };
+  expect(renamed(files, "Few")).toEqual({
+    "Count.tla": count.replace("Small", "Few"),
+    "Count.cfg": "INVARIANT Few\n",
+    "User.tla": files["User.tla"].replace("Small", "Few"),
+  });
+});
+
+test.each([
+  ["Next", /would cause an error: 'Next' is defined or declared twice/],
+  ["IF", /^'IF' is not a valid identifier/],
+  ["a b", /^'a b' is not a valid identifier/],
+])("the name %s is refused", (to, reason) => {
+  expect(renamed({ "Count.tla": count.replace("Small", "Sm¦all") }, to)).toMatch(reason);
+});
+
+test("an instance that replaces a variable by the one of the same name keeps its meaning", () => {
+  const user = module("User", "VARIABLE n¦", "C == INSTANCE Count", "Stop == C!Small");
+  expect(renamed({ "Count.tla": count, "User.tla": user }, "m")).toMatch(/INSTANCE Count has no substitution for 'n'/);
+});
+
+test("the translation of an algorithm follows", () => {
+  const algorithm = module(
+    "Up",
+    "EXTENDS Naturals",
+    "(* --algorithm Up",
+    "variable n¦ = 0;",
+    "begin",
+    "  Go: n := n + 1;",
+    "end algorithm *)",
+    "\\* BEGIN TRANSLATION",
+    "VARIABLES pc, n",
+    "",
+    "vars == << pc, n >>",
+    "Init == /\\ n = 0",
+    '        /\\ pc = "Go"',
+    "\\* END TRANSLATION",
+    "Fine == n < 9",
+  );
+  const after = renamed({ "Up.tla": algorithm }, "m");
+  const text = typeof after === "string" ? after : after["Up.tla"];
+  expect(text).toContain("variable m = 0;\nbegin\n  Go: m := m + 1;");
+  expect(text).toContain("vars == << ");
+  expect(text).toContain("Fine == m < 9");
+  expect(text).not.toMatch(/\bn\b/);
+});
+
+test("a translation that was changed by hand is kept", () => {
+  const algorithm = module(
+    "Up",
+    "EXTENDS Naturals",
+    "(* --algorithm Up",
+    "variable n¦ = 0;",
+    "begin",
+    "  Go: n := n + 1;",
+    "end algorithm *)",
+    '\\* BEGIN TRANSLATION (chksum(pcal) \\in STRING /\\ chksum(tla) = "12ab")',
+    "VARIABLES pc, n",
+    "Init == n = 7",
+    "\\* END TRANSLATION",
+  );
+  expect(renamed({ "Up.tla": algorithm }, "m")).toMatch(/was edited manually/);
+});

@@ -1,0 +1,133 @@
+import { readFileSync } from "node:fs";
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import {
+  DidChangeTextDocumentNotification,
+  ErrorCodes,
+  LogMessageNotification,
+  MessageType,
+  type Position,
+  ResponseError,
+} from "vscode-languageserver-protocol/node";
+import { TextDocument } from "vscode-languageserver-textdocument";
+import { sourceFiles } from "../../tidy/sources.ts";
+import "../../random-seed.ts";
+import { Editor } from "./editor.ts";
+
+const nightly = process.env.TALUS_NIGHTLY !== undefined;
+const edits = nightly ? 10_000 : 150;
+/** Megabytes that the server may grow by after the first fifth of the edits. */
+const mayGrow = 200;
+
+const configurations = sourceFiles(["specs"], [".cfg"]).slice(0, 5);
+const specs = [...sourceFiles(["specs"], [".tla"]), ...configurations]
+  .filter(({ text }) => text.length < (nightly ? 50_000 : 6_000))
+  .map(({ path, text }) => ({ name: path.replaceAll("/", "_"), text }));
+
+const pieces = [
+  ..."()[]{}\"'!@,.=~#_:;\\\t\n",
+  ..."<< >> == => /\\ \\/ \\in \\E \\A [] <> (* *) \\* |-> <- :: LET IN IF THEN ELSE CASE OTHER EXTENDS INSTANCE WITH".split(
+    " ",
+  ),
+  ..."CONSTANT VARIABLE RECURSIVE LOCAL ASSUME THEOREM PROOF QED MODULE ---- ==== <1>1. x Init Next Nat 1 9999999999".split(
+    " ",
+  ),
+  "\r\n",
+  "\u{1d538}",
+  "é",
+  "\ud800",
+  "(* --algorithm A\nvariables x = 0;\nbegin L: x := x + 1;\nend algorithm *)\n",
+  "---- MODULE N ----\n====\n",
+];
+
+const requests = [
+  "definition",
+  "references",
+  "documentHighlight",
+  "hover",
+  "signatureHelp",
+  "documentSymbol",
+  "foldingRange",
+  "semanticTokens/full",
+  "completion",
+  "codeAction",
+  "codeLens",
+  "prepareRename",
+  "rename",
+] as const;
+
+/** A place as a share of the text, so that it does not depend on its length. */
+const share = fc.noBias(fc.nat(999_999)).map((n) => n / 1_000_000);
+const step = fc.record({
+  file: fc.nat(),
+  at: share,
+  removed: fc.oneof(fc.constant(0), fc.nat(3), fc.nat(200)),
+  added: fc.oneof(
+    fc.constantFrom(...pieces),
+    fc.record({ file: fc.nat(), at: share, length: fc.nat(300) }), // a part of another spec
+  ),
+  asked: fc.array(fc.record({ what: fc.constantFrom(...requests), at: share }), { maxLength: 3 }),
+  starts: fc.noBias(fc.nat(12)).map((n) => n === 0), // the text is again as it was
+});
+
+const megabytesOf = (pid: number | undefined): number =>
+  Number(/VmRSS:\s+(\d+)/.exec(readFileSync(`/proc/${pid}/status`, "utf8"))?.[1]) / 1024;
+
+test(`the server survives ${edits} random edits, with questions in any order`, { timeout: 3_600_000 }, async () => {
+  const editor = await Editor.start(Object.fromEntries(specs.map(({ name, text }) => [name, text])));
+  const errors: string[] = [];
+  editor.connection.onNotification(LogMessageNotification.type, ({ type, message }) => {
+    if (type === MessageType.Error) errors.push(message);
+  });
+  const documents = specs.map(({ name, text }) => TextDocument.create(editor.uri(name), "tlaplus", 1, text));
+  for (const { name, text } of specs) await editor.open(name, text);
+  let pending: Promise<unknown>[] = [];
+  let before = 0;
+  let answers = 0; // that say something
+  const steps = fc.sample(step, edits);
+  for (const [i, { file, at, removed, added, asked, starts }] of steps.entries()) {
+    const index = file % documents.length;
+    const document = documents[index];
+    const length = document.getText().length;
+    const start = starts ? 0 : Math.floor(at * length);
+    const end = starts ? length : Math.min(length, start + removed);
+    const other = typeof added === "string" ? "" : specs[added.file % specs.length].text;
+    const piece = typeof added === "string" ? added : other.slice(added.at * other.length).slice(0, added.length);
+    const range = { start: document.positionAt(start), end: document.positionAt(end) };
+    const change = { range, text: starts ? specs[index].text : piece };
+    const version = document.version + 1;
+    documents[index] = TextDocument.update(document, [change], version);
+    const textDocument = { uri: document.uri, version };
+    void editor.connection.sendNotification(DidChangeTextDocumentNotification.type, {
+      textDocument,
+      contentChanges: [change],
+    });
+    for (const { what, at: place } of asked) {
+      const position: Position = documents[index].positionAt(Math.floor(place * documents[index].getText().length));
+      const all = { textDocument, position, range: { start: position, end: position }, newName: "Other" };
+      const context = { includeDeclaration: true, diagnostics: [] };
+      pending.push(
+        editor.connection.sendRequest(`textDocument/${what}`, { ...all, context }).then(
+          (answer) => {
+            if (answer !== null && JSON.stringify(answer).length > 20) answers++;
+          },
+          (error: unknown) => {
+            const isRefusal = error instanceof ResponseError && error.code === ErrorCodes.InvalidRequest;
+            if (!isRefusal) errors.push(`${what}: ${error}`);
+          },
+        ),
+      );
+    }
+    if (i % 10 === 9) {
+      await Promise.all(pending);
+      pending = [];
+    }
+    if (nightly && i === Math.floor(edits / 5)) before = megabytesOf(editor.child.pid);
+  }
+  await Promise.all(pending);
+  expect(errors).toEqual([]);
+  expect(answers).toBeGreaterThan(edits / 5); // a text that is broken for good would test little
+  expect(editor.child.exitCode).toBe(null);
+  if (nightly) expect(megabytesOf(editor.child.pid) - before).toBeLessThan(mayGrow);
+  expect(await editor.end()).toBe(0);
+});

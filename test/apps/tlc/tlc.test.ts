@@ -1,0 +1,248 @@
+import { existsSync, readdirSync, symlinkSync } from "node:fs";
+import { expect, test } from "vitest";
+import { readTlcArguments } from "../../../src/apps/tlc/arguments.ts";
+import { replaceTool } from "../../../src/apps/tlc/other-tools.ts";
+import { runTlc } from "../../../src/apps/tlc/run-tlc.ts";
+import { module, talus } from "../cli/talus.ts";
+import { enterFolder, type Files, inSession, type Ran, read } from "../in-folder.ts";
+
+function tlc(line: string, stopAt?: string): Promise<Ran> {
+  const request = readTlcArguments(line.split(" "), {});
+  if (typeof request === "string") throw new Error(request);
+  return inSession((session) => runTlc(request, session), stopAt);
+}
+
+const ring = (config: string, ...more: readonly string[]): Files => ({
+  "Ring.cfg": config.includes("NEXT") ? config : `SPECIFICATION Spec ${config}`,
+  "Ring.tla": module(
+    "Ring",
+    "EXTENDS Integers, TLC, Json, CSV, IOUtils",
+    "VARIABLES x, y",
+    'Init == x = 0 /\\ y = "a"',
+    "Up(d) == x + d < 3 /\\ x' = x + d /\\ UNCHANGED y",
+    "Reset == x = 2 /\\ x' = 0 /\\ UNCHANGED y",
+    "Climb == \\E d \\in 1..2 : Up(d)",
+    "Next == Climb \\/ Reset",
+    "Spec == Init /\\ [][Next]_<<x, y>> /\\ WF_x(Next)",
+    ...more,
+  ),
+});
+
+const success = "Model checking completed. No error has been found.";
+
+test.each<[string, string, string, number, string | RegExp]>([
+  ["Ring", "", "", 0, `${success}\n5 states generated, 3 distinct states found, 0 states left on queue.`],
+  ["-Xmx1g -ea -cp a.jar tlc2.TLC -workers auto -fp 3 Ring.tla -note -config Ring", "", "", 0, success],
+  ["-deadlock Ring", "INIT Init NEXT Climb", "", 0, success],
+  ["Ring", "INIT Init NEXT Climb", "", 11, "Error: Deadlock reached."],
+  ["Ring", "INVARIANT P", "P == x > 0", 12, "Error: Invariant P is violated by the initial state:\n/\\ x = 0"],
+  ["-inv x<2 -difftrace Ring", "", "", 12, "of module Ring>\n/\\ x = 2\n\n"],
+  ["-inv x<9 Ring", "INVARIANT P", "P == x < 2", 12, "Error: Invariant P is violated."],
+  ["-continue Ring", "INVARIANT P", "P == x = 0", 12, /(Invariant P is violated.*){2}3 distinct states found, 0 /s],
+  ["Ring", "PROPERTY P", "P == [][x' > x]_x", 13, "Error: Action property P is violated."],
+  ["Ring", "PROPERTY P", "P == <>[](x = 0)", 13, /Temporal properties were violated.*\nBack to state 1: <Reset/s],
+  ["Ring", "", "ASSUME 1 = 2", 10, "Error: Assumption line 10, col 8 to line 10, col 12 of module Ring is false."],
+  ["Ring", "INVARIANT P", "P == <<TRUE>>[x + 1]", 76, "Error: Evaluating invariant P failed."],
+  ["Ring", "", "P == z", 150, "Error: Parsing or semantic analysis failed."],
+  ["Ring", "INVARIANT Q", "", 151, "E320"],
+  ["-config None Ring", "", "", 255, "None.cfg"],
+  ["Ring", "_PERIODIC P", "P == TRUE", 20, "Error: Unknown: P was not checked"],
+  ["-dump Ring.tla/all Ring", "", "", 255, "Error: cannot write"],
+  ["-simulate num=3 -workers 2 -seed -5 Ring", "PROPERTY P", "P == []<>(x = 0)", 0, "6 traces generated"],
+  ["-simulate num=1 Ring", "PROPERTY P", "P == x = 1", 0, "W762"],
+  ["-simulate -seed 1 Ring", "PROPERTY P", "P == <>[](x = 0)", 13, "Back to state"],
+  ["-simulate num=2 -continue Ring", "INVARIANT P", "P == x < 2", 12, /(Invariant P is violated.*){2}/s],
+  ["Ring", "CONSTRAINT P", 'P == TLCSet("exit", x = 1)', 0, /not a proof.*2 states left/s],
+  ["Ring", "CONSTRAINT P PROPERTY Q", 'P == TLCSet("exit", x = 1) Q == []<>(x = 0)', 20, "ended the search"],
+  [
+    "Ring",
+    "CONSTRAINT P POSTCONDITION Q",
+    'P == TLCSet("exit", x = 1) Q == TLCGet("queue") = 0',
+    10,
+    "Postcondition Q",
+  ],
+  ["-simulate Ring", "CONSTRAINT P", 'P == TLCSet("exit", x = 2)', 0, " 1 traces generated"],
+  [
+    "-generate num=4 Ring",
+    "POSTCONDITION P",
+    'P == TLCGet("config").traces # TLCGet("stats").traces',
+    10,
+    "Postcondition P",
+  ],
+  ["-simulate num=1 Ring", "_POSSIBLE P", "P == x = 7", 20, "do not check P"],
+])("tlc %s with %s %s", async (line, config, definition, code, text) => {
+  enterFolder(ring(config, definition));
+  const run = await tlc(line);
+  expect(run.output).toMatch(text);
+  expect(run.code).toBe(code);
+  expect(run.output.includes("No error has been found")).toBe(
+    code === 0 && !/-simulate|"exit"/.test(line + definition),
+  );
+});
+
+test.each([
+  ["-dfid 5 A", "-dfid is not supported"],
+  ["-dump class,Mine A", "-dump class is not supported"],
+  ["-dumpTrace tlcTESpec t A", "-dumpTrace tlcTESpec is not supported"],
+  ["-cp t.jar tla2tex.TLA A", "tla2tex.TLA is not supported"],
+  ["-checkAllInvariants A", "unrecognized option: -checkAllInvariants"],
+  ["-workers many A", "-workers takes an integer of at least 1, not 'many'"],
+  ["A -config", "-config needs a value"],
+  ["A B", "A and B"],
+])("tlc %s is rejected", (line, message) => expect(() => readTlcArguments(line.split(" "), {})).toThrow(message));
+
+test.each([
+  ["success", "", ""],
+  ["invariant", "INVARIANT P", "P == x < 2"],
+  ["deadlock", "INIT Init NEXT Climb", ""],
+  ["lasso", "PROPERTY P", "P == <>[](x = 0)"],
+])("-tool: %s", async (name, config, definition) => {
+  enterFolder(ring(config, definition));
+  const { output } = await tlc("Ring.tla -tool -modelcheck -coverage 1 -dumptrace tlc t.tlc");
+  const timeless = output.replaceAll(/\d{4}-\d\d-\d\d \d\d:\d\d:\d\d|\d+(?=ms)|(?<=of Talus ).*/g, "...");
+  await expect(timeless.replace(process.cwd(), "")).toMatchFileSnapshot(`golden/tool-${name}.txt`);
+});
+
+test("modules come from TLA-Library, the class path and the working directory", async () => {
+  const empty = { "a/A.tla": module("A"), "b/B.tla": module("B"), "C.tla": module("C") };
+  enterFolder({ ...empty, "m/M.tla": module("M", "EXTENDS A, B, C"), "m/Other.cfg": "" });
+  expect((await tlc("-DTLA-Library=a -cp t.jar:b tlc2.TLC -config Other m/M")).code).toBe(0);
+  expect((await tlc("-cp t.jar:b tlc2.TLC -config Other m/M")).code).toBe(150);
+});
+
+test("-dump has the states and steps within the constraints", async () => {
+  enterFolder(ring("CONSTRAINT P", "P == x # 1"));
+  await tlc("-dump all Ring");
+  expect(read("all.dump")).toBe('State 1:\n/\\ x = 0\n/\\ y = "a"\n\nState 2:\n/\\ x = 2\n/\\ y = "a"\n\n');
+  await tlc("-dump dot,actionlabels,colorize,constrained all.dot Ring");
+  const ids = [...new Set(read("all.dot").match(/-?\d{9,}/g))];
+  await expect(read("all.dot").replaceAll(/-?\d{9,}/g, (id) => `${ids.indexOf(id)}`)).toMatchFileSnapshot(
+    "golden/graph.txt",
+  );
+});
+
+test("-dump has one state for each orbit", async () => {
+  const more = ["CONSTANT S", "Start == x \\in S /\\ y \\in S", "Swap == x' = y /\\ y' = x", "P == Permutations(S)"];
+  enterFolder(ring("INIT Start NEXT Swap CONSTANT S = {a, b} SYMMETRY P", ...more));
+  await tlc("-dump all Ring");
+  expect(read("all.dump").match(/State/g)).toHaveLength(2);
+});
+
+test("traces, walks and printed values go to their files", async () => {
+  enterFolder(ring("INVARIANT P", "P == PrintT(x)"));
+  await tlc(
+    "-inv x<2 -dumpTrace json t.json -dumpTrace tlcplain T.tla -dumpTrace tla U.tla -dumpTrace dot t.dot -userFile u Ring",
+  );
+  expect(JSON.parse(read("t.json")).counterexample.state[1]).toEqual([2, { x: 2, y: "a" }]);
+  expect(read("T.tla")).toContain('<<[x |-> 0, y |-> "a"], [x |-> 2, y |-> "a"]>>');
+  expect(read("U.tla")).toContain("context |-> [d |-> 2]");
+  expect(read("t.dot")).toContain('1 -> 2 [label="Up"]');
+  expect(read("u")).toBe("0\n1\n2\n");
+  await tlc("-simulate file=walks/w,num=2 -depth 3 Ring");
+  expect(readdirSync("walks")).toEqual(["w_0_0", "w_0_1"]);
+  expect(read("walks/w_0_1").match(/STATE_\d/g)).toHaveLength(4);
+});
+
+test("a walk chooses an action first, then one of its successors", async () => {
+  const more = ["Spread == x' \\in 1..1000 /\\ y' = y", "Down == x' = -1 /\\ y' = x", "Both == Spread \\/ Down"];
+  enterFolder(ring("INIT Init NEXT Both", ...more));
+  await tlc("-simulate file=w,num=1 -depth 20 -seed 1 Ring");
+  expect(read("w_0_0").match(/<Down/g)?.length).toBeGreaterThan(4);
+});
+
+test("an interrupted search is unknown, and -recover finishes it", async () => {
+  enterFolder(ring("INIT Init NEXT Grow", "Grow == \\E d \\in 0..9 : x' = (10 * x + d) % 100000 /\\ y' = y"));
+  const stopped = await tlc("-metadir meta Ring", "Finished computing initial states");
+  expect(stopped).toEqual({ code: 20, output: expect.stringContaining("Error: Unknown: interrupted") });
+  const resumed = await tlc(`-recover ${/Checkpointing of run (meta.*)/.exec(stopped.output)?.[1]} Ring`);
+  expect(resumed.output).toMatch(/Recovery completed.*1000001 states generated, 100000 distinct/s);
+  expect((await tlc("-recover nowhere Ring")).code).not.toBe(0);
+});
+
+const appending = '[format |-> "TXT", charset |-> "UTF-8", openOptions |-> <<"WRITE", "CREATE", "APPEND">>]';
+
+test.each([
+  ['JsonSerialize("d/f", [x |-> {x}])', '{"x":[2]}'],
+  ['ndJsonSerialize("d/f", <<x, y>>)', '2\n"a"\n'],
+  ['CSVWrite("%2$s,%1$2s%%", <<x, y>>, "d/f")', '"a", 0%\n"a", 1%\n"a", 2%\n'],
+  ['CSVWriteRecord([a |-> x, b |-> 7], ";", x = 0, "d/f")', "a;b\n0;7\n1;7\n2;7\n"],
+  [`Serialize(ToString(x), "d/f", ${appending}).exitValue = 0`, "012"],
+])("%s writes once for each state, also on the way to a violation", async (call, text) => {
+  enterFolder(ring("INVARIANT P", `P == ${call} /\\ x < 2`));
+  expect((await tlc("-workers 2 Ring")).code).toBe(12);
+  expect(read("d/f")).toBe(text);
+});
+
+test.each(["../f", "link/f", "dangling", ".git/f"])("a spec cannot write %s", async (path) => {
+  enterFolder(ring("INVARIANT P", `P == x = 2 => JsonSerialize("${path}", <<x>>)`));
+  symlinkSync("..", "link");
+  symlinkSync("../f", "dangling");
+  expect(await tlc("Ring")).toEqual({ code: 76, output: expect.stringContaining(`cannot write the file "${path}"`) });
+  expect(existsSync(path)).toBe(false);
+});
+
+test("--allow-write adds a directory, and no program is started", async () => {
+  enterFolder(ring("", 'ASSUME JsonSerialize("../f", <<1>>) /\\ IOExec(<<"touch", "g">>).exitValue = 0'));
+  expect((await tlc("--allow-write .. Ring")).output).toContain("W713");
+  expect([read("../f"), existsSync("g")]).toEqual(["[1]", false]);
+});
+
+test("the command line: tlc, and explore --allow-write", async () => {
+  const files = ring("INVARIANT P", 'P == CSVWrite("%s", <<x>>, "f")');
+  for (const line of ["tlc -jar tla2tools.jar Ring", "explore Ring.tla --allow-write ."]) {
+    const { code, directory } = await talus.run(line.split(" "), files);
+    expect([code, read(`${directory}/f`)]).toEqual([0, "0\n1\n2\n"]);
+  }
+  expect(await talus.run(["tlc", "-debugger"])).toMatchObject({
+    code: 1,
+    stdout: expect.stringMatching(/^Error: -debugger/),
+  });
+});
+
+test("Guess is CHOOSE, with a warning", async () => {
+  const lines = ["EXTENDS Apalache", "VARIABLE x", "Init == x = 1", "Next == x' = Guess({1, 2})", "Inv == x = 1"];
+  enterFolder({ "G.tla": module("G", ...lines), "G.cfg": "INIT Init NEXT Next INVARIANT Inv" });
+  const { code, output } = await tlc("G");
+  expect([code, output.includes("W349")]).toEqual([0, true]);
+});
+
+test.each([
+  ["-cp tla2tools.jar tlc2.TLC", null],
+  ["-cp lib/CommunityModules-deps-202505152026.jar tlc2.TLC", null],
+  ["-jar /opt/tla2tools-1.8.0.jar", null],
+  ["-cp mine.jar tlc2.TLC", "mine.jar"],
+  ["-cp lib/* tlc2.TLC", "lib/*"],
+  ["-jar all-in-one.jar", "all-in-one.jar"],
+  ["-Dtlc2.overrides.TLCOverrides=my.Overrides tlc2.TLC", "-Dtlc2.overrides.TLCOverrides=my.Overrides"],
+])("Java code on the command line %s gets a warning: %s", async (java, source) => {
+  enterFolder(ring(""));
+  const { code, output } = await tlc(`${java} Ring`);
+  expect([code, /W215.* overrides that (\S+) may/.exec(output)?.[1] ?? null]).toEqual([0, source]);
+});
+
+test("JAVA_OPTS overrides Java's own variables, and the command line overrides it", () => {
+  const env = { JAVA_TOOL_OPTIONS: "-DTLA-Library=a", JAVA_OPTS: "-DTLA-Library=b -cp c -Dtlc2.TLC.stopAfter=5" };
+  expect(readTlcArguments(["A"], env)).toMatchObject({ libraries: ["b", "c"], timeoutSeconds: 5 });
+  expect(readTlcArguments(["-DTLA-Library=d", "-cp", "e", "A"], env)).toMatchObject({ libraries: ["d", "e"] });
+});
+
+test.each([
+  ["pcal.trans -wf A", "pcal.trans -wf is not supported"],
+  ["tla2sany.SANY -s A", "tla2sany.SANY -s is not supported"],
+  ["-cp t.jar tla2sany.SANY", "Missing input"],
+])("tlc %s is rejected", (line, message) => expect(() => replaceTool(line.split(" "), {})).toThrow(message));
+
+test("lines of SANY and of the PlusCal translator run parse and translate", async () => {
+  const files = {
+    "lib/Helper.tla": module("Helper", "One == 1"),
+    "A.tla": module("A", "EXTENDS Helper", "(* --algorithm A { variable x = One; { l: x := 2 } } *)"),
+    "Bad.tla": module("Bad", "B == Missing"),
+  };
+  const java = ["tlc", "-cp", "tla2tools.jar", "-DTLA-Library=lib"];
+  const parsed = await talus.run([...java, "tla2sany.SANY", "Bad.tla", "A"], files);
+  expect(parsed).toMatchObject({ code: 150, stderr: expect.stringContaining("Missing") });
+  expect(parsed.stdout).toContain("Next");
+  const translated = await talus.run([...java, "pcal.trans", "A"], files);
+  expect(translated).toMatchObject({ code: 0, stderr: expect.stringContaining("no configuration is written") });
+  expect(read(`${translated.directory}/A.tla`)).toContain("BEGIN TRANSLATION");
+});

@@ -1,0 +1,46 @@
+import { expect, test } from "vitest";
+import { whatIf } from "../../../src/api/what-if.ts";
+import { endsOf, messagesOf } from "../../../src/apps/web/trace/messages-of.ts";
+import { processesOf } from "../../../src/apps/web/trace/processes.ts";
+import type { TraceState } from "../../../src/core/trace/index.ts";
+import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
+import { readModel } from "../../../src/frontend/model/read-model.ts";
+
+/** Takes the first successor twice. */
+function analyse(definitions: string) {
+  const text = `---- MODULE M ----\nEXTENDS Naturals, TLC\nVARIABLES pc, x\n${definitions}\n====`;
+  const what = whatIf(readModel({ spec: "M.tla" }, memoryHost({ "M.tla": text })));
+  const states: TraceState[] = [];
+  for (let i = 0; i < 3; i++) states.push(...(what?.next(states.at(-1) ?? null).slice(0, 1) ?? []));
+  const trace = { variables: ["pc", "x"], states };
+  const ends = endsOf(trace);
+  const messages = ends === null ? [] : messagesOf(trace, ends);
+  return { messages, ...processesOf(trace, messages) };
+}
+
+test.each([
+  [
+    "the domain of pc",
+    "Init == pc = (2 :> 0 @@ 10 :> 0) /\\ x = 0 Next == pc' = [pc EXCEPT ![10] = 1] /\\ x' = x",
+    ["2", "10"],
+    ["10"],
+  ],
+  ["arguments", `Init == pc = 0 /\\ x = 0 Go(p) == x' = p /\\ pc' = pc Next == \\E p \\in {"a"} : Go(p)`, ["a"], ["a"]],
+  [
+    "senders and receivers, also inside records",
+    `Init == pc = 0 /\\ x = [net |-> {}] Next == pc' = pc /\\ x' = [net |-> {[src |-> "a", dst |-> "b"]}]`,
+    ["a", "b"],
+    ["a"],
+  ],
+  ["no record's fields", "Init == pc = 0 /\\ x = [a |-> 0, b |-> 0] Next == x' = x /\\ pc' = 1", [], []],
+])("processes are %s", (_, definitions, all, inFirstStep) => {
+  const { names, byStep } = analyse(definitions);
+  expect([names, [...byStep[1]]]).toEqual([all, inFirstStep]);
+});
+
+test("a message is received by the step that consumes it, one copy at a time", () => {
+  const { messages } = analyse(`Init == pc = 0 /\\ x = ([from |-> 1, to |-> 2] :> 2)
+Take(m) == pc' = 1 /\\ x' = [x EXCEPT ![m] = @ - pc]
+Next == \\E m \\in DOMAIN x : Take(m)`);
+  expect(messages.map(({ received }) => received)).toEqual([2, null]);
+});

@@ -1,0 +1,120 @@
+import { readFileSync, statSync } from "node:fs";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { expect, test } from "vitest";
+import { type Files, talus } from "../cli/talus.ts";
+import { hasBrowser, open } from "./browser.ts";
+import { expectPicture } from "./picture.ts";
+
+const folder = new URL("../../../specs/cluster-membership/", import.meta.url);
+const spec = readFileSync(new URL("ClusterMembership.tla", folder), "utf8");
+const config = readFileSync(new URL("ClusterMembership_Buggy.cfg", folder), "utf8");
+
+/** Writes the page of a counterexample; comes back with its path. */
+async function pageOf(files: Files, ...more: readonly string[]): Promise<string> {
+  const [name] = Object.keys(files);
+  const { stdout, stderr, directory } = await talus.run(
+    ["check", name, "--html", "--engine", "bounded", ...more],
+    files,
+  );
+  const written = /^Wrote (\S+\.html)$/m.exec(stdout);
+  expect(written, stdout + stderr).not.toBeNull();
+  return join(directory, written?.[1] ?? "");
+}
+
+const addressOf = (path: string): string => pathToFileURL(path).href;
+
+test.runIf(hasBrowser)("the page of a counterexample shows the cause, and finds other behaviours to it", async () => {
+  const path = await pageOf({ "ClusterMembership.tla": spec, "ClusterMembership.cfg": config });
+  expect(statSync(path).size).toBeLessThan(1_000_000);
+  const { page, complaints } = await open(addressOf(path));
+  expect(await page.innerText("h1")).toBe("Invariant NoSplitBrain is violated after 7 steps.");
+  expect(await page.innerText(".why")).toContain("n1 = n2");
+  expect(await page.innerText(".changes")).toBe("believesPrimary[n1]: FALSE -> TRUE");
+  expectPicture(await page.screenshot(), "trace");
+
+  // steps, by mouse and by keyboard
+  await page.click("text=NodeLeaveComplete(n1)");
+  expect(await page.textContent("[aria-current=step]")).toContain("NodeLeaveComplete(n1)");
+  await page.keyboard.press("ArrowUp");
+  expect(await page.textContent("[aria-current=step]")).toContain("NodeJoin(n2)");
+  expect(await page.innerText(".code .marked")).toContain("nodeState[n] = Left");
+  await page.selectOption("select", "changed");
+  const headers = await page.locator("th[scope=row]").allInnerTexts();
+  expect(headers.map((text) => text.split("\n")[0]).join(" ")).toBe(
+    "nodeState membershipView viewNum believesPrimary primaryTerm",
+  );
+  await page.click("text=All states");
+  expect(await page.innerText(".over-time")).toContain("believesPrimary[n1]");
+
+  // an expression with the names of model values
+  await page.fill(".expressions input", "nodeState[n1] = nodeState[n2]");
+  await page.keyboard.press("Enter");
+  expect(await page.innerText("tr:has-text('nodeState[n1] =') .current")).toBe("FALSE"); // one leaves, one joins
+  await page.click("[role=tab] >> nth=0");
+
+  await page.fill(".expressions input", "FALSE /\\");
+  await page.keyboard.press("Enter");
+  await page.waitForSelector(".watches li >> nth=1");
+  expect(await page.innerText(".watches li >> nth=1")).toContain("expected an expression");
+
+  // what if n1 had not come back?
+  await page.click("text=NodeJoin(n1) >> nth=1");
+  await page.click("text=What if");
+  await page.click(".options >> text=ResetHeartbeats");
+  expect(await page.innerText("h1")).toBe("Modified trace: 5 steps.");
+  await page.click("text=Continue to the same");
+  await page.waitForSelector(".why", { timeout: 60_000 });
+  expect(await page.innerText("h1")).toBe("Invariant NoSplitBrain is violated after 8 steps.");
+  expect(await page.locator(".steps li").nth(5).innerText()).toContain("ResetHeartbeats");
+  await page.click("text=Back to the original");
+  expect(await page.innerText("h1")).toContain("7 steps");
+  expect(complaints).toEqual([]);
+});
+
+test.runIf(hasBrowser)("the page fits on a telephone, also in the dark", async () => {
+  const path = await pageOf({ "ClusterMembership.tla": spec, "ClusterMembership.cfg": config });
+  const { page, complaints } = await open(addressOf(path), { width: 390, dark: true });
+  expectPicture(await page.screenshot(), "trace-narrow");
+  expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(390);
+  expect(complaints).toEqual([]);
+});
+
+test.runIf(hasBrowser)("text of a spec is never run", async () => {
+  const evil = `</script><img src=x onerror="document.title='run'"><!--`;
+  const text = `---- MODULE Evil ----
+\\* ${evil}
+VARIABLE x
+Init == x = "</script><script>document.title = 'run'</script>"
+Next == x' = "<img src=x onerror=alert(1)>"
+Fine == x # "<img src=x onerror=alert(1)>"
+====`;
+  const path = await pageOf({ "Evil.tla": text }, "--inv", "Fine");
+  const { page, complaints } = await open(addressOf(path));
+  expect(await page.title()).toBe("Evil: Invariant Fine is violated after 1 step.");
+  expect(await page.locator("img").count()).toBe(0);
+  expect(await page.innerText(".code")).toContain(evil);
+  expect(complaints).toEqual([]);
+});
+
+test.runIf(hasBrowser)("messages are arrows, and the graph of a small model marks the way to the error", async () => {
+  const text = `---- MODULE Ping ----
+VARIABLES sent, done
+Init == sent = {} /\\ done = FALSE
+Ask == sent = {} /\\ sent' = {[type |-> "ask", from |-> "a", to |-> "b"]} /\\ UNCHANGED done
+Take(m) == sent' = sent \\ {m} /\\ done' = TRUE
+Next == Ask \\/ \\E m \\in sent : Take(m)
+Never == ~done
+====`;
+  const path = await pageOf({ "Ping.tla": text }, "--inv", "Never");
+  const { page, complaints } = await open(addressOf(path));
+  await page.click("text=Messages");
+  expect(await page.locator(".sent span").allTextContents()).toEqual(["ask"]);
+  expect(await page.locator(".message:not(.open)").count()).toBe(1);
+  expect(await page.textContent("[aria-current=step]")).toContain("Take(a → b)");
+  const run = await talus.run(["explore", "Ping.tla", "--inv", "Never", "--graph"], { "Ping.tla": text });
+  expect(readFileSync(join(run.directory, "Ping_Graph.dot"), "utf8")).toContain('1 -> 2 [label="Ask", color=red];');
+  const graph = await open(addressOf(join(run.directory, "Ping_Graph.html")));
+  expect(await graph.page.locator(".node.bad").count()).toBe(3);
+  expect([...complaints, ...graph.complaints]).toEqual([]);
+});

@@ -1,0 +1,128 @@
+import { describe, expect, test } from "vitest";
+import { certificate } from "../../../src/certificate/invariant/certificate.ts";
+import { Ic3 } from "../../../src/engines/ic3/ic3.ts";
+import { Minimizer } from "../../../src/certificate/invariant/minimize.ts";
+import { symmetryOf } from "../../../src/transforms/symmetry/symmetry-of.ts";
+import { createMachine } from "../../../src/eval/symbolic/index.ts";
+import { buildSystem } from "../../../src/transforms/finite-domains/build-system.ts";
+import { provingOf } from "../../engines/prover/prove-text.ts";
+
+/** Readers ask for books; a slip brings both together. Clauses mention values of all three sets. */
+const library = `---- MODULE Library ----
+CONSTANTS Reader, Book, Slip
+VARIABLES asked, reader, book, lent
+Init == asked = {} /\\ reader = {} /\\ book = {} /\\ lent = {}
+Ask(r, b) == asked' = asked \\union {<<r, b>>} /\\ UNCHANGED <<reader, book, lent>>
+Write(r, b, s) ==
+  /\\ <<r, b>> \\in asked /\\ \\A q \\in Reader : <<s, q>> \\notin reader
+  /\\ reader' = reader \\union {<<s, r>>} /\\ book' = book \\union {<<s, b>>} /\\ UNCHANGED <<asked, lent>>
+Lend(r, b, s) ==
+  /\\ <<s, r>> \\in reader /\\ <<s, b>> \\in book
+  /\\ lent' = lent \\union {<<r, b>>} /\\ UNCHANGED <<asked, reader, book>>
+Next == \\E r \\in Reader, b \\in Book, s \\in Slip : Ask(r, b) \\/ Write(r, b, s) \\/ Lend(r, b, s)
+Inv == lent \\subseteq asked
+====
+`;
+const config = `INIT Init
+NEXT Next
+INVARIANT Inv
+CONSTANTS
+  Reader = {r1, r2, r3}
+  Book = {b1, b2, b3}
+  Slip = {s1, s2}
+`;
+
+describe("IC3 with symmetry", () => {
+  const rows = [
+    [500, true],
+    [30, false],
+    [10, false],
+    [1, false],
+  ] as const;
+  test.each(rows)("where %i images are the most that are learned", async (most, isSymmetric) => {
+    const { problem } = provingOf(library, config);
+    const built = await buildSystem(createMachine(problem.program, "bits", {}, null), problem, () => false);
+    if (built.kind !== "system") return expect.unreachable("Next bounds the sets");
+    const { images } = symmetryOf(problem.program, built.system, most);
+    const result = await new Ic3(built.system, { images, stop: () => Promise.resolve(false) }).run();
+    if (result.kind !== "proved") return expect.unreachable(`the invariant holds, and not: ${result.kind}`);
+    const needed = new Minimizer(built.system, () => true).minimize(result.cubes.map((c) => [c]));
+    expect(needed, "the clauses are inductive").not.toBeNull();
+    expect(result.isSymmetric).toBe(isSymmetric);
+  });
+});
+
+test.each([0, 3, 300])("a certificate that is written in a hurry, after %i questions, is right", async (most) => {
+  const { problem, recheck } = provingOf(library, config);
+  const { program } = problem;
+  const built = await buildSystem(createMachine(program, "bits", {}, null), problem, () => false);
+  if (built.kind !== "system") return expect.unreachable("Next bounds the sets");
+  const { system } = built;
+  const symmetry = symmetryOf(program, system);
+  const result = await new Ic3(system, { images: symmetry.images, stop: () => Promise.resolve(false) }).run();
+  if (result.kind !== "proved") return expect.unreachable(`the invariant holds, and not: ${result.kind}`);
+  let asked = 0;
+  const text = certificate({
+    program,
+    variables: program.variables,
+    system,
+    counters: new Map(),
+    cubes: result.cubes,
+    symmetry,
+    lemmas: [],
+    isReadable: true,
+    hasTime: () => asked++ < most,
+    definitions: [],
+    named: [],
+    taken: new Set([...program.definitions, ...program.variables].map((d) => d.name)),
+    properties: ["Inv"],
+    within: [],
+  });
+  if (text === null) return expect.unreachable("what is proved can be written");
+  expect((await recheck(text)).proved).toBe(true);
+});
+
+/** The conjuncts of the certificate after the shape of the variables, each on one line. */
+async function clausesOf(spec: string, constants: string): Promise<readonly string[]> {
+  const {
+    details: { certificate },
+  } = await provingOf(spec, constants).prove();
+  const [, body = ""] = certificate?.text.split("  /\\ Shape\n") ?? [];
+  return body
+    .split("\n====")[0]
+    .split(/\n {2}(?=\/\\ )/)
+    .map((c) => c.trim().replaceAll(/\s+/g, " "));
+}
+
+const lock = `---- MODULE Lock ----
+EXTENDS Integers, FiniteSets
+CONSTANT P
+VARIABLE in
+Init == in = {}
+Next == \\E p \\in P : in' = IF in = {} THEN {p} ELSE in \\ {p}
+Inv == Cardinality(in) < 2
+====
+`;
+
+test.each<[string, string, string, readonly string[]]>([
+  [
+    "values of some of the sets",
+    library,
+    config,
+    [
+      "/\\ \\A r \\in Reader, b \\in Book : <<r, b>> \\in lent => <<r, b>> \\in asked",
+      "/\\ \\A r \\in Reader, b \\in Book, s \\in Slip : <<s, r>> \\in reader /\\ <<s, b>> \\in book" +
+        " => <<r, b>> \\in asked",
+      "/\\ \\A r, s, t \\in Reader, b \\in Book, u \\in Slip : r # s /\\ r # t /\\ s # t /\\ <<u, b>> \\in book" +
+        " => <<u, r>> \\in reader \\/ <<u, s>> \\in reader \\/ <<u, t>> \\in reader",
+    ],
+  ],
+  [
+    "elements of one set",
+    lock,
+    "INIT Init\nNEXT Next\nINVARIANT Inv\nCONSTANT P = {p1, p2, p3, p4}\n",
+    ["/\\ \\A p, q \\in P : p \\in in /\\ q \\in in => p = q"],
+  ],
+])("clauses that differ by %s are written as one", async (_, spec, constants, expected) => {
+  expect(await clausesOf(spec, constants)).toEqual(expected);
+});

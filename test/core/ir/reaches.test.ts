@@ -1,0 +1,92 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import type { Argument, Program } from "../../../src/core/ir/ir.ts";
+import { mentionedVariables } from "../../../src/core/ir/mentioned-variables.ts";
+import { mentionsPrime } from "../../../src/core/ir/mentions-prime.ts";
+import { evaluatedParts, reachable } from "../../../src/core/ir/reachable.ts";
+import { reaches } from "../../../src/core/ir/reaches.ts";
+import { bodyOfE, definitionOf, programOf } from "./lowered-program.ts";
+
+const head = "EXTENDS Naturals\nVARIABLES x, y\n";
+
+/** Definitions, the last of them E; does E depend on the next state, and which variables does it mention? */
+const rows: readonly (readonly [string, boolean, readonly string[]])[] = [
+  ["E == x = 1", false, ["x"]],
+  ["E == x' = y", true, ["x", "y"]],
+  ["E == UNCHANGED <<y, x>>", true, ["y", "x"]],
+  ["A == y' = 1 B == A E == x = 1 /\\ B", true, ["x", "y"]],
+  ["A(p) == p E == A(x')", true, ["x"]],
+  ["A(o(_)) == o(1) E == A(LAMBDA a : x' = a)", true, ["x"]],
+  ["E == LET d == x' IN 1", true, ["x"]],
+  ["A == x' = 1 E == y", false, ["y"]],
+  ["RECURSIVE A(_) A(n) == IF n = 0 THEN x ELSE A(n - 1) E == A(2)", false, ["x"]],
+  ["RECURSIVE A(_) A(n) == IF n = 0 THEN x' ELSE A(n - 1) E == A(2)", true, ["x"]],
+];
+
+test.each(rows)("%s", (text, primed, variables) => {
+  const { program, body } = bodyOfE(`${head}${text}`);
+  expect(mentionsPrime(program, body)).toBe(primed);
+  expect([...mentionedVariables(program, body)].map((id) => program.variables[id].name)).toEqual(variables);
+});
+
+/** Two operators that call each other. Only A primes x, after its call of B; so the search comes from A to B and back
+ *  before it knows, and B's call of A must not be remembered as reaching nothing. */
+const twoOperators = `${head}RECURSIVE A(_), B(_)
+A(n) == IF n = 0 THEN TRUE ELSE B(n - 1) /\\ x' = n
+B(n) == n = 0 \\/ (A(n - 1) /\\ y = n)
+C(n) == B(n)
+D(n) == n = y`;
+
+test.each([
+  ["A", "B", "C", "D"],
+  ["D", "C", "B", "A"],
+  ["B", "A", "D", "C"],
+])("recursion through two operators, asked in the order %s, %s, %s, %s", (...order) => {
+  const program = programOf(twoOperators);
+  const answers = new Map(order.map((name) => [name, mentionsPrime(program, definitionOf(program, name).body)]));
+  expect(["A", "B", "C", "D"].map((name) => answers.get(name))).toEqual([true, true, true, false]);
+  const call = [...reachable(definitionOf(program, "B").body)].find((e) => e.kind === "apply");
+  expect(call !== undefined && mentionsPrime(program, call)).toBe(true);
+});
+
+test("an expression is looked at once, whatever is asked", () => {
+  const program = programOf(twoOperators);
+  const seen: Argument[] = [];
+  const isAbsent = reaches((e) => {
+    seen.push(e);
+    return false;
+  });
+  for (const { body } of [...program.definitions, ...program.definitions.toReversed()])
+    for (const e of reachable(body)) expect(isAbsent(program, e)).toBe(false);
+  expect(seen.length).toBe(new Set(seen).size);
+});
+
+test("the way on can be told: through the branches of an IF only", () => {
+  const { program, body } = bodyOfE("VARIABLE x\nE == IF x = 1 THEN 2 ELSE IF TRUE THEN 3 ELSE 4");
+  const next = (e: Argument): readonly Argument[] => (e.kind === "if" ? [e.then, e.else] : []);
+  const mayBe = (value: number): boolean =>
+    reaches((e) => e.kind === "literal" && e.value === value, next)(program, body);
+  expect([1, 2, 3, 4].map(mayBe)).toEqual([false, true, true, true]);
+});
+
+/** Operators that call one another at random; some prime x. Compared with a search that remembers nothing. */
+test("random calls", () => {
+  const operator = fc.record({ calls: fc.array(fc.nat(7), { maxLength: 3 }), primes: fc.nat(5), last: fc.boolean() });
+  const plain = (program: Program, e: Argument): boolean =>
+    [...reachable(e, (x) => evaluatedParts(x, program))].some((x) => x.kind === "prime");
+  fc.assert(
+    fc.property(fc.array(operator, { minLength: 8, maxLength: 8 }), fc.nat(7), (operators, start) => {
+      const lines = operators.map(({ calls, primes, last }, i) => {
+        const parts = calls.map((to) => `Op${to}(n)`);
+        const own = primes === 0 ? "x' = n" : "x = n";
+        return `Op${i}(n) == ${(last ? [...parts, own] : [own, ...parts]).join(" /\\ ")}`;
+      });
+      const heads = operators.map((_, i) => `Op${i}(_)`).join(", ");
+      const program = programOf(`VARIABLE x\nRECURSIVE ${heads}\n${lines.join("\n")}`);
+      const ordered = [...program.definitions.slice(start), ...program.definitions.slice(0, start)];
+      for (const { body } of ordered)
+        for (const e of reachable(body)) expect(mentionsPrime(program, e)).toBe(plain(program, e));
+    }),
+    { numRuns: 200 },
+  );
+});

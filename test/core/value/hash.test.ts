@@ -1,0 +1,137 @@
+// Collision statistics of the fingerprint: 16,384 values of each family, or four million in the nightly run.
+import { expect, test } from "vitest";
+import { fingerprint, hashEntry, hashValue, secondWord } from "../../../src/core/value/hash.ts";
+import {
+  makeFunction,
+  makeRecord,
+  makeSet,
+  makeTuple,
+  modelValue,
+  setOfSorted,
+  type Value,
+} from "../../../src/core/value/index.ts";
+import { legacyHash, legacySecondLane } from "../../../src/core/value/legacy-hash.ts";
+import { generateGroup } from "../../../src/transforms/symmetry/generate-group.ts";
+import { SymmetricHash } from "../../../src/transforms/symmetry/symmetric-hash.ts";
+
+const isNightly = process.env.TALUS_NIGHTLY !== undefined;
+const bits = isNightly ? 22 : 14;
+const count = 2 ** bits;
+
+type Hash = readonly [first: number, second: number];
+
+const hashOf = (value: Value): Hash => [hashValue(value), secondWord()];
+const words = new Int32Array(2);
+
+function fingerprintOf(state: readonly Value[], symmetry?: SymmetricHash): Hash {
+  if (symmetry === undefined) fingerprint(state, words, 0);
+  else symmetry.fingerprint(state, words);
+  return [words[0], words[1]];
+}
+
+/** Returns the number of pairs whose keys agree in the top `width` bits. */
+function collisions(sorted: BigUint64Array, width: number): number {
+  const halves = new Uint32Array(sorted.buffer);
+  const top = (half: number, kept: number): number => (kept <= 0 ? 0 : halves[half] >>> Math.max(0, 32 - kept));
+  let [pairs, run] = [0, 0];
+  for (let i = 2; i < halves.length; i += 2) {
+    run = top(i + 1, width) === top(i - 1, width) && top(i, width - 32) === top(i - 2, width - 32) ? run + 1 : 0;
+    pairs += run;
+  }
+  return pairs;
+}
+
+/** The orders of bits whose prefixes are compared. */
+const orders: Readonly<Record<string, (hash: Hash) => Hash>> = {
+  "first word": (hash) => hash,
+  "second word": ([a, b]) => [b, a],
+  "low halves": ([a, b]) => [(a << 16) | (b & 0xffff), (a >>> 16) | (b & ~0xffff)],
+};
+
+/** Returns the prefixes that collide more or less often than random bits, by six standard deviations. */
+function anomalies(hashAt: (i: number) => Hash): readonly string[] {
+  const hashes = new Int32Array(2 * count);
+  for (let i = 0; i < count; i++) hashes.set(hashAt(i), 2 * i);
+  return Object.entries(orders).flatMap(([name, reorder]) => {
+    const keys = new Int32Array(2 * count);
+    for (let i = 0; i < keys.length; i += 2) [keys[i + 1], keys[i]] = reorder([hashes[i], hashes[i + 1]]);
+    const sorted = new BigUint64Array(keys.buffer).sort();
+    return [2 * bits - 11, 2 * bits - 7, 32, 48, 64].flatMap((width) => {
+      const [found, expected] = [collisions(sorted, width), (count * (count - 1)) / 2 / 2 ** width];
+      const isNormal = Math.abs(found - expected) <= 6 * Math.sqrt(expected) + (width === 64 ? 0 : 2);
+      return isNormal ? [] : [`${name}, ${width} bits: ${found} collisions, expected ${expected}`];
+    });
+  });
+}
+
+const tail: readonly number[] = Array(isNightly ? 64 : 256).fill(0);
+const beforeTail = (head: Value): Value => makeTuple([head].concat(tail));
+const highNumbers = tail.map((_, i) => count + i);
+const halvesOf = (i: number): readonly [number, number] => [i % 2 ** (bits / 2), i >> (bits / 2)];
+const positions = Array.from({ length: bits }, (_, bit) => bit);
+const subset = (i: number): Value => setOfSorted(positions.filter((bit) => (i >> bit) & 1));
+const nodes = ["h1", "h2", "h3", "h4"].map(modelValue);
+const byNode = (values: readonly Value[]): Value => makeFunction(nodes.map((node, i) => [node, values[i]]));
+const nested = (depth: number, leaf: Value): Value => (depth === 0 ? leaf : makeTuple([nested(depth - 1, leaf)]));
+
+const rotation = new Map(nodes.map((node, i) => [node, nodes[(i + 1) % nodes.length]]));
+const swap = new Map([nodes.slice(0, 2), nodes.slice(0, 2).reverse()].map(([from, to]) => [from, to]));
+const symmetry = new SymmetricHash([new Map(), ...generateGroup([rotation, swap]).elements]);
+
+/** The hash of a tuple minus that of its reverse: the sum cancels whatever the mixing leaves linear. */
+function swapDifference(a: Value, b: Value): Hash {
+  const [x, y] = [hashOf(makeTuple([a, b])), hashOf(makeTuple([b, a]))];
+  return [(x[0] - y[0]) | 0, (x[1] - y[1]) | 0];
+}
+
+test.each<[string, (i: number) => Hash]>([
+  ["integers", (i) => hashOf(i - 1000)],
+  ["multiples of 2^30", (i) => hashOf((i - 1000) * 2 ** 30)],
+  ["strings with a common tail", (i) => hashOf(`${i}${"-".repeat(100)}`)],
+  ["sequences with a common tail", (i) => hashOf(beforeTail(i))],
+  ["sets with a common tail", (i) => hashOf(setOfSorted([i].concat(highNumbers)))],
+  ["states with a common tail", (i) => fingerprintOf([i].concat(tail))],
+  ["deeply nested tuples", (i) => hashOf(nested(16, i))],
+  ["pairs of counters", (i) => fingerprintOf(halvesOf(i))],
+  ["functions of one argument", (i) => hashOf(makeFunction([halvesOf(i)]))],
+  ["functions from sets to sets", (i) => hashOf(makeFunction([[subset(halvesOf(i)[0]), subset(halvesOf(i)[1])]]))],
+  ["swapped elements", (i) => swapDifference(i, -1)],
+  ["subsets", (i) => fingerprintOf([subset(i)])],
+  ["bit matrices", (i) => fingerprintOf([makeTuple(halvesOf(i).map((row) => makeTuple(bitsOf(row))))])],
+  ["sets of messages", (i) => fingerprintOf([makeSet(halvesOf(i).map((n, to) => message(n, nodes[to])))])],
+  ["symmetric states", (i) => fingerprintOf([byNode([-1, -2, halvesOf(i)[0], count + halvesOf(i)[1]])], symmetry)],
+  ["symmetric states with a common tail", (i) => fingerprintOf([beforeTail(message(i, nodes[0]))], symmetry)],
+])("%s collide as often as random bits", (_, hashAt) => {
+  expect(anomalies(hashAt)).toEqual([]);
+});
+
+function bitsOf(row: number): readonly boolean[] {
+  return positions.slice(0, bits / 2).map((bit) => ((row >> bit) & 1) === 1);
+}
+
+function message(term: number, to: Value): Value {
+  return makeRecord([
+    ["term", term],
+    ["to", to],
+  ]);
+}
+
+test("the statistics reject the legacy hash", () => {
+  expect(anomalies((i) => [legacyHash(beforeTail(i)), legacySecondLane()])).not.toEqual([]);
+});
+
+test("replacing an element subtracts one term and adds one", () => {
+  const [before, after] = [7, "new"].map((value) => hashOf(byNode([1, value, 1, subset(5)])));
+  const [lost, gained] = [7, "new"].map(
+    (value): Hash => [hashEntry(...hashOf(nodes[1]), ...hashOf(value)), secondWord()],
+  );
+  expect(before.map((word, i) => (word - lost[i] + gained[i]) | 0)).toEqual(after);
+});
+
+test("similar values of different kinds have different hashes", () => {
+  const sets = [[], [1], [true], ["h1"], [makeSet([])]].map((elements) => makeSet(elements));
+  const tuples = [[], [1], [true], [makeTuple([])], [makeSet([])]].map((elements) => makeTuple(elements));
+  const scalars = [true, false, 0, 1, 2 ** 32, 2n ** 64n, String(2n ** 64n), "", "\0", "\0\0", "h1", nodes[0]];
+  const values = [...sets, ...tuples, ...scalars, makeRecord([["h1", true]]), makeFunction([[nodes[0], true]])];
+  expect(new Set(values.map((value) => hashOf(value).join())).size).toBe(values.length);
+});

@@ -1,0 +1,97 @@
+import { expect, test } from "vitest";
+import { explore } from "../../../../src/engines/bfs/explore.ts";
+import type { HelperReply } from "../../../../src/engines/bfs/helper-protocol.ts";
+import type { StartHelper } from "../../../../src/engines/bfs/helpers.ts";
+import { silentReporter } from "../../../../src/eval/verdict/report.ts";
+import { type Model, pose } from "../../../../src/frontend/model/index.ts";
+import { memoryHost } from "../../../../src/frontend/model/memory-host.ts";
+import { readModel } from "../../../../src/frontend/model/read-model.ts";
+import { startExploreHelper } from "../../../../src/engines/bfs/start-explore-helper.ts";
+import { problemOf } from "../../../fuzz/problem-of.ts";
+import { told } from "../told.ts";
+import { plainOptions } from "../plain-options.ts";
+import { nightlyTest } from "../../../nightly.ts";
+
+const options = plainOptions;
+
+const textOf = (lines: readonly string[]): string =>
+  ["---- MODULE Spec ----", "EXTENDS Integers, Randomization, TLC", ...lines, "===="].join("\n");
+
+const modelOf = (lines: readonly string[], config: string): Model =>
+  readModel({ spec: "Spec.tla" }, memoryHost({ "Spec.tla": textOf(lines), "Spec.cfg": config }));
+
+const line = [
+  "VARIABLE n",
+  "Init == n = 0",
+  "Next == n' = n + 1 \\/ (n = 7 /\\ n' = 5)",
+  "Tree == n' \\in {2 * n + 1, 2 * n + 2}",
+];
+
+test.each([
+  ["Spec == Init /\\ [][Next]_n", "Back == <>(n < 0)", "violated Back, 1 state; 32769, 32768, 1, 32768"],
+  [
+    "Spec == Init /\\ [][Next]_n /\\ WF_n(Next)",
+    "Back == <>(n > 9)",
+    "violated Back, 8 states; 32769, 32768, 1, 32768",
+  ],
+  ["Spec == Init /\\ [][Next]_n /\\ WF_n(Next)", "Back == []<>(n # 6)", "unknown; 40002, 40001, 1, 40001"],
+  // that a behaviour may stay as it is says less than an error a little later
+  [
+    "Spec == Init /\\ [][Tree]_n",
+    "Back == <>(n < 0) /\\ [](n < 40000)",
+    "violated Back, 16 states; 40001, 40001, 20000, 16",
+  ],
+])("a violation in an infinite graph is found along the way: %s, %s", async (spec, property, expected) => {
+  const problem = problemOf(textOf([...line, spec, property]), "SPECIFICATION Spec\nPROPERTY Back\n");
+  expect(told(await explore(problem, { ...options, depth: 40_000 }, silentReporter))).toBe(expected);
+});
+
+const grid = [
+  "VARIABLES x, y, r",
+  "vars == <<x, y, r>>",
+  "Init == x \\in 0..1199 /\\ y = 0 /\\ r = 0",
+  "Up == y < 40 /\\ y' = y + 1 /\\ x' = x /\\ r' = (x * y) % 2",
+  "Side == x' = (x + 1) % 1200 /\\ UNCHANGED <<y, r>>",
+  "Top == y = 40 /\\ x = 5 /\\ y' = 0 /\\ r' = 0 /\\ x' = x",
+  "Rising == Init /\\ [][Up \\/ Side \\/ Top]_vars /\\ WF_vars(Up)",
+  "Turning == Rising /\\ WF_vars(Side) /\\ SF_vars(Top)",
+  "Live == <>(y = 40)",
+  "Low == []<>(y < 40)",
+];
+
+/** Lets a search wait at the end of its first levels until a thread is ready to help, and counts the levels in which it
+ *  has helped. */
+async function searchWithHelpers(spec: string, workers: number): Promise<{ said: unknown; helped: number }> {
+  const model = modelOf(grid, `SPECIFICATION ${spec}\nPROPERTIES Live Low`);
+  const { problem } = pose(model);
+  const start = startExploreHelper(model, 1024);
+  if (problem === null || start === undefined) throw new Error("the model is read, and copied");
+  let ready = workers === 1;
+  let helped = 0;
+  const startHelper: StartHelper = (part) => {
+    const thread = start(part);
+    thread.port.on("message", ({ kind }: HelperReply) => {
+      ready ||= kind === "ready";
+      helped += kind === "level" ? 1 : 0;
+    });
+    return thread;
+  };
+  const pause = new Int32Array(new SharedArrayBuffer(4));
+  const report = await explore(
+    problem,
+    { ...options, workers, startHelper },
+    { note: () => {}, step: () => void (ready || Atomics.wait(pause, 0, 0, 500)) },
+  );
+  return { said: told(report), helped };
+}
+
+nightlyTest("threads that help find the same graph, and the same violation", async () => {
+  for (const spec of ["Turning", "Rising"]) {
+    const alone = await searchWithHelpers(spec, 1);
+    expect(alone.said).toContain(spec === "Turning" ? "holds" : "violated Low, 41 states");
+    for (const workers of [2, 3]) {
+      const { said, helped } = await searchWithHelpers(spec, workers);
+      expect([said, helped > 0]).toEqual([alone.said, true]);
+    }
+  }
+});

@@ -1,0 +1,59 @@
+import { expect, test } from "vitest";
+import { closingOf } from "../../../src/engines/bmc/bounded-formula.ts";
+import { checkBounded } from "../../../src/engines/bmc/index.ts";
+import { initialStep, nextStep, type StateSym } from "../../../src/eval/symbolic/index.ts";
+import { Assertions } from "../../../src/eval/unrolling/assertions.ts";
+import { createMachine } from "../../../src/eval/unrolling/create-machine.ts";
+import { silentReporter } from "../../../src/eval/verdict/report.ts";
+import { createSolver } from "../../../src/solver/index.ts";
+import { FALSE } from "../../../src/solver/term/term-table.ts";
+import { allVerdicts } from "../../../src/eval/verdict/result.ts";
+import { initOf, nextOf, specOf } from "../../eval/explicit/spec.ts";
+import { explicitVerdict } from "../../soundness/search-verdicts.ts";
+import { plainOptions } from "../bfs/plain-options.ts";
+
+test("a walk on a ring of six closes only loops of even length", async () => {
+  const spec = specOf(`VARIABLE x
+Init == x \\in 0..5
+Next == x' = (x + 1) % 6 \\/ x' = (x + 5) % 6`);
+  const machine = createMachine(spec.problem.program, "bits");
+  const assertions = new Assertions(machine, await createSolver("sat", machine.m.terms));
+  const states: StateSym[] = [];
+  for (let k = 0; k <= 5; k++) {
+    const step = k === 0 ? initialStep(machine, initOf(spec)) : nextStep(machine, nextOf(spec), states[k - 1]);
+    assertions.assert(...step.inputs);
+    states.push(assertions.take(step).state);
+  }
+  expect(closingOf(machine, states).loops.map((loop) => loop !== FALSE)).toEqual([false, true, false, true, false]);
+});
+
+/** 0 and 1 lead to the cycle 2, 3, 4, which can be left at 3. */
+const track = `VARIABLE x
+Init == x \\in 0..1
+Move == x < 5 /\\ x' = IF x = 4 THEN 2 ELSE x + 1
+Leave == x = 3 /\\ x' = 5
+Next == Move \\/ Leave \\/ (x = 5 /\\ UNCHANGED x)
+Weak == Init /\\ [][Next]_x /\\ WF_x(Move) /\\ WF_x(Leave)
+Strong == Weak /\\ SF_x(Leave)`;
+
+const lasso = (length: number, loop: number) => ({ kind: "violated", trace: { states: { length }, loop } });
+const holds = { kind: "holds" };
+
+test.each([
+  ["Weak", "<>(x = 1)", holds],
+  ["Weak", "<>[](x > 1)", holds],
+  ["Weak", "[]<>(x = 3) \\/ <>[](x = 5)", holds],
+  ["Weak", "[]<><<x' < x>>_x \\/ <>[](x = 5)", holds],
+  ["Weak", "[]<>(x = 2)", lasso(4, 3)],
+  ["Weak", "<>[](x # 2)", lasso(4, 1)],
+  ["Weak", "<>[][x' > x]_x", lasso(4, 1)],
+  ["Weak", "x = 0 ~> [](x > 2)", lasso(5, 2)],
+  ["Weak", "[](x = 0 => []<>(x = 1 \\/ x = 5))", lasso(5, 2)],
+  ["Strong", "x = 0 ~> [](x > 2)", holds],
+  ["Strong", "<>(x = 0) => []<>(x = 3)", lasso(5, 4)],
+])("%s, %s: the verdict of the explicit search, by a shortest lasso", async (behaviours, property, expected) => {
+  const { problem } = specOf(`${track}\nP == ${property}`, `SPECIFICATION ${behaviours}\nPROPERTY P`);
+  const options = { ...plainOptions, solver: "auto", encoding: "auto", length: 8, maxErrors: 1, view: null };
+  expect(allVerdicts(await checkBounded(problem, options, silentReporter))).toMatchObject([expected]);
+  expect(await explicitVerdict(problem)).toBe(expected.kind);
+});

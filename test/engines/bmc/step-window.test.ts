@@ -1,0 +1,41 @@
+import { expect, test } from "vitest";
+import { checkBounded } from "../../../src/engines/bmc/index.ts";
+import { silentReporter } from "../../../src/eval/verdict/report.ts";
+import { allVerdicts } from "../../../src/eval/verdict/result.ts";
+import { specOf } from "../../eval/explicit/spec.ts";
+import { plainOptions } from "../bfs/plain-options.ts";
+
+function check(definition: string, section: string) {
+  const { problem } = specOf(
+    `VARIABLE clock
+Init == clock = [p \\in 1..4 |-> 0]
+Next == \\E p, q \\in 1..4 : clock[q] >= clock[p] /\\ clock' = [clock EXCEPT ![p] = clock[q] + 1]
+Total == clock[1] + clock[2] + clock[3] + clock[4]
+Small == Total < 5
+P == ${definition}`,
+    `INIT Init\nNEXT Next\n${section} P`,
+  );
+  return checkBounded(
+    problem,
+    { ...plainOptions, solver: "auto", encoding: "auto", length: 9, maxErrors: 1, view: null },
+    silentReporter,
+  );
+}
+
+const grows = "[][\\A p \\in 1..4 : clock'[p] >= clock[p]]_clock";
+
+test("an inductive property needs no search in the whole unrolling", async () => {
+  const { stats, ...result } = await check(grows, "PROPERTY");
+  expect(allVerdicts(result)).toMatchObject([{ kind: "holds", depth: 9 }]);
+  expect(stats.conflicts).toBeLessThan(20);
+});
+
+test("a property that the last steps prove for a while is still violated at its depth", async () => {
+  const result = await check("[][\\A p \\in 1..4 : clock'[p] - clock[p] \\in 0..6]_clock", "PROPERTY");
+  expect(allVerdicts(result)).toMatchObject([{ kind: "violated", trace: { states: { length: 8 } } }]);
+});
+
+test("the search notices where a constraint ends all behaviours", async () => {
+  const result = await check(grows, "CONSTRAINT Small\nPROPERTY");
+  expect(allVerdicts(result)).toMatchObject([{ kind: "holds", depth: 5, complete: true }]);
+});

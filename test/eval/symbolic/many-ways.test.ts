@@ -1,0 +1,27 @@
+import { expect, test } from "vitest";
+import { createMachine, initialStep, nextStep, type Step } from "../../../src/eval/symbolic/index.ts";
+import { problemOf } from "../../fuzz/problem-of.ts";
+
+/** The first step of a spec with variables a, b and c, and the number of terms that it takes. */
+function firstStep(init: string, next: string): { readonly step: Step; readonly terms: number } {
+  const lines = ["EXTENDS Integers, FiniteSets", "VARIABLES a, b, c", `Init == ${init}`, `Next == ${next}`];
+  const text = `---- MODULE Spec ----\n${lines.join("\n")}\n====\n`;
+  const problem = problemOf(text, "INIT Init\nNEXT Next\n");
+  if (problem.init === null || problem.next === null) throw new Error("there is something to unroll");
+  const machine = createMachine(problem.program, "bits");
+  const step = nextStep(machine, problem.next, initialStep(machine, problem.init).state);
+  return { step, terms: machine.m.terms.size };
+}
+
+test("ways that are joined again and again keep one label for each action", () => {
+  const choices = ["a", "b", "c"].map((v) => `(\\E i \\in 1..40 : ${v}' = i)`).join(" /\\ ");
+  const { step } = firstStep("a = 0 /\\ b = 0 /\\ c = 0", `(${choices}) \\/ UNCHANGED <<a, b, c>>`);
+  expect(step.labels.length).toBeLessThan(100);
+});
+
+test("tests in Init after all variables have values part no ways", () => {
+  const test = (i: number): string => `(${i + 1} \\notin a \\/ ${i + 2} \\in b \\/ Cardinality(a) > ${i})`;
+  const disjunctions = Array.from({ length: 12 }, (_, i) => test(i));
+  const init = ["a \\in SUBSET (1..13)", "b \\in SUBSET (1..13)", "c = 0", ...disjunctions].join(" /\\ ");
+  expect(firstStep(init, "UNCHANGED <<a, b, c>>").terms).toBeLessThan(2000);
+});

@@ -1,0 +1,34 @@
+// Gen with the integers that a spec writes: fewer to choose from, and the same answer.
+import { expect, test } from "vitest";
+import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
+import { readModel } from "../../../src/frontend/model/read-model.ts";
+import { bounded } from "../../../src/portfolio/commands/bounded.ts";
+
+const header = `---- MODULE Spec ----
+EXTENDS Integers, FiniteSets, Apalache
+VARIABLE x
+Next == UNCHANGED x
+`;
+
+/** The kind of verdict, the solver that gave it, and what was not looked at. */
+async function ask(init: string, invariant: string): Promise<readonly string[]> {
+  const text = `${header}Init == ${init}\nInv == ${invariant}\n====\n`;
+  const model = readModel({ spec: "Spec.tla", invariants: ["Inv"] }, memoryHost({ "Spec.tla": text }));
+  const { verdict, solver } = await bounded(model, { length: 0 });
+  const except = verdict.kind === "holds" ? (verdict.except ?? "") : "";
+  return [verdict.kind, solver ?? "", except.includes("integers") ? "integers" : ""];
+}
+
+const pairs = "x = Gen(3) /\\ \\A p \\in x : p[1] \\in 0..3 /\\ p[2] \\in -1..1";
+
+test.each([
+  // Init allows no other integers
+  [pairs, "Cardinality(x) <= 3", "holds", "talus-sat"],
+  [pairs, "<<3, -1>> \\notin x \\/ <<0, 1>> \\notin x", "violated", "talus-sat"],
+  [pairs, "~ \\E p, q, r \\in x : Cardinality({p, q, r}) = 3", "violated", "talus-sat"],
+  // it does, and only others violate the invariant
+  ["x = Gen(2)", "\\A i \\in x : i \\in 0..3 \\/ i < 9", "violated", "z3-wasm"],
+  ["x = Gen(2) /\\ \\A i \\in x : i > 1", "\\A i \\in x : i \\in 0..3 \\/ i < 9", "violated", "z3-wasm"],
+])("%s: %s", async (init, invariant, verdict, solver) => {
+  expect(await ask(init, invariant)).toEqual([verdict, solver, ""]);
+});

@@ -1,0 +1,103 @@
+import { readFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
+import { expect, test } from "vitest";
+import { load } from "../../../src/frontend/module/load.ts";
+
+const lines = (...text: readonly string[]): string => text.join("\n");
+const module = (name: string, ...body: readonly string[]): string =>
+  lines(`---- MODULE ${name} ----`, "EXTENDS Integers, Sequences, TLC", ...body, "====", "");
+
+/** The findings about a module Root, and the text of the file that its definition `name` has for its place. */
+function check(text: string, name = "Go"): readonly string[] {
+  const { loaded, diagnostics } = load("Root.tla", { read: (path) => (path === "Root.tla" ? text : null) });
+  const unit = loaded?.root.units.find((one) => one.kind === "operator" && one.name.text === name);
+  const place = unit === undefined ? [] : [text.slice(unit.span.start, unit.span.end).replace(/\s+/g, " ")];
+  return [...diagnostics.map(({ code }) => code), ...place];
+}
+
+const algorithm = lines(
+  "(* --algorithm count",
+  "variables x = 0;",
+  "begin",
+  "  Go: x := x + 1;",
+  "  Stop: skip;",
+  "end algorithm; *)",
+);
+const ofAlgorithm = "Go: x := x + 1";
+const translation = lines(
+  "VARIABLES x, pc",
+  "vars == << x, pc >>",
+  "Init == /\\ x = 0",
+  '        /\\ pc = "Go"',
+  'Go == /\\ pc = "Go"',
+  "      /\\ x' = x + 1",
+  '      /\\ pc\' = "Stop"',
+  'Stop == /\\ pc = "Stop"',
+  "        /\\ TRUE",
+  '        /\\ pc\' = "Done"',
+  "        /\\ UNCHANGED x",
+  'Next == Go \\/ Stop \\/ (pc = "Done" /\\ UNCHANGED vars)',
+  "Spec == Init /\\ [][Next]_vars",
+);
+const between = (text: string, head = ""): string => `\\* BEGIN TRANSLATION${head}\n${text}\n\\* END TRANSLATION`;
+const ofTranslation = 'Go == /\\ pc = "Go" /\\ x\' = x + 1 /\\ pc\' = "Stop"';
+
+test.each<[string, readonly string[], readonly string[]]>([
+  ["without a translation", [algorithm], [ofAlgorithm]],
+  ["with an empty translation", [algorithm, between("")], [ofAlgorithm]],
+  ["with the translation of an older translator", [algorithm, between(translation)], [ofAlgorithm]],
+  [
+    "that is newer than its translation",
+    [algorithm.replace("x + 1", "x + 2"), between(translation)],
+    ["W207", "Go: x := x + 2"],
+  ],
+  [
+    "whose translation has other parentheses, and does not print",
+    [algorithm.replace("x + 1", "(x + 1)").replace("Go:", "Go: print x;"), between(translation)],
+    [ofTranslation],
+  ],
+  [
+    "that is newer, as its user knows",
+    [
+      algorithm.replace("x + 1", "x + 2"),
+      between(translation, " (chksum(pcal) \\in STRING /\\ chksum(tla) \\in STRING)"),
+    ],
+    [ofTranslation],
+  ],
+  ["beside variables of the module", [algorithm, "VARIABLE y", "Go == y = 1"], ["W206", "Go == y = 1"]],
+  ["beside variables, with a place for it", [algorithm, between(""), "VARIABLE y"], [ofAlgorithm]],
+  ["with a mistake", [algorithm.replace(":=", "=")], ["E158"]],
+  ["with a mistake in an expression", [algorithm.replace("x + 1", "x + ")], ["E104"]],
+  ["that a text only speaks of", ["(* Put --algorithm before its name. *)", "Go == 1"], ["Go == 1"]],
+])("an algorithm %s", (_, body, expected) => expect(check(module("Root", ...body))).toEqual(expected));
+
+test("an algorithm outside of the module", () =>
+  expect(check(`${module("Root", "Go == 1")}\n${algorithm}`)).toEqual(["W209", "Go == 1"]));
+
+test("a translation with checksums: what was changed counts", () => {
+  const sample = new URL("../pluscal/samples/Transfers.tla", import.meta.url);
+  const text = readFileSync(fileURLToPath(sample), "utf8").replaceAll("Transfers", "Root");
+  const found = (changed: string): readonly string[] => check(changed, "Look").map((part) => part.slice(0, 12));
+  expect(found(text)).toEqual(["Look: seen :"]);
+  expect(found(text.replaceAll("\n", "\r\n"))).toEqual(["Look: seen :"]);
+  expect(found(text.replace("seen := seen + 1", "seen := seen + 2"))).toEqual(["W207", "Look: seen :"]);
+  expect(found(text.replace("seen' = seen + 1", "seen' = seen + 2"))).toEqual(["W208", "Look == /\\ p"]);
+});
+
+test("definitions after an algorithm may use its variables", () => {
+  const text = module("Root", "Before == 1", algorithm, "After == x + Before");
+  const { loaded } = load("Root.tla", { read: (path) => (path === "Root.tla" ? text : null) });
+  expect(loaded?.root.units.flatMap((unit) => (unit.kind === "operator" ? [unit.name.text] : [unit.kind]))).toEqual([
+    "Before",
+    "variables",
+    "vars",
+    "Init",
+    "Go",
+    "Stop",
+    "Terminating",
+    "Next",
+    "Spec",
+    "Termination",
+    "After",
+  ]);
+});

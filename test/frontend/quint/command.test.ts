@@ -1,0 +1,73 @@
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { talus } from "../../apps/cli/talus.ts";
+import { temporaryFolder } from "../../temporary-folder.ts";
+import { hasQuint } from "./quint.ts";
+
+const read = (path: string): string => readFileSync(new URL(`../../../${path}`, import.meta.url), "utf8");
+const lease = { "lease.qnt": read("specs/quint/lease.qnt") };
+const isNightly = process.env.TALUS_NIGHTLY !== undefined;
+const unfenced = ["lease.qnt", "--main", "unfenced", "--inv", "ordered"];
+const fenced = ["lease.qnt", "--main", "fenced", "--inv", "ordered"];
+
+test.runIf(hasQuint)("the example of the guide is checked and explained in Quint's terms", async () => {
+  const words = ["check", ...unfenced, "--engine", "explore", "--workers", "1", "--explain", "--out", "out"];
+  const { code, stdout, stderr, directory } = await talus.run(words, lease);
+  expect(code, stderr).toBe(12);
+  const [, shown] = /^```text\n([^]*?)^```$/m.exec(read("docs/guide/quint.md")) ?? ["", "missing"];
+  for (const part of shown.split("...\n")) expect(stdout).toContain(part);
+  expect(stdout).toMatch(/initial state\n +log = \[\]\n/);
+  const written = (name: string): string => readFileSync(join(directory, "out", name), "utf8");
+  expect(JSON.parse(written("unfenced_Trace1.itf.json")).states[1]["unfenced::lease::phase"]["#map"][0]).toEqual([
+    "ann",
+    { tag: "Holding", value: { "#bigint": "1" } },
+  ]);
+  // the modules are TLA+, and complete
+  expect(written("unfenced_Trace1.tla")).toContain("[Holding |-> 1]");
+  expect(written("unfenced.tla")).toContain("acquire(c) ==");
+  expect(readdirSync(directory).sort()).toEqual(["lease.qnt", "out"]);
+});
+
+test.runIf(hasQuint && isNightly)("jobs carry the translation, and prove the example without Quint", async () => {
+  const { code, stderr, directory } = await talus.run(["split", ...fenced, "jobs", "--engine", "proof"], lease);
+  expect(code, stderr).toBe(0);
+  const withoutQuint = { directory, environment: { PATH: "" } };
+  expect((await talus.run(["run-job", "jobs/job-1.json"], {}, withoutQuint)).code).toBe(0);
+  const merged = await talus.run(["merge", "jobs"], {}, withoutQuint);
+  expect([merged.code, merged.stdout]).toEqual([0, expect.stringContaining("proved")]);
+});
+
+test.runIf(hasQuint && isNightly)("Quint's errors are shown as they are", async () => {
+  const { code, stderr } = await talus.run(["check", "m.qnt"], { "m.qnt": "module m { val a = b }" });
+  expect([code, stderr]).toEqual([150, expect.stringMatching(/E290[^]*QNT404[^]*m\.qnt:1:20/)]);
+});
+
+test("a missing compiler is an error that says how to install it", async () => {
+  const { code, stderr } = await talus.run(["check", "lease.qnt"], lease, { environment: { PATH: "" } });
+  expect([code, stderr]).toEqual([64, expect.stringContaining("npm install -g @informalsystems/quint")]);
+});
+
+test.runIf(hasQuint && isNightly)("translate writes a module for TLC, and keeps a module of the user", async () => {
+  const directory = temporaryFolder({ ...lease, "unfenced.tla": "mine" });
+  const run = (...words: string[]) => talus.run(words, {}, { directory });
+  expect(await run("translate", ...unfenced)).toMatchObject({
+    code: 64,
+    stdout: "",
+    stderr: expect.stringContaining("E794"),
+  });
+  expect(existsSync(join(directory, "unfenced.cfg"))).toBe(false);
+  expect((await run("translate", ...unfenced, "--force")).code).toBe(0);
+  expect((await run("check", "unfenced.tla")).code).toBe(12);
+});
+
+test.runIf(hasQuint && isNightly).each<[readonly string[], number, string]>([
+  [["prove", ...fenced], 0, "The certificate was validated"],
+  [["simulate", ...unfenced], 12, "Holding(1)"],
+  [["mutate", ...fenced, "--mutant", "3"], 0, "lease.qnt:26"],
+  [["induct", "lease.qnt", "--main", "fenced", "--inv", "token >= 0"], 20, "does not constrain"],
+  [["check", ...fenced, "--check-deadlock"], 11, "--main fenced"],
+])("talus %j", async (words, exit, text) => {
+  const { code, stdout, stderr } = await talus.run([...words, ...(exit === 11 ? ["--out", "out"] : [])], lease);
+  expect([code, stdout + stderr]).toEqual([exit, expect.stringContaining(text)]);
+});

@@ -1,0 +1,52 @@
+import { expect, test } from "vitest";
+import { toJson } from "../../../src/api/report/index.ts";
+import { invariant } from "../../../src/base/invariant.ts";
+import { copyOf } from "../../../src/frontend/model/index.ts";
+import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
+import { readModel } from "../../../src/frontend/model/read-model.ts";
+import { reviveModel } from "../../../src/frontend/model/revive-model.ts";
+import { bounded } from "../../../src/portfolio/commands/bounded.ts";
+import { explore, prove } from "../../../src/api/index.ts";
+import { diskHost } from "../../../src/frontend/model/disk-host.ts";
+
+/** Model values on their own, in sets, in functions, in the text of the configuration and of an operator; an instance
+ *  with a name; a file and a variable of the environment. */
+const files = {
+  "Spec.tla": [
+    "---- MODULE Spec ----",
+    "EXTENDS Integers, TLC, IOUtils, Json",
+    "CONSTANTS Node, None, Weight(_)",
+    "VARIABLES owner, step",
+    "Lock == INSTANCE Lock WITH holder <- owner",
+    'Most == JsonDeserialize("most.json")[1]',
+    "Init == owner = None /\\ step = 0",
+    "Take(n) == Lock!Take(n) /\\ step < Most /\\ step' = step + Weight(n)",
+    "Next == \\E n \\in Node : Take(n) \\/ (owner # None /\\ owner' = None /\\ UNCHANGED step)",
+    "Typed == owner \\in Node \\union {None}",
+    'Small == step < 5 \\/ IOEnv.PLACE = "memory"',
+    "Sym == Permutations(Node)",
+    "====",
+  ].join("\n"),
+  "Lock.tla": "---- MODULE Lock ----\nVARIABLE holder\nTake(n) == holder' = n /\\ holder # n\n====",
+  "Spec.cfg": [
+    "CONSTANTS Node = {n1, n2, n3} None = None Weight(n1) = 1 Weight(n2) = 2 Weight(n3) = 2",
+    "INIT Init NEXT Next INVARIANT Typed Small SYMMETRY Sym CHECK_DEADLOCK FALSE",
+  ].join("\n"),
+  "most.json": "[6]",
+};
+
+test.each(Object.entries({ bounded, explore, prove }))("%s gives the same answer about a copy", async (_, ask) => {
+  const environment = new Map([["PLACE", "memory"]]);
+  const model = readModel(
+    { spec: "Spec.tla", invariants: ["Typed", "step < 7"] },
+    { ...memoryHost(files), environment },
+  );
+  const copy = copyOf(model);
+  invariant(copy !== null, "other threads can read files in memory");
+  const answers = [await ask(model), await ask(reviveModel(structuredClone(copy), diskHost()))].map((answer) => {
+    const { stats, ...rest } = JSON.parse(JSON.stringify(toJson(answer)));
+    return rest;
+  });
+  expect(answers[1]).toEqual(answers[0]);
+  expect(answers[0].verdict).toBe("violated");
+});

@@ -1,0 +1,96 @@
+import { expect, test } from "vitest";
+import { type Checked, induct, toJson } from "../../../src/index.ts";
+import { modelOfLines, nodes } from "../../soundness/model-of-lines.ts";
+
+const config = `INIT Init NEXT Next CONSTANT ${nodes(3)}`;
+
+const inducted = (lines: readonly string[], candidate: readonly string[], files = {}): Promise<Checked> =>
+  induct(modelOfLines(["CONSTANT Node", ...lines], config, files), { candidate, workers: 1 });
+
+const lemmasOf = ({ details }: Checked): readonly string[] =>
+  details.induction?.suggestions?.lemmas.map(({ name, text }) => `${name} == ${text}`) ?? [];
+
+const post = (bound: string): readonly string[] => [
+  "VARIABLES issued, sent, got",
+  "Init == issued = 0 /\\ sent = {} /\\ got = 0",
+  `Issue == ${bound} /\\ issued' = issued + 1 /\\ sent' = sent \\cup {issued + 1} /\\ UNCHANGED got`,
+  "Take == \\E n \\in sent : got' = n /\\ UNCHANGED <<issued, sent>>",
+  "Next == Issue \\/ Take",
+  "Safe == got <= issued",
+];
+const smallPost = [...post("issued < 4"), "TypeOK == issued \\in 0..4 /\\ sent \\subseteq 0..4 /\\ got \\in 0..4"];
+
+const majority = "Majority == {Q \\in SUBSET Node : 2 * Cardinality(Q) > Cardinality(Node)}";
+
+const election = [
+  "VARIABLES vote, leaders",
+  majority,
+  "Init == vote = [n \\in Node |-> {}] /\\ leaders = {}",
+  "Vote(n, m) == vote[n] = {} /\\ vote' = [vote EXCEPT ![n] = {m}] /\\ UNCHANGED leaders",
+  "Win(n) == (\\E Q \\in Majority : \\A m \\in Q : vote[m] = {n}) /\\ leaders' = leaders \\cup {n} /\\ UNCHANGED vote",
+  "Next == \\E n, m \\in Node : Vote(n, m) \\/ Win(n)",
+  "TypeOK == vote \\in [Node -> {{}} \\cup {{n} : n \\in Node}] /\\ leaders \\subseteq Node",
+  "Safe == \\A n, m \\in leaders : n = m",
+];
+
+const echo = [
+  "VARIABLES msgs, done",
+  "Init == msgs = {} /\\ done = {}",
+  'Ask(n) == msgs\' = msgs \\cup {[type |-> "ask", node |-> n]} /\\ UNCHANGED done',
+  'Reply(m) == m.type = "ask" /\\ msgs\' = msgs \\cup {[type |-> "ack", node |-> m.node]} /\\ UNCHANGED done',
+  'Finish(m) == m.type = "ack" /\\ done\' = done \\cup {m.node} /\\ UNCHANGED msgs',
+  "Next == (\\E n \\in Node : Ask(n)) \\/ \\E m \\in msgs : Reply(m) \\/ Finish(m)",
+  'TypeOK == msgs \\subseteq [type : {"ask", "ack"}, node : Node] /\\ done \\subseteq Node',
+  'Safe == \\A n \\in done : [type |-> "ask", node |-> n] \\in msgs',
+];
+
+test.each([
+  ["a bound on the elements of a set", smallPost, /\\A \w \\in sent : issued >= \w/],
+  ["a quorum", election, /\\E \w \\in Majority : \\A/],
+  ["a message that must have been sent", echo, /\\E \w \\in msgs : .*"ask"/],
+  ["the spec's own predicate", [...smallPost, "Sent == \\A n \\in sent : n <= issued"], /== Sent$/],
+])("pasting the first suggestion finishes a proof that lacks %s", async (_, lines, form) => {
+  const [lemma] = lemmasOf(await inducted(lines, ["TypeOK", "Safe"]));
+  expect(lemma).toMatch(form);
+  expect((await inducted([...lines, lemma], ["TypeOK", "Safe", "Lemma1"])).verdict.kind).toBe("proved");
+});
+
+test("a suggestion is written with the names of the root module, and takes none of them", async () => {
+  const inner = [
+    "---- MODULE Post ----",
+    "EXTENDS Integers",
+    ...smallPost,
+    "LOCAL Sent == \\A n \\in sent : n <= issued",
+    "====",
+  ];
+  const lines = [
+    "VARIABLES a, s, c",
+    "P == INSTANCE Post WITH issued <- a, sent <- s, got <- c",
+    "Init == P!Init  Next == P!Next  Inv == P!TypeOK /\\ P!Safe  Lemma1 == 1",
+  ];
+  const files = { "Post.tla": inner.join("\n") };
+  const [lemma] = lemmasOf(await inducted(lines, ["Inv"], files));
+  expect(lemma).toMatch(/^Lemma2 == /);
+  expect((await inducted([...lines, lemma], ["Inv", "Lemma2"], files)).verdict.kind).toBe("proved");
+});
+
+test("a conjunct that is false in a reachable state gets no suggestion", async () => {
+  const answer = await inducted([...smallPost, "Low == got < 2"], ["TypeOK", "Low"]);
+  expect([answer.verdict.kind, lemmasOf(answer)]).toEqual(["violated", []]);
+});
+
+test("a predicate with an effect is not a candidate", async () => {
+  const lines = [...smallPost, "Sent == PrintT(sent) /\\ TRUE => \\A n \\in sent : n <= issued"];
+  expect(lemmasOf(await inducted(lines, ["TypeOK", "Safe"]))[0]).toMatch(/== \\A /);
+});
+
+test("the JSON names the obligations that a suggestion addresses", async () => {
+  expect(toJson(await inducted(smallPost, ["TypeOK", "Safe"])).suggestions).toMatchObject({
+    lemmas: expect.arrayContaining([expect.objectContaining({ excludes: [{ conjunct: "Safe", action: "Take" }] })]),
+  });
+});
+
+test("counters get types too", async () => {
+  const { details } = await inducted(post("TRUE"), ["Safe"]);
+  expect(details.induction?.missing).toEqual(["issued \\in Nat", "sent \\subseteq Nat", "got \\in Nat"]);
+});
