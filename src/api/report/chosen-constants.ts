@@ -1,17 +1,17 @@
 import { printValue } from "../../core/value/index.ts";
 import type { Trace } from "../../core/trace/index.ts";
 
-/** A trace without the constants that `--cinit` has chosen for it, which it has as variables, and what says their values
- *  in a module and its configuration. */
+/** A trace without the constants that `--cinit` chose (the search treats them as variables), and the lines that give
+ *  them their values in a module and its configuration. */
 export interface ChosenConstants {
   readonly trace: Trace;
-  /** `Chosen_N == 3`. */
+  /** Definitions for the module, such as `Chosen_N == 3`. */
   readonly definitions: readonly string[];
-  /** `N <- Chosen_N`. */
+  /** Overrides for the configuration, such as `N <- Chosen_N`. */
   readonly replacements: readonly string[];
 }
 
-/** `constants`: the names of those that the configuration leaves open. */
+/** Splits the chosen constants off a trace. `constants` names those that the configuration leaves unassigned. */
 export function chosenConstants(trace: Trace, constants: ReadonlySet<string>): ChosenConstants {
   const chosen = trace.variables.filter((name) => constants.has(name));
   if (chosen.length === 0) return { trace, definitions: [], replacements: [] };

@@ -34,7 +34,7 @@ export function optionsOfRequest(request: ModelRequest): readonly GivenOption[] 
   ];
 }
 
-/** `talus explain Spec.tla --length 12`, as a shell reads it. */
+/** Returns a command line such as `talus explain Spec.tla --length 12`, quoted for a shell. */
 export function commandLine(command: CommandName, files: readonly string[], options: readonly GivenOption[]): string {
   const words = options.flatMap(([name, value]) => (value === null ? [`--${name}`] : [`--${name}`, value]));
   return ["talus", command, ...files, ...words].map(quote).join(" ");

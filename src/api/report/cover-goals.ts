@@ -1,4 +1,4 @@
 import type { CoverGoal } from "../../analysis/test-generation/goal.ts";
 
-/** What tests may be asked to cover. */
+/** The coverage criteria of test generation. */
 export const coverGoals: readonly CoverGoal[] = ["actions", "pairs", "branches"];

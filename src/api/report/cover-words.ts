@@ -3,14 +3,14 @@ import type { CoverReport, Goal } from "../../analysis/test-generation/index.ts"
 import type { Model } from "../../frontend/model/index.ts";
 import { steps } from "../../answer/headline.ts";
 
-/** `Send`, `Send, Receive`; for a branch its action, its text and its line. */
+/** Names a coverage goal: `Send`, or `Send, Receive` for a pair. A branch is given by its action, text and line. */
 export function goalText({ name, after, span }: Goal, { sources }: Pick<Model, "sources">, isBranch = false): string {
   if (!isBranch) return after === null ? name : `${after}, ${name}`;
   const text = (sources.get(span.file)?.slice(span.start, span.end) ?? "").replace(/\s+/g, " ");
   return `${name}: ${text.length <= 60 ? text : `${text.slice(0, 57)}...`}  ${fileAndLine(span, sources)}`.trimEnd();
 }
 
-/** What ended the search before all was covered. */
+/** Says why the search ended before every goal was covered. */
 export function cutText({ cut, depth, states }: CoverReport): string {
   const count = states.toLocaleString("en");
   switch (cut) {

@@ -1,11 +1,11 @@
 import { absurd } from "../../base/invariant.ts";
 import type { IdleAction, Starvation, WhyFair } from "../../analysis/explain/index.ts";
 
-/** Fairness conditions that are told of one by one. */
+/** The maximum number of fairness conditions that get a sentence each. */
 const most = 5;
 
-/** Why the fairness of a spec allows a behaviour that violates a liveness property, as sentences; none where that is
- *  not known. */
+/** Returns sentences that explain why the spec's fairness allows a behaviour that violates a liveness property. The
+ *  list is empty if the reason is not known. */
 export function fairnessSentences(fair: WhyFair): readonly string[] {
   switch (fair.kind) {
     case "idle": {
@@ -30,7 +30,7 @@ export function fairnessSentences(fair: WhyFair): readonly string[] {
   }
 }
 
-/** Who waits for what in a lasso, as sentences. */
+/** Returns sentences that say which goal a lasso misses, and which process starves. */
 export function starvationSentences({ process, trigger, goal, since, recurs, actions }: Starvation): readonly string[] {
   const state = `state ${since + 1}`;
   const missed = recurs

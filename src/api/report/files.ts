@@ -15,7 +15,7 @@ import { type TraceFileContext, traceFiles } from "./trace-files.ts";
 import { version } from "./version.ts";
 import { strykerReport } from "./mutation-json.ts";
 
-/** A file of an answer; its name has no folder. */
+/** An output file. Its name has no folder part. */
 export interface OutFile {
   readonly name: string;
   readonly text: string;
@@ -25,8 +25,9 @@ export interface OutFile {
   readonly isUserFile?: true;
 }
 
-/** Everything of an answer that is worth a file: counterexamples in all formats and as pages, certificates, explanations,
- *  exported systems, profiles, and what several checkers said. `started` and `finished`: of the run, for TLC's format. */
+/** Returns all output files of an answer: counterexamples in every format and as pages, certificates, explanations,
+ *  exported systems, profiles, and comparisons of checkers. TLC's format needs the times at which the run `started` and
+ *  `finished`. */
 export function filesOf(answer: Answer, started: Date, finished: Date): readonly OutFile[] {
   const own = resultFiles(answer, started, finished);
   const { request, files, sources } = answer.model;
@@ -74,12 +75,12 @@ function resultFiles(answer: Answer, started: Date, finished: Date): readonly Ou
   ];
 }
 
-/** Whether the file does not hold the text already. */
+/** Whether there is a text to write and it differs from the file's current content. */
 export function isNew({ text, path, model }: Written): boolean {
   return text !== null && text !== model.sources.get(path);
 }
 
-/** Flame graphs for a browser's profiler: by time, and by terms where formulas are made. */
+/** Returns flame graphs for a browser's profiler: one by time, and one by term count if the run built formulas. */
 export function profileFiles(profile: Profile, { name, sources, algorithms }: Model): readonly OutFile[] {
   const time = { name: `${name}_Time.cpuprofile`, text: cpuProfile(profile.root, "seconds", sources, algorithms) };
   if (!makesFormulas(profile)) return [time];
@@ -100,7 +101,7 @@ type Times = Pick<TraceFileContext, "started" | "finished">;
 
 function counterexamples(answer: Checked, times: Times): readonly OutFile[] {
   const { command, verdict, others, shown, details } = answer;
-  // what is explained is the first one
+  // `explain` explains only the first counterexample
   const verdicts = command === "explain" && details.explanation !== undefined ? [verdict] : [verdict, ...others];
   return traceFiles(verdicts, shown, contextOf(answer, answer.problem?.init ?? null, times));
 }
@@ -128,14 +129,14 @@ function contextOf({ model, problem }: Checked, init: Expr | null, times: Times)
   };
 }
 
-/** Where the modules are on the disk; built-in ones have no file. */
+/** Returns the paths of the modules on disk. Built-in modules have no file. */
 function filesOfModules({ modules, host }: Model): readonly string[] {
   const files = [...new Set(modules.map((m) => m.file))].filter((file) => !file.startsWith("<"));
   return files.map((file) => host.fullPath?.(file) ?? file);
 }
 
-/** Counterexamples to induction begin in a state of the candidate, which then stands for Init. The behaviours that
- *  refute lemmas are ordinary traces. */
+/** A counterexample to induction starts in a state that satisfies the candidate, so its files use the candidate as
+ *  Init. The behaviours that refute lemmas are ordinary traces. */
 function inductionFiles(answer: Checked, induction: Induction, times: Times): readonly OutFile[] {
   const { parts, safety, obligations, lemmaTests } = induction;
   const { name } = answer.model;
@@ -171,7 +172,7 @@ function testFiles({ model, report }: Covered): readonly OutFile[] {
   });
 }
 
-/** The traces of all sides, as text and as ITF, and the table. */
+/** Returns each checker's traces, as text and as ITF, and the comparison table as JSON. */
 function comparisonFiles({ model, artefacts, points }: Compared): readonly OutFile[] {
   const { name: spec, sources, request } = model;
   const traces = artefacts.flatMap(({ name, finding, trace }) => [

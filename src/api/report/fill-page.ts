@@ -1,7 +1,7 @@
 import { pageTemplate } from "./page-template.node.ts";
 
-/** The page with what it shows, as JSON; no text of a spec can end the script that holds it. Null where the template is
- *  not at hand. */
+/** Returns the HTML template with `page` embedded as JSON, or null if the template is not available. The JSON is
+ *  escaped so that no text of a spec can close its script element. */
 export function fillPage(page: object): string | null {
   const template = pageTemplate();
   if (template === null) return null;

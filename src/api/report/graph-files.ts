@@ -7,7 +7,7 @@ import { printValue } from "../../core/value/index.ts";
 import { version } from "./version.ts";
 import { escapeDot } from "../../base/escape.ts";
 
-/** Everything that the page of a graph shows, as JSON. */
+/** The JSON data of the HTML page that shows a state graph. */
 export interface GraphPage extends Omit<StateGraph, "states" | "places"> {
   readonly version: string;
   readonly spec: string;
@@ -16,7 +16,7 @@ export interface GraphPage extends Omit<StateGraph, "states" | "places"> {
   readonly places: GraphPlaces;
 }
 
-/** The graph of a search for Graphviz, and as a page for a browser where it is small enough to be looked at. */
+/** Returns the state graph as a Graphviz file, and also as an HTML page if it is small enough to draw. */
 export function graphFiles({ model, verdict, details: { graph } }: Checked): readonly OutFile[] {
   if (graph === undefined) return [];
   const { states, places, ...others } = graph;
@@ -36,7 +36,7 @@ export function graphFiles({ model, verdict, details: { graph } }: Checked): rea
   ];
 }
 
-/** The graph in the language of Graphviz: initial states are bold, the way to the error is red. */
+/** Returns the graph in Graphviz's DOT language. Initial states are bold, and the path to the error is red. */
 export function toDot(name: string, { states: { variables, states }, initial, edges, path }: StateGraph): string {
   const quoted = (text: string): string => `"${escapeDot(text)}"`;
   const steps = new Set(path.slice(1).map((to, i) => `${path[i]} ${to}`));

@@ -1,7 +1,7 @@
 import { headline, steps, within } from "../../answer/headline.ts";
 import type { LemmaTest } from "../../answer/lemma-test.ts";
 
-/** Says whether a failing lemma is false or only weak, and how far that is known. */
+/** Says whether a failing lemma is false or only too weak, and how much was searched to find out. */
 export function lemmaSentence(test: LemmaTest): string {
   const { name } = test.lemma;
   switch (test.status) {

@@ -12,8 +12,8 @@ import { pageOfCounterexample, pageOfTrace, type TracePage } from "./trace-page.
 import { problemOfObligation } from "./problem-of-obligation.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 
-/** The traces of an answer as pages for a browser, each a file that needs nothing else, `Spec_Trace1.html`; and the graph,
- *  where one was made. */
+/** Returns a self-contained HTML page for each trace of an answer, such as `Spec_Trace1.html`, and the files of the
+ *  induction table and the state graph if the answer has them. */
 export function pageFiles(answer: Answer): readonly OutFile[] {
   const kind = answer.kind === "checked" && answer.details.induction !== undefined ? "CTI" : "Trace";
   const filesOf = (pages: readonly TracePage[], stem: string): readonly OutFile[] =>

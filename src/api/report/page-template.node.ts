@@ -3,16 +3,17 @@ import { fileURLToPath } from "node:url";
 import { deflateRawSync } from "node:zlib";
 import { invariant } from "../../base/invariant.ts";
 
-/** The parts of a page that the bundled command has beside it. */
+/** The parts of an HTML page that are installed next to the bundled command. */
 export interface PageTemplate {
   readonly html: string;
-  /** The library for browsers: raw deflate in Base64. */
+  /** The browser bundle of the library, compressed with raw deflate and encoded in Base64. */
   readonly engine: string;
 }
 
 let read: PageTemplate | null | undefined;
 
-/** Null where the source itself is run, and in a browser, which gets `page-template.browser.ts` in place of this file. */
+/** Returns the template, or null when Talus runs from source. Browser builds replace this file with
+ *  `page-template.browser.ts`, which always returns null. */
 export function pageTemplate(): PageTemplate | null {
   return (read ??= readTemplate());
 }
@@ -25,7 +26,7 @@ function readTemplate(): PageTemplate | null {
   return { html: readFileSync(page, "utf8"), engine: deflateRawSync(asScript(engine)).toString("base64") };
 }
 
-/** The library as a script in place of a module: pages that are opened from a disk cannot start modules. */
+/** Converts the bundle from an ES module to a classic script, because pages opened from disk cannot load modules. */
 function asScript(path: string): string {
   const [head, exported, ...rest] = readFileSync(path, "utf8").split(/\bexport\{([^{}]*)\};/);
   invariant(exported !== undefined && rest.length === 1, "the bundle for browsers exports once");

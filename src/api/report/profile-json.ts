@@ -1,10 +1,10 @@
 import { describeExpr, heaviest, type Profile } from "../../analysis/profile/index.ts";
 import type { Model } from "../../frontend/model/index.ts";
 
-/** Rows of the report. */
+/** The maximum number of rows in the report. */
 const mostRows = 100;
 
-/** The expressions that cost most: by formula size where formulas are made, else by time. */
+/** Returns the most expensive expressions: by term count if the run built formulas, otherwise by time. */
 export function profileJson(
   profile: Profile,
   { sources, algorithms }: Pick<Model, "sources" | "algorithms">,
@@ -26,5 +26,5 @@ export function profileJson(
   });
 }
 
-/** Whether the evaluator was the symbolic one. */
+/** Whether the profile comes from the symbolic evaluator. */
 export const makesFormulas = (profile: Profile): boolean => profile.evaluation.terms > 0;

@@ -8,12 +8,12 @@ import { toText } from "./text/to-text.ts";
 import type { TracePage } from "./trace-page.ts";
 import { version } from "./version.ts";
 
-/** Everything that the page of an induction shows, as JSON. */
+/** The JSON data of the HTML page that shows the result of `induct`. */
 export interface ProofPage {
   readonly version: string;
   readonly spec: string;
   readonly finding: string;
-  /** What the terminal shows after that sentence. */
+  /** The rest of the terminal output, after the headline in `finding`. */
   readonly text: string;
   readonly table: ProofTable<ProofCell>;
   readonly unneeded: readonly string[];
@@ -24,11 +24,12 @@ export interface ProofPage {
 export interface ProofCell extends Pick<Obligation, "reason" | "size" | "support" | "isCached"> {
   readonly text: string;
   readonly status: ReturnType<typeof statusOf>;
-  /** The index of its first counterexample in those of the page. */
+  /** The index of its first counterexample in the page's `counterexamples`. */
   readonly counterexample: number | null;
 }
 
-/** The page of an induction, if the answer has one. `counterexamples`: the pages of those of all obligations, in order. */
+/** Returns the HTML page of an induction, if the answer has one. `counterexamples` holds the pages of all obligations'
+ *  counterexamples, in order. */
 export function proofFiles(answer: Checked, counterexamples: readonly TracePage[]): readonly OutFile[] {
   const { induction } = answer.details;
   const text = induction === undefined ? null : fillPage(proofPage(answer, induction, counterexamples));

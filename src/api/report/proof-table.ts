@@ -5,7 +5,8 @@ import { type Obligation, unfinished } from "../../certificate/induction/obligat
 export interface ProofTable<Cell> {
   /** "Init", then the actions. */
   readonly columns: readonly string[];
-  /** A cell is empty if its obligation was not reached. It has several for k-induction, or for lemmas of one name. */
+  /** A cell is empty if its obligation was not reached. It has several obligations under k-induction, or if lemmas
+   *  share a name. */
   readonly rows: readonly { readonly lemma: string; readonly cells: readonly (readonly Cell[])[] }[];
   /** The obligations outside the table, such as the safety properties. */
   readonly others: readonly Cell[];

@@ -6,7 +6,7 @@ import type { ModelRequest } from "../../frontend/model/index.ts";
 import { printValue } from "../../core/value/index.ts";
 import { layoutOf, sections, titleOf } from "./text/explain-text.ts";
 
-/** The explanation of a counterexample as a section of a log in Markdown. */
+/** Returns the explanation of a counterexample as an entry for a Markdown log. */
 export function recordOf({ model }: Checked, { explained, choices, from }: Explanation, date: Date): string {
   const { verdict, named: trace, why } = explained;
   const parts = sections(explained, choices, layoutOf(false, 120, model.sources));
@@ -35,7 +35,7 @@ export function recordOf({ model }: Checked, { explained, choices, from }: Expla
   return toRecord(record);
 }
 
-/** The command that shows the same again. */
+/** Returns the command line that reproduces the explanation. */
 function sameAgain(request: ModelRequest, from: Explanation["from"]): string {
   const options = optionsOfRequest(request);
   if ("trace" in from) return commandLine("explain", [request.spec, from.trace], options);

@@ -2,15 +2,15 @@ import type { Refusal } from "../../analysis/trace-validation/index.ts";
 import { actionText, placeText, shorten } from "../../core/trace/index.ts";
 import { actionsOf, isList, isObject, type Json, type LogLine, textOf } from "../../core/log/index.ts";
 
-/** Values in a sentence take up to so many columns. */
+/** The maximum width of a value in a sentence, in columns. */
 const width = 60;
 
-/** Why a line of a log does not fit, as one sentence that follows "line 23 cannot happen: ". */
+/** Explains why the spec rejects a line of a log, in one sentence that follows "line 23 cannot happen: ". */
 export function refusalSentence(refusal: Refusal): string {
   const { line, reason } = refusal;
   const given = isObject(line.arguments) ? Object.values(line.arguments) : [line.arguments].flat();
   const possible = reason.kind === "arguments" ? reason.possible.join(" ") : "";
-  // the spec may have such strings too, and then they are listed in quotes
+  // no hint if the spec's own arguments include quoted numbers
   const quoted = possible === "" || /"-?\d+"/.test(possible) ? undefined : given.find(isQuotedNumber);
   const cause = quoted === undefined ? "" : `; the log has the string ${argumentText(quoted)}, not a number`;
   return reasonText(refusal) + cause;

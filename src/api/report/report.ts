@@ -24,7 +24,7 @@ export interface Report {
     | "covered" // of `tests`
     | "agree" // of `compare`
     | "disagree";
-  /** Steps: of the trace where there is one, else those that were searched completely. */
+  /** The number of steps of the trace if there is one, otherwise the depth that was searched exhaustively. */
   readonly depth: number;
   readonly property: string | null;
   readonly engine: string | null;
@@ -34,22 +34,22 @@ export interface Report {
   readonly replayed: true | null;
   readonly reason: string | null;
   readonly invariant: string | null;
-  /** Whether the verdict speaks for all reachable states. */
+  /** Whether the verdict covers all reachable states. */
   readonly complete: boolean;
-  /** What the run did not look beyond, where the verdict claims something: "CONSTRAINT Bound", "VIEW Small". */
+  /** The restrictions under which a positive verdict holds, such as "CONSTRAINT Bound" or "VIEW Small". */
   readonly within: readonly string[];
   readonly warnings: readonly unknown[];
   readonly stats: Readonly<Record<string, number>>;
-  /** What single commands add, see the schema: obligations, failing, violations, profile, explanation, points, ... */
+  /** Command-specific fields (see the schema): obligations, failing, violations, profile, explanation, points, ... */
   readonly [detail: string]: unknown;
 }
 
-/** The report of a command that could not do anything; `reason` says why. */
+/** Returns the report of a command that could not run; `reason` says why. */
 export function errorReport(command: string, reason: string): Report {
   return { ...reportOf(command, ""), reason };
 }
 
-/** A report that says nothing yet. */
+/** Returns a report with default values, for the caller to fill in. */
 export function reportOf(command: string, spec: string): Report {
   return {
     tool: "talus",

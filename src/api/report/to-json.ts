@@ -32,7 +32,7 @@ import { type Report, reportOf } from "./report.ts";
 import { trustedProgram } from "./trusted-program.ts";
 import { mutationJson } from "./mutation-json.ts";
 
-/** The answer as one object that JSON can hold. A failed Assert is `violated`, its message the reason. */
+/** Returns the JSON report of an answer. A failed Assert is reported as `violated`, with its message as the reason. */
 export function toJson(answer: Answer): Report {
   const common = reportOf(answer.command, answer.model.name);
   const { sources } = answer.model;
@@ -95,7 +95,7 @@ function checkedFields(answer: Checked): Partial<Report> {
   };
 }
 
-/** The steps whose innermost action is not the label that `trace` has. */
+/** Lists the steps whose innermost action differs from their label in `trace`. */
 function innerActionsField(trace: Trace, { problem, model }: Checked): Partial<Report> {
   const named = nameSteps(problem, trace);
   if (named === trace) return {};
@@ -139,12 +139,12 @@ function counterexampleJson(found: Counterexample, { shown, model }: Checked): u
   };
 }
 
-/** Whether the verdict speaks for all reachable states. */
+/** Whether the verdict covers all reachable states. */
 function isComplete(verdict: Verdict): boolean {
   return verdict.kind === "proved" || (verdict.kind === "holds" && verdict.complete);
 }
 
-/** The counterexample of a verdict that has one with at least one state. */
+/** Returns the counterexample of a verdict, or null if it has no trace or an empty one. */
 export function traceOf(verdict: Verdict): Trace | null {
   switch (verdict.kind) {
     case "violated":
@@ -290,7 +290,7 @@ function obligationsJson({ candidate, obligations }: Induction): readonly unknow
     }));
 }
 
-/** What the trace violates. A property that was not evaluated because of a limit does not count. */
+/** Returns the violations in a replayed trace. A property that was not evaluated because of a limit does not count. */
 const violationsOf = ({ replay }: Replayed): Replayed["replay"]["violations"] =>
   replay.violations.filter((v) => v.diagnostic?.limit !== true);
 

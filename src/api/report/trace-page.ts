@@ -10,28 +10,29 @@ import type { RaceJson } from "./race-events.ts";
 import { headline } from "../../answer/headline.ts";
 import { version } from "./version.ts";
 
-/** Everything that the page of a trace shows, as JSON. */
+/** The JSON data of the HTML page that shows a trace. */
 export interface TracePage {
   readonly version: string;
   /** Name of the root module. */
   readonly spec: string;
-  /** A sentence: what the trace shows. */
+  /** The headline: one sentence that says what the trace shows. */
   readonly finding: string;
   readonly trace: PackedTrace;
   /** Whether the trace ends in an error. */
   readonly fails: boolean;
-  /** What fails at the end; null where nothing does, and where it takes long to find out. */
+  /** The explanation of the failure in the last state. Null if nothing fails, or if explaining it takes too long. */
   readonly why: WhyJson | null;
-  /** For each state, the places that the failure follows from. */
+  /** For each state, the parts of variables on which the failure depends. */
   readonly places: readonly (readonly PagePlace[])[];
-  /** The steps that matter only through the guards of later ones; `decides`: from other values than those it writes. */
+  /** The steps that matter only because they enable later steps. `decides` is true if the step's guard depends on
+   *  values other than those it writes. */
   readonly enabling?: readonly { readonly state: number; readonly decides: boolean }[];
   readonly races?: readonly RaceJson[];
   /** For each process of a PlusCal algorithm, in the order of the domain of `pc`, the variables that it declares. */
   readonly locals?: readonly (readonly string[])[];
   /** Columns that ALIAS adds, with the text of their value in each state. */
   readonly aliases: readonly { readonly name: string; readonly values: readonly string[] }[];
-  /** Where the model can be read from again; a page then answers questions about it. */
+  /** The request and files from which the page reloads the model, to answer queries about it. */
   readonly request: ModelRequest;
   readonly files: Readonly<Record<string, string>>;
 }
@@ -40,11 +41,11 @@ export interface TracePage {
 export interface PagePlace {
   readonly variable: number;
   readonly keys: readonly string[];
-  /** The place was not so in the state before. */
+  /** Whether the value differs from that in the previous state. */
   readonly fresh: boolean;
 }
 
-/** The page of a counterexample, with its explanation; `explained` is that where it is known already. */
+/** Returns the page of a counterexample with its explanation. Pass `explained` if that is already computed. */
 export function pageOfCounterexample(
   model: Model,
   problem: Problem,
@@ -54,7 +55,7 @@ export function pageOfCounterexample(
 ): TracePage {
   const named = packTrace(nameSteps(problem, verdict.trace));
   const page = { ...pageOf(model, verdict.trace, headline(verdict), shown), trace: named, fails: true };
-  // an invariant of traces is about a variable that the trace does not have
+  // a trace invariant refers to an auxiliary variable that the trace does not have
   if (!isCounterexample(verdict) || verdict.trace.variables.length < problem.program.variables.length) return page;
   const { why, flow, guards } =
     explained ?? explainSoon(problem, verdict, model.sources, tuning.budgets.pageExplanation);
@@ -102,7 +103,7 @@ function pageOf(model: Model, trace: Trace, finding: string, shown: (trace: Trac
   };
 }
 
-/** What ALIAS shows besides the variables. */
+/** Returns the columns that ALIAS adds to the variables. */
 function aliasesOf(trace: Trace, shown: Trace): TracePage["aliases"] {
   if (shown === trace) return [];
   return shown.variables.flatMap((name, v) =>

@@ -1,15 +1,15 @@
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 import { isProgram } from "../../solver/names.ts";
 
-/** The program on whose word alone a verdict rests; null for none. A counterexample speaks for itself; that there is
- *  none up to some step is what the solver says. */
+/** Returns the external solver that a verdict trusts without confirmation, or null. A counterexample needs no trust,
+ *  but the absence of one up to some depth is only the solver's claim. */
 export function trustedProgram(verdict: Verdict, solver: string | null): string | null {
   const rests =
     verdict.kind === "holds" || verdict.kind === "proved" || (verdict.kind === "unknown" && verdict.depth >= 0);
   return rests && solver !== null && isProgram(solver) ? solver : null;
 }
 
-/** What is said of such a program below the verdict. */
+/** Returns the note about a trusted solver that is printed below the verdict. */
 export function trustLines(program: string | null): readonly string[] {
   return program === null ? [] : [`  This result trusts ${program}: there was not enough time to confirm it.`];
 }

@@ -20,7 +20,7 @@ export interface ApalacheRequest {
   readonly constantInit: string | undefined;
   readonly invariants: readonly string[] | undefined;
   readonly properties: readonly string[] | undefined;
-  /** Undefined: as the configuration says. */
+  /** If undefined, the configuration decides. */
   readonly noDeadlock: boolean | undefined;
   readonly length: number;
   readonly maxErrors: number;
@@ -33,7 +33,7 @@ export interface ApalacheRequest {
   readonly runDir: string | undefined;
 }
 
-/** The name of the value, empty for a switch, and the line in the help. */
+/** The supported options, each with the placeholder of its value (empty for a switch) and its help text. */
 const honoured = {
   config: ["FILE", "TLC configuration; none is read without it"],
   init: ["NAME", "initial predicate (default Init)"],

@@ -14,7 +14,7 @@ export interface Outcome {
   /** Counterexamples, or why there is no result; empty for a success. */
   readonly failures: readonly Verdict[];
   readonly warnings: readonly Diagnostic[];
-  /** The limits of a success, as a phrase that follows the bound. */
+  /** A phrase that qualifies a success. It is printed after the bound. */
   readonly caveat: string;
   readonly examples: readonly Trace[];
   /** Whether no behaviour reaches the bound; absent where that is not known. */
@@ -39,7 +39,7 @@ export async function findOutcome(model: Model, request: ApalacheRequest, given:
   return { ...found, isTooShort, examples: walked === null && longest.states.length > 0 ? [longest] : found.examples };
 }
 
-/** Runs `check` without its provers, and ends it as soon as the bound holds: nothing beyond the bound is asked. */
+/** Runs `check` without its provers, and stops it once the properties hold up to the bound: Apalache asks no more. */
 async function search(model: Model, { length, maxErrors, view }: ApalacheRequest, options: Options): Promise<Outcome> {
   const decided = new AbortController();
   let early: Checked | undefined;

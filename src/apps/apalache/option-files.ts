@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { readText } from "../../frontend/model/read-text.ts";
 import { UsageError } from "../cli/usage-error.ts";
 
-/** The contents of Apalache's JSON file of options, with the values as a command line has them. */
+/** The contents of Apalache's JSON options file, with each value as a command-line string. */
 export interface StoredOptions {
   readonly path: string | undefined;
   readonly options: ReadonlyMap<string, string>;

@@ -24,7 +24,8 @@ export function readApalacheModel(request: ApalacheRequest): Model {
   return { ...model, request: { ...model.request, invariants: invariants ?? configured } };
 }
 
-/** Returns the model with each state and action invariant, in its position, required only at the steps of the filter. */
+/** Returns the model with each state and action invariant required only at the steps that the filter selects. The
+ *  invariants keep their order. */
 export function filtered(model: Model, filter: InvariantFilter | null): Model {
   if (filter === null) return model;
   const invariants = model.request.invariants?.map((name) => {

@@ -34,7 +34,7 @@ export async function simulateRuns(
   });
   if (verdict.kind !== "unknown") return verdict.kind === "holds" ? null : failed(solved);
   const isUndecided = !isMiss(solved);
-  // a limit that only a later run meets is a set too large for concrete walks as well
+  // if only a later run hits a limit, the cause is a set that is too large for concrete walks as well
   if (isUndecided && (verdict.reason !== "incomplete" || stats.runs > 1)) return failed(solved);
   const examples: Trace[] = [];
   const isWalked = (outputTraces || isUndecided) && pose(model).problem !== null;
@@ -46,7 +46,7 @@ export async function simulateRuns(
     examples,
     ...(longest === length ? { isTooShort: false } : {}),
   });
-  // the walks stop at an undefined value, which the symbolic runs have judged already
+  // the walks stop at an undefined value, which the symbolic runs have already handled
   const isFound = walked !== null && !isMiss(walked) && !isUnsupportedByWalks(walked);
   if (isFound && (isUndecided || walked.verdict.kind !== "evaluation-error")) return failed(walked);
   if (!isUndecided) return passed(verdict.detail, stats.longest);

@@ -48,7 +48,7 @@ function withConstants(trace: Trace, model: Model): { readonly trace: Trace; rea
   return { trace: { ...trace, variables, states }, model: { ...model, types } };
 }
 
-/** A configuration has only scalars and sets. */
+/** Infers the type of values from a configuration, which can only be scalars and sets. */
 function commonType(values: readonly Value[]): Type {
   const sets = values.filter((value) => typeof value === "object" && value.kind === "set");
   if (sets.length > 0) return { kind: "Set", element: commonType(sets.flatMap(({ elements }) => elements)) };
@@ -79,7 +79,7 @@ function traceModule(
   ].join("\n\n");
 }
 
-/** Apalache's notation, in which a function is never written as a tuple or a record. */
+/** Prints a value in Apalache's notation, in which a function is never written as a tuple or a record. */
 function expression(given: Value, type: Type | undefined): string {
   if (typeof given !== "object") return printValue(given);
   if (given.kind === "model") return printValue(modelValuePrefix + given.name);

@@ -13,10 +13,10 @@ export function tuningPairs(text: string): readonly (readonly [string, string])[
   });
 }
 
-/** Every other key may change the question, as search.transitionFilter does. */
+/** The supported tuning keys. Any other key may change what is checked, as search.transitionFilter does. */
 const supported = /^((z3|cvc5|smt|rewriter)\..*|search\.(invariant\.mode|invariantFilter|outputTraces|smt\.timeout))$/;
 
-/** A filter has to treat the invariants with these numbers alike. */
+/** A filter is supported only if it gives the same answer for all of these invariant numbers. */
 const invariantNumbers = [...Array(1000).keys()];
 
 /** Returns the meaning of search.invariantFilter, a regular expression over words such as `1->state0`; null without one.

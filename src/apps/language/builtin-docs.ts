@@ -4,7 +4,7 @@ import type { BuiltinName } from "../../core/ir/builtins.ts";
 /** How an operator is written, and a sentence about it. */
 export type Doc = readonly [usage: string, text: string];
 
-/** Operators that TLA+ texts do not define: those of the language and of the standard modules. */
+/** Documentation of the operators without a TLA+ definition: those of the language and of the standard modules. */
 export const builtinDocs: Readonly<Record<BuiltinName, Doc | null>> = {
   "=": ["a = b", "TRUE if both values are equal."],
   "#": ["a # b", "TRUE if the values differ. Also written /=."],
@@ -91,7 +91,7 @@ export const builtinDocs: Readonly<Record<BuiltinName, Doc | null>> = {
   NotSupported: null,
 };
 
-/** Operators with a form of their own in the grammar. */
+/** Documentation of the operators that have their own syntax in the grammar. */
 const others: Readonly<Record<string, Doc>> = {
   "/\\": ["P /\\ Q", "Conjunction. A list of conjuncts has one /\\ before each, all in one column."],
   "\\/": ["P \\/ Q", "Disjunction. In an action, a nondeterministic choice between the disjuncts."],
@@ -110,7 +110,7 @@ const others: Readonly<Record<string, Doc>> = {
   FALSE: ["FALSE", "The Boolean value false."],
 };
 
-/** Null where there is nothing to say. */
+/** Returns the documentation of a built-in operator, or null if it has no entry. */
 export function docOf(name: string): Doc | null {
   return ownValue(others, name) ?? ownValue(builtinDocs, name) ?? null;
 }

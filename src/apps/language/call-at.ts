@@ -14,16 +14,16 @@ export interface Call {
   readonly comment: string;
 }
 
-/** Characters that are looked at before the cursor. */
+/** The maximum number of characters to scan before the cursor. */
 const most = 1000;
 
-/** The innermost application around `offset`; null where there is none of an operator of the module. */
+/** Returns the innermost operator application around `offset`, or null if it applies no operator of the module. */
 export function callAt(view: View, offset: number): Call | null {
   let depth = 0;
   let active = 0;
   for (let i = offset - 1; i >= Math.max(0, offset - most); i--) {
     const pair = view.text.slice(i - 1, i + 1);
-    const char = pair === ">>" ? "}" : pair === "<<" ? "{" : view.text[i]; // of a sequence, as if it were a set
+    const char = pair === ">>" ? "}" : pair === "<<" ? "{" : view.text[i]; // count << >> like braces
     if (pair === ">>" || pair === "<<") i--;
     if (")]}".includes(char)) depth++;
     else if ("([{".includes(char) && depth > 0) depth--;

@@ -8,16 +8,16 @@ import { lookup } from "../../frontend/lower/module-scope.ts";
 import type { Place, View } from "./view.ts";
 import { symbolSpan } from "../../frontend/lower/symbol.ts";
 
-/** Something that is said to be true of a model, and can be checked. */
+/** An invariant, property or theorem that can be checked on a model. */
 export interface Claim {
   readonly kind: "invariant" | "property" | "theorem";
   readonly name: string;
-  /** Of the name where it is defined, or of the theorem. */
+  /** The span of the name in its definition, or of the whole theorem. */
   readonly span: Span;
 }
 
-/** What the configuration next to the spec names, where this file defines it, and what theorems say is always true, in the
- *  order of the text. Nothing without a configuration. */
+/** Returns the claims of this file in source order: the invariants and properties that it defines and that the
+ *  configuration next to it names, and the invariants that its theorems state. Empty without a configuration. */
 export function claimsOf(view: View, place: Place): readonly Claim[] {
   const config = configOf(view.path, place);
   if (config === null) return [];

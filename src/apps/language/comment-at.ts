@@ -1,5 +1,5 @@
-/** The comment right above the line of `offset`, and the one behind it on its line, without the signs of comments; empty where
- *  there is none. */
+/** Returns the comment directly above the line of `offset` and the one at the end of that line, without comment
+ *  delimiters. Empty if there is neither. */
 export function commentAt(text: string, offset: number): string {
   const above: string[] = [];
   let inBlock = false;

@@ -1,13 +1,13 @@
-/** A definition by the form of its text alone. */
+/** A definition found by pattern matching on the text, without parsing. */
 export interface WrittenDefinition {
   readonly name: string;
   /** `(a, b)`, `[x \in S]`, or empty. */
   readonly parameters: string;
-  /** Of the name. */
+  /** The offset of the name. */
   readonly start: number;
 }
 
-/** What a text defines outside of LETs, without parsing it. Cost: linear. */
+/** Finds the top-level definitions of a text without parsing it. Cost: linear. */
 export function definitionsIn(text: string): readonly WrittenDefinition[] {
   return [...text.matchAll(/^(?:LOCAL +)?(\w+) *(\([^=\n]*\)|\[[^=\n]*\])? *==(?!=)/gm)].map((match) => ({
     name: match[1],

@@ -9,24 +9,24 @@ import type { Local, Meaning } from "./occurrence.ts";
 import type { View } from "./view.ts";
 import { definitionValue } from "../../api/definition-value.ts";
 
-/** What an editor shows about a name. */
+/** The information that an editor shows about a name. */
 export interface Description {
   /** TLA+: the definition, or how an operator is used. */
   readonly code: string;
   /** Short sentences without a full stop: "a state function", "from module Sequences". */
   readonly facts: readonly string[];
-  /** The comment about it; plain text. */
+  /** The comment on its declaration, as plain text. */
   readonly comment: string;
 }
 
-/** Lines of a definition, and characters of a value. */
+/** The maximum number of lines shown of a definition, and of characters of a value. */
 const most = { lines: 12, characters: 500 };
 
-/** Expressions that are evaluated for a value, some milliseconds. */
+/** The budget for computing a value, in evaluated expressions. It amounts to a few milliseconds. */
 const evaluations = 100_000;
 
-/** What is known of a name; null for a field and for what has no description. `model`: tells levels and values, where the spec
- *  is free of errors. */
+/** Describes a name. Returns null for a record field and for an undocumented built-in. `model` supplies levels and
+ *  values if the spec has no errors. */
 export function describe(meaning: Meaning, view: Pick<View, "loaded">, model: Model | null): Description | null {
   const { loaded } = view;
   const { sources } = loaded;
@@ -76,7 +76,7 @@ function usageOf(name: string): Description | null {
   return doc === null ? null : { code: doc[0], facts: [], comment: doc[1] };
 }
 
-/** The level of a definition or a constant, and its value if it has one and the same in all states. */
+/** Returns the level of a definition or constant, and its value if that is the same in all states. */
 function factsOf({ file, start }: Span, model: Model | null): readonly string[] {
   const lowered = model?.lowered ?? null;
   const definition = lowered?.program.definitions.find(({ span }) => span.file === file && span.start === start);

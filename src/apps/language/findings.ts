@@ -10,19 +10,19 @@ import type { FileHost } from "../../frontend/module/loaded.ts";
 import { specOf } from "./spec-of.ts";
 import type { Place } from "./view.ts";
 
-/** Findings, and the texts that they are about. */
+/** Diagnostics, and the source texts that they refer to. */
 export interface Findings {
   readonly diagnostics: readonly Diagnostic[];
   readonly sources: Sources;
 }
 
-/** Everything that is wrong with a `.tla` file and the configuration beside it, or with a `.cfg` file and its module, in all
- *  files that this concerns. */
+/** Returns the diagnostics of a `.tla` file and the configuration next to it, or of a `.cfg` file and its module,
+ *  including those in the other files that they load. */
 export function findingsOf(path: string, place: Place): Findings {
   const { spec, config } = modelFiles(path, place.host);
   if (spec === null) return { diagnostics: [], sources: new Map() };
   const findings = spec === path && config === null ? ofSpec(path, place, true) : ofModel(spec, config, place);
-  // a module that another one stands in for, as MCX does for X, is right or wrong by itself
+  // if the model's root is another module, as MCX is for X, also check this module on its own
   const own = path.endsWith(".tla") && spec !== path ? ofSpec(path, place, false) : null;
   return {
     diagnostics: sortDiagnostics([...(own?.diagnostics ?? []), ...findings.diagnostics]),
@@ -34,7 +34,8 @@ function modelFiles(path: string, host: FileHost): { readonly spec: string | nul
   return path.endsWith(".cfg") ? { spec: specOf(path, host), config: path } : findModel(path, null, host);
 }
 
-/** The model that a module or a configuration belongs to, with places in PlusCal algorithms; null where there is none. */
+/** Returns the model that a module or configuration belongs to, or null. Its spans point into PlusCal algorithms
+ *  instead of their translations. */
 export function modelOf(path: string, { host, libraries, parseAlgorithms }: Place): Model | null {
   const { spec, config } = modelFiles(path, host);
   if (spec === null) return null;
@@ -49,7 +50,7 @@ function ofSpec(path: string, { host, libraries, parse }: Place, isWholeModel: b
   return { diagnostics: [...diagnostics, ...ofLowering, ...ofValues], sources };
 }
 
-/** Counts all that some command checks as known. */
+/** Returns the diagnostics of a model. A check counts as supported if any command supports it. */
 function ofModel(spec: string, config: string | null, { host, libraries, parse }: Place): Findings {
   const model = readModel({ spec, libraries, ...(config === null ? {} : { config }) }, host, [], parse);
   const { diagnostics } = pose(model, { traceInvariants: true, checks: ["POSTCONDITION", "_POSSIBLE"] });

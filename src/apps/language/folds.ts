@@ -1,15 +1,15 @@
 import { findAlgorithm } from "../../frontend/pluscal/index.ts";
 import type { View } from "./view.ts";
 
-/** Lines, from 0, of which all but the first can be hidden. */
+/** A range of zero-based lines. Folding hides all but the first. */
 export interface Fold {
   readonly start: number;
   readonly end: number;
   readonly kind: "comment" | "region";
 }
 
-/** Definitions, expressions and proofs of several lines, comments, and the translation of an algorithm. One for each line where
- *  something begins, the longest. */
+/** Returns the folding ranges: multi-line definitions, expressions, proofs and comments, and the PlusCal translation.
+ *  Of several ranges that start on one line, only the longest is kept. */
 export function foldsOf({ text, path, loaded }: View): readonly Fold[] {
   const starts = lineStarts(text);
   const folds = new Map<number, Fold>();

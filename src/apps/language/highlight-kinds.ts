@@ -1,4 +1,4 @@
-/** The roles that a part of a text can have, by the names of the protocol of editors. */
+/** The kinds of highlighted text, named as LSP's semantic token types. */
 export const highlightKinds = [
   "comment",
   "string",

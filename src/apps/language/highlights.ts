@@ -6,8 +6,8 @@ import type { Meaning, Occurrence } from "./occurrence.ts";
 import type { View } from "./view.ts";
 import { languageConstants, languageOperators } from "../../frontend/lower/operator-names.ts";
 
-/** A piece of text with its role; never longer than a line. `isConstant`: it has one value in all states. `isStandard`: it
- *  comes with TLA+. */
+/** A semantic token, which never spans lines. `isConstant` marks a declared constant, and `isStandard` a built-in
+ *  operator. */
 export interface Highlight {
   readonly span: Span;
   readonly kind: (typeof highlightKinds)[number];
@@ -16,7 +16,7 @@ export interface Highlight {
   readonly isStandard: boolean;
 }
 
-/** The text with the roles of its parts, in order, without overlaps. */
+/** Returns the semantic tokens of a file, in order and without overlaps. */
 export function highlightsOf({ text, path, occurrences }: View): readonly Highlight[] {
   const names = new Map(occurrences.map((one) => [one.span.start, one]));
   const algorithm = findAlgorithm(text);

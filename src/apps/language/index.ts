@@ -1,4 +1,4 @@
-// language: what an editor asks about a text that is being written. Input: a path, and a host that has the unsaved texts.
+// language: editor queries on a text that is being edited. Input: a path, and a host that has the unsaved texts.
 // Output: plain data with spans, in UTF-16 offsets. Nothing here knows a protocol. Start reading at `view.ts`, then
 // `names-of-module.ts`.
 export { type Call, callAt } from "./call-at.ts";

@@ -16,8 +16,8 @@ export interface LibraryOperator {
 
 let known: readonly LibraryOperator[] | undefined;
 
-/** The operators with a word as name of all standard and library modules, but for collections of theorems. Found by the form
- *  of the text, once: parsing all of it takes too long. */
+/** Returns the operators of all standard and library modules whose names are identifiers, except those of theorem
+ *  libraries. They are found once, by pattern matching, because parsing all modules takes too long. */
 export function libraryOperators(): readonly LibraryOperator[] {
   known ??= [...builtIn(), ...defined()];
   return known;

@@ -3,11 +3,11 @@ import type { Span } from "../../base/span.ts";
 import { declarationOf, identityOf, type Occurrence } from "./occurrence.ts";
 import type { Place, View } from "./view.ts";
 
-/** A reader of views that remembers them. */
+/** A caching function that returns the view of a file. */
 export type ViewOf = (path: string) => View | null;
 
-/** The places of the name at an occurrence in all files that can know it: those beside the one where it is declared, and in the
- *  libraries. In the order of files and places. */
+/** Returns all references to the name at an occurrence, by file and then by position. It searches the files that can
+ *  see the name: those next to the declaring file or to this one, and those in the library folders. */
 export function mentionsOf(
   view: View,
   { meaning, span: { start, end } }: Occurrence,
@@ -24,7 +24,8 @@ export function mentionsOf(
   );
 }
 
-/** Modules and configurations whose text has the name. A module sees only files of its own folder and of the libraries. */
+/** Returns the modules and configurations whose text contains the name. A module can see only files in its own folder
+ *  and in the library folders. */
 function filesNaming(name: string, from: readonly string[], { host, libraries }: Place): readonly string[] {
   const directories = new Set([...from.map(directoryOf), ...libraries]);
   const files = [...directories].flatMap((directory) =>

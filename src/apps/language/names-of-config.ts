@@ -5,7 +5,7 @@ import { innermost, type ModuleSymbol } from "../../frontend/lower/symbol.ts";
 import type { Name } from "../../frontend/syntax/tree.ts";
 import type { Occurrence } from "./occurrence.ts";
 
-/** The names of a configuration that stand for something in its module. */
+/** Returns the names in a configuration that resolve to a symbol of its module. */
 export function namesOfConfig(text: string, path: string, scope: ModuleScope): readonly Occurrence[] {
   const { config } = parseConfig(text, path);
   const { constants, replacements, init, next, specification, symmetry, view, alias, periodic } = config;
@@ -22,7 +22,7 @@ export function namesOfConfig(text: string, path: string, scope: ModuleScope): r
   });
 }
 
-/** Of a path `I!J!Op` the last name. */
+/** Resolves a name. For a path such as `I!J!Op`, returns the occurrence of its last component. */
 function occurrenceOf({ text, span }: Name, scope: ModuleScope): Occurrence | null {
   const steps = text.split("!");
   let symbol: ModuleSymbol | null = null;

@@ -84,7 +84,7 @@ export function namesOfExpression(names: Names, node: ExprNode, locals: Locals):
   }
 }
 
-/** The locals with those that the bounds bind; their sets do not see them. */
+/** Returns `locals` extended with the bound variables. These are not in scope in the bounding sets. */
 export function namesOfBounds(names: Names, bounds: readonly Bound[], locals: Locals): Locals {
   for (const { set } of bounds) namesOfExpression(names, set, locals);
   return bounds
@@ -97,7 +97,8 @@ function namesOfPattern(names: Names, pattern: Pattern, locals: Locals): Locals 
   return bound.reduce((inner, name) => names.local(name, "bound", inner), locals);
 }
 
-/** The locals with the definitions of a LET. A function sees itself, and so does what is declared RECURSIVE. */
+/** Returns `locals` extended with the definitions of a LET. Functions and RECURSIVE operators are in scope in their own
+ *  bodies. */
 export function namesOfLet(names: Names, units: readonly LetUnit[], locals: Locals): Locals {
   return units.reduce((inner, unit) => namesOfLetUnit(names, unit, units, inner), locals);
 }
@@ -134,7 +135,7 @@ const definedLocal = (name: Name, span: Span): Local => ({
   target: null,
 });
 
-/** The module of an INSTANCE and what replaces its constants and variables. Returns the scope of that module. */
+/** Finds the names of an INSTANCE: its module and its substitutions. Returns the scope of that module. */
 export function namesOfInstance(names: Names, instance: InstanceNode, locals: Locals): ReturnType<Names["module"]> {
   const target = names.module(instance.module);
   for (const { name, value } of instance.substitutions) {

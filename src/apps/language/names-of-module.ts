@@ -7,7 +7,8 @@ import { namesOfBounds, namesOfExpression, namesOfInstance } from "./names-of-ex
 import { namesOfFacts, namesOfProof, namesOfStatement } from "./names-of-proof.ts";
 import type { Occurrence } from "./occurrence.ts";
 
-/** All names of a module and of those nested in it, with what they stand for. Names that stand for nothing are left out. Cost: linear in the text. */
+/** Returns all names in a module and its nested modules, with their meanings. Unresolved names are left out. Cost:
+ *  linear in the text. */
 export function namesOfModule(scopes: Scopes, { modules }: LoadedModules, module: ModuleNode): readonly Occurrence[] {
   const scope = scopes.scopeOf(module.name.text);
   if (scope === null) return [];

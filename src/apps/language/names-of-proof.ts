@@ -2,7 +2,7 @@ import type { Facts, Proof, ProofStep, Statement } from "../../frontend/syntax/p
 import type { Locals, Names } from "./names.ts";
 import { namesOfBounds, namesOfExpression, namesOfInstance, namesOfLet } from "./names-of-expression.ts";
 
-/** Finds the names of what a theorem or a step states. Returns the locals with those of its ASSUME. */
+/** Finds the names in the statement of a theorem or step. Returns `locals` extended with those its ASSUME declares. */
 export function namesOfStatement(names: Names, { assumptions, goal }: Statement, locals: Locals): Locals {
   let inner = locals;
   for (const assumption of assumptions ?? []) {
@@ -29,7 +29,7 @@ export function namesOfFacts(names: Names, { facts, definitions }: Facts, locals
     else namesOfExpression(names, fact.node, locals);
 }
 
-/** The locals that the steps after this one see. */
+/** Finds the names of a proof step. Returns the locals that are in scope in later steps. */
 function namesOfStep(names: Names, step: ProofStep, locals: Locals): Locals {
   const named = step.name === null ? locals : names.local(step.name, "step", locals);
   const { own, after } = namesOfBody(names, step, named);
@@ -37,7 +37,7 @@ function namesOfStep(names: Names, step: ProofStep, locals: Locals): Locals {
   return after;
 }
 
-/** What the proof of a step sees, and what the steps after it see. */
+/** Finds the names in a step's body. Returns the locals in scope in its `own` proof, and in the steps `after` it. */
 function namesOfBody(
   names: Names,
   { body }: ProofStep,

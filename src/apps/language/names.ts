@@ -8,7 +8,8 @@ import { declarationOf, type Local, type Meaning, type Occurrence } from "./occu
 /** The locals in scope, innermost first. */
 export type Locals = { readonly local: Local; readonly outer: Locals } | null;
 
-/** Names after the unit that they stand in, too: an editor leads to what is defined too late. */
+/** A lookup position that also finds later definitions, so an editor can navigate to a name that is defined too
+ *  late. */
 const anywhere = Number.MAX_SAFE_INTEGER;
 
 /** Collects the names of one module with their meanings, into `found`. */
@@ -25,7 +26,7 @@ export class Names {
     this.scope = scope;
   }
 
-  /** The names of a nested module, which are found as well. */
+  /** Returns a collector for a nested module, which adds to the same `found`. */
   nested(scope: ModuleScope): Names {
     return new Names(this.#scopes, this.#modules, scope, this.found);
   }
@@ -37,12 +38,12 @@ export class Names {
     this.found.push({ name, span, meaning, declares });
   }
 
-  /** The name of something that the module itself declares or defines. */
+  /** Records a name that the module itself declares or defines. */
   own(name: Name): void {
     this.add(name, this.#symbol(this.scope, name.text));
   }
 
-  /** A name that is bound without a definition. */
+  /** Records a name that is bound without a definition, and returns `locals` extended with it. */
   local(name: Name, role: Local["role"], locals: Locals): Locals {
     return this.bind({ kind: "local", role, name, span: name.span, target: null }, locals);
   }
@@ -56,7 +57,7 @@ export class Names {
     return declarations.reduce((inner, { name }) => this.local(name, "parameter", inner), locals);
   }
 
-  /** A module after EXTENDS or INSTANCE, and its scope. */
+  /** Records a module name after EXTENDS or INSTANCE, and returns the scope of that module. */
   module(name: Name): ModuleScope | null {
     const nested = lookupModule(this.scope, name.text, anywhere);
     const scope = nested?.module.scope ?? this.#scopes.scopeOf(name.text);
@@ -65,12 +66,12 @@ export class Names {
     return scope;
   }
 
-  /** The left side of `x <- e` in an INSTANCE of `target`. */
+  /** Records the left side of `x <- e` in an INSTANCE of `target`. */
   replaced(name: Name, target: ModuleScope | null): void {
     if (target !== null) this.add(name, this.#symbol(target, name.text));
   }
 
-  /** The names of `I!J!Op` up to one that selects a part of a definition. */
+  /** Records the components of `I!J!Op`, stopping before any subexpression selector. */
   path(steps: readonly PathStep[], locals: Locals): void {
     let target: ModuleScope | null = null;
     for (const [i, { name }] of steps.entries()) {

@@ -1,7 +1,7 @@
 import { findAlgorithm, hasTranslation, translate, withTranslation } from "../../frontend/pluscal/index.ts";
 
-/** The text with a translation that is as new as its PlusCal algorithm; null where it has none, or an algorithm with
- *  mistakes. */
+/** Returns the text with its PlusCal translation regenerated. Null if it has no translation, or if the algorithm has
+ *  errors. */
 export function newTranslation(text: string, path: string): string | null {
   const found = findAlgorithm(text);
   if (found === null || !hasTranslation(text, found)) return null;

@@ -2,14 +2,14 @@ import { lookup } from "../../frontend/lower/module-scope.ts";
 import type { Occurrence } from "./occurrence.ts";
 import type { View } from "./view.ts";
 
-/** The name that a cursor is on or right behind; null where there is none. Offsets are in UTF-16. */
+/** Returns the name under the cursor or directly before it, or null. Offsets count UTF-16 code units. */
 export function occurrenceAt({ occurrences }: View, offset: number): Occurrence | null {
   const on = occurrences.find(({ span }) => span.start <= offset && offset < span.end);
   return on ?? occurrences.find(({ span }) => span.end === offset) ?? null;
 }
 
-/** The same for any word that the module knows, also in a comment, in a translation, and in a definition that cannot be read
- *  yet. */
+/** Like `occurrenceAt`, but also resolves any word in the module's scope that occurs in a comment, in a PlusCal
+ *  translation, or in a definition that does not parse yet. */
 export function wordAt(view: View, offset: number): Occurrence | null {
   const { text, path, scopes } = view;
   const known = occurrenceAt(view, offset);

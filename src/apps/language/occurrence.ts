@@ -3,16 +3,16 @@ import type { ModuleNode, Name } from "../../frontend/syntax/tree.ts";
 import type { ModuleScope } from "../../frontend/lower/module-scope.ts";
 import { innermost, type ModuleSymbol, symbolSpan } from "../../frontend/lower/symbol.ts";
 
-/** What a name stands for. */
+/** The entity that a name refers to. */
 export type Meaning =
-  /** Something that a module declares or defines; never an `instanced` symbol, but the one inside. */
+  /** A symbol that a module declares or defines. An `instanced` symbol is unwrapped to the one inside. */
   | { readonly kind: "symbol"; readonly symbol: ModuleSymbol }
   | Local
-  /** `node` is null for a module of which Talus itself is the text. */
+  /** `node` is null for a built-in module, which has no source text. */
   | { readonly kind: "module"; readonly name: string; readonly node: ModuleNode | null }
   /** An operator that is always in scope, such as `\\in`. */
   | { readonly kind: "language"; readonly name: string }
-  /** A field of records: all of one name count as one. */
+  /** A record field. All fields with the same name count as one. */
   | { readonly kind: "field"; readonly name: string };
 
 /** A name that an expression, a definition or a proof binds. `target`: the module of an INSTANCE inside a LET. */
@@ -20,22 +20,22 @@ export interface Local {
   readonly kind: "local";
   readonly role: "parameter" | "bound" | "definition" | "step";
   readonly name: Name;
-  /** Where the definition stands as a whole; the name for others. */
+  /** The span of the whole definition, or of the name for the other roles. */
   readonly span: Span;
   readonly target: ModuleScope | null;
 }
 
 /** A name in a text. */
 export interface Occurrence {
-  /** As the tree has it; the text can differ in PlusCal, where names may be changed or made up. */
+  /** The name in the syntax tree. It can differ from the text in PlusCal, which renames and generates names. */
   readonly name: string;
   readonly span: Span;
   readonly meaning: Meaning;
-  /** Whether the name gets its meaning here. */
+  /** Whether this occurrence is the declaration. */
   readonly declares: boolean;
 }
 
-/** The same text for occurrences of one thing, wherever they are, and for nothing else. */
+/** Returns a key that two occurrences share exactly if they refer to the same entity, in any file. */
 export function identityOf(meaning: Meaning): string {
   switch (meaning.kind) {
     case "symbol": {
@@ -52,7 +52,7 @@ export function identityOf(meaning: Meaning): string {
   }
 }
 
-/** Where the name is declared; null for what no text declares. */
+/** Returns the span of the name's declaration, or null if it has no declaration in a source text. */
 export function declarationOf(meaning: Meaning): Span | null {
   switch (meaning.kind) {
     case "symbol":

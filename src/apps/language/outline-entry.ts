@@ -1,6 +1,6 @@
 import type { Span } from "../../base/span.ts";
 
-/** A part of a text that has a name. */
+/** A named part of a file, as shown in the outline. */
 export interface OutlineEntry {
   readonly kind:
     | "module"
@@ -17,7 +17,7 @@ export interface OutlineEntry {
     | "macro"
     | "label";
   readonly name: string;
-  /** All of it, and its name alone. */
+  /** `span` covers the whole entry, and `at` only its name. */
   readonly span: Span;
   readonly at: Span;
   readonly children: readonly OutlineEntry[];

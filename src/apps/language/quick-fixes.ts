@@ -3,13 +3,13 @@ import { newTranslation } from "./new-translation.ts";
 import type { TextEdit } from "./rename.ts";
 import type { View } from "./view.ts";
 
-/** A change that repairs a finding. */
+/** An edit that fixes a diagnostic. */
 export interface QuickFix {
   readonly title: string;
   readonly edits: readonly TextEdit[];
 }
 
-/** The repair that a finding comes with; null where it has none. `view`: of the file of the finding. */
+/** Returns the fix that a diagnostic offers, or null. `view` is the view of the diagnostic's file. */
 export function quickFixOf({ code, repair, span }: Diagnostic, view: View | null): QuickFix | null {
   const translated = code === "W207" && view !== null ? newTranslation(view.text, view.path) : null;
   if (translated !== null && view !== null) {
@@ -31,7 +31,7 @@ export function quickFixOf({ code, repair, span }: Diagnostic, view: View | null
   }
 }
 
-/** The edit that lets the module around `offset` extend another one, too. */
+/** Returns the edit that adds `module` to the EXTENDS list of the module around `offset`. */
 export function extendEdit({ loaded, text, path }: View, offset: number, module: string): TextEdit | null {
   const around = [loaded.root, ...loaded.modules.values()].find(
     ({ span }) => span.file === path && span.start <= offset && offset <= span.end,

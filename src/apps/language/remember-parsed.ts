@@ -2,7 +2,7 @@ import type { ParseFile } from "../../frontend/module/loaded.ts";
 import { type ParsedFile, parseFile } from "../../frontend/module/parse-file.ts";
 import { findAlgorithm } from "../../frontend/pluscal/index.ts";
 
-/** Files whose trees are kept: a large spec has some twenty. */
+/** The maximum number of cached syntax trees. A large spec has about twenty files. */
 const most = 100;
 
 /** Parses a file only when its text has changed since the last time. Memory: the trees of the last 100 files. */
@@ -11,7 +11,7 @@ export function rememberParsed(): ParseFile {
   return (text, file) => {
     const before = known.get(file);
     const parsed = before?.text === text ? before.parsed : parseFile(text, file);
-    known.delete(file); // and put it at the end: the first one was not used for the longest time
+    known.delete(file); // reinserted at the end, so the first entry is the least recently used
     known.set(file, { text, parsed });
     const [oldest] = known.keys();
     if (known.size > most && oldest !== undefined) known.delete(oldest);
@@ -19,7 +19,7 @@ export function rememberParsed(): ParseFile {
   };
 }
 
-/** The same with a PlusCal algorithm in place of its translation, for names have their places in the algorithm. */
+/** Wraps `parse` to blank out a PlusCal translation first, so that names get their locations in the algorithm. */
 export function parseAlgorithms(parse: ParseFile): ParseFile {
   const withoutTranslations = rememberParsed();
   return (text, file) => {

@@ -9,7 +9,7 @@ import { declarationOf, type Occurrence } from "./occurrence.ts";
 import { parseAlgorithms, rememberParsed } from "./remember-parsed.ts";
 import type { Place, View } from "./view.ts";
 
-/** Another text for a part of a file. */
+/** A replacement for a span of a file. */
 export interface TextEdit {
   readonly span: Span;
   readonly text: string;
@@ -20,7 +20,7 @@ export interface Refusal {
   readonly refusal: string;
 }
 
-/** The name at `offset` as something that can be renamed. */
+/** Returns why the name at an occurrence cannot be renamed, or null if it can. */
 export function renameable({ text, loaded }: View, { meaning, span }: Occurrence): Refusal | null {
   const name = text.slice(span.start, span.end);
   const declaration = declarationOf(meaning);
@@ -33,8 +33,8 @@ export function renameable({ text, loaded }: View, { meaning, span }: Occurrence
   return null;
 }
 
-/** The edits that give something another name, in all files. They are refused where they would lead to new errors, such as two
- *  things of one name. */
+/** Returns the edits that rename a symbol in all files. The rename is rejected if it would cause new errors, such as a
+ *  name clash. */
 export function rename(
   view: View,
   occurrence: Occurrence,
@@ -58,7 +58,7 @@ export function rename(
   const byHand = [...before.values()].flat().find(({ code, span: { file } }) => code === "W208" && texts.has(file));
   if (byHand !== undefined) return { refusal: `${byHand.message}; renaming would overwrite those edits.` };
   const edits = spans.map((one): TextEdit => ({ span: one, text: to }));
-  // the whole text, where a translation has to follow its algorithm
+  // replace the whole file where a PlusCal translation must be regenerated
   const translated = [...texts].flatMap(([file, changed]): TextEdit[] => {
     const text = newTranslation(changed, file);
     return text === null ? [] : [{ span: { file, start: 0, end: place.host.read(file)?.length ?? 0 }, text }];

@@ -13,14 +13,14 @@ import type { TextEdit } from "./rename.ts";
 import type { Place, View } from "./view.ts";
 import { symbolSpan } from "../../frontend/lower/symbol.ts";
 
-/** A text that may come next. */
+/** A completion item. */
 export interface Suggestion {
   readonly kind: "constant" | "variable" | "operator" | "module" | "keyword" | "field" | "word";
   readonly text: string;
   /** How it is used, and where it comes from. */
   readonly detail: string;
   readonly comment: string;
-  /** What else has to change, such as EXTENDS. */
+  /** Additional edits, such as adding a module to EXTENDS. */
   readonly edits: readonly TextEdit[];
 }
 
@@ -66,7 +66,7 @@ function moduleNames(path: string, host: Place["host"]): readonly string[] {
   return [...beside.map((file) => file.replace(/\.tla$/, "")), ...known];
 }
 
-/** What the root module has in scope before `offset`. */
+/** Returns the symbols that the root module has in scope before `offset`. */
 function inScope(view: View, offset: number): readonly Suggestion[] {
   const isAbove = ({ symbol }: ScopeEntry): boolean => {
     const span = symbolSpan(symbol);
@@ -93,10 +93,10 @@ function entriesOf(view: View, scope: ModuleScope, fits: (entry: ScopeEntry) => 
 const fieldsIn = ({ occurrences }: View): readonly string[] =>
   occurrences.flatMap(({ meaning }) => (meaning.kind === "field" ? [meaning.name] : []));
 
-/** Characters that are searched for words. */
+/** The maximum number of characters before the cursor that are searched for words. */
 const mostAround = 5_000;
 
-/** Words of the definition that is being written: what it binds is not known yet. */
+/** Suggests the words of the definition being edited, because its bound names cannot be resolved yet. */
 function wordsAround({ text, scopes }: View, offset: number): readonly Suggestion[] {
   const start = Math.max(text.lastIndexOf("\n\n", offset), offset - mostAround, 0);
   const words = text.slice(start, offset).match(/\b[A-Za-z_]\w*\b(?!$)/g) ?? [];

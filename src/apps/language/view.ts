@@ -7,7 +7,7 @@ import { namesOfModule } from "./names-of-module.ts";
 import type { Occurrence } from "./occurrence.ts";
 import { specOf } from "./spec-of.ts";
 
-/** Where texts come from: those that an editor has not saved yet, and others. */
+/** The source of files, unsaved editor buffers included, and the parsers for them. */
 export interface Place {
   readonly host: FileHost;
   /** Directories with more modules. */
@@ -17,19 +17,19 @@ export interface Place {
   readonly parseAlgorithms: ParseFile;
 }
 
-/** A `.tla` or `.cfg` file as an editor sees it: all of it that can be read, with the modules that it reaches. */
+/** A `.tla` or `.cfg` file as an editor sees it: the parts that parse, and the modules that it loads. */
 export interface View {
   readonly path: string;
   readonly text: string;
-  /** For a configuration, those of its module. */
+  /** For a configuration, these are the modules of its spec. */
   readonly loaded: LoadedModules;
   readonly scopes: Scopes;
-  /** The names in this file that mean something, in its order. */
+  /** The resolved names in this file, in source order. */
   readonly occurrences: readonly Occurrence[];
 }
 
-/** Null where there is no module. Cost: that of parsing what `place` does not know yet, and a walk over the tree of the
- *  file. */
+/** Returns the view of a file, or null if there is no module. Cost: parsing the files that `place` has not cached, and
+ *  one traversal of the file's syntax tree. */
 export function viewOf(path: string, place: Place): View | null {
   const { host, libraries, parseAlgorithms } = place;
   const text = host.read(path);
@@ -49,14 +49,15 @@ export function viewOf(path: string, place: Place): View | null {
   return { path, text, loaded, scopes, occurrences: inOrder(own) };
 }
 
-/** Whether the text has the name at its place. What an algorithm means has names that it does not: these stand at a whole
- *  statement, or at the name of the algorithm. Where two processes have a variable of one name, a longer one is made of it. */
+/** Whether the source text at the occurrence's span is its name. The PlusCal translation generates names that are not
+ *  in the algorithm; their spans are a whole statement or the algorithm's name. If two processes have variables of the
+ *  same name, the translation adds a suffix to one. */
 function isName({ name, span }: Occurrence, text: string): boolean {
   const written = text.slice(span.start, span.end);
   return name === written || name.startsWith(`${written}_`) || (!/^\w/.test(name) && /^[^\w\s]\S*$/.test(written));
 }
 
-/** By place, each once: a macro of PlusCal is looked at where it is used, too. */
+/** Sorts by position and removes duplicates, which arise because a PlusCal macro is also visited at each use. */
 function inOrder(occurrences: readonly Occurrence[]): readonly Occurrence[] {
   return [...new Map(occurrences.map((one) => [`${one.span.start} ${one.span.end}`, one])).values()].sort(
     (a, b) => a.span.start - b.span.start || a.span.end - b.span.end,

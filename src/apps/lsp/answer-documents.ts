@@ -28,7 +28,7 @@ import { workspaceEdit } from "./answer-names.ts";
 import type { RunCommands } from "./run-commands.ts";
 import { pathOf, type Workspace } from "./workspace.ts";
 
-/** Answers questions about whole texts. */
+/** Registers the handlers for symbols, folding, semantic tokens, completion, code actions and code lenses. */
 export function answerDocuments(
   connection: Connection,
   workspace: Workspace,
@@ -134,7 +134,7 @@ function symbolsFor(
   return hierarchicalDocumentSymbolSupport === true ? symbols : flatSymbols(symbols, uri);
 }
 
-/** `knowsAllKinds`: false for a client that only has the kinds of the first protocol, up to Array. */
+/** `knowsAllKinds` is false for a client that supports only the symbol kinds of the first LSP version, up to Array. */
 function symbolOf(
   { kind, name, span, at, children }: OutlineEntry,
   workspace: Workspace,
@@ -156,7 +156,7 @@ function flatSymbols(symbols: readonly DocumentSymbol[], uri: string, containerN
   ]);
 }
 
-/** Whether the letters of `query` are in `name`, in their order. */
+/** Whether `query` is a subsequence of `name`. */
 function isIn(query: string, name: string): boolean {
   let at = 0;
   for (const letter of name) if (letter === query[at]) at++;

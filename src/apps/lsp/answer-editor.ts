@@ -13,7 +13,7 @@ import { FindingsPublisher } from "./findings-publisher.ts";
 import { runCommands } from "./run-commands.ts";
 import { pathOf, Workspace } from "./workspace.ts";
 
-/** Answers an editor whose handshake has begun. */
+/** Sets up the workspace and all handlers, once the editor has sent `initialize`. */
 export function answerEditor(connection: Connection, client: InitializeParams, settings: Settings): void {
   const { workspace: known, textDocument = {} } = client.capabilities;
   const folders = client.workspaceFolders?.map(({ uri }) => uri) ?? (client.rootUri == null ? [] : [client.rootUri]);

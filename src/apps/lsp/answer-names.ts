@@ -27,7 +27,7 @@ import { libraryFile } from "./library-file.ts";
 import { hoverContents } from "./markdown.ts";
 import { pathOf, type Workspace } from "./workspace.ts";
 
-/** Answers questions about the name at a place of a text. */
+/** Registers the handlers for requests about the name at a position, such as definition, hover and rename. */
 export function answerNames(
   connection: Connection,
   workspace: Workspace,
@@ -109,7 +109,7 @@ function isAt(span: Span | null, file: string, start: number): boolean {
   return span !== null && span.file === file && span.start === start;
 }
 
-/** Edits by document, as the protocol has them. */
+/** Groups edits by document, as LSP's `WorkspaceEdit` requires. */
 export function workspaceEdit(edits: readonly TextEdit[], workspace: Workspace): WorkspaceEdit {
   const changes: NonNullable<WorkspaceEdit["changes"]> = {};
   for (const { span, text } of edits)

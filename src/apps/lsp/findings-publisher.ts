@@ -6,23 +6,23 @@ import { reportBug } from "../cli/bug-report.ts";
 import { isFile, type Workspace } from "./workspace.ts";
 
 const warmEnough = 5;
-/** A message takes one turn to arrive and one to be dispatched. */
+/** Event loop turns to wait for pending messages. A message takes one turn to arrive and one to be dispatched. */
 const turnsOfMessage = 3;
 
-/** Keeps the findings that an editor shows as new as the texts. Reads one file at a time, the one that was changed last
- *  first, and looks for messages in between. */
+/** Keeps the editor's diagnostics up to date. Analyses one file at a time, the most recently changed first, and handles
+ *  incoming messages in between. */
 export class FindingsPublisher {
   readonly #workspace: Workspace;
   readonly #connection: Connection;
   readonly #showsRelated: boolean;
-  /** For each open file what was found from there, by the path of the finding; and all files that were read. */
+  /** For each open file, the diagnostics of its analysis, by the file they are in. `#read` has the files it loaded. */
   readonly #found = new Map<string, ReadonlyMap<string, readonly Shown[]>>();
   readonly #read = new Map<string, ReadonlySet<string>>();
   readonly #shown = new Set<string>();
   #waiting: readonly string[] = [];
   #running = false;
   #hasFailed = false;
-  #warm = 0; // times that something was read for no other reason
+  #warm = 0; // the number of warm-up analyses so far
 
   constructor(workspace: Workspace, connection: Connection, showsRelated: boolean) {
     this.#showsRelated = showsRelated;
@@ -30,7 +30,7 @@ export class FindingsPublisher {
     this.#connection = connection;
   }
 
-  /** The text of an open file is another one. */
+  /** Called when an open file changes. Queues it and the open files that depend on it. */
   changed(path: string): void {
     const others = [...this.#read].filter(([other, read]) => other !== path && read.has(path)).map(([other]) => other);
     this.#enqueue([path, ...others]);
@@ -72,7 +72,7 @@ export class FindingsPublisher {
     this.#running = false;
   }
 
-  /** Resolves when all key presses that have come in the meantime are known: only the last text is read. */
+  /** Resolves once all pending edits have been received, so that only the latest text is analysed. */
   async #messagesRead(): Promise<void> {
     for (let before: readonly string[] | null = null; before !== this.#waiting; ) {
       before = this.#waiting;
@@ -80,14 +80,15 @@ export class FindingsPublisher {
     }
   }
 
-  /** An editor goes on without the findings of one text. Only the first bug is told, because others follow with each key. */
+  /** Logs an internal error; the editor continues without that file's diagnostics. Only the first error is logged,
+   *  because each key press would cause another. */
   #tellBug(error: unknown): void {
     if (!this.#hasFailed) this.#connection.console.error(reportBug(error, ["lsp"]).message);
     this.#hasFailed = true;
   }
 
-  /** Reads a file some more times while nobody types. V8 compiles code that runs often, so the first key presses are answered as
-   *  fast as later ones. */
+  /** Analyses a file a few more times while the user is idle. This lets V8 compile the hot code, so the first key
+   *  presses are answered as fast as later ones. */
   async #warmUp(path: string): Promise<void> {
     for (; this.#warm < warmEnough && this.#waiting.length === 0; this.#warm++) {
       const parse = rememberParsed();
@@ -111,7 +112,7 @@ export class FindingsPublisher {
     for (const file of new Set([...found.keys(), ...(before?.keys() ?? [])])) this.#show(file);
   }
 
-  /** Sends what was found in a file from all open ones, each finding once. */
+  /** Publishes the diagnostics in `file`, collected from the analyses of all open files, without duplicates. */
   #show(file: string): void {
     const all = [...this.#found.values()].flatMap((found) => found.get(file) ?? []);
     const diagnostics = [

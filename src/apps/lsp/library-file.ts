@@ -5,8 +5,8 @@ import { userName } from "../../base/platform.node.ts";
 import { version } from "../../api/report/version.ts";
 import { libraryModules } from "../../frontend/module/library/index.ts";
 
-/** The path of a file with the text of a library module, `<Functions>`, for an editor to show; null where there is no such text,
- *  or where the file cannot be written. */
+/** Writes a library module such as `<Functions>` to a temporary file for the editor to show, and returns its path.
+ *  Returns null if the module has no source text, or if the file cannot be written. */
 export function libraryFile(file: string): string | null {
   const name = file.slice(1, -1);
   const text = libraryModules.get(name);
@@ -16,7 +16,7 @@ export function libraryFile(file: string): string | null {
   try {
     mkdirSync(folder, { recursive: true, mode: 0o700 });
     rmSync(path, { force: true });
-    writeFileSync(path, text, { mode: 0o400 }); // nobody edits it by mistake
+    writeFileSync(path, text, { mode: 0o400 }); // read-only, so that nobody edits it by mistake
     return path;
   } catch {
     return null;

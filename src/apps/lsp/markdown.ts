@@ -12,7 +12,7 @@ export function hoverContents(description: Description, [kind]: readonly MarkupK
     : { kind: MarkupKind.PlainText, value: plain };
 }
 
-/** A description as Markdown: the text in TLA+, facts, the comment as it is written. */
+/** Formats a description as Markdown: the TLA+ code, the facts, and the comment verbatim. */
 export function markdown({ code, facts, comment }: Description): string {
   const shown = comment.split(/\r?\n/).map(escapeMarkdown).join("  \n");
   return [markdownBlock(code, "tlaplus"), facts.map(escapeMarkdown).join(" · "), shown]

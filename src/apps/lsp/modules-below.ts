@@ -1,9 +1,9 @@
 import { entriesOf, isToolFolder } from "../../api/suite/find-files.ts";
 
-/** Folders that are looked at; an editor may have been opened in one with a whole disk below it. */
+/** The maximum number of folders to scan, since an editor may be opened at the root of a disk. */
 const most = 1_000;
 
-/** The paths of the `.tla` files in these folders and below them, those further up first. */
+/** Returns the paths of the `.tla` files in these folders and their subfolders, in breadth-first order. */
 export function modulesBelow(folders: readonly string[]): readonly string[] {
   const waiting = [...folders];
   const found: string[] = [];

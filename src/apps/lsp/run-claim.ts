@@ -11,7 +11,7 @@ import { ProofStore } from "../../api/proof-store.ts";
 /** The commands that an editor can run. */
 export const editorCommands = ["check", "prove", "induct", "explain"] as const;
 
-/** What a code lens asks: a command about one invariant or property of a file, or about all (`name` is null). */
+/** The request of a code lens: run a command on one invariant or property of a file, or on all if `name` is null. */
 export interface RunRequest {
   readonly command: (typeof editorCommands)[number];
   readonly uri: string;
@@ -22,26 +22,26 @@ export interface RunAnswer {
   readonly verdict: string;
   /** The sentence that says what was found. */
   readonly headline: string;
-  /** What the command line shows. */
+  /** The text that the command line would print. */
   readonly text: string;
   /** A page in HTML that shows the counterexample, or the table of an induction. */
   readonly page: string | null;
 }
 
-/** An answer with the words of a code lens: "violated after 3 steps". */
+/** An answer with a short summary for the code lens, such as "violated after 3 steps". */
 export interface Ran extends RunAnswer {
   readonly brief: string;
 }
 
-/** Seconds where nobody has named others. */
+/** The default time limit. */
 const timeoutSeconds = 60;
 
-/** What `induct` has proved in this process. */
+/** Caches the obligations that `induct` has proved in this process. */
 const store = new ProofStore();
 
-/** Runs a command in a child process, on `texts` in place of the files of these paths. A claim that is named is checked alone,
- *  and deadlocks are not looked for. Without one, the candidate of `induct` is `configured`, the invariants of the
- *  configuration. `server`: the options of `talus lsp`. */
+/** Runs a command in a child process, with `texts` replacing the files at their paths. A named claim is checked alone,
+ *  without a deadlock check. If no claim is named, the candidate of `induct` is `configured`, the invariants of the
+ *  configuration. `server` holds the options of `talus lsp`. */
 export async function runClaim(
   { command, name }: RunRequest,
   claim: { readonly path: string; readonly isProperty: boolean; readonly configured: readonly string[] },

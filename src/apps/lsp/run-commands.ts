@@ -12,7 +12,7 @@ import { editorCommands, type Ran, runClaim, type RunAnswer, type RunRequest } f
 import { isFile, pathOf, type Workspace } from "./workspace.ts";
 import type { Reporter } from "../../api/options.ts";
 
-/** What code lenses offer. */
+/** Provides the commands that code lenses offer for a claim. */
 export interface RunCommands {
   offered(uri: string, name: string, kind: Claim["kind"]): readonly Offer[];
 }
@@ -28,21 +28,22 @@ const offersOf: Readonly<Record<Claim["kind"], readonly RunRequest["command"][]>
   theorem: ["prove", "induct"],
 };
 
-/** What an editor does by itself. */
+/** Features that depend on the editor. */
 export interface EditorAbilities {
-  /** It shows the answers of `talus.run`, as the extension for VS Code does; others get the headline as a message. */
+  /** Whether the editor displays the results of `talus.run`, as the VS Code extension does. Other editors get the
+   *  headline as a message. */
   readonly showsAnswers: boolean;
-  /** Asks for code lenses again. */
+  /** Asks the editor to request the code lenses again. */
   readonly refresh: () => void;
 }
 
-/** The last answer about a claim, and the texts that it speaks of. */
+/** The last result for a claim, and the source texts for which it was computed. */
 interface Known {
   readonly ran: Ran;
   readonly texts: ReadonlyMap<string, string>;
 }
 
-/** Answers `talus.run`, and remembers the answers until a text changes that they depend on. */
+/** Handles the command `talus.run`, and remembers each result until a text that it depends on changes. */
 export function runCommands(
   connection: Connection,
   workspace: Workspace,

@@ -36,7 +36,7 @@ export async function serve(settings: Settings, terminal: Terminal, signals: Sig
   return exitCodes.ok.code;
 }
 
-/** The reader with all messages but the first waiting for `ready`; their order stays. */
+/** Makes the reader hold back every message after the first until `ready` resolves. Their order is preserved. */
 function heldBack(reader: MessageReader, ready: Promise<void>): MessageReader {
   const listen = reader.listen.bind(reader);
   let isFirst = true;

@@ -18,7 +18,7 @@ import { diskHost } from "../../frontend/model/disk-host.ts";
 import { memoryHost } from "../../frontend/model/memory-host.ts";
 import { modulesBelow } from "./modules-below.ts";
 
-/** The texts that an editor has open, over those of the disk, and what was made of them. Paths have slashes. */
+/** The editor's open documents, overlaid on the disk, and the cached analyses of them. Paths use forward slashes. */
 export class Workspace {
   readonly #open = new Map<string, TextDocument>(); // by path
   readonly #libraries: readonly string[];
@@ -27,7 +27,7 @@ export class Workspace {
   readonly #parseAlgorithms = parseAlgorithms(this.#parse);
   #present: Present | null = null;
 
-  /** `folders`: those that the editor has open. */
+  /** `folders` are the workspace folders that the editor has open. */
   constructor(libraries: readonly string[], folders: readonly string[]) {
     this.#libraries = libraries;
     this.#folders = folders;
@@ -43,24 +43,24 @@ export class Workspace {
     return this.#open.keys();
   }
 
-  /** The text of a path is now that of `document`; null: that of the disk. */
+  /** Sets the open document of a path. With null, the file on disk counts again. */
   set(path: string, document: TextDocument | null): void {
     if (document === null) this.#open.delete(path);
     else this.#open.set(path, document);
     this.forget();
   }
 
-  /** Files of the disk have changed. */
+  /** Drops the cached analyses, for example because files on disk have changed. */
   forget(): void {
     this.#present = null;
   }
 
-  /** Texts by path that are not those of the disk, or may not be. */
+  /** The texts of the open documents by path. They may differ from the files on disk. */
   get texts(): Readonly<Record<string, string>> {
     return Object.fromEntries([...this.#open].map(([path, document]) => [path, document.getText()]));
   }
 
-  /** What is made of the texts as they are now; later changes are not seen. */
+  /** A snapshot of the current texts with their analyses. It does not see later changes. */
   get present(): Present {
     this.#present ??= presentOf({
       host: memoryHost(this.texts, diskHost()),
@@ -88,7 +88,7 @@ export class Workspace {
     return this.#open.get(path)?.version ?? null;
   }
 
-  /** As the client writes it. */
+  /** Returns the URI of a path, spelled as the client spells it if the document is open. */
   uriOf(path: string): string {
     return this.#open.get(path)?.uri ?? uriOf(path);
   }
@@ -106,14 +106,14 @@ export class Workspace {
   }
 }
 
-/** What is made of texts, each thing once for a path. */
+/** The analyses of a snapshot of the texts, each computed on demand and once per path. */
 type Present = ReturnType<typeof presentOf>;
 
 function presentOf(place: Place) {
   return {
     place,
     view: remember((path: string) => viewOf(path, place)),
-    /** For levels and values of constants. */
+    /** The model, which gives the levels of definitions and the values of constants. */
     model: remember((path: string) => modelOf(path, place)),
     findings: remember((path: string) => findingsOf(path, place)),
     modelTexts: remember((path: string) => modelTexts(path, place)),
@@ -125,7 +125,7 @@ function presentOf(place: Place) {
   };
 }
 
-/** The path of a document. One that is in no file has its URI as path. */
+/** Returns the path of a document. A document without a file uses its URI as its path. */
 export function pathOf(uri: string): string {
   if (uri === "file://") return "untitled:Untitled"; // an unnamed buffer of Neovim
   return uri.startsWith("file:") ? fileURLToPath(uri).replaceAll(sep, "/") : uri;

@@ -14,26 +14,27 @@ import { defaultMegabytes } from "../../runtime/memory.node.ts";
 import { epochMilliseconds } from "../../runtime/clock.ts";
 import type { Reporter } from "../../api/options.ts";
 
-/** Instructions that an agent reads first. */
+/** The result of a tool call. The verdict comes first, because an agent reads it first. */
 export interface ToolAnswer {
   readonly verdict: string;
   /** Begins with the sentence that says what was found. */
   readonly answer: string;
 }
 
-/** Values of `inputSchema`. */
+/** The arguments of a tool call, as described by `inputSchema`. */
 export type ToolInput = Readonly<Record<string, string | number | boolean | readonly string[]>>;
 
-/** Limits where nobody has named others. Many clients wait for a minute. */
+/** The default limits. Many clients give up after a minute. */
 const limits = { timeoutSeconds: 30, memoryMegabytes: 2048 };
-/** Characters of an answer. */
+/** The maximum length of an answer, in characters. */
 const longest = 4_000;
 
-/** What `induct` has proved in this process. */
+/** Caches the obligations that `induct` has proved in this process. */
 const store = new ProofStore();
 
-/** Runs the command of a tool as the command line does: supervised, within limits, from the same settings. `server`: what
- *  `talus mcp` was given. `roots`: the client's folders. Throws `UsageError` for a value that an option does not take. */
+/** Runs a tool's command as the command line does: supervised, within limits, and from the same settings. `server`
+ *  holds the options of `talus mcp`, and `roots` the client's folders. Throws `UsageError` for an invalid option
+ *  value. */
 export async function callTool(
   name: string,
   written: ToolInput,
@@ -48,7 +49,7 @@ export async function callTool(
   const results = resultsFolderIn(roots);
   const text = (operand: Operand): string | undefined => (operand in input ? String(input[operand]) : undefined);
   const spec = text("spec") ?? "";
-  const question = hashOf(JSON.stringify([name, input])).slice(0, 6); // calls at the same time have files of their own
+  const question = hashOf(JSON.stringify([name, input])).slice(0, 6); // concurrent calls get separate folders
   const folder = `${results}/${spec === "" ? "" : `${basename(spec, ".tla")}-`}${name}-${question}`;
   const given = options.flatMap((option) => {
     const value = input[option];
@@ -67,7 +68,7 @@ export async function callTool(
       timeoutSeconds: own.options.timeoutSeconds ?? server.options.timeoutSeconds ?? limits.timeoutSeconds,
       memoryMegabytes: server.options.memoryMegabytes ?? Math.min(limits.memoryMegabytes, defaultMegabytes()),
     },
-    quiet: command !== "parse", // which lists definitions
+    quiet: command !== "parse", // `parse` lists the definitions only when it is not quiet
   });
   const order = { command, settings, color: false, width: 100, startedAt: epochMilliseconds() };
   const folders = [...withoutDiskRoots([".", dirname(spec)]), ...server.allowRead, ...roots];
@@ -76,7 +77,8 @@ export async function callTool(
   return answerOf(outcome, folder, results);
 }
 
-/** Writes the files of an outcome, and the whole text where it is too long for an answer; names them at the end. */
+/** Builds the answer and writes the outcome's files, plus the full text if it is too long for an answer. The answer
+ *  ends with the names of these files. */
 function answerOf({ json, text, messages, files, directory }: Outcome, folder: string, results: string): ToolAnswer {
   const isWrong = json.verdict === "error" && messages !== ""; // the text only counts the errors
   const parts = (isWrong ? [messages] : [text, messages]).map((part) => terminalText(part, false).trim());
@@ -91,7 +93,7 @@ function answerOf({ json, text, messages, files, directory }: Outcome, folder: s
   return { verdict: json.verdict, answer: [isLong ? withoutMiddle(whole) : whole, ...written].join("\n\n") };
 }
 
-/** The beginning and the end: the result, and how the run ends. */
+/** Shortens a text to its beginning, which has the result, and its end, which shows how the run ends. */
 function withoutMiddle(text: string): string {
   const count = (text.length - longest).toLocaleString("en");
   return `${text.slice(0, longest / 2)}\n\n(${count} characters omitted; see answer.txt)\n\n${text.slice(-longest / 2)}`;

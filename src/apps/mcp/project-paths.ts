@@ -25,7 +25,7 @@ function canKeepResults(base: string): boolean {
   }
 }
 
-/** Drops the root of a file system: some clients start their servers there, which is no consent to read the disk. */
+/** Drops file system roots. Some clients start their servers in `/`, which does not permit reading the whole disk. */
 export function withoutDiskRoots(folders: readonly string[]): readonly string[] {
   return folders.filter((folder) => {
     const real = existsSync(folder) ? realpathSync.native(folder) : resolve(folder);

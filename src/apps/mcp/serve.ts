@@ -59,7 +59,7 @@ export async function serve(settings: Settings, terminal: Terminal, signals: Sig
   return exitCodes.ok.code;
 }
 
-/** The answer to a call. An undecided or failed check is an error of the call: no client takes it for a success. */
+/** Answers a tool call. An `unknown` or `error` verdict sets `isError`, so that no client takes it for a success. */
 async function answer(
   name: string,
   input: ToolInput,
@@ -90,7 +90,7 @@ function failed(error: unknown, name: string, input: ToolInput): ToolAnswer {
   return { verdict: "unknown", answer: reportBug(error, ["mcp", name, JSON.stringify(input)]).message.trim() };
 }
 
-/** Tells a client that wants to know how far a call is; many wait longer then. */
+/** Sends progress notifications if the client asked for them. Many clients then extend their timeout. */
 function progressFor({ mcpReq }: ServerContext, length: number): Progress {
   const progressToken = mcpReq._meta?.progressToken;
   if (progressToken === undefined) return noProgress;

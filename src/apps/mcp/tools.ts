@@ -5,17 +5,17 @@ import { type OptionEntry, options } from "../cli/options.ts";
 export interface Tool {
   readonly command: CommandName;
   readonly about: string;
-  /** Its arguments besides options, with a text for each; `needs` lists those that must be there. */
+  /** The arguments other than options, each with its description. `needs` lists the required ones. */
   readonly operands: Readonly<Partial<Record<Operand, string>>>;
   readonly needs: readonly (Operand | ToolOption)[];
   readonly options: readonly ToolOption[];
-  /** For the options that mean something else here. */
+  /** Descriptions that replace the default ones, for options that mean something else in this tool. */
   readonly texts?: Readonly<Partial<Record<ToolOption, string>>>;
 }
 
 export type Operand = "spec" | "trace" | "expression";
 
-/** Options that tools have. An agent reads all of this before it begins, so they are few, and their texts are short. */
+/** The options of the tools. An agent reads all descriptions before it starts, so they are few and short. */
 const optionTexts = {
   config: "path of the configuration; default: Spec.cfg next to the module",
   const: 'overrides for the CONSTANTS of the configuration, such as "N = 3"',

@@ -1,4 +1,4 @@
-// What becomes dist/browser.js: the library for browsers, which the page of a trace also runs in a worker thread.
+// The entry point of dist/browser.js: the library for browsers, which a trace page also runs in a web worker.
 import { serve } from "./serve.ts";
 import { traceAnswers } from "./trace-answers.ts";
 

@@ -8,31 +8,31 @@ export interface PageModel {
   readonly files: Readonly<Record<string, string>>;
 }
 
-/** Questions about a trace to the engine in its worker thread, and their answers, as plain data. */
+/** The queries about a trace that a page sends to the engine in its web worker. All values are plain data. */
 export interface TraceQuestions {
-  /** The model that all others are about; its errors, if it has any. */
+  /** Loads the model that all other queries refer to, and returns its errors. */
   open(model: PageModel): readonly string[];
   /** The states that can follow the last one of a path; the initial states for an empty path. */
   next(path: Trace): readonly TraceState[];
-  /** A behaviour that begins with the path and ends in the violation that `goal` shows; else a sentence. */
+  /** Returns a behaviour that extends `path` to the same violation as `goal`, or a sentence if it finds none. */
   complete(question: { readonly path: Trace; readonly goal: Trace; readonly length: number }): TracePage | string;
   /** The text of an expression's value in each state. */
   values(question: { readonly expression: string; readonly trace: Trace }): readonly string[];
 }
 
-/** Questions by name: each has one argument and an answer that cross between threads. */
+/** A set of named queries. Each takes one argument and returns one answer, both sent between threads. */
 type QuestionsOf<Q> = { readonly [K in keyof Q]: (question: never) => unknown };
 
 type Question<F> = F extends (question: infer A) => unknown ? A : never;
 type Reply<F> = F extends (question: never) => infer R ? R : never;
 
-/** Asks the engine; rejects with an error that says why there is no answer. */
+/** Sends a query to the engine. If it fails, the promise rejects with the reason. */
 export type Ask<Q extends QuestionsOf<Q> = TraceQuestions> = <K extends keyof Q & string>(
   name: K,
   question: Question<Q[K]>,
 ) => Promise<Reply<Q[K]>>;
 
-/** What answers them in the worker thread. */
+/** The handlers that answer the queries in the web worker. */
 export type Answers<Q extends QuestionsOf<Q>> = {
   readonly [K in keyof Q]: (question: Question<Q[K]>) => Promise<Reply<Q[K]>>;
 };
@@ -46,5 +46,5 @@ export interface Asked {
 export type Answered =
   { readonly id: number; readonly answer: unknown } | { readonly id: number; readonly error: string };
 
-/** The name of the worker thread that answers. */
+/** The name of the web worker that answers queries. */
 export const engineName = "talus engine";

@@ -1,6 +1,6 @@
 import { type Answered, type Asked, type Answers, engineName } from "./questions.ts";
 
-/** Answers the questions of a page, if this is the worker thread that `start-engine.ts` has started for that. */
+/** Answers the queries of a page if this is the web worker started by `start-engine.ts`; otherwise does nothing. */
 export function serve<Q extends { readonly [K in keyof Q]: (question: never) => unknown }>(answers: Answers<Q>): void {
   if ((globalThis as { readonly name?: unknown }).name !== engineName) return;
   const byName = new Map<string, (question: never) => Promise<unknown>>(Object.entries(answers));

@@ -3,11 +3,11 @@ import { type Port, startWebWorker } from "../../runtime/web-worker.ts";
 
 export interface Engine<Q extends { readonly [K in keyof Q]: (question: never) => unknown }> {
   readonly ask: Ask<Q>;
-  /** Ends the thread; what is not answered is rejected. The next question starts another one. */
+  /** Terminates the worker and rejects all pending queries. The next query starts a new worker. */
   end(): void;
 }
 
-/** An engine that is started with the first question. `library`: the text of a script that calls `serve`. */
+/** Returns an engine whose worker starts at the first query. `library` loads a script that calls `serve`. */
 export function startEngine<Q extends { readonly [K in keyof Q]: (question: never) => unknown }>(
   library: () => Promise<string>,
 ): Engine<Q> {
@@ -27,7 +27,7 @@ export function startEngine<Q extends { readonly [K in keyof Q]: (question: neve
         waiting.set(id, (answer) => {
           waiting.delete(id);
           if ("error" in answer) reject(new Error(answer.error));
-          else resolve(answer.answer as never); // what `Q` says of this name
+          else resolve(answer.answer as never); // `Q` gives the answer's type for this name
         });
         worker ??= start();
         worker.then((w) => w.postMessage({ id, name, question } satisfies Asked), reject);

@@ -5,7 +5,7 @@ export interface Token {
   readonly kind: TokenKind | null;
 }
 
-/** Carried from line to line. */
+/** The scanner's state, carried from one line to the next. */
 export interface ScanState {
   /** Number of open comments. */
   depth: number;

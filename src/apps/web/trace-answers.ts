@@ -9,19 +9,19 @@ import { reviveTrace } from "../../core/trace/index.ts";
 import { printValue } from "../../core/value/index.ts";
 import type { Answers, TraceQuestions } from "./questions.ts";
 
-/** Seconds that the search for the rest of a behaviour may take. */
+/** The time limit, in seconds, of the search that extends a path to the violation. */
 const patience = 20;
 
 let opened: { readonly model: Model; readonly what: WhatIf } | null = null;
 
-/** Answers about the opened model; the playground may have read others since. */
+/** Runs `answer` on the opened model in that model's value order, since the playground may have read others since. */
 function about<T>(answer: (what: WhatIf, model: Model) => T): T {
   if (opened === null) throw new Error("this page could not load the model");
   const { model, what } = opened;
   return withValueOrderOf(model, () => answer(what, model));
 }
 
-/** Answers about what else could have happened in a trace. */
+/** The handlers of the what-if queries about a trace. */
 export const traceAnswers: Answers<TraceQuestions> = {
   open: async ({ request, files }) => {
     const model = readIndependentModel(request, memoryHost(files));

@@ -16,9 +16,9 @@ import type { CheckOptions } from "../../eval/verdict/report.ts";
 import type { EngineDetails } from "../../eval/verdict/result.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 
-/** The cross-check of one bounded search. A walk is tested against the unrolling when that has the walk's length: later
- *  steps exclude behaviours that end earlier. A disagreement is held back until the search claims success, because the
- *  search may still find a violation, or restart without symmetry breaking. */
+/** The cross-check of one bounded search. A random walk is tested against the unrolling when both have the same length,
+ *  because later steps would exclude behaviours that end earlier. A disagreement is held back until the search claims
+ *  success, because the search may still find a violation, or restart without symmetry breaking. */
 export class BoundedCrossCheck {
   readonly #problem: Problem;
   readonly #machine: Machine;

@@ -6,8 +6,9 @@ import { isProgram, knowsIntegers } from "../../solver/names.ts";
 import { type Answer, budgetSpent, type Solver } from "../../solver/solver.ts";
 import type { Unrolling } from "./target-search.ts";
 
-/** Returns `check` with proved invariants asserted in the states of `steps`. They exclude no behaviour, and a query for an
- *  invariant among them ends at once. Once Z3 is needed, the search for them takes turns with the queries. */
+/** Wraps `check` so that proved invariants are asserted in the states of `steps`. They exclude no behaviour, and a
+ *  query about one of them ends at once. Once Z3 is needed, the search for these invariants alternates with the
+ *  queries. */
 export function withLemmas(
   check: Unrolling["check"],
   machine: Machine,
@@ -33,7 +34,7 @@ export function withLemmas(
     if (machine.m.terms.integers.variables === 0) return check(assumptions, subject, workSeconds);
     let left = workSeconds ?? Infinity;
     for (let turn: number = tuning.integerProofs.lemmas.turn; left > 0; left -= turn, turn *= 2) {
-      // in the last step, only a hard query can repay the search; an external solver has no second turn
+      // at the last step, only a hard query is worth the search for lemmas; an external solver gets no second turn
       const startsAtOnce = knowsIntegers(solver.name) && (steps.length <= length || isProgram(chosen));
       const isWanted = startsAtOnce || turn > tuning.integerProofs.lemmas.turn;
       if (isWanted) lemmas = await findLemmas();

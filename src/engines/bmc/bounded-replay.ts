@@ -16,7 +16,8 @@ export function boundedReplay(about: string, depth: number, replay: () => Verdic
   );
 }
 
-/** Runs a replay. Its refusal is `unknown` if the model may have a wrong value for a CHOOSE; see NOTE(Skolem constants). */
+/** Runs a replay. If it fails and the solver's model may have a wrong value for a CHOOSE, returns `unknown` instead of
+ *  throwing; see NOTE(Skolem constants). */
 export function unlessSpurious({ skolems }: Machine, depth: number, replay: () => Verdict): Verdict {
   try {
     return replay();

@@ -5,9 +5,10 @@ import { not, type Term } from "../../solver/term/term-table.ts";
 import { subjectOf } from "./subject.ts";
 import type { Unrolling } from "./target-search.ts";
 
-/** Prepares the query of a linear target, whose cases Z3 refutes faster one by one: asserts the negation of each that is
- *  impossible. Returns a model of the target if it meets one. Before the last step, a hard target is better postponed.
- *  Every query has a budget, and the first is for the whole target, so that a hard case cannot hide an easy violation. */
+/** Splits a linear target into cases, which Z3 refutes faster one by one, and asserts the negation of each impossible
+ *  case. Returns a model of the target if it finds one. It applies only at the last step: before that, a hard target is
+ *  better postponed. Every query has a budget, and the first covers the whole target, so that a hard case cannot hide
+ *  an easy violation. */
 export async function excludeCases(
   { machine, steps, length, assertions, check }: Unrolling,
   { claim, term, cases }: Target,
@@ -31,5 +32,5 @@ export async function excludeCases(
   return null;
 }
 
-/** False for an "unsat" without `bad` in its core: then no behaviour is this long. */
+/** Whether the answer refutes `bad`. An "unsat" without `bad` in its core means that no behaviour is this long. */
 const refutes = (answer: Answer, bad: Term): boolean => answer.kind === "unsat" && answer.core.includes(bad);

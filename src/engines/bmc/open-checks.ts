@@ -10,8 +10,8 @@ import type { IntegerTable } from "../../solver/term/integer-table.ts";
 type Unknown = Extract<Verdict, { kind: "unknown" }>;
 type Reason = Pick<Unknown, "detail" | "span">;
 
-/** The checks that a search has left undecided in order to go on with the others. Once there is one, the search can still
- *  find a violation, but it completes no further step. */
+/** The checks that a search has left undecided so that it can continue with the others. Once a check is open, the
+ *  search can still find a violation, but no further depth counts as complete. */
 export class OpenChecks {
   /** The problem without the checks that were dropped. */
   rest: Problem;
@@ -21,7 +21,7 @@ export class OpenChecks {
   #linearPostponed = 0;
   #omitsBehaviours = false;
 
-  /** `attempt`: the number of searches before this one that postponed a query. */
+  /** `attempt` counts the earlier searches that postponed a query. */
   constructor(problem: Problem, attempt: number) {
     this.#attempt = attempt;
     this.rest = problem;
@@ -36,7 +36,7 @@ export class OpenChecks {
     return this.#postponed.size > 0;
   }
 
-  /** Whether no check is left to go on for. */
+  /** Whether all checks were dropped, so that there is no reason to continue. */
   get #areAll(): boolean {
     const { checkDeadlock, liveness } = this.rest;
     return !this.isEmpty && !checkDeadlock && liveness.length + checksOf(this.rest, "required").length === 0;
@@ -97,7 +97,7 @@ export class OpenChecks {
     });
   }
 
-  /** `depth`: the steps with all checks decided; `searched`: the steps for the remaining ones. */
+  /** Builds the `unknown` verdict. All checks were decided up to `depth`, and the remaining ones up to `searched`. */
   verdict(depth: number, searched: number): Unknown {
     const details = [...new Set(this.#reasons.map(({ detail }) => detail))];
     if (!this.#areAll && !this.#omitsBehaviours && searched > Math.max(1, depth))

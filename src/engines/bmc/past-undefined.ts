@@ -5,7 +5,7 @@ import type { CheckOptions } from "../../eval/verdict/report.ts";
 import { allVerdicts, type Result } from "../../eval/verdict/result.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 
-/** The result of a search, and the first undefined value that it went past. */
+/** The result of a search, and the first undefined value that it skipped. */
 export interface Searched extends Result {
   readonly skipped: UndefinedValue | null;
 }
@@ -15,9 +15,10 @@ const isError = ({ kind }: Verdict): boolean => kind !== "holds" && kind !== "un
 const findsNoError = (verdict: Verdict): boolean =>
   verdict.kind === "holds" || (verdict.kind === "unknown" && verdict.cause === "walks");
 
-/** Runs a search that may go past undefined values. After one, only a counterexample counts, with W609; without one, the
- *  undefined value is the verdict. The exception is `choosesUndefined`, if a second search finds that the checks hold for
- *  all choices (W610). That search knows nothing of deadlocks, lassos and _POSSIBLE, which more behaviours could hide. */
+/** Runs a search that may skip undefined values. If it skips one, only a counterexample is accepted, with W609;
+ *  otherwise the undefined value is the verdict. The exception is `choosesUndefined`, if a second search finds that the
+ *  checks hold for all choices of the value (W610). That search cannot decide deadlocks, lassos or _POSSIBLE, because
+ *  the additional behaviours could change their results. */
 export async function pastUndefined(
   problem: Problem,
   options: CheckOptions,

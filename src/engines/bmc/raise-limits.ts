@@ -16,7 +16,7 @@ export const noUnwinding: UnwindingLimits = {
   numbered: false,
 };
 
-/** Returns the limits for another search, with those doubled that `machine` has exceeded; null if none can grow. */
+/** Returns the limits for another search, doubling those that `machine` has exceeded; null if none can grow. */
 export function raiseLimits(
   { limits, exceeded, isTooDeep, m }: Machine,
   { unwinds }: CheckOptions,
@@ -24,7 +24,7 @@ export function raiseLimits(
   if (unwinds === false) return null;
   const { first, last } = tuning.bounded.unwinding;
   const raised = (limit: number): number => (limit === 0 || limit === Infinity ? first : Math.min(last, 2 * limit));
-  // feasibility queries end every recursion that ends, unless it takes arithmetic to see that
+  // feasibility queries stop every terminating recursion, unless its termination depends on arithmetic
   const startsCounting = isTooDeep && limits.unfoldings === Infinity && m.terms.integers.variables > 0;
   const unwinding = exceeded.has("unwinding") ? raised(limits.unwinding) : limits.unwinding;
   const unfoldings = startsCounting || exceeded.has("unfoldings") ? raised(limits.unfoldings) : limits.unfoldings;

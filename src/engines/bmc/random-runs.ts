@@ -5,14 +5,14 @@ import type { Step } from "../../eval/symbolic/index.ts";
 
 /** A sequence of actions that some behaviour takes. */
 interface Prefix {
-  /** The actions after it that are not known to be disabled, nor tried with all their continuations; null where one has
-   *  not been taken yet. */
+  /** The next actions that are neither known to be disabled nor fully explored. An action maps to null until it has
+   *  been taken. */
   readonly open: Map<Expr, Prefix | null>;
   /** No action after it was found enabled so far. */
   isStuck: boolean;
 }
 
-/** Under its name, a Next whose disjuncts have no names of their own would stay one action. */
+/** Unfolds Next if it has unnamed disjuncts, which would otherwise all count as one action named Next. */
 function bodyOf(program: Program, next: Expr): Expr {
   const body = next.kind === "apply" && next.arguments.length === 0 ? program.definitions[next.definition].body : next;
   return splitNext(program, body).some(({ expr }) => expr.kind === "or") ? body : next;
@@ -35,9 +35,9 @@ export class RandomRuns {
     this.#root = this.#untried();
   }
 
-  /** Returns the step after `k` steps, by a random enabled action; null if none is left, false if the search is over, as
-   *  from the two callbacks. `stepOf` also looks for the errors of `problem` in the step. A run that is searched again
-   *  repeats its actions. */
+  /** Returns the step that follows `k` steps, using a random enabled action. Returns null if no action is left, and
+   *  false if a callback returns false to end the search. `stepOf` also looks for the errors of `problem` in the step.
+   *  A run that is searched again repeats its actions. */
   async step(
     k: number,
     problem: Problem,

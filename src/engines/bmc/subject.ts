@@ -1,13 +1,13 @@
 import type { Span } from "../../base/span.ts";
 import type { Wrong } from "../../core/ir/wrong.ts";
 
-/** What a question to the solver is about, for the profile. */
+/** Describes a solver query for the profile. */
 export interface Subject {
   readonly about: string;
   readonly span: Span | null;
 }
 
-/** The question whether something bad is possible. */
+/** Returns the description of the query that looks for this error. */
 export function subjectOf(claim: Wrong): Subject {
   switch (claim.kind) {
     case "deadlock":
@@ -21,7 +21,7 @@ export function subjectOf(claim: Wrong): Subject {
   }
 }
 
-/** A possible error at one place of Next. */
+/** Describes the query for an evaluation error at one location in Next. */
 export const errorAt = (span: Span): Subject => ({ about: "an error in evaluating this expression", span });
 
 export const counterexample: Subject = { about: "a counterexample", span: null };

@@ -57,7 +57,7 @@ export type Found =
 /** Searches for counterexamples at one depth. A target that cannot be decided or replayed goes to `OpenChecks`. */
 export class TargetSearch {
   readonly #unrolling: Unrolling;
-  /** The step out of the last state, if the targets are about that. */
+  /** The step out of the last state, if the targets refer to it. */
   readonly #following: Step | null;
   #targets: readonly Target[];
   #refinements = 0;
@@ -72,7 +72,7 @@ export class TargetSearch {
   async next(blocked: readonly Term[]): Promise<Found> {
     const { machine, assertions, onPhase } = this.#unrolling;
     onPhase("solve");
-    // the last steps alone would not notice that no behaviour is this long
+    // a query on only the last steps would miss that no behaviour is this long
     if (this.#targets.length > 0 && blocked.length === 0 && !machine.feasible([], true)) return { kind: "empty" };
     for (let known = blocked.length === 0 ? await this.#exclude() : null; ; known = null) {
       const bad = machine.m.terms.any(this.#targets.map((t) => t.term));
@@ -84,7 +84,7 @@ export class TargetSearch {
       if (answer.kind === "unsat") {
         if (bad !== FALSE && !answer.core.includes(bad) && blocked.length === 0) return { kind: "empty" };
         if (blocked.length === 0) assertions.addLemma(not(bad));
-        else assertions.assert(not(bad)); // ends the search for the same thing in longer behaviours
+        else assertions.assert(not(bad)); // also excludes the same error in longer behaviours
         return { kind: "none" };
       }
       const found = await this.#examine(answer.model);
@@ -92,8 +92,9 @@ export class TargetSearch {
     }
   }
 
-  /** Queries one target after the other, its parts first, and asserts each that is impossible: one is much easier to
-   *  exclude than all together, and helps with the next. Returns a model that would be costly to find again. */
+  /** Queries the targets one at a time, each after its parts, and asserts the negation of each impossible one. A single
+   *  target is much easier to refute than their disjunction, and helps to refute the next. Returns a model if it found
+   *  one that would be costly to find again. */
   async #exclude(): Promise<Answer | null> {
     const { machine, assertions } = this.#unrolling;
     for (const target of this.#targets) {
@@ -119,7 +120,8 @@ export class TargetSearch {
     return null;
   }
 
-  /** Drops a target that the last steps exclude. Only an invariant is worth its clauses in the solver: it helps with others. */
+  /** Drops a target that the last steps alone refute. It becomes a lemma only if it is an invariant: that helps with
+   *  other queries, so it is worth its clauses in the solver. */
   #settle(target: Target): void {
     const { claim, term } = target;
     this.#targets = this.#targets.filter((t) => t !== target);
@@ -148,7 +150,7 @@ export class TargetSearch {
     if (target.claim.kind === "evaluation-error") this.#unrolling.assertions.assert(not(target.term));
   }
 
-  /** Null: the model is no counterexample, and the targets now exclude it. */
+  /** Decodes and replays a model. Returns null if it is not a counterexample; the targets then exclude it. */
   async #examine(model: Assignment): Promise<Found | null> {
     const { machine, steps, open, onPhase } = this.#unrolling;
     const target = this.#targets.find((t) => model.truth(t.term));
@@ -206,15 +208,15 @@ export class TargetSearch {
     return null;
   }
 
-  /** Counterexample-guided instantiation: if the apparent deadlock `here` has a successor, no state is a deadlock in
-   *  which the same choices are enabled. False if no successor was found. */
+  /** Counterexample-guided instantiation. If the apparent deadlock `here` has a successor, this excludes from the
+   *  target all states in which the same choices are enabled. Returns false if no successor was found. */
   async #refine(target: Target, here: Term): Promise<boolean> {
     const step = this.#following;
     invariant(step !== null, "a deadlock is about the following step");
     const { machine } = this.#unrolling;
     const { terms } = machine.m;
     const isTaken = terms.all([step.taken, ...step.inputs]);
-    if (readsSkolem(machine, isTaken, step.age)) return false; // its value in one state is no choice in another
+    if (readsSkolem(machine, isTaken, step.age)) return false; // its value is valid for one state only
     const answer = await this.#query([here, step.taken], subjectOf(target.claim));
     if (answer.kind !== "sat") return false;
     if (++this.#refinements > tuning.integers.deadlockRefinements)
@@ -230,7 +232,7 @@ function statesOf({ machine, steps }: Unrolling, model: Assignment): readonly Tr
   return steps.map((s, i) => decodeState(machine.m, s.state, i === 0 ? null : s.labels, model));
 }
 
-/** `statesOf` as the explicit evaluator has them; see NOTE(numbered strings). */
+/** Like `statesOf`, but with placeholders replaced for the explicit evaluator; see NOTE(numbered strings). */
 function writtenStates(unrolling: Unrolling, model: Assignment): readonly TraceState[] {
   const written = (value: Value): Value => withoutPlaceholders(unrolling.machine, model, value);
   return statesOf(unrolling, model).map(({ values, action }) => ({
@@ -239,7 +241,7 @@ function writtenStates(unrolling: Unrolling, model: Assignment): readonly TraceS
   }));
 }
 
-/** `statesOf` for a lasso, whose replay takes the model's choices from the states. */
+/** Returns the states of a lasso, each with the model's choices as witnesses for the replay. */
 export function witnessedStates(unrolling: Unrolling, model: Assignment): readonly TraceState[] {
   const { machine, steps } = unrolling;
   return writtenStates(unrolling, model).map((state, i) => {

@@ -5,7 +5,8 @@ import { allVerdicts, mapVerdicts, type Result } from "../../eval/verdict/result
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 import { mayDisable, type Rewritten, withRandomChoices } from "../../transforms/random/index.ts";
 
-/** `isRewritten`: the problem is not the posed one, so no lemma about that applies, and no partial result is final. */
+/** `isRewritten` means that the problem differs from the original, so the original's lemmas do not apply and no partial
+ *  result is final. */
 export type DrawSearch = (problem: Problem, reporter: Reporter, isRewritten: boolean) => Promise<Result>;
 
 type Unknown = Extract<Verdict, { kind: "unknown" }>;
@@ -14,8 +15,8 @@ const unknown = (detail: string): Unknown => ({ kind: "unknown", depth: -1, reas
 
 const isError = ({ kind }: Verdict): boolean => kind !== "holds" && kind !== "unknown";
 
-/** Runs a search; if it meets a random operator, again with NOTE(random choices). A counterexample counts if each LET
- *  definition and argument draws once, and a success if each use draws anew. */
+/** Runs a search, and repeats it with NOTE(random choices) if it meets a random operator. A counterexample must exist
+ *  when each LET definition and argument draws its value once. A success must hold when each use draws anew. */
 export async function withDraws(problem: Problem, reporter: Reporter, search: DrawSearch): Promise<Result> {
   const plain = await search(problem, reporter, false);
   const isOpen = allVerdicts(plain).every(

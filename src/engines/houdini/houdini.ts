@@ -29,7 +29,7 @@ export type Propose = (
   progress: Progress,
 ) => { readonly types: readonly Expr[]; readonly exprs: readonly Expr[] } | null;
 
-/** `size` is that of `typedSystem`; `query` the work seconds for a query about one candidate. */
+/** `size` is passed to `typedSystem`. `query` limits the work seconds of a query about one candidate. */
 interface Limits {
   readonly size: number;
   readonly query?: number;

@@ -23,9 +23,9 @@ export interface InductivePart {
 
 export interface PartOptions {
   readonly safetySeconds?: number;
-  /** The elements of an unbounded set or sequence. Default 0: it is unsupported. */
+  /** The maximum number of elements of an unbounded set or sequence. With the default, 0, these are unsupported. */
   readonly size?: number | undefined;
-  /** Called with a part that does not exclude the errors, while its solver is open. */
+  /** Called with an inductive part that is too weak to exclude the errors, before its solver is disposed. */
   readonly onWeak?: ((part: InductivePart, queries: CandidateQueries) => Promise<void>) | undefined;
 }
 
@@ -77,7 +77,8 @@ export async function inductivePart(
   }
 }
 
-/** Returns the conjuncts that assign a variable; all of them if another one may bound a sequence or assign the rest. */
+/** Returns the conjuncts that assign a variable. Returns all conjuncts if the others may be needed to bound a sequence
+ *  or to assign the remaining variables. */
 function typesAmong(program: Program, conjuncts: readonly Expr[]): readonly Expr[] {
   const all = conjunction(conjuncts);
   const tests = new Set(assignmentsAndTests(program, all).tests.map(({ expr }) => expr));

@@ -8,7 +8,7 @@ import type { Conjecture, LemmaMiner } from "../../transforms/lemmas/lemma-miner
 import { CandidateQueries, type Outcome } from "./candidate-queries.ts";
 import type { Candidate, TypedSystem } from "./typed-system.ts";
 
-/** The concrete side of the search. */
+/** The explicit-state data and operations that the search uses. */
 export interface Concrete {
   readonly samples: readonly Row[];
   /** Returns some successors of a state within the constraints. */
@@ -27,8 +27,8 @@ export interface StrengtheningOptions {
   readonly budget: Budget;
 }
 
-/** "progress": a lemma was added or dropped. "untyped": the types must admit this state. "stuck": the clauses of this
- *  length allow no proof, or a query was not decided. */
+/** The result of one iteration. "progress": a lemma was added or dropped. "untyped": the types must be widened to admit
+ *  this state. "stuck": clauses of this length allow no proof, or a query was not decided. */
 export type Turn =
   | { readonly kind: "inductive"; readonly lemmas: readonly Expr[] }
   | { readonly kind: "untyped"; readonly state: Row }
@@ -108,7 +108,7 @@ export class Strengthening {
     return lemmas.toSorted((a, b) => (this.#alive.get(a) ?? 0) - (this.#alive.get(b) ?? 0));
   }
 
-  /** Offers the goal the lemmas that are needed anyway, then known ones, and then new ones. */
+  /** Tries to prove a goal, assuming first the lemmas that are needed anyway, then known ones, then new ones. */
   async #prove(goal: Candidate | null, needed: ReadonlySet<Candidate>): Promise<Turn> {
     const offered = [...needed];
     for (;;) {
@@ -126,7 +126,7 @@ export class Strengthening {
     }
   }
 
-  /** Returns a support without the unproved lemmas that the goal can do without, since each becomes a goal itself. */
+  /** Removes unnecessary unproved lemmas from a goal's support, since each would become a goal itself. */
   async #pruned(
     goal: Candidate | null,
     core: readonly Candidate[],

@@ -6,7 +6,7 @@ import { holdsIn } from "../../eval/unrolling/holds-in.ts";
 import { FALSE, TRUE, type Term } from "../../solver/term/term-table.ts";
 import { type IntegerSystem, integerSystem } from "../../transforms/integers/integer-system.ts";
 
-/** A state predicate, with the conditions that it holds in each of the three states of a system. */
+/** A state predicate, encoded for the initial, current and next state of a system. */
 export interface Candidate {
   readonly expr: Expr;
   readonly initial: Term;
@@ -20,7 +20,7 @@ export interface Subject {
   readonly constantInit: NamedExpr | null;
 }
 
-/** The transition system whose current states are those of a type invariant. */
+/** A transition system whose current state ranges over a type invariant. */
 export interface TypedSystem {
   readonly system: IntegerSystem;
   /** The conjuncts of the type invariant, and their conjunction. */

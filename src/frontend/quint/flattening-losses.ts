@@ -11,8 +11,8 @@ const referenceOf = (e: QuintExpr): string => (e.kind === "name" ? e.name : e.ki
 
 const importsOf = ({ declarations }: QuintModule) => declarations.filter((one) => "protoName" in one);
 
-/** Quint's flattening keeps one declaration for each name, also where two imported modules use the name for different
- *  things. Returns E291 if a name that the entry points reach thus means something else than in the parsed spec. */
+/** Quint's flattening keeps one declaration for each name, even if two imported modules use the name for different
+ *  things. Returns E291 if this changes the meaning of a name that the entry points reach. */
 export function mergedName(flat: QuintModule, parsed: QuintOutput, places: Places): Diagnostic | null {
   const all = parsed.modules.flatMap(declarationsOf);
   const byId = new Map(all.map((one) => [one.id, one]));

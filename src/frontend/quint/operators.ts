@@ -1,12 +1,12 @@
-/** The translation of a built-in operator of Quint. In `text`, `$0` is the first argument as an operand, `#0` the same
- *  without parentheses, `%k` a fresh name, and a line break an optional one. If the last argument is an operator, it has
- *  `arity` parameters, `%0` and `%1`, and stands for its body. */
+/** The translation of a built-in operator of Quint. In `text`, `$0` is the first argument, in parentheses if needed,
+ *  and `#0` is that argument without them. `%k` is a fresh name, and a newline marks an optional line break. If the
+ *  last argument is an operator, it has `arity` parameters, `%0` and `%1`, and its placeholder stands for its body. */
 export interface Template {
   readonly text: string;
   readonly arity?: 1 | 2;
   /** The text needs no parentheses as an operand. */
   readonly closed?: true;
-  /** It has no value for some arguments. */
+  /** The operator is undefined for some arguments. */
   readonly partial?: true;
   readonly temporal?: true;
 }

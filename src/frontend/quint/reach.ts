@@ -1,7 +1,7 @@
 import { operators } from "./operators.ts";
 import { bodyOf, childrenOf, type Declaration, type QuintExpr } from "./quint-ir.ts";
 
-/** The built-in operators that an expression uses, itself or through definitions. Parameters count as using none. */
+/** The kinds of built-in operators that an expression uses, directly or through definitions. A parameter uses none. */
 export interface Uses {
   readonly assignment: boolean;
   /** An action or a temporal operator. */

@@ -36,9 +36,9 @@ export interface Target {
 
 export interface Scope {
   readonly target: Target;
-  /** Below Init, `x' = e` is `x = e`. */
+  /** True inside Init, where `x' = e` is translated to `x = e`. */
   readonly isInitial: boolean;
-  /** TLA+ names by the Quint names that are bound here. */
+  /** Maps the Quint names that are bound here to their TLA+ names. */
   readonly locals: ReadonlyMap<string, string>;
   /** All TLA+ names that are bound here; TLA+ has no shadowing. */
   readonly bound: ReadonlySet<string>;
@@ -123,7 +123,7 @@ function reserve(wishes: readonly string[], scope: Scope): readonly [readonly st
   return [names, { ...scope, bound }];
 }
 
-/** Returns an operator as a lambda. The parameters that it makes up cannot be written in Quint, so they capture nothing. */
+/** Returns an operator as a lambda. Its generated parameters cannot be written in Quint, so they capture nothing. */
 function asLambda(e: QuintExpr, arity: number, scope: Scope): Lambda {
   if (e.kind === "lambda") return e;
   if (e.kind !== "name") return reject("an operator that is neither a name nor a lambda", e, scope);

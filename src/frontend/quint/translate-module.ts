@@ -17,7 +17,7 @@ import { type Scope, type Target, translate, translateDefinition } from "./trans
 /** The first line of every generated file. */
 export const header = "\\* Translated from Quint by Talus.";
 
-/** A formula that a run needs a name for. `wish` names it unless it is the name of a definition. */
+/** A formula that needs a TLA+ name. `wish` is the preferred name, unless the formula just names a definition. */
 export interface Entry {
   readonly expr: QuintExpr;
   readonly wish: string;

@@ -16,9 +16,9 @@ import { type Entry, header, translateModule } from "./translate-module.ts";
 export interface TranslatedSpec {
   readonly request: ModelRequest;
   readonly host: FileHost;
-  /** The TLA+ name of each of the further formulas. */
+  /** The TLA+ name of each `further` formula of `translateSpec`. */
   readonly names: ReadonlyMap<string, string>;
-  /** E794 for each file on the disk that the translation would replace, unless it is an earlier one. */
+  /** E794 for each file on disk that the translation would overwrite, unless that file is an earlier translation. */
   readonly conflicts: readonly Diagnostic[];
   readonly warnings: readonly Diagnostic[];
 }

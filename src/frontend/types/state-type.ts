@@ -7,7 +7,7 @@ export type StateType = readonly Variant[];
 /** During unification, `Part` and `Keys` are type variables. */
 export type Variant<Part = StateType, Keys = SetValue> =
   | { readonly kind: "finite"; readonly values: SetValue }
-  /** `seen`: the literals that the spec uses with them. */
+  /** `seen` holds the literals that the spec uses with these integers. */
   | { readonly kind: "integers"; readonly isNatural?: boolean; readonly seen?: ReadonlySet<number> }
   | { readonly kind: "set"; readonly element: Part }
   | { readonly kind: "sequence"; readonly element: Part; readonly maxLength?: number }

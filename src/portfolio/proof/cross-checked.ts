@@ -7,8 +7,8 @@ import { makeSet, modelValue } from "../../core/value/index.ts";
 import { withValues } from "../../transforms/resize/with-values.ts";
 import type { Run } from "../run/options.ts";
 
-/** Returns the report after its proof or complete search, if any, passed the cross-check on the configured model;
- *  throws `Disagreement` otherwise. `claimed`: the same model with only the checks that the proof covers. */
+/** Cross-checks the report's proof or complete search, if any, on the configured model, and returns the report. Throws
+ *  `Disagreement` on a mismatch. `claimed` is the same model with only the checks that the proof covers. */
 export function crossChecked<R extends Result>(problem: Problem, report: R, run: Run, claimed = problem): R {
   const proof = allVerdicts(report).find((v) => v.kind === "proved" || (v.kind === "holds" && v.complete));
   if ((proof?.kind !== "proved" && proof?.kind !== "holds") || !run.crossCheck) return report;

@@ -14,10 +14,10 @@ import { certificateText } from "../../certificate/validate/certificate-text.ts"
 import type { Run } from "../run/options.ts";
 import { shareOfRun } from "../run/share-of-run.ts";
 
-/** An invariant for any number of elements of these sets, made from one for the sizes of the configuration. That one may
- *  name the members of a quorum; the predicates that the spec states, and the guards of its actions, speak of the quorum
- *  itself. So all of these are taken together, and those that hold for all sizes are kept. Null: they are not enough, or
- *  `patience` seconds are. */
+/** Generalizes a certificate for the configured sizes to any size of these sets. The certificate may name the members
+ *  of a quorum, whereas the spec's own predicates and the guards of its actions refer to the quorum as a whole. So all
+ *  of them become candidates, and those that hold for all sizes are kept. Returns null if these do not suffice, or if
+ *  `patience` seconds run out. */
 export async function generalCertificate(
   model: Model,
   problem: Problem,
@@ -27,7 +27,7 @@ export async function generalCertificate(
   run: Pick<Run, "budget">,
 ): Promise<Certificate | null> {
   if (certificate.property !== null) return null;
-  const { readCertificate } = await import("../../certificate/validate/read-certificate.ts"); // with the parser
+  const { readCertificate } = await import("../../certificate/validate/read-certificate.ts"); // loads the parser
   const read = readCertificate(certificateText(certificate, problem, model), model.host);
   if (read.kind === "rejected" || read.model.lowered === null || read.again.next === null) return null;
   const { again, candidate } = read;

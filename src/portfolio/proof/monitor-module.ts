@@ -14,7 +14,7 @@ export interface MonitorModule {
   readonly lines: readonly string[];
   /** Names that are taken in the module. */
   readonly names: readonly string[];
-  /** Returns a certificate that has these lines with all that it takes to validate it. */
+  /** Completes a certificate that contains these lines with everything needed to validate it. */
   readonly textOf: (certificate: Certificate) => CertificateText;
 }
 

@@ -5,8 +5,8 @@ import { recheckInModel } from "../../certificate/validate/recheck-in-model.ts";
 import { sampleOf, testClaim } from "../../certificate/cross-check/index.ts";
 import type { Options } from "../options.ts";
 
-/** Whether the certificate of an earlier proof still proves the same model: its text is checked, and nothing is
- *  searched for. False also where a limit comes first. */
+/** Whether the certificate of an earlier proof still proves the model. It only validates the certificate, and searches
+ *  for nothing. Also false if a limit is reached first. */
 export async function proveAgain(model: Model, certificate: Certificate, options: Options = {}): Promise<boolean> {
   const run = begin(options);
   const { problem } = pose(model);

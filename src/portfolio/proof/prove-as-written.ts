@@ -36,7 +36,7 @@ export async function proveAsWritten(model: Model, posed: Problem, options: Prov
   const types = module.invariants.length < length ? null : missingTypes(module, posed, isWide);
   if (types === null) return null;
   const conjuncts = [...types, ...module.invariants.map(({ expr }) => expr)];
-  const budget = options.budget.child({ timeoutSeconds: null }); // the scheduler keeps the time
+  const budget = options.budget.child({ timeoutSeconds: null }); // the scheduler enforces the time limit
   await checkpoint(budget.signal);
   if (!(await mayBeInductive(module, conjuncts, isWide, budget))) return null;
   const certificate = module.certificate(conjuncts);
@@ -47,9 +47,9 @@ export async function proveAsWritten(model: Model, posed: Problem, options: Prov
   return checked.proved ? { ...reportOf(problem, certificate, checked, seconds()), engine: "induction" } : null;
 }
 
-/** Returns the conjuncts that give each variable a type: none if the invariants do, else a predicate of the spec that
- *  holds in the sampled states, else the types of those states. Null: IC3 infers better ones, since integers are narrow.
- *  `posed`: the problem whose sample the cross-check takes too. */
+/** Returns the conjuncts that give each variable a type. These are none if the invariants already do, else a predicate
+ *  of the spec that holds in the sampled states, else the types of those states. Returns null if the integers are
+ *  narrow, because IC3 then infers better types. `posed` is the problem that the cross-check samples too. */
 function missingTypes({ model, glossary }: ProofModule, posed: Problem, isWide: boolean): readonly Expr[] | null {
   const { program } = posed;
   const untypedWith = (...more: readonly NamedExpr[]): readonly number[] => {

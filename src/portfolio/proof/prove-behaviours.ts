@@ -10,7 +10,7 @@ import { tuning } from "../../runtime/index.ts";
 import type { GraphResult } from "./liveness-by-graph.ts";
 import type { LivenessResult, LivenessTask } from "./prove-liveness.ts";
 
-/** A report with what is known of whole behaviours, and the proofs of that. */
+/** A report that includes the temporal properties, and their certificates. */
 export interface WithBehaviours {
   readonly report: ProofResult;
   readonly certificates: NonNullable<Details["liveness"]>;
@@ -18,9 +18,10 @@ export interface WithBehaviours {
 
 type Subject = Omit<LivenessTask, "seconds" | "modules">;
 
-/** Adds the temporal properties to the report of a model without errors in any reachable state: a violation, or those
- *  that hold, and an `unknown` for the others. Where the state graph has decided them, the search for a certificate or a
- *  shortest lasso gets a small budget. `tell` takes what is known before each property, for a run that ends there. */
+/** Adds the results for the temporal properties to the report of a model with no safety error: either a violation, or
+ *  the properties that hold and an `unknown` for the others. If the state graph has decided them, the search for a
+ *  certificate or a shortest lasso gets a small budget. `tell` receives the partial result before each property, in
+ *  case the run ends there. */
 export async function withBehaviours(
   report: ProofResult,
   task: Subject,
@@ -64,7 +65,7 @@ export async function withBehaviours(
   return known(problem.liveness.length, graph);
 }
 
-/** Adds what the state graph says to the report of a complete search for which no invariant was found. */
+/** Checks the temporal properties on the state graph after a complete search that found no inductive invariant. */
 export async function afterCompleteSearch(report: ProofResult, task: Subject): Promise<ProofResult> {
   const { verdict } = report;
   const { liveness } = task.problem;
@@ -82,7 +83,8 @@ export async function afterCompleteSearch(report: ProofResult, task: Subject): P
   };
 }
 
-/** In `check` the explicit search builds the graph. Whoever names strategies asks for a proof by them. */
+/** Checks liveness on the state graph. Skipped in `check`, where the explicit search builds the graph, and when the
+ *  user names strategies, which asks for a proof by those. */
 async function byGraph({ problem, options, run }: Subject): Promise<GraphResult | null> {
   if (options.besideOthers === true || options.strategies !== undefined) return null;
   const { livenessByGraph } = await import("./liveness-by-graph.ts");
@@ -94,7 +96,7 @@ const violatedBy = (verdict: Verdict, report: ProofResult): WithBehaviours => ({
   certificates: [],
 });
 
-/** The report with the properties that have certificates. The others hold on the `graph`, or else are not decided. */
+/** Adds the certified temporal properties to the report. The others hold on `graph`, or are undecided without one. */
 function together(
   report: ProofResult,
   problem: Problem,
@@ -117,12 +119,12 @@ function together(
   };
 }
 
-/** What is known of a property where the run ends without an answer. */
+/** The result for a property that the run did not finish. */
 const cutShort = { kind: "unknown", reason: "incomplete", detail: "the run was cut short" } as const;
 
 type Undecided = Extract<LivenessResult, { kind: "unknown" }> & { readonly span: Span };
 
-/** A verdict for each reason, with the names of the properties. */
+/** Returns one `unknown` verdict for each distinct reason, naming the properties that it affects. */
 function verdictsOf(undecided: ReadonlyMap<string, Undecided>): readonly Verdict[] {
   const byReason = new Map<string, [string, Undecided][]>();
   for (const one of undecided) {

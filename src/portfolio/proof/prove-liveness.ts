@@ -24,10 +24,10 @@ import { tuning } from "../../runtime/index.ts";
 import { sampleOf } from "../../certificate/cross-check/index.ts";
 import type { Options } from "../options.ts";
 
-/** The proof of one property about whole behaviours, or of a part of it. */
+/** The certificate of a temporal property, or of a part of it. */
 type LivenessCertificate = NonNullable<Details["liveness"]>[number];
 
-/** What is known of one property about whole behaviours. */
+/** The result for one temporal property. */
 export type LivenessResult =
   | { readonly kind: "proved"; readonly certificates: readonly LivenessCertificate[] }
   | { readonly kind: "violated"; readonly verdict: Counterexample }
@@ -35,21 +35,21 @@ export type LivenessResult =
 
 const unknown = (detail: string): LivenessResult => ({ kind: "unknown", reason: "incomplete", detail });
 
-/** What is asked, and what the proof of one property may use. */
+/** The problem and the resources for the proof of one temporal property. */
 export interface LivenessTask {
   readonly model: Model;
   readonly problem: Problem;
   readonly options: Options;
   readonly run: Run;
-  /** Threads that it may use. */
+  /** The number of threads that the proof may use. */
   readonly workers: number;
-  /** Its part of the time; null: no limit. */
+  /** The proof's share of the time limit; null if there is no limit. */
   readonly seconds: number | null;
   /** Names of modules that are taken by other proofs. */
   readonly modules: readonly string[];
 }
 
-/** Decides a property about whole behaviours: on the spec with a monitor it is an invariant. */
+/** Decides a temporal property by the liveness-to-safety reduction: it is an invariant of the spec with a monitor. */
 export async function proveLiveness(property: NamedExpr, task: LivenessTask): Promise<LivenessResult> {
   const { model, problem, options, modules } = task;
   const certificates: LivenessCertificate[] = [];
@@ -74,7 +74,7 @@ export async function proveLiveness(property: NamedExpr, task: LivenessTask): Pr
   }
 }
 
-/** Looks for a proof with state bits. Where that takes long, one is tried that says how far each step gets. */
+/** Runs IC3 on the monitored problem. If that takes long, `proveByProgress` is tried too. */
 function proveMonitor(monitor: Monitor, property: NamedExpr, task: LivenessTask): Promise<ProofResult> {
   const { problem } = monitor;
   const module = monitorModule(task.model, task.problem, problem);
@@ -96,8 +96,9 @@ function proveMonitor(monitor: Monitor, property: NamedExpr, task: LivenessTask)
   return runProofPortfolio({ model: task.model, problem, run: { ...task.run, budget, reporter } }, { requests });
 }
 
-/** Null: the spec has no action property that helps, or it does not say what finite sets its variables are in. Without
- *  that, a behaviour need not come back to any of its states. */
+/** Proves the monitor's invariant with Houdini, from the progress that the spec's action properties state. Returns null
+ *  if no action property helps, or if the spec gives no finite types for its variables: without them, a behaviour need
+ *  not revisit any state. */
 export async function proveByProgress(
   monitor: Monitor,
   property: NamedExpr,
@@ -166,7 +167,7 @@ function headOf(spec: string, property: string, { problem, parts }: Monitor): re
   ];
 }
 
-/** The verdict for a trace of the spec with its monitor, judged by definition. */
+/** Turns a counterexample of the monitored spec into a lasso, and confirms it against the property's definition. */
 function violation(
   monitor: Monitor,
   problem: Problem,

@@ -24,7 +24,7 @@ import { proofTraits } from "../proof-traits.ts";
 import { type Options, plainOptions } from "../options.ts";
 
 interface ProveModelOptions {
-  /** Threads that it may use. */
+  /** The number of threads that the proof may use. */
   readonly workers: number;
   /** The model stands in for a larger one, so only a proof for any size is of use. */
   readonly isForAll?: boolean;
@@ -107,8 +107,8 @@ function planOf(problem: Problem, options: Options, workers: number, hasQuorums:
   return { requests, inWorker };
 }
 
-/** Finds out for which other constants a proof holds. Where another invariant may say more, one is made from this one, or
- *  from one that `again` finds. */
+/** Finds the other sizes of constants for which a proof holds. If another invariant may cover more sizes, it
+ *  generalizes this invariant, or one that `again` finds. */
 async function forAnySize(
   model: Model,
   problem: Problem,
@@ -139,7 +139,7 @@ async function forAnySize(
   return (await ifBetter(other)) ?? (named.length > 0 ? await general(other) : null) ?? known;
 }
 
-/** The proof with an invariant that holds for any size of these sets; null where none can be made from that of `report`. */
+/** Generalizes the invariant of `report` to any size of these sets, and validates it. Returns null if that fails. */
 async function proveGenerally(
   model: Model,
   problem: Problem,
@@ -166,7 +166,7 @@ async function proveGenerally(
 export const withSize = (report: ProofResult, { anySize }: ProvedSizes): ProofResult =>
   mapVerdicts(report, (v) => (v.kind === "proved" ? { ...v, anySize } : v));
 
-/** Null where there is no proof by an invariant that is inductive in one step. */
+/** Returns the sizes for which a report's proof holds; null unless its invariant is inductive in one step. */
 export async function sizesOf(
   model: Model,
   problem: Problem,
@@ -176,7 +176,7 @@ export async function sizesOf(
 ): Promise<ProvedSizes | null> {
   const { certificate } = report.details;
   if (certificate?.length !== 1 || !allVerdicts(report).some((v) => v.kind === "proved")) return null;
-  const { readCertificate } = await import("../../certificate/validate/read-certificate.ts"); // with the parser
+  const { readCertificate } = await import("../../certificate/validate/read-certificate.ts"); // loads the parser
   const read = readCertificate(certificateText(certificate, problem, model), model.host);
   if (read.kind === "rejected") return null;
   const { again, candidate, claims } = read;

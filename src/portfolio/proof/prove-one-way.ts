@@ -26,7 +26,7 @@ export function silentOptions({ budget, now, reporter: { step } }: Run, workers 
   return { budget, now, reporter, searching: workers, workers };
 }
 
-/** One search for a proof of the model as it is. `guarded`: predicates for its clauses, and known invariants. */
+/** Runs one proof search on the unreduced model. `guarded` gives predicates for its clauses, and known invariants. */
 export function proveOneWay(
   model: Model,
   problem: Problem,
@@ -41,7 +41,7 @@ export function proveOneWay(
   );
 }
 
-/** What every engine of proofs is told of the model. */
+/** Returns the options that all proof engines share for this model. */
 export function engineOptions(
   model: Model,
   problem: Problem,
@@ -63,7 +63,7 @@ export function engineOptions(
   };
 }
 
-/** The search that speaks of guards, and relies on `lemmas`; null where there is neither. */
+/** Runs a proof search whose clauses may use the action guards, assuming `lemmas`. Null if there are neither. */
 export async function proveWithGuards(
   model: Model,
   problem: Problem,

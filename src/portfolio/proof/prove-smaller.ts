@@ -16,14 +16,12 @@ import { smallerProblem } from "../../transforms/resize/smaller-problem.ts";
 import { smallerModel } from "./smaller-model.ts";
 import type { Options } from "../options.ts";
 
-/** Numbers of elements that are tried, in this order. */
+/** The set sizes to try, in this order. */
 const smallSizes = [3, 4];
 
-/** A proof for a large model by way of a smaller one: its certificate holds for all sizes, or for this one as well.
- *  Null: there is none.
- *
- *  Precondition: that of `smallerProblem`, and the assumptions hold for the configured constants. Only the certificate
- *  carries over; see `transferred`. */
+/** Proves a large model through a smaller one, whose certificate holds for all sizes or also for the configured one.
+ *  Returns null if it finds no such proof. Requires the precondition of `smallerProblem`, and that the assumptions hold
+ *  for the configured constants. Only the certificate carries over; see `transferred`. */
 export async function proveSmaller(
   model: Model,
   problem: Problem,
@@ -68,8 +66,8 @@ export async function proveSmaller(
   return sizes === null ? report : withSize(report, sizes);
 }
 
-/** The report of a smaller model without what is true at its size only: an action that is dead there may not be in the
- *  configured model. */
+/** Strips the smaller model's report of the facts that hold only at its size. For example, an action that is dead there
+ *  may be enabled in the configured model. */
 function transferred(
   report: ProofResult,
   scope: Pick<Extract<Verdict, { kind: "proved" }>, "anySize" | "restsOn">,

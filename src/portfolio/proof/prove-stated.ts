@@ -13,16 +13,16 @@ import type { ProveOptions, ProofResult } from "../../engines/prover/prove-optio
 import { provedNames } from "../../certificate/invariant/proved-names.ts";
 import { settledAtFirst } from "../../engines/prover/settled-at-first.ts";
 
-/** What is known from the predicates that a spec states: a proof, or at least an invariant. */
+/** The result of Houdini on the spec's own predicates: a proof, or at least an invariant. */
 export interface StatedResult {
-  /** Null: they do not imply all that is asked. */
+  /** Null if the predicates do not imply all checks. */
   readonly report: ProofResult | null;
   /** Printable conjuncts that together are inductive. */
   readonly lemmas: readonly NamedExpr[];
 }
 
-/** Tries to prove the problem by what its spec says of single states, as far as that is inductive. Numbers need no bits
- *  then: they may be large, or have no bound. `proved` is said only after the certificate's text was checked by `recheck`. */
+/** Tries to prove the problem from the inductive subset of the spec's state predicates. Integers need no bit encoding
+ *  here, so they may be large or unbounded. `proved` requires that `recheck` validates the certificate's text. */
 export async function proveStated(
   problem: Problem,
   stated: readonly NamedExpr[],
@@ -44,7 +44,7 @@ export async function proveStated(
   if (!part.isSafe) return { report: null, lemmas };
   const certificate = certificateOf(problem, conjuncts, options);
   const limit = part.isTruncated ? { workSeconds: tuning.integerProofs.validation } : {};
-  // Z3 compares sums at once, and bits one by one
+  // Z3 compares integer sums directly, whereas a bit encoding compares them bit by bit
   const checked = await options.recheck(certificate, { budget: budget.child(limit), encoding: "integers" });
   return { report: checked.proved ? reportOf(problem, certificate, checked, seconds()) : null, lemmas };
 }

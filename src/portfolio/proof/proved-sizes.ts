@@ -9,25 +9,25 @@ import { printValue } from "../../core/value/index.ts";
 import type { Run } from "../run/options.ts";
 import { shareOfRun, workOf } from "../run/share-of-run.ts";
 
-/** What a proof says of other constants. */
+/** The other sizes of constants for which a proof holds. */
 export interface ProvedSizes {
   readonly anySize: AnySize;
-  /** Sets that may have any number of elements in the proof by another invariant, by name. */
+  /** The names of the sets for which some other invariant might prove any size. */
   readonly possible: readonly string[];
-  /** An invariant that speaks of quorums may hold for more of them. */
+  /** Whether Next chooses quorums, so that an invariant about quorums may generalize to more sets. */
   readonly isOpen: boolean;
 }
 
 interface Known {
-  /** The part of the invariant that says of each variable which values it may have. Default: all of it. */
+  /** The part of the invariant that gives each variable its type. Default: the whole invariant. */
   readonly types?: NamedExpr;
-  /** Elements that the invariant names, though the spec does not: they need not be there. */
+  /** Elements that the invariant names but the spec does not. A set of another size need not contain them. */
   readonly named?: readonly string[];
   /** Seconds for all sets together, and again for each single one; see `shareOfRun`. Default 10. */
   readonly patience?: number;
 }
 
-/** The constants that may have any number of elements for an inductive invariant to stay one. */
+/** Finds the constant sets that can have any size while the invariant stays inductive. */
 export async function provedSizes(
   problem: Problem,
   candidate: NamedExpr,

@@ -9,8 +9,8 @@ import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import { certificateText } from "../../certificate/validate/certificate-text.ts";
 
-/** The proof for TLAPS that an invariant of the model is inductive and implies others; null where that is so for the sizes
- *  of the configuration only, or cannot be written down. */
+/** Returns a TLAPS proof that an invariant of the model is inductive and implies the others. Returns null if that holds
+ *  only for the configured sizes, or if the proof cannot be printed. */
 export function theoremOf(
   model: Model,
   { program, init, next }: Problem,
@@ -23,7 +23,7 @@ export function theoremOf(
   return theoremModule(model, { init, next, invariant, implied: names, sets }, createEvaluator(program));
 }
 
-/** The same of a certificate that `prove` found. */
+/** Returns the TLAPS proof, as `theoremOf` does, for the invariant of a certificate that `prove` found. */
 export async function theoremOfCertificate(
   certificate: Certificate,
   problem: Problem,
@@ -32,7 +32,7 @@ export async function theoremOfCertificate(
 ): Promise<TheoremModule | null> {
   const anySize = allVerdicts(report).flatMap((v) => (v.kind === "proved" ? (v.anySize ?? []) : []))[0];
   if (anySize === undefined || anySize.sets.length === 0) return null;
-  const { readCertificate } = await import("../../certificate/validate/read-certificate.ts"); // with the parser
+  const { readCertificate } = await import("../../certificate/validate/read-certificate.ts"); // loads the parser
   const read = readCertificate(certificateText(certificate, problem, model), model.host);
   if (read.kind === "rejected") return null;
   const { again, model: proof } = read;

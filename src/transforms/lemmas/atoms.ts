@@ -13,7 +13,7 @@ import { isCollection, type Term, termsOf } from "./terms.ts";
 export interface Atom extends Test {
   /** 1 for a comparison; more for a formula that is harder to read, or more likely true by accident. */
   readonly cost: number;
-  /** Its negation says as much of a quorum as it does itself, as that of `<` does and that of `=` does not. */
+  /** Whether its negation is as informative about a quorum as the atom itself. This holds for `<`, but not for `=`. */
   readonly isTwoSided: boolean;
   /** Few proofs need it, so the basic language lacks it. */
   readonly isRare?: boolean;
@@ -21,7 +21,7 @@ export interface Atom extends Test {
 
 /** A sort with more literals is not an enumeration. */
 const maxConstants = 6;
-/** Patterns of the elements of one set. */
+/** The maximum number of patterns for the elements of one set. */
 const maxPatterns = 24;
 
 const costs = { guard: 0.3, constant: 0.2, operator: 0.1, collection: 0.1, pattern: 0.8 };

@@ -10,7 +10,7 @@ import {
 import { tuning } from "../../runtime/index.ts";
 import type { Row } from "../integers/scopes.ts";
 
-/** States that are returned; each costs a valuation of all atoms. */
+/** The maximum number of states to return. Each one costs an evaluation of all atoms. */
 const maxVariants = 10;
 
 /** Returns a bad state followed by variants that are bad too, each with one more part taken from a sample. A lemma that

@@ -25,7 +25,7 @@ export interface MinerOptions {
   readonly canPrint: (e: Expr) => boolean;
 }
 
-/** A candidate, with the share of the bad states that it excludes for each unit of its cost. */
+/** A candidate with its cost and the number of bad states that it excludes. Its score is their ratio. */
 interface Scored {
   readonly cost: number;
   readonly excluded: number;
@@ -34,11 +34,12 @@ interface Scored {
 
 interface Table extends Vocabulary {
   readonly table: TruthTable;
-  /** The atoms that may complete a clause: it must use each binder over a constant set, or a smaller prefix has it. */
+  /** The atoms that may complete a clause. A clause must use each binder over a constant set; otherwise a shorter
+   *  quantifier prefix already yields it. */
   readonly lastOf: (chosen: readonly number[]) => Int32Array;
 }
 
-/** Instances of one prefix in a bad state that are separated. */
+/** The maximum number of instances of one prefix in a bad state for which separating clauses are searched. */
 const maxBadRows = 40;
 const binderCost = 0.2;
 const identityCost = 0.3;
@@ -70,7 +71,7 @@ export class LemmaMiner {
     return this.#compiled(e)(state) === true;
   }
 
-  /** Whether it is FALSE. It is neither if it has no value, or takes too long to evaluate. */
+  /** Whether a closed formula is FALSE in a state. It neither holds nor fails if it is undefined or too costly. */
   fails(e: Expr, state: Row): boolean {
     return this.#compiled(e)(state) === false;
   }
@@ -85,7 +86,7 @@ export class LemmaMiner {
     return this.#options.given.filter(({ expr, cost }) => cost < maxCost && this.refutation(expr) === undefined);
   }
 
-  /** Never returns this formula again. */
+  /** Excludes this formula from all later results. */
   reject(e: Expr): void {
     this.#rejected.add(expressionKey(e));
   }

@@ -29,19 +29,19 @@ export interface SpecLanguage {
   readonly isBasic: boolean;
   readonly sorts: Sorts;
   readonly quorums: readonly Quorums[];
-  /** The spec's own operators on one or two values. */
+  /** The spec's own operators with one or two parameters. */
   readonly operators: readonly Definition[];
   /** Compiles an expression over the binders of a scope. Its result is undefined after an error or too much work. */
   readonly compile: (e: Expr, scope: Pick<Scope, "binders">) => (row: Row) => Value | undefined;
 }
 
-/** The binders of a scope, and those within an atom. */
+/** The maximum number of binders, counting those of a scope and those within an atom. */
 const maxBinders = 10;
 const maxOperators = 24;
-/** Sets of quorums, and the quorums in one. */
+/** The maximum number of sets of quorums, and of quorums in one such set. */
 const maxQuorums = 2;
 const maxFamily = 256;
-/** Ticks of one evaluation: more than any lemma takes on a small state. */
+/** The budget of one evaluation in ticks, which is more than any lemma needs on a small state. */
 const maxTicks = 200_000;
 
 /** Whether evaluating an expression may print, write a file, or draw a random value. */
@@ -114,7 +114,7 @@ function quorumsOf(
     return e.kind === "builtin" && e.operator === "\\in" ? [e.arguments[1]] : [];
   });
   const defined = program.definitions.filter((d) => d.level === 0 && !d.parameters.length && d.body.kind === "filter");
-  const found = new Map<string, Quorums>(); // by their values, since a spec may write the same in several ways
+  const found = new Map<string, Quorums>(); // keyed by value, since a spec may write one set in several ways
   for (const expr of [...used, ...defined.map(reference)]) {
     if (expr.kind !== "apply" || freeLocals(expr).size > 1 || mentionsPrime(program, expr)) continue;
     const [owner = null] = freeLocals(expr).keys();

@@ -26,10 +26,11 @@ export interface Terms {
   readonly predicates: readonly Pick<Term, "expr" | "uses" | "at">[];
 }
 
-/** Uses of one operator in one scope. */
+/** The maximum number of applications of one operator in one scope. */
 const maxUses = 6;
 
-/** `rows`: a few instances of the scope in reachable states, which show what the operators return. */
+/** Returns the terms of a scope. `rows` are a few of its instances in reachable states, from which the result types of
+ *  the operators are inferred. */
 export function termsOf(scope: Omit<Scope, "rows">, rows: readonly Row[], language: SpecLanguage): Terms {
   const { sorts, operators, compile } = language;
   const bound = new Map<LocalId, Sort>();
@@ -111,7 +112,7 @@ function lookups(f: Term, terms: readonly Term[]): readonly Term[] {
   });
 }
 
-/** Many atoms read a term in the same row, one after another. */
+/** Caches a term's value for the last row, since many atoms read it in the same row one after another. */
 function cached(at: Term["at"]): Term["at"] {
   let last: Row | null = null;
   let value: Value | undefined;

@@ -2,7 +2,7 @@ import { spend } from "../../runtime/index.ts";
 
 export const bitOf = (bits: Int32Array, i: number): number => (bits[i >> 5] >>> i) & 1;
 
-/** Separators of one row, and rows that are inspected for the one with the fewest branches. */
+/** The maximum number of separators for one row, and of rows inspected to find the one with the fewest branches. */
 const maxFound = 200;
 const maxInspected = 200;
 

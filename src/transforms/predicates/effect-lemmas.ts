@@ -7,7 +7,7 @@ import { substitute } from "../../core/ir/substitute.ts";
 import { printExpression } from "../../frontend/print/index.ts";
 import { type ActionScope, bindingsIn, unfoldAction, withBindings } from "./action-scope.ts";
 
-/** More candidates, or guards with more nodes, cost more than they help. */
+/** Limits on the number of candidates and on the nodes of a guard. Beyond them, the cost outweighs the benefit. */
 const maxLemmas = 40;
 const maxGuardSize = 40;
 
@@ -15,7 +15,7 @@ const maxGuardSize = 40;
  *  \in Value : v \in decision => \E Q \in Quorum : <<Q, v>> \in decide`. They quantify over quorums, whereas a search on
  *  state bits names the members. */
 export function effectLemmas(program: Program, next: Expr): readonly Expr[] {
-  const found = new Map<string, Expr>(); // by text, since several actions may give the same
+  const found = new Map<string, Expr>(); // keyed by text, since several actions may give the same lemma
 
   const claim = (effect: Expr, chosen: readonly Expr[], guards: readonly Expr[], scope: ActionScope): void => {
     const known = new Set(freeLocals(effect).keys());
@@ -30,7 +30,7 @@ export function effectLemmas(program: Program, next: Expr): readonly Expr[] {
     if (printed.kind === "printed") found.set(printed.text, lemma);
   };
 
-  /** Claims each guard alone, and together those that have a local which the effect lacks. */
+  /** Adds a lemma for each guard, and one for the conjunction of the guards that use a local not in the effect. */
   const claims = (effect: Expr, guards: readonly Expr[], scope: ActionScope): void => {
     const plain = guards.filter((guard) => [...reachable(guard)].length <= maxGuardSize && !isDefinition(guard));
     for (const guard of plain) claim(effect, [guard], guards, scope);
@@ -54,7 +54,7 @@ export function effectLemmas(program: Program, next: Expr): readonly Expr[] {
   return [...found.values()];
 }
 
-/** Returns what an assignment makes true: `v \in decision` for `decision' = decision \union {v}`. */
+/** Returns the facts that an assignment establishes: `v \in decision` for `decision' = decision \union {v}`. */
 function effectsOf(e: Expr): readonly Expr[] {
   if (e.kind !== "builtin" || e.operator !== "=") return [];
   const [left, right] = e.arguments;

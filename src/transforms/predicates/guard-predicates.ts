@@ -12,8 +12,8 @@ const maxGuards = 16;
 const maxBound = 3;
 
 /** Returns the guards of the actions as closed, printable expressions, such as `[n \in Node |-> \E Q \in Quorum : Q
- *  \subseteq votes[n]]`. A clause over single votes says little; an action waits for a quorum. The bound variables of a
- *  guard become arguments, except at most one, which is quantified. */
+ *  \subseteq votes[n]]`. They help because an action waits for a whole quorum, about which a clause over single votes
+ *  says little. The bound variables of a guard become arguments, except at most one, which is quantified. */
 export function guardPredicates({ program, next }: Problem): readonly Predicate[] {
   const found = new Map<string, Predicate>(); // by text, since several actions may have the same guard
 

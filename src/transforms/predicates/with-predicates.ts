@@ -8,9 +8,9 @@ import { sortOf } from "../../eval/symbolic/parts.ts";
 import { FALSE, nodeKind, not, TRUE, type Term, type TermTable } from "../../solver/term/term-table.ts";
 import { NameSupply } from "../text/name-supply.ts";
 
-/** A state predicate, or a function of them, that clauses may name. */
+/** A state predicate, or a function whose values are state predicates, that clauses may refer to. */
 export interface Predicate {
-  /** A name for it, if that is not taken. */
+  /** The preferred name, used unless it is taken. */
   readonly wish: string;
   readonly expr: Expr;
 }
@@ -22,11 +22,11 @@ export interface WithPredicates {
   readonly definitions: readonly NamedExpr[];
 }
 
-/** More state bits than this, or than the system has, make each question harder than they help. */
+/** Predicates may add this many state bits, or as many as the system has. More would slow each query too much. */
 const leastBits = 60;
 
-/** The same system with further state bits that say in each state what a predicate says there. Left out are predicates
- *  that cannot be evaluated in every state of the shapes, and those that a few literals say as well. */
+/** Extends the system with state bits that track the value of each predicate. It skips predicates that cannot be
+ *  evaluated in every state of the finite domains, and those that a few literals already express. */
 export async function withPredicates(
   machine: Machine,
   program: Program,
@@ -43,7 +43,7 @@ export async function withPredicates(
     const values = valuesOf(machine, system, expr);
     if (values === null) continue;
     const shape = await grow(m, emptyShape, values.current, TRUE, () => Promise.resolve(true));
-    const id = variables.length as VariableId; // the next one
+    const id = variables.length as VariableId; // the next unused id
     const generic = genericValue(m, id, wish, shape);
     const current = extractBits(m, shape, values.current);
     const added = result.bits.length - system.bits.length + generic.bits.length;
@@ -85,7 +85,7 @@ function valuesOf(
   }
 }
 
-/** Is it about single values? What is said of a quorum by itself helps no proof. */
+/** Whether no key of the predicate is a set. A predicate about one particular quorum helps no proof. */
 const hasPlainKeys = (shape: Shape): boolean =>
   shape.function?.cells.every(({ key }) => sortOf(key.value) !== "set") ?? true;
 

@@ -5,8 +5,8 @@ import { compareTable } from "./compare-table.ts";
 import type { Style } from "./style.ts";
 import { traceText } from "./trace-text.ts";
 
-/** Whether the checkers agree, and on what; else the first thing that differs, with a way to a state that one of them
- *  misses. */
+/** Returns the result of `compare`: whether the checkers agree, and on what. If they disagree, it shows the first
+ *  difference, and a path to a state that one of them misses. */
 export function comparisonText(answer: Compared, style: Style): string {
   const paint = paintFor(style.color);
   const { points, notes, lost, model } = answer;
@@ -24,7 +24,7 @@ export function comparisonText(answer: Compared, style: Style): string {
   ].join("\n");
 }
 
-/** The note of the first point that differs and has one, else what is said there. */
+/** Describes the first difference: by a note if any differing point has one, otherwise by each checker's result. */
 function firstDifference(points: Compared["points"]): string | null {
   const differing = points.filter((p) => p.agree === false);
   if (differing.length === 0) return null;

@@ -45,7 +45,7 @@ export function counterexamplesLines(answer: Checked, induction: Induction, styl
   ];
 }
 
-/** The claim, the states, and the conjunct split down to its witnesses. */
+/** Shows one counterexample: the violated claim, the states, and the failing subformulas with their witnesses. */
 function bodyLines(answer: Checked, conjunct: NamedExpr, verdict: Counterexample, style: Style): readonly string[] {
   const { problem, model } = answer;
   const { hypothesis, variables: all, states } = verdict.trace;
@@ -66,7 +66,7 @@ function bodyLines(answer: Checked, conjunct: NamedExpr, verdict: Counterexample
     "",
     traceText(without(displayedTrace(answer, verdict.trace, style), hidden), style, model).trimEnd(),
     ...(hidden.length === 0 ? [] : ["", paint.faint(`Not read here: ${hidden.join(", ")} (--full shows them).`)]),
-    // `--explain` prints the same below, with more
+    // `--explain` prints this further down, in more detail
     ...(why === null || (answer.details.explanation !== undefined && verdict === answer.verdict)
       ? []
       : [

@@ -13,10 +13,10 @@ const nouns: Readonly<Record<CoverGoal, readonly [string, string]>> = {
   branches: ["branch", "branches"],
 };
 
-/** Pairs that are never possible are often many. */
+/** The maximum number of uncovered goals to list: many pairs of actions are often impossible. */
 const shownMissing = 20;
 
-/** The behaviours by their actions, and what none of them covers. */
+/** Lists the actions of each generated behaviour, and then the goals that no behaviour covers. */
 export function coverText({ goal, report, model, sampled }: Covered, style: Style): readonly string[] {
   const { behaviours, missing, cut } = report;
   const paint = paintFor(style.color);

@@ -53,7 +53,7 @@ const isSuperseded = ({ engine, verdict, depth, failure }: EngineSummary, all: r
 const isComplete = (verdict: Verdict | null): boolean =>
   verdict?.kind === "proved" || (verdict?.kind === "holds" && verdict.complete);
 
-/** Whether the depth of an engine speaks for all behaviours. */
+/** Whether the engine covered all behaviours up to its depth, without sampling or a VIEW. */
 function isExhaustive({ verdict }: EngineSummary): boolean {
   if (verdict?.kind !== "holds" && verdict?.kind !== "unknown") return true;
   return verdict.sampled === undefined && verdict.within?.some(({ kind }) => kind === "VIEW") !== true;

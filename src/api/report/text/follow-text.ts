@@ -6,7 +6,7 @@ import { refusalSentence } from "../refusal-sentence.ts";
 import { disabledLines, layoutOf } from "./explain-text.ts";
 import type { Style } from "./style.ts";
 
-/** Whether the spec allows a log; for the first line that it does not allow why, and the lines that matter for it. */
+/** Says whether the spec allows a log. If not, explains the first rejected line and cites the related earlier lines. */
 export function followText(answer: Followed, style: Style): readonly string[] {
   const { result, summary } = answer;
   const verdict = verdictLines(answer, style);

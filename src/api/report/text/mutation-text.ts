@@ -16,7 +16,7 @@ import type { Model } from "../../../frontend/model/index.ts";
 import { skipsStates } from "../../../portfolio/rank.ts";
 import type { Style } from "./style.ts";
 
-/** The survivors as code frames, the other mutants one to a line unless `brief`, and the totals. */
+/** Shows surviving mutants as code frames, then the other mutants one per line (unless `brief`), then the totals. */
 export function mutationText(original: Checked, report: MutationReport, style: Style & { brief?: boolean }): string {
   const { model } = original;
   const paint = paintFor(style.color);

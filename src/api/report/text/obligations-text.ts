@@ -13,11 +13,12 @@ export function obligationsText(obligations: readonly Obligation[]): string {
   return parts.length === 0 ? "" : `Checks: ${parts.join("; ").replaceAll(/\s+/g, " ")}.\n`;
 }
 
-/** An obligation that the command is not about comes last. */
+/** Ranks the worst result first. An unchecked obligation that the command does not require comes last. */
 const rankOf = ({ required, result }: Obligation): number =>
   ["violated", required ? "unchecked" : "", "holds", "proved", "unchecked"].indexOf(result.status);
 
-/** Several assumptions are counted, since most have no name. A name that also has another result gets its kind. */
+/** Returns the names in a group. Several assumptions are shown as a count, since most have no name. A name that also
+ *  occurs in another group is followed by its kind. */
 function namesOf(group: readonly Obligation[], all: readonly Obligation[]): readonly string[] {
   const assumptions = group.filter(({ kind }) => kind === "assumption").length;
   const names = group.map(({ kind, name }) => {

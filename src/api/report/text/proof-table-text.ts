@@ -22,7 +22,8 @@ const marks = {
 
 const markWidth = "unknown".length;
 
-/** The obligations of an induction, and the lemmas that nothing needs. `full` lists each with its support. */
+/** Lists the obligations of an induction and the unneeded lemmas. `full` lists every obligation with the lemmas that
+ *  its proof uses. */
 export function proofLines(induction: Induction, style: Style): readonly string[] {
   const { candidate, unneeded = [] } = induction;
   const obligations = induction.obligations.filter((o) => o.reason !== unfinished);
@@ -84,7 +85,7 @@ function countText(obligations: readonly Obligation[], isOpen: (o: Obligation) =
   return `${counted}--full lists each obligation.`;
 }
 
-/** `stated`: the reason in the headline, which a line does not repeat. */
+/** Formats one obligation. `stated` is the reason given in the headline, which the line does not repeat. */
 function obligationLine(o: Obligation, name: string, stated: string | null | undefined, style: Style): string {
   const status = statusOf(o);
   const [word, color] = marks[status];

@@ -60,7 +60,7 @@ export function replayText({ replay, trace, model }: Replayed, style: Style): st
   }
 }
 
-/** Where the failing conjuncts stand, and what they are in these states. */
+/** Shows the location of each failing conjunct, and its values in these states. */
 function explanationLines(explanation: Explanation | null, context: SourcedStyle): readonly string[] {
   if (explanation === null || explanation.failing.length === 0) return [];
   const { failing, passed, cut } = explanation;

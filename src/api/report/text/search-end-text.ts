@@ -4,8 +4,8 @@ import { shorten } from "../../../core/trace/index.ts";
 import { disabledLines, layoutOf } from "./explain-text.ts";
 import type { Style } from "./style.ts";
 
-/** What a log says where the spec cannot follow it, and what keeps the nearest actions from having a step; or how to ask
- *  whether any of several behaviours follows it. */
+/** Shows the log entry that the spec cannot match, and why the closest actions are disabled. If several states match
+ *  the log, it says instead how to check whether any behaviour matches all of it. */
 export function searchEndLines({ queue, next, actions }: SearchEnd, style: Style, sources: Sources): readonly string[] {
   const layout = layoutOf(style.color, style.width, sources);
   const said = next === null ? [] : [`  ${next.text} = ${shorten(next.value, 3 * style.width)}`];

@@ -1,6 +1,7 @@
 import { temporalOf, type Verdict } from "../../../eval/verdict/verdict.ts";
 
-/** `This also holds for any number of elements in Node and Value, as long as no set is empty.`, where that is known. */
+/** Returns the lines that qualify a proof: the set sizes to which it generalizes ("This also holds for any number of
+ *  elements in Node, ..."), and whether it rests on the first-order encoding. */
 export function sizesLines(proof: Extract<Verdict, { kind: "proved" }>): readonly string[] {
   const { anySize, restsOn } = proof;
   const trust = restsOn === undefined ? [] : [firstOrderLine];

@@ -1,8 +1,8 @@
-/** How text is laid out for people. */
+/** Layout options for human-readable text. */
 export interface Style {
-  /** With the colours of a terminal. */
+  /** Whether to use terminal colours. */
   readonly color: boolean;
-  /** Columns; longer values are cut where the rest is said elsewhere. */
+  /** The width in columns. A longer value is truncated if it is shown in full elsewhere. */
   readonly width: number;
   /** Every variable in every state of a trace. Default: the first state, then what each step changes. */
   readonly full?: boolean;

@@ -4,7 +4,7 @@ import type { Style } from "./style.ts";
 
 const levelNames = ["constant", "state", "action", "temporal"] as const;
 
-/** What the spec declares and defines, by level; `brief`: only how much. */
+/** Lists the spec's variables, and its definitions by level. With `brief`, gives only the counts. */
 export function summaryText({ model: { name }, summary }: Parsed, style: Style, brief: boolean): string {
   const paint = paintFor(style.color);
   const { modules, variables, definitions } = summary;

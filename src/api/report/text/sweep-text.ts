@@ -4,8 +4,8 @@ import type { Details } from "../../../answer/answer.ts";
 import { headline } from "../../../answer/headline.ts";
 import type { Style } from "./style.ts";
 
-/** What holds for each combination of constants, a line each. `candidate`: of an induction, whose verdicts are about it and not
- *  about the spec. */
+/** Returns one line with the verdict for each combination of constants. `candidate` names the candidate invariant of
+ *  `induct`, whose verdicts are about that candidate and not about the spec. */
 export function sweepText(sweep: NonNullable<Details["sweep"]>, { color }: Style, candidate: string | null): string {
   const paint = paintFor(color);
   const names = sweep.map(({ constants }) => constants.join(", "));

@@ -27,19 +27,19 @@ import { obligationsText } from "./obligations-text.ts";
 import { learnedText } from "./learned-text.ts";
 import { mutationText } from "./mutation-text.ts";
 
-/** What of an answer is shown. */
+/** Selects the parts of an answer that are shown. */
 export interface TextOptions extends Style {
-  /** Only what matters. */
+  /** Show only the essentials. */
   readonly brief?: boolean;
   /** How often each action was taken. */
   readonly coverage?: boolean;
-  /** An explanation as a record in Markdown; `date`: of the record. */
+  /** Print an explanation as a Markdown record with this date. */
   readonly markdown?: { readonly date: Date };
   /** Files are written, so that long certificates and exported systems need not be shown. */
   readonly files?: boolean;
 }
 
-/** The answer for people; ends with a line break. Findings about the model are not in it. */
+/** Returns the answer as human-readable text that ends with a line break. Diagnostics about the model are left out. */
 export function toText(answer: Answer, options: TextOptions): string {
   return inLanguageOf(answer.model, () => answerText(answer, options));
 }
@@ -142,10 +142,10 @@ function mainText(answer: Checked, options: TextOptions): string {
     : `${text}${proofText(proof, details.liveness ?? [], options)}`;
 }
 
-/** Certificates of up to so many lines are shown. */
+/** The maximum length, in lines, of a certificate that is printed. */
 const shownLines = 60;
 
-/** What was proved, and why it is so. */
+/** Lists the proved properties and shows their certificates. */
 function proofText(
   proof: Extract<Verdict, { kind: "proved" }>,
   liveness: NonNullable<Checked["details"]["liveness"]>,

@@ -17,8 +17,8 @@ import type { Style } from "./style.ts";
 import { searchEndLines } from "./search-end-text.ts";
 import { displayedTrace, lastStepText, traceText } from "./trace-text.ts";
 
-/** The verdicts of an answer, each with its reason and its counterexample. What holds up to a bound says nothing new
- *  beside a verdict that says how far the search came. */
+/** Formats the verdicts of an answer, each with its reason and counterexample. A bounded `holds` is omitted next to an
+ *  `unknown` or `proved` verdict, which already says how far the search got. */
 export function verdictsText(answer: Checked, style: Style): string {
   // a portfolio's `unknown` already states what was proved; a second headline would read as a success
   const isOpen = answer.verdict.kind === "unknown" && answer.details.engines !== undefined;
@@ -54,7 +54,7 @@ function verdictText(verdict: Verdict, index: number, answer: Checked, style: St
   return `${lines.join("\n")}\n\n${shown}\n${paint.faint(states + more)}\n`;
 }
 
-/** An error beyond the bound stands right below the verdict, so that nobody reads only the success. */
+/** An error beyond the bound is printed directly below the verdict, so that nobody reads only the success. */
 function beyondLines({ details: { beyond } }: Checked, paint: Paint): readonly string[] {
   return beyond === undefined ? [] : [paint.warning(`Warning, beyond the bound: ${headline(beyond)}`)];
 }
@@ -67,7 +67,7 @@ function sentence(verdict: Verdict, { problem, details }: Checked): string {
     : "The assumptions hold; there is no INIT and NEXT, so no behaviour was checked.";
 }
 
-/** What stands between the headline and the trace: the conjunct that fails, or the diagnostic with its place. */
+/** Returns the lines between the headline and the trace: the failing conjunct, or the diagnostic with its location. */
 function reasonLines(verdict: Verdict, sources: Checked["model"]["sources"], style: Style): readonly string[] {
   switch (verdict.kind) {
     case "proved":
@@ -87,7 +87,7 @@ function reasonLines(verdict: Verdict, sources: Checked["model"]["sources"], sty
   }
 }
 
-/** The text of a built-in module says nothing to a person. */
+/** Whether the span is in a built-in module, whose text would not help the user. */
 function isBuiltIn(span: Span): boolean {
   return span.file.startsWith("<");
 }

@@ -1,7 +1,7 @@
 import { formatVersions, unsupportedFormat } from "../../../base/stored-formats.ts";
 import type { Draft } from "./workspace.ts";
 
-/** The draft as a text for the end of an address: raw deflate in Base64, with characters that addresses may have. */
+/** Encodes the draft for a URL fragment: raw deflate in URL-safe Base64. */
 export async function toLink({ files, spec, config, length }: Draft): Promise<string> {
   const stored = { formatVersion: formatVersions.link, files, spec, config, length };
   const bytes = await through(new CompressionStream("deflate-raw"), new TextEncoder().encode(JSON.stringify(stored)));

@@ -5,7 +5,7 @@ import { type Example, Playground } from "./playground.tsx";
 import type { PlaygroundQuestions } from "./questions.ts";
 
 let loaded: Promise<string> | null = null;
-/** The engine, which is told where Z3 is. */
+/** Loads the engine's script, prefixed with the location of Z3. */
 const library = (): Promise<string> =>
   (loaded ??= fetch("engine.js").then(async (response) => z3Folder + (await response.text())));
 const z3Folder = `globalThis.z3Folder = ${JSON.stringify(new URL("z3/", location.href).href)};\n`;

@@ -14,7 +14,7 @@ import { addFiles, type Draft, editOrPaste, modulesIn, type Workspace } from "./
 
 export interface Example {
   readonly title: string;
-  /** One line on what it shows. */
+  /** A one-line description of the example. */
   readonly description: string;
   readonly draft: Draft;
 }
@@ -24,15 +24,15 @@ interface Props {
   /** Shown at the start; "" for no notice. */
   readonly firstNotice: string;
   readonly examples: readonly Example[];
-  /** One for questions while somebody types, one for runs, which may be stopped. */
+  /** `typing` answers queries while the user types. `running` executes commands, which can be stopped. */
   readonly typing: Engine<PlaygroundQuestions>;
   readonly running: Engine<PlaygroundQuestions>;
 }
 
-/** Milliseconds after the last key until the text is looked at. */
+/** The delay between the last key press and the analysis of the text, in milliseconds. */
 const pause = 150;
 
-/** A spec to edit, to check and to step through. */
+/** The playground page, where the user edits, checks and steps through a spec. */
 export function Playground({ first, firstNotice, examples, typing, running }: Props) {
   const [workspace, setWorkspace] = useState<Workspace>({ ...first, active: first.spec });
   const [notice, setNotice] = useState(firstNotice);

@@ -5,19 +5,19 @@ import type { PageModel, TraceQuestions } from "../questions.ts";
 export const commands = ["check", "explore", "prove", "explain"] as const;
 export type Command = (typeof commands)[number];
 
-/** What a command has found out. */
+/** The result of a command. */
 export interface Found {
   readonly headline: string;
   readonly isGood: boolean;
-  /** What the command line shows. */
+  /** The text that the command line would print. */
   readonly text: string;
   /** The first counterexample. */
   readonly page: TracePage | null;
 }
 
-/** Questions of the playground to its engine. */
+/** The queries that the playground sends to its engine. */
 export interface PlaygroundQuestions extends TraceQuestions {
-  /** What is wrong with a model, or worth a warning. */
+  /** Returns the errors and warnings of a model. */
   findings(model: PageModel): readonly JsonDiagnostic[];
   /** The configuration that `talus init` writes; null if the spec has errors. With `keepsValid`, the model's own
    *  configuration if that has no errors. */

@@ -1,7 +1,7 @@
 import { encodingOf } from "../../../base/encoding-of.ts";
 import { type Files, requiredName } from "./workspace.ts";
 
-/** Every file is sent to the parser after each edit. */
+/** The size limit of a file. It is low because every file is sent to the parser after each edit. */
 const maxMegabytes = 16;
 
 /** Decodes dropped or chosen files as the command line does. `notices` names each file that is skipped or renamed. */

@@ -17,7 +17,8 @@ export interface Draft {
 /** A draft with the file that is open in the editor. */
 export interface Workspace extends Draft {
   readonly active: string;
-  /** Set while a pasted root module waits for its configuration: whether it has the name of the module it replaced. */
+  /** Set while a pasted root module waits for its configuration. Says whether the module has the same name as the one
+   *  it replaced. */
   readonly pasted?: "same name" | "other name" | undefined;
   /** The text of the configuration that was generated last. */
   readonly generated?: string | undefined;
@@ -41,7 +42,8 @@ export function requiredName(file: string, text: string): string {
   return `${names.includes(stem(file)) ? stem(file) : names[0]}.tla`;
 }
 
-/** Sets the text of the active file. The file and its configurations follow the module's name, unless that is taken. */
+/** Sets the text of the active file. If the module's name changes, the file and its configurations are renamed too,
+ *  unless that name is taken. */
 export function editFile(workspace: Workspace, text: string): Workspace {
   const { active, spec, config } = workspace;
   const files = { ...workspace.files, [active]: text };
@@ -56,7 +58,7 @@ export function editFile(workspace: Workspace, text: string): Workspace {
 }
 
 /** `editFile` for an edit by the user. A root module that is pasted over the old one gets a new configuration, unless
- *  the user has written the current one: `isSupplied` tells those of the examples. */
+ *  the user has written the current one. `isSupplied` recognizes the configurations of the examples. */
 export function editOrPaste(workspace: Workspace, text: string, isSupplied: (config: string) => boolean): Workspace {
   const { files, spec, config, active, generated } = workspace;
   const edited = editFile(workspace, text);
@@ -72,7 +74,7 @@ export function editOrPaste(workspace: Workspace, text: string, isSupplied: (con
   return { ...named, files: { ...named.files, [named.config]: blank }, generated: blank, pasted: "other name" };
 }
 
-/** Whether an edit leaves a module of which at least half is new. */
+/** Whether the text after an edit is a module, and at least half of it is new. */
 function replacesModule(before: string, after: string): boolean {
   const limit = Math.min(before.length, after.length);
   let [head, tail] = [0, 0];
@@ -81,7 +83,7 @@ function replacesModule(before: string, after: string): boolean {
   return moduleNames(after).length > 0 && 2 * (head + tail) <= after.length;
 }
 
-/** Ends the wait of a pasted module. `text` may be that of its current configuration. */
+/** Installs the generated configuration of a pasted module. `text` may equal its current configuration. */
 export function withGeneratedConfig(workspace: Workspace, text: string): Workspace {
   const { files, config, generated } = workspace;
   // meanwhile the user may have opened or selected a configuration of their own
@@ -90,7 +92,7 @@ export function withGeneratedConfig(workspace: Workspace, text: string): Workspa
   return { ...workspace, files: { ...files, [config]: text }, generated: text, pasted: undefined };
 }
 
-/** Never overwrites a file, and keeps the order of the tabs. */
+/** Renames a file and keeps the order of the tabs. Does nothing if the new name is taken. */
 function move(workspace: Workspace, from: string, to: string): Workspace {
   const { files, spec, config, active } = workspace;
   if (Object.hasOwn(files, to)) return workspace;

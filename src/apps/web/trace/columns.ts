@@ -6,7 +6,7 @@ import { nameOf } from "./step-title.ts";
 export interface Columns {
   readonly keys: readonly Value[];
   readonly variables: readonly number[];
-  /** Those of `variables` that are not functions, since a single PlusCal process declares them. */
+  /** The members of `variables` that are not functions, because only one PlusCal process declares them. */
   readonly whole?: readonly number[];
 }
 
@@ -39,8 +39,9 @@ export function columnsOf({ variables, states }: Trace): readonly Columns[] {
 export const isPerProcess = ({ keys }: Columns, processes: readonly string[]): boolean =>
   keys.every((key) => processes.includes(nameOf(key)));
 
-/** Each kind of PlusCal process has a table, with `pc` above its `locals`. Another group becomes a table if it is indexed by
- *  processes, or has several columns and either several rows or records under names. */
+/** Decides which variables are shown in tables. Each kind of PlusCal process gets a table, with `pc` above its
+ *  `locals`. Any other group becomes a table if it is indexed by processes, or if it has several columns and either
+ *  several rows or record values under non-scalar keys such as model values. */
 export function layoutVariables(trace: Trace, processes: readonly string[], locals: Locals = []): VariableLayout {
   const groups = columnsOf(trace);
   const own = processTables(trace, groups, locals);

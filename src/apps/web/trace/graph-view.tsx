@@ -6,7 +6,7 @@ import { layoutVariables } from "./columns.ts";
 import { noFilter } from "./filter.ts";
 import { StateTable } from "./state-table.tsx";
 
-/** The states of a small model with the steps between them. */
+/** Draws the state graph of a small model. */
 export function GraphView({ page }: { readonly page: GraphPage }) {
   const { finding, edges, places, path, initial, isWhole } = page;
   const trace = useMemo(() => unpackTrace(page.states), [page]);

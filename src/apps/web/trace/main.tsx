@@ -9,13 +9,13 @@ import { TraceView } from "./trace-view.tsx";
 
 const textOf = (id: string): string => document.getElementById(id)?.textContent ?? "";
 
-/** The engine stands compressed at the end of the page, so that nobody waits for it who only looks. */
+/** Decompresses the engine's script. It is stored at the end of the page, so it does not delay showing the trace. */
 async function library(): Promise<string> {
   const bytes = Uint8Array.from(atob(textOf("engine")), (character) => character.charCodeAt(0));
   return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate-raw"))).text();
 }
 
-/** The view of a trace; its engine begins to read the model when the page has loaded. */
+/** Returns the view of a trace. Its engine starts reading the model once the page has loaded. */
 function traceView(page: TracePage) {
   const engine = startEngine<TraceQuestions>(library);
   const opened = new Promise<void>((resolve, reject) => {
@@ -23,7 +23,7 @@ function traceView(page: TracePage) {
     if (document.readyState === "complete") setTimeout(open);
     else addEventListener("load", () => setTimeout(open));
   });
-  opened.catch(() => {}); // said where something is asked
+  opened.catch(() => {}); // the error is reported when a query is made
   const ask: Ask = async (name, question) => {
     await opened;
     return engine.ask(name, question);

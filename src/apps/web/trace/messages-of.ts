@@ -2,14 +2,14 @@ import { equalValues, type RecordValue, type Value } from "../../../core/value/i
 import type { Trace } from "../../../core/trace/index.ts";
 import { nameOf } from "./step-title.ts";
 
-/** Fields of a record that name two processes. */
+/** The names of the record fields that hold a message's sender and receiver. */
 export interface Ends {
   readonly sender: string;
   readonly receiver: string;
 }
 
-/** A message between two processes. `sent` and `received` are states, from 0; it was there in the first state, or is still
- *  under way at the end, where they are null. */
+/** A message between two processes. `sent` and `received` are zero-based state indices. `sent` is null if the message
+ *  exists in the first state, and `received` is null if it is still in flight at the end. */
 export interface Message {
   readonly record: RecordValue;
   readonly from: string;
@@ -21,7 +21,7 @@ export interface Message {
 const senders = /^m?_?(from|source|src|sender|origin|snd)$/i;
 const receivers = /^m?_?(to|dest|destination|dst|receiver|recipient|target|rcv)$/i;
 
-/** The first fields with such names in records of the trace; null where there are none. */
+/** Guesses the sender and receiver fields from the first record in the trace that has such names; null if none has. */
 export function endsOf(trace: Trace): Ends | null {
   for (const { values } of trace.states) {
     const [first] = values.flatMap((value) => messagesIn(value, (record) => guessEnds(record) !== null));

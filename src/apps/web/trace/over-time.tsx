@@ -87,7 +87,7 @@ function LoopRow({ loop, length }: { readonly loop: number; readonly length: num
   );
 }
 
-/** A bar of fewer states has no room for the quotes around a name. */
+/** The minimum length of a bar, in states, that has room for the quotes around a name. */
 const minQuotedRun = 3;
 
 function Timeline({ row: { label, runs }, at, onStep }: { readonly row: Row } & Pick<Props, "at" | "onStep">) {

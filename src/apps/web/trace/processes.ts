@@ -32,8 +32,8 @@ export function processesOf(trace: Trace, messages: readonly Message[]): Process
   return { names, byStep };
 }
 
-/** Senders and receivers, with the domain of `pc`, or else the most common domain that messages or actions mention.
- *  Failing that, the names that actions take as their first argument. */
+/** Guesses the process names: all senders and receivers, plus the domain of `pc` or else the most common domain that
+ *  messages or actions mention. If that gives none, uses the names that actions take as their first argument. */
 function namesOf(trace: Trace, groups: readonly Columns[], messages: readonly Message[]): readonly string[] {
   const endpoints = messages.flatMap(({ from, to }) => [from, to]);
   const actors = trace.states.flatMap(({ action }) => action?.arguments.slice(0, 1).map(({ value }) => value) ?? []);

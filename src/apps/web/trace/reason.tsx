@@ -1,13 +1,13 @@
 import type { DisabledJson, LeafJson, ReasonJson, RefinementJson, WhyJson } from "../../../api/report/index.ts";
 import { keepArrows } from "./keep-arrows.tsx";
 
-/** Told that somebody wants to see a place in the spec: `Spec.tla:279:5`. */
+/** Called when the user clicks a source location such as `Spec.tla:279:5`. */
 export type OnPlace = (place: string) => void;
 
-/** More disabled actions than these are folded under one line. */
+/** If there are more disabled actions than this, they are folded under one line. */
 const maxUnfolded = 3;
 
-/** What fails at the end of the trace, down to the values. */
+/** Explains the failure at the end of the trace, down to the values involved. */
 export function Why({ why, onPlace }: { readonly why: WhyJson; readonly onPlace: OnPlace }) {
   switch (why.kind) {
     case "property":
@@ -53,7 +53,7 @@ export function Why({ why, onPlace }: { readonly why: WhyJson; readonly onPlace:
   }
 }
 
-/** Places of the parts that are false or have no value. */
+/** Returns the source locations of the subformulas that are false or cannot be evaluated. */
 export function failingPlaces(why: WhyJson): readonly string[] {
   const inside = (reason: ReasonJson): readonly string[] =>
     "truth" in reason ? (reason.truth === true ? [] : [reason.place]) : reason.parts.flatMap(inside);
@@ -68,7 +68,7 @@ export function failingPlaces(why: WhyJson): readonly string[] {
   }
 }
 
-/** The abstract action that comes nearest, and the abstract state around the failing step. */
+/** Shows the closest abstract action, and the abstract state before and after the failing step. */
 function Refinement({ refinement, onPlace }: { readonly refinement: RefinementJson; readonly onPlace: OnPlace }) {
   const { module, variables, action, reasons, others } = refinement;
   return (
@@ -174,7 +174,7 @@ function Reason({ reason, onPlace }: { readonly reason: ReasonJson; readonly onP
   );
 }
 
-/** What holds is read last: it explains why the rest matters. */
+/** Whether a subformula is true. True ones are listed last, because they only explain why the others matter. */
 function isTrue(reason: ReasonJson): boolean {
   return "truth" in reason ? reason.truth === true : reason.named?.truth === true;
 }
@@ -216,7 +216,7 @@ function Values({ values }: { readonly values: LeafJson["values"] }) {
   );
 }
 
-/** A text that is cut to its first line until somebody asks for it. */
+/** Shows a long text truncated to one line until the user expands it. */
 function LongText({ text }: { readonly text: string }) {
   const mostCharacters = 110;
   if (text.length <= mostCharacters) return <code>{keepArrows(text)}</code>;

@@ -16,7 +16,7 @@ export function shownOf(page: TracePage): Shown {
   return { trace: unpackTrace(trace), finding, fails, why, places, aliases, enabling, races, locals };
 }
 
-/** Which states of a place matter: the failure follows from the value that it has there. */
+/** Whether the failure depends on a variable, or on its entry `key`. `places` are the causes in one state. */
 export function matters(places: readonly PagePlace[] | undefined, variable: number, key: string | null): boolean {
   return (places ?? []).some(
     (place) => place.variable === variable && (key === null || place.keys.length === 0 || place.keys[0] === key),

@@ -7,7 +7,7 @@ import { useKeepInView } from "./keep-in-view.ts";
 
 type Files = Readonly<Record<string, string>>;
 
-/** Lines of a file to look at, from 1. */
+/** A range of one-based lines in a file. */
 export interface Lines {
   readonly file: string;
   readonly from: number;
@@ -18,11 +18,11 @@ interface Props {
   readonly files: Files;
   /** Null: the root module, with no line marked. */
   readonly lines: Lines | null;
-  /** Places of parts that fail, `Spec.tla:279:5`. */
+  /** The source locations of the failing subformulas, such as `Spec.tla:279:5`. */
   readonly failing: readonly string[];
 }
 
-/** The text of the spec, scrolled to some lines of it. An editor that shows the page follows `data-place`. */
+/** Shows the spec, scrolled to `lines`. An editor that embeds the page uses `data-place` to jump to the source. */
 export function Source({ files, lines, failing }: Props) {
   const { file = "", from, to } = lines ?? { file: Object.keys(files).find((f) => f.endsWith(".tla")), from: 0, to: 0 };
   const container = useKeepInView(".marked", "top", [file, from]);
@@ -51,7 +51,7 @@ export function Source({ files, lines, failing }: Props) {
 
 const colored = ({ text, kind }: Token) => (kind === null ? text : <span class={`tla-${kind}`}>{text}</span>);
 
-/** The text of the action that leads to a state. */
+/** Returns the source lines of the action that leads to state `at`. */
 export function linesOfStep(files: Files, { states }: Trace, at: number): Lines | null {
   const span = states[at].action?.span;
   const text = span && files[span.file];

@@ -16,10 +16,10 @@ interface Props {
   readonly onFilter?: ((filter: Filter) => void) | undefined;
 }
 
-/** Characters for the values of one row, and the minimum for one cell. */
+/** The width available for the values of one row, and the minimum width of a cell, in characters. */
 const [rowWidth, minCellWidth] = [200, 14];
 
-/** One state: functions over the same keys side by side, all else in lines of its own. */
+/** Shows one state. Functions with the same domain share a table, and every other variable gets its own line. */
 export function StateTable({ shown, layout, at, filter, onFilter }: Props) {
   const { variables, states } = shown.trace;
   const [before, { values }] = [states[Math.max(0, at - 1)].values, states[at]];
@@ -94,7 +94,7 @@ export function StateTable({ shown, layout, at, filter, onFilter }: Props) {
   );
 }
 
-/** States that are sampled for the widths of the tables. */
+/** The number of states that are sampled to compute the widths of the tables. */
 const samples = 40;
 
 /** The length of each variable's longest value, and of its longest value under one key. They are taken over the trace, so

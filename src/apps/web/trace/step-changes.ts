@@ -1,6 +1,6 @@
 import { changesAt, type Trace } from "../../../core/trace/index.ts";
 
-/** In characters. */
+/** The maximum width of a line, and the length up to which a change counts as short, in characters. */
 const [lineWidth, shortWidth] = [136, 70];
 
 /** Returns a text for each change of the step to state `at`. Short ones come first, so that long messages do not

@@ -2,11 +2,11 @@ import { type ActionLabel, inReadingOrder, shorten } from "../../../core/trace/i
 import { printValue, type Value } from "../../../core/value/index.ts";
 import type { Ends } from "./messages-of.ts";
 
-/** Characters for one argument. */
+/** The maximum width of one argument, in characters. */
 const argumentWidth = 40;
 
-/** The action with all its arguments; a message is abbreviated to its ends: `Accept(w1, client → api)`. `isAssumed`:
- *  the trace is a counterexample to induction. */
+/** Returns the action with all its arguments. A message is shortened to its sender and receiver:
+ *  `Accept(w1, client → api)`. `isAssumed` is true for a counterexample to induction. */
 export function stepTitle(action: ActionLabel | null, index: number, ends: Ends | null, isAssumed = false): string {
   if (action === null) return index > 0 ? "Step" : isAssumed ? "Assumed state" : "Initial state";
   if (action.arguments.length === 0) return action.name;
@@ -21,7 +21,7 @@ function argumentText(value: Value, ends: Ends | null): string {
   return shorten(inReadingOrder(value), argumentWidth);
 }
 
-/** A process, without the quotes of a string. */
+/** Returns the display name of a process: a string without its quotes, or the printed value. */
 export function nameOf(process: Value): string {
   return typeof process === "string" ? process : printValue(process);
 }

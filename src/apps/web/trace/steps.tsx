@@ -82,7 +82,7 @@ export function Steps({ shown: { trace, places, enabling = [], races = [] }, end
   );
 }
 
-/** Arguments of up to this many characters usually name processes, so the action's name is cut in their favour. */
+/** Arguments up to this length usually name processes, so the action's name is truncated instead of them. */
 const maxUncut = 24;
 
 /** A step on one line. */

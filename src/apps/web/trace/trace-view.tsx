@@ -130,7 +130,7 @@ function Dock({
   );
 }
 
-/** A behaviour that somebody has chosen. */
+/** Returns the display data of a trace that the user has modified, which has no failure to explain. */
 function nothingWrong(trace: Trace): Shown {
   const count = trace.states.length - 1;
   const start = trace.hypothesis === undefined ? "" : " from a state that need not be reachable";

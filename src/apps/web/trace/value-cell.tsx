@@ -4,13 +4,13 @@ import { type Change, changesOf, inReadingOrder, partsOf, placeText, shorten } f
 import { printValue, type Value } from "../../../core/value/index.ts";
 import { keepArrows } from "./keep-arrows.tsx";
 
-/** Characters of a part of a value that need no folding, and the changes that a cell lists. */
+/** The length above which a part of a value is folded, and the maximum number of changes that a cell lists. */
 const [foldWidth, maxChanges] = [48, 6];
 
 interface Props {
   readonly value: Value | undefined;
   readonly before?: Value | undefined;
-  /** Characters that there is room for; a longer value is folded. */
+  /** The available width in characters. A longer value is folded. */
   readonly room: number;
 }
 
@@ -64,7 +64,7 @@ function ChangedPart({ change, room }: { readonly change: Change; readonly room:
   );
 }
 
-/** A value behind its summary. Each part has a line, and a long one folds in turn; only open parts are rendered. */
+/** A value folded under its summary. Each part gets a line, and long parts fold too. Only open parts are rendered. */
 function Folded({ value, children }: { readonly value: Value; readonly children: ComponentChildren }) {
   const [isOpen, setOpen] = useState(false);
   const { parts } = partsOf(value);
@@ -92,7 +92,7 @@ function Folded({ value, children }: { readonly value: Value; readonly children:
   );
 }
 
-/** Pairs read well on several lines. */
+/** Whether a value needs no folding. A list of pairs gets three times the room, since it wraps well. */
 const fits = (value: Value, room: number): boolean =>
   textOf(value).length <= (pairsOf(value) === null ? room : 3 * room);
 
@@ -104,7 +104,7 @@ export function shortText(value: Value, width: number): string {
   return pairsOf(value) ?? shorten(inReadingOrder(value), width);
 }
 
-/** A small function between names and numbers reads `s1→0, s2→3`. */
+/** Prints a value. A small function between scalars is printed as `s1→0, s2→3`. */
 function textOf(value: Value): string {
   return pairsOf(value) ?? printValue(inReadingOrder(value));
 }

@@ -12,14 +12,14 @@ interface Props {
   /** The behaviour on the screen, and the state in it that is selected. */
   readonly trace: Trace;
   readonly at: number;
-  /** Whether the behaviour ends in an error, so that nobody wants to go on from there. */
+  /** Whether the behaviour ends in an error. If so, the default is to replace the last step, not to continue. */
   readonly fails: boolean;
   readonly ends: Ends | null;
-  /** Takes another step: the behaviour up to it. */
+  /** Called with the new behaviour when the user chooses a step. */
   readonly onPath: (path: Trace) => void;
 }
 
-/** Steps of which more are found by filtering. */
+/** The maximum number of steps listed. The filter finds the others. */
 const mostListed = 60;
 
 /** Every step that the spec allows in place of the selected one, or after it. */
@@ -82,7 +82,7 @@ export function WhatIf({ ask, trace, at, fails, ends, onPath }: Props) {
   );
 }
 
-/** The states that can follow a path; a sentence until they are known, and where they cannot be listed. */
+/** Returns the successors of a path's last state, or a message while they are computed or if that fails. */
 function useNext(ask: Ask, path: Trace): readonly TraceState[] | string {
   const [found, setFound] = useState<{ readonly path: Trace; readonly states: readonly TraceState[] | string }>();
   useEffect(() => {
@@ -106,10 +106,10 @@ function describe(path: Trace, state: TraceState, ends: Ends | null) {
   return { title: stepTitle(state.action, at, ends), changes: lines };
 }
 
-/** Steps that the search for the rest of a behaviour goes beyond the length of the counterexample. */
+/** The number of steps by which the search for the violation may exceed the length of the counterexample. */
 const further = 4;
 
-/** The rest of a behaviour to the same violation, or a sentence that says that there is none. */
+/** Extends `path` to the same violation as `goal`. Returns the page of that trace, or a sentence if it finds none. */
 export function complete(ask: Ask, path: Trace, goal: Trace): Promise<TracePage | string> {
   const length = Math.max(1, goal.states.length - path.states.length) + further;
   return ask("complete", { path, goal, length });

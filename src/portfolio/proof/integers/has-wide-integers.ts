@@ -18,7 +18,7 @@ const choosesInfinite = reaches(
   (e, program) => e.kind === "exists" && e.bindings.some(({ set }) => mentionsInfinite(program, set)),
 );
 
-/** Fewer different integers are cheap to enumerate, however large they are. */
+/** Fewer distinct integers than this are cheap to enumerate, however large they are. */
 const minDistinct = 24;
 
 /** Guesses whether the state has unbounded or wide integers: Init or Next chooses one, or they keep growing in a random
@@ -65,7 +65,7 @@ function walk(given: Problem, length: number): "wide" | "growing" | "narrow" {
       const isUnbounded = from === null ? mentionsInfinite(program, init) : isInfinite && seen.size >= minDistinct;
       isWide = (hasChosen && isUnbounded) || large >= minDistinct;
       if (isWide || (values === null && (from === null || (found === undefined && !hasChosen)))) break;
-      // most steps down are rejected, so that a counter that moves both ways drifts up
+      // reject most steps that decrease the integers, so that a counter that moves both ways drifts up
       if (from === null || values === null || weight >= before || probe.sampler.below(4) === 0) return found ?? null;
       weight = before;
     }

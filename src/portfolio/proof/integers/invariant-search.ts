@@ -24,12 +24,12 @@ export interface Mined extends Inductive {
   readonly types: readonly StateType[];
 }
 
-/** The templates of a run of Houdini: none but the types, or those with up to so many premises. */
+/** The candidate templates of a Houdini run: only the types, or those with at most this many premises. */
 export type Templates = "types" | 0 | 1 | 2;
 
-/** After so many rounds no weaker candidates are mined, so that Houdini ends. */
+/** After this many rounds no weaker candidates are mined, so that Houdini terminates. */
 const maxMiningRounds = 12;
-/** A type that has grown so often will not settle, as that of a function with ever new keys. */
+/** A type that was widened this often will not converge, like that of a function that keeps gaining keys. */
 const maxWidenings = 16;
 
 /** Houdini over mined candidates. Each counterexample to induction joins the sampled states, from

@@ -21,7 +21,7 @@ export interface ProofModule {
   readonly glossary: Glossary;
   /** The printable invariants of the problem. */
   readonly invariants: readonly NamedExpr[];
-  /** The lemmas that the user has given; those followed by the state predicates of the spec. */
+  /** `given` holds the user's lemmas. `stated` returns them followed by the state predicates of the spec. */
   readonly given: readonly NamedExpr[];
   readonly stated: () => readonly NamedExpr[];
   /** Prints an expression on one line. This and `certificate` throw `Unsupported` if an operator is overridden. */

@@ -114,7 +114,8 @@ class IntegerProof {
     if (learned !== null) onLearned(learned);
   }
 
-  /** Validates the fewest lemmas that suffice in the system; then all, which deadlock freedom or larger sets may need. */
+  /** Validates a minimal set of lemmas that suffices in the encoded system. If that fails, validates all of them, since
+   *  deadlock freedom or larger sets may need more. */
   async #certify({ queries, lemmas }: Mined, engine: string): Promise<ProofResult | null> {
     const { budget, recheck } = this.#options;
     const validate = async (some: readonly Candidate[]): Promise<ProofResult | null> => {

@@ -51,7 +51,7 @@ export function sampledTypes(glossary: Glossary, states: readonly Row[]): readon
   );
 }
 
-/** A predicate that the spec's author wrote beats any mined one; one that is derived from an action does not. */
+/** A predicate written by the spec's author costs less than any mined one; one derived from an action does not. */
 const costs = { stated: 0.5, effect: 3.5 };
 
 /** Returns a miner whose clauses compete with the spec's own predicates, the effects of its actions and `more`. */

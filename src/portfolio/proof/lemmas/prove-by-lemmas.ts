@@ -36,9 +36,9 @@ const stages = [
   { isBasic: false, maxLiterals: 3 },
   { isBasic: false, maxLiterals: 4 },
 ] as const;
-/** Types that have grown so often will not settle. */
+/** Types that were widened this often will not converge. */
 const maxWidenings = 4;
-/** The cost below which a given formula was written by the user. */
+/** A given formula below this cost was written by the user. */
 const statedCost = 1;
 
 /** Proves the problem by quantified lemmas, which it mines from sampled states and selects by counterexamples to

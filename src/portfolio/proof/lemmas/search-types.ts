@@ -11,7 +11,7 @@ import { typeInvariant } from "../../../transforms/integers/type-invariant.ts";
 export interface SearchTypes {
   readonly proved: readonly Expr[];
   readonly searched: readonly Expr[];
-  /** The two are the same. */
+  /** Whether `proved` is already finite, and thus equal to `searched`. */
   readonly isFinite: boolean;
 }
 

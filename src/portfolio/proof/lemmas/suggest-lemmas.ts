@@ -102,7 +102,8 @@ export function suggestTypes(model: Model, problem: Problem, variables: readonly
   return texts.every((text) => text !== null) ? texts : [];
 }
 
-/** A bound variable is named after the text of its set, which may have none. */
+/** Returns undefined if `run` throws `Unsupported`. That can happen because a bound variable is named after the text of
+ *  its set, which may be unprintable. */
 function unlessUnsupported<T>(run: () => T): T | undefined {
   try {
     return run();
