@@ -24,8 +24,8 @@ export interface TracePage {
   readonly why: WhyJson | null;
   /** For each state, the parts of variables on which the failure depends. */
   readonly places: readonly (readonly PagePlace[])[];
-  /** The steps that matter only because they enable later steps. `decides` is true if the step's guard depends on
-   *  values other than those it writes. */
+  /** The steps that matter only because they enable later steps. `decides` is true if the step computes what it writes
+   *  from other values, and false if it only advances a location such as a program counter. */
   readonly enabling?: readonly { readonly state: number; readonly decides: boolean }[];
   readonly races?: readonly RaceJson[];
   /** For each process of a PlusCal algorithm, in the order of the domain of `pc`, the variables that it declares. */

@@ -9,31 +9,31 @@ import { isInfinite } from "./candidate-states.ts";
 import type { Claim } from "./decide.ts";
 import { withGreatestWitness } from "./greatest-witness.ts";
 
-/** When a conjunct does not hold: it is false, or cannot be evaluated although all conjuncts before it are true. One
- *  that enumerates an infinite set may be true or false. */
+/** The conditions under which a conjunct does not hold: it is false, or it cannot be evaluated although all earlier
+ *  conjuncts are true. A conjunct that enumerates an infinite set may be either true or false. */
 export interface Broken {
   readonly conjunct: NamedExpr;
   readonly wrong: Term;
-  /** It cannot be evaluated, whatever the conjuncts before it are. */
+  /** The condition that it cannot be evaluated, regardless of the earlier conjuncts. */
   readonly error: Term;
   /** The conjuncts before it. */
   readonly preceding: readonly NamedExpr[];
   /** The failures that are limits of the evaluator. */
   readonly doubts: readonly Failure[];
   readonly false: Term;
-  /** Parts of that: \A x \in S : P(x) is false for one of the elements. */
+  /** A case split of the violation. For example, \A x \in S : P(x) has a case for each element. */
   readonly cases: Split;
 }
 
 export type Split = Claim["splits"][number];
 
-/** Parts that an obligation may have in each split. */
+/** The maximum number of parts in one split of an obligation. */
 const mostParts = 200;
 
 /** Whether the failure is a limit of the evaluator. */
 export const isDoubt = (failure: Failure): boolean => isInfinite(failure) || isLimit(failure);
 
-/** The conjuncts of a predicate in a state. Each is looked at by itself, so that all that break are found. */
+/** Returns the conjuncts of a predicate in a state. Each is encoded separately, so that all broken ones are found. */
 export function brokenConjuncts(machine: Machine, p: NamedExpr, state: StateSym): readonly Broken[] {
   const { terms } = machine.m;
   let before: Term = TRUE;
@@ -62,7 +62,7 @@ export function brokenConjuncts(machine: Machine, p: NamedExpr, state: StateSym)
   });
 }
 
-/** The terms, or as many disjunctions of them as a split may have parts. */
+/** Returns the terms, grouped into disjunctions if there are more than a split may have parts. */
 export function grouped(table: TermTable, terms: readonly Term[]): readonly Term[] {
   const size = Math.ceil(terms.length / mostParts);
   if (size <= 1) return terms;

@@ -3,10 +3,10 @@ import type { Lanes } from "../../solver/lanes.ts";
 import type { Answer, CheckLimits, Solver } from "../../solver/solver.ts";
 import type { Term } from "../../solver/term/term-table.ts";
 
-/** Asks whether all of `bad` can be true at once. */
+/** A query whether all terms of `bad` can be true at once. */
 export interface Claim {
   readonly bad: readonly Term[];
-  /** Ways to take it apart, the best one first. Where all of `bad` are true, all terms of one part are, too. */
+  /** Case splits of the query, the best first. Whenever all of `bad` are true, so are all terms of some case. */
   readonly splits: readonly (readonly (readonly Term[])[])[];
 }
 
@@ -15,11 +15,13 @@ export interface Decided {
   readonly seconds: number;
 }
 
-/** Conflicts after which a question is taken apart. Many small ones take less time than a large one: each depends on a few
- *  variables only, and several solvers share them. Z3 takes no notice: parts took it up to twice as long as the whole. */
+/** The number of conflicts after which a query is split. Many small queries take less time than a large one: each
+ *  depends on few variables, and several solvers share them. Z3 ignores this limit, because the parts took it up to
+ *  twice as long as the whole. */
 const patience = 300;
 
-/** Decides claims side by side, and those that take long part by part. `check` asks a solver for all of these terms. */
+/** Decides claims in parallel, and splits those that take long into cases. `check` asks a solver whether all the given
+ *  terms can be true. */
 export async function decide<C extends Claim>(
   claims: readonly C[],
   solvers: Lanes,

@@ -17,8 +17,8 @@ import type { Subject } from "./proof-cache.ts";
 export interface Query {
   readonly question: Question;
   readonly bad: readonly Term[];
-  /** Set if the claim is a conjunct: where it cannot be evaluated. The last term of `bad` blames such an error on an
-   *  earlier conjunct that is broken, too. */
+  /** Set if the claim is a conjunct: the condition that it cannot be evaluated. The last term of `bad` blames such an
+   *  error on an earlier conjunct if that is broken too. */
   readonly error?: Term;
   readonly preceding?: readonly NamedExpr[];
 }
@@ -33,9 +33,10 @@ interface Lemma {
   readonly holds: readonly Term[];
 }
 
-/** Finds the support of the proved obligations of one part of an induction of length 1, and keeps them in the cache.
- *  The solvers that decide obligations have the candidate asserted, which is faster than assuming its conjuncts. So cores
- *  come from a solver of their own, which also makes them independent of the number of workers. */
+/** Finds the support, the lemmas that a proof needs, of the proved obligations in one part of an induction of length 1,
+ *  and caches them. The solvers that decide obligations have the candidate asserted, which is faster than assuming its
+ *  conjuncts. So unsat cores come from a separate solver, which also makes them independent of the number of
+ *  workers. */
 export class FiniteSupport {
   readonly #problem: Problem;
   readonly #machine: Machine;
@@ -72,7 +73,7 @@ export class FiniteSupport {
     this.assert(named.flatMap((test) => (this.#lemmas.includes(test) ? [] : test.holds)));
   }
 
-  /** Returns the support of a kept proof; null if there is none. */
+  /** Returns the support of a cached proof; null if there is none. */
   lookUp(query: Query): readonly string[] | null {
     const subject = this.#subjectOf(query);
     const { cache } = this.#options;
@@ -95,7 +96,7 @@ export class FiniteSupport {
     this.#options.cache?.record(subjects);
   }
 
-  /** Returns the support of the proved obligations with these keys, as far as `budget` goes. */
+  /** Returns the support of the proved obligations with these keys, for as many as `budget` allows. */
   async find(keys: ReadonlySet<string>, budget: Budget): Promise<ReadonlyMap<string, readonly string[]>> {
     const wanted = this.#proved.filter(({ question }) => keys.has(keyOf(question)));
     const found = new Map<Proved, readonly string[]>();
@@ -125,7 +126,7 @@ export class FiniteSupport {
     );
   }
 
-  /** Tries the obligation's own conjunct, then all, and then drops one lemma of the core after the other. */
+  /** Returns a small core of lemmas. Tries the obligation's own conjunct, then all, then drops lemmas one by one. */
   async #coreOf({ question, bad, error = FALSE }: Query, solver: Solver, budget: Budget): Promise<Lemma[] | null> {
     const { terms } = this.#machine.m;
     const failing = [...bad.slice(0, -1), terms.or(bad[bad.length - 1], error)];

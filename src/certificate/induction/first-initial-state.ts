@@ -3,7 +3,7 @@ import type { Value } from "../../core/value/index.ts";
 import { createEvaluator, EvaluationError } from "../../eval/explicit/index.ts";
 import { metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
 
-/** Ends the enumeration; never leaves this file. */
+/** Thrown to stop the enumeration, and always caught in this file. */
 class Found extends Error {}
 
 /** Returns the values of the first initial state; none if the explicit evaluator does not find one quickly. */

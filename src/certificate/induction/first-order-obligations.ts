@@ -49,7 +49,7 @@ export interface Assumed extends Hypothesis {
 /** Goals that one query can prove together. */
 export interface ObligationGroup {
   readonly section: "initiation" | "deadlock" | "steps";
-  /** That the action can be evaluated. The other goals count only if this one is proved. */
+  /** The goal that the action can be evaluated. The other goals count only if this one is proved. */
   readonly evaluable: Goal | null;
   readonly goals: readonly Goal[];
   /** Proves `evaluable` and all `goals`. */
@@ -68,7 +68,7 @@ export interface FirstOrderObligations {
 const truth = literal(true);
 const and = (items: readonly Expr[]): Expr => ({ kind: "and", items, span });
 
-/** Under an implication, a disjunction is not split into branches. */
+/** Wraps a formula in an implication, so that its disjunctions are not split into branches. */
 const asTest = (e: Expr): Expr => call("=>", truth, e);
 
 function knownOf({ types, lemmas, selectors }: Assumed, more: readonly Expr[] = []): Known {
@@ -170,7 +170,8 @@ function actionGroup(
   return { section: "steps", evaluable: evaluated, goals, together: proves(claims, true) };
 }
 
-/** A conjunct of the candidate holds before the step, and is a function of its variables if it reads nothing else. */
+/** Returns the variables of a conjunct as its frame, if it reads nothing else. The conjunct holds before the step, so
+ *  it still holds if they are unchanged. */
 const frameOf = (program: Program, e: Expr): Pick<Claimed, "frame"> =>
   readsOnlyState(program, e) ? { frame: [...mentionedVariables(program, e)] } : {};
 

@@ -19,14 +19,14 @@ import {
   undecided,
 } from "./obligation.ts";
 
-/** What a `GoalProver` works with. */
+/** The inputs of a `GoalProver`. */
 export interface GoalContext {
   readonly problem: Problem;
   readonly options: InductOptions;
   readonly evaluator: Evaluator;
   readonly pool: QuantifiedPool;
   readonly proof: FirstOrderObligations;
-  /** Those of `proof` that are needed. */
+  /** The groups of `proof` that need to be proved. */
   readonly groups: readonly ObligationGroup[];
 }
 
@@ -119,7 +119,7 @@ export class GoalProver {
     return pool.each([proof], (_, solver) => proof.crossCheck(this.#queries((lines) => solver.refutes(lines))));
   }
 
-  /** Returns the obligations so far. That the actions can be evaluated is one of them. */
+  /** Returns the obligations so far. One of them states that all actions can be evaluated. */
   results(): FirstOrderResults {
     const { groups, options } = this.#cx;
     const spent = options.budget.spent();
@@ -181,7 +181,7 @@ export class GoalProver {
     solver: QuantifiedSolver,
   ): Promise<readonly string[] | null> {
     const selectors = hasCore && lemmas.length > 0 ? lemmas.map((_, i) => `lemma${i}`) : null;
-    let used = selectors === null ? lemmas : []; // the formula may be false as it stands
+    let used = selectors === null ? lemmas : []; // the formula may be false without any query
     const queries = this.#queries(async (lines) => {
       if (selectors === null) return solver.refutes(lines, seconds);
       const declared = selectors.map((name) => `(declare-const ${name} Bool)`);

@@ -53,7 +53,7 @@ export function impliedType(program: Program, subject: Expr, facts: readonly Exp
   return count > 0 && count === keys.elements.length ? { kind: "record-set", fields, span } : null;
 }
 
-/** Returns the set of the constants that `subject` equals in the branches of a disjunction among the facts, if any. */
+/** Returns the set of constants that `subject` equals in the branches of a disjunction among the facts, or null. */
 export function listedValues(program: Program, subject: Expr, facts: readonly Expr[]): Expr | null {
   const isConstant = (e: Expr): boolean => freeLocals(e).size === 0 && levelOf(program, e) === 0;
   const valuesIn = (known: readonly Expr[]): readonly Expr[] | null => {
@@ -107,7 +107,7 @@ function rightSides(program: Program, operator: string, left: Expr, facts: reado
   });
 }
 
-/** Equality up to the names that stand for variables, as those of an INSTANCE do. */
+/** Whether two expressions are equal after resolving names that stand for variables, such as those of an INSTANCE. */
 function isSame(program: Program, a: Expr, b: Expr): boolean {
   const plain = (e: Expr): Expr => {
     const named = throughNames(program, e);

@@ -12,12 +12,12 @@ import {
   undecided,
 } from "./obligation.ts";
 
-/** The first-order obligations of each section that was tried. The reason is null for one that was not tried. */
+/** The first-order obligations of each section that was tried. An obligation that was not tried has a null reason. */
 export type FirstOrderResults = { readonly [S in ObligationGroup["section"]]?: readonly Obligation[] };
 
-/** Returns the obligations of the quantifier-free check with the first-order results entered. Invariant: all of them hold
- *  only if, for each section, one of the two methods has proved all of it. The methods name actions differently, and
- *  one obligation may assume that another holds, so a mixture is no proof. */
+/** Merges the first-order results into the obligations of the quantifier-free check. Invariant: all of them hold only
+ *  if each section was proved entirely by one of the two methods. The methods name actions differently, and one
+ *  obligation may assume another, so a mixture is not a proof. */
 export function joinProofs(parts: Parts, results: FirstOrderResults, length: number): readonly Obligation[] {
   const [initiation, ...others] = parts;
   const steps = others.flatMap((part) => part.obligations);
@@ -44,7 +44,7 @@ const order: readonly Obligation["kind"][] = ["initiation", "consecution", "safe
 const isProved = (results: readonly Obligation[] | undefined): boolean =>
   results?.every((o) => o.answer === "holds") ?? false;
 
-/** `isPartial`: the list may lack obligations. */
+/** Merges the first-order results into one section. `isPartial` means that `listed` may lack obligations. */
 function joinSection(
   listed: readonly Obligation[],
   results: readonly Obligation[] | undefined,
@@ -52,7 +52,7 @@ function joinSection(
 ): readonly Obligation[] {
   if (results === undefined) return listed;
   const hasProgress = results.some((o) => o.answer === "holds");
-  // an open one shows in the obligations of its action
+  // if `nextIsEvaluable` is open, the obligations of its action already show that
   const isWorthARow = (o: Obligation): boolean => o.conjunct.name !== nextIsEvaluable || (o.support?.length ?? 0) > 0;
   const shown = hasProgress ? listed.filter((o) => o.isPlaceholder !== true) : listed;
   const entered = shown.map((o) => (isOpen(o) ? enter(o, results) : o));

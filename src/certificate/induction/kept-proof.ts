@@ -1,14 +1,14 @@
-/** An obligation that an earlier run has proved. Plain data: it crosses processes. */
+/** An obligation that an earlier run has proved. It is plain data, because it is sent between processes. */
 export interface KeptProof {
   /** A digest of the claim, the action, and the parts of the model and the options that every obligation reads. */
   readonly key: string;
   /** The digests of the conjuncts that the proof assumes, types included. */
   readonly needs: readonly string[];
-  /** It holds for sets and sequences of up to so many elements; null: for any size. */
+  /** The proof holds for sets and sequences of up to this many elements; null means any size. */
   readonly size: number | null;
 }
 
-/** The proofs that a run of `induct` may reuse, and the receiver of its own. */
+/** The proofs that a run of `induct` may reuse, and a callback that receives its new ones. */
 export interface KeptProofs {
   readonly proofs: readonly KeptProof[];
   /** A collision-resistant hash function. */

@@ -77,7 +77,7 @@ export class ProofCache {
     return supportOf(subject.question, lemmas);
   }
 
-  /** Hands proved obligations on. Without a `support`, one needs the whole candidate. */
+  /** Reports proved obligations to the store. One without a `support` depends on the whole candidate. */
   record(proved: readonly (Subject & { readonly support?: readonly string[] | undefined })[]): void {
     const proofs = proved.flatMap(({ support, ...subject }): KeptProof[] => {
       const key = this.#keyOf(subject);

@@ -10,5 +10,5 @@ const readsMore = reaches(
     (e.operator === "OutsideValue" || (builtin(e.operator).effect !== undefined && !onlyWrite.includes(e.operator))),
 );
 
-/** Whether the value depends on nothing but the definitions and variables: on no file, register, clock or chance. */
+/** Whether the value depends only on definitions and variables, and not on a file, register, clock or random choice. */
 export const readsOnlyState = (program: Program, e: Argument): boolean => !readsMore(program, e);

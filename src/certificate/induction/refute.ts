@@ -22,14 +22,14 @@ export interface Refutable {
   readonly claimOf: (model: Assignment) => Wrong;
   /** The problem that replays the counterexample. */
   readonly problem: Problem;
-  /** Where one of these is met, a model of `bad` is no counterexample: a value in it is arbitrary. */
+  /** If one of these failures occurs, a model of `bad` contains an arbitrary value and is not a counterexample. */
   readonly doubts: readonly Failure[];
 }
 
 export interface RefuteOptions {
   readonly maxErrors: number;
   readonly view: NamedExpr | null;
-  /** Present: counterexamples are minimized, and prefer these values of the variables, if it returns any. */
+  /** If present, counterexamples are minimized, preferring the values of the variables that it returns. */
   readonly preferredState?: () => readonly Value[];
 }
 
@@ -75,7 +75,7 @@ export async function refute(
   return { answer: counterexamples.length > 0 ? "fails" : "unknown", counterexamples, reason };
 }
 
-/** Minimizes the first state, and then the choices of the steps, on a budget that grows with the work of `model`. */
+/** Minimizes the first state, and then the choices of the steps. The budget grows with the work spent on `model`. */
 function minimized(
   { m }: Machine,
   steps: readonly Step[],

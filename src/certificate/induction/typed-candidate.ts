@@ -15,7 +15,7 @@ import type { Obligation } from "./obligation.ts";
 export interface TypedCandidate {
   readonly program: Program;
   readonly candidate: NamedExpr;
-  /** It has the meaning of the given candidate. Otherwise its name shows the difference. */
+  /** Whether it is equivalent to the given candidate. If not, its name shows the difference. */
   readonly isEquivalent: boolean;
   /** The annotations that the conjuncts `@type(x)` come from. */
   readonly annotations: Types;
@@ -112,7 +112,7 @@ const typeOfString = (text: string): string => /_OF_([A-Z_][A-Z0-9_]*)$/.exec(te
 
 const conjunction = (items: readonly Expr[], { span }: NamedExpr): Expr => ({ kind: "and", items, span });
 
-/** `x = Gen(n)`, also written with Apalache's `:=`. */
+/** Whether `e` is `x = Gen(n)`, which may also be written with Apalache's `:=`. */
 function isGenerated(program: Program, e: Expr): boolean {
   if (e.kind !== "builtin" && e.kind !== "apply") return false;
   const name = e.kind === "builtin" ? e.operator : program.definitions[e.definition].name;

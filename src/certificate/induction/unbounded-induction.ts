@@ -11,10 +11,10 @@ import { GoalProver } from "./goal-prover.ts";
 import { joinProofs, needsSteps } from "./join-proofs.ts";
 import { isOpen, keyOf, noDeadlock, type Obligation } from "./obligation.ts";
 
-/** Returns the obligations of the parts, with those that are undecided, or decided only up to a size, proved in
- *  first-order logic with arithmetic. Where such a proof is not found soon, `partsWith` looks for larger
- *  counterexamples. The proof has its own list of obligations, because a truncated part omits the actions and errors that
- *  need larger values. */
+/** Returns the obligations of the parts, after trying to prove in first-order logic with arithmetic those that are
+ *  undecided or decided only up to a size. If no such proof is found soon, `partsWith` looks for larger
+ *  counterexamples. The proof has its own list of obligations, because a truncated part omits the actions and errors
+ *  that need larger values. */
 export async function decideUnbounded(
   problem: Problem,
   options: InductOptions,

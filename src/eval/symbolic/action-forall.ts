@@ -12,10 +12,10 @@ import { type Outcome, joinOutcomes } from "./outcome.ts";
 import { assume } from "./path.ts";
 import type { Guarded, Sym } from "./sym.ts";
 
-/** TLC goes through the first element of \A, then through the others from the last one down. */
+/** TLC visits the first element of a \A, and then the others in reverse order. */
 const inTurn = <T>(cells: readonly T[]): readonly T[] => [...cells.slice(0, 1), ...cells.slice(1).toReversed()];
 
-/** Returns the ways through a \A whose body may assign: the conjunction of its instances, in TLC's order. */
+/** Returns the branches of a \A whose body may assign: the conjunction of its instances, in TLC's order. */
 export function forEach(
   ax: ActionContext,
   e: Extract<Expr, { kind: "forall" | "exists" }>,

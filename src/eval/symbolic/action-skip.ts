@@ -10,8 +10,8 @@ import { mentionsVariable } from "./static.ts";
 import type { Guarded, Sym } from "./sym.ts";
 import { isUndefined, withoutFailing } from "./undefined-values.ts";
 
-/** `explore` by NOTE(undefined values): a failure ends only its own branch, and a formula that has nothing left to assign
- *  is a test, in which an operand may be undefined. */
+/** Implements `explore` under NOTE(undefined values). A failure ends only its own branch, and a formula with nothing
+ *  left to assign is a test, in which an operand may be undefined. */
 export function skippingWalk(ax: ActionContext, e: Expr, start: Outcome): readonly Outcome[] {
   return withoutFailing(ax.cx, () => {
     if (hasAllValues(ax, e, start)) return passingTest(ax, e, start);
@@ -21,7 +21,8 @@ export function skippingWalk(ax: ActionContext, e: Expr, start: Outcome): readon
   });
 }
 
-/** A test that needs a witness from a huge set has to branch, and a branch cannot excuse another. */
+/** Evaluates `e` as a test. One that needs a witness from a huge set has to branch instead. That is unsupported if an
+ *  operand may be undefined, because one branch cannot mask the failure of another. */
 function passingTest(ax: ActionContext, e: Expr, start: Outcome): readonly Outcome[] {
   const cx = at(ax, start);
   const test = testOfAssigned(cx, e);
@@ -33,16 +34,16 @@ function passingTest(ax: ActionContext, e: Expr, start: Outcome): readonly Outco
   return outcomes;
 }
 
-/** Whether the variables that `e` is taken to assign have values: in Init those that it mentions, elsewhere all if it has
- *  a prime. */
+/** Whether all variables that `e` may assign already have values. In Init these are the ones it mentions; elsewhere
+ *  they are all variables if it contains a prime. */
 function hasAllValues(ax: ActionContext, e: Expr, { values }: Outcome): boolean {
   if (!values.includes(null)) return true;
   if (!ax.init) return !leadsTo(ax, e, mentionsPrime);
   return !leadsTo(ax, e, (program, text) => [...mentionedVariables(program, text)].some((v) => values[v] === null));
 }
 
-/** `pickElement` for a choice of an action. Only the picked element is evaluated, so a branch that needs an undefined
- *  element cannot be told from one that does not, and none is skipped. */
+/** Like `pickElement`, for a choice in an action. Only the picked element is evaluated, so branches that need an
+ *  undefined element cannot be distinguished from the others, and no branch is skipped. */
 export function pickDefined(cx: Context, inputs: Inputs, e: Expr): Guarded<Sym> {
   if (cx.machine.program.skipsUndefined !== true || !pickable(cx, e, inputs)) return pickElement(cx, inputs, e);
   const failures: Failure[] = [];

@@ -26,8 +26,8 @@ export function evaluateSelect(cx: Context, e: Extract<Expr, { kind: "select" }>
   );
 }
 
-/** [x \in S |-> e]: all values of it, unless its domain is infinite, or it is recursive, or some value is an error that is
- *  met only where that value is asked for. */
+/** Evaluates [x \in S |-> e] at all keys. The function stays lazy instead if its domain is infinite, if it is
+ *  recursive, or if some value has an error that is raised only when that value is read. */
 export function evaluateFunction(cx: Context, e: Extract<Expr, { kind: "function" }>): Sym {
   if (e.self !== null) return pointwise(cx, lazyFunction(cx, e));
   const domains = e.bindings.map((b) => (isListed(b.set) ? null : evaluate({ ...cx, failures: [] }, b.set)));
@@ -52,12 +52,12 @@ export function evaluateFunction(cx: Context, e: Extract<Expr, { kind: "function
   return f;
 }
 
-/** Is the set that `e` denotes surely neither infinite nor one that is named by how it is made? */
+/** Whether `e` certainly denotes an enumerated set, not an infinite one or a lazy one such as SUBSET S. */
 const isListed = (e: Expr): boolean =>
   e.kind === "set" || e.kind === "map" || e.kind === "variable" || (e.kind === "filter" && isListed(e.binding.set));
 
-/** Does TLC leave a function over these sets a rule wherever it stands, because it does not list SUBSET S and the like
- *  for it? */
+/** Whether TLC always keeps a function over these domains lazy, because it does not enumerate sets such as SUBSET S to
+ *  build one. */
 function isDomainOfRules(domains: readonly (Sym | null)[], { span }: Expr): boolean {
   const isRule = (s: Sym): boolean =>
     s.kind === "lazy" && ["powerset", "functions", "records", "product"].includes(s.set.kind);

@@ -35,8 +35,9 @@ const isShareable = ({ machine, state }: Context, definition: Definition): boole
   !machine.unshared.has(definition) &&
   !readsRegisters(machine.program, definition.body);
 
-/** The values of the arguments; null if one is not known yet, or if reading it can fail. Under a limit, it may
- *  not recurse either: evaluated per use, it would start at another depth. See NOTE(recursion limit). */
+/** Returns the values of the arguments; null if one is not known yet, or if reading it can fail. Under a recursion
+ *  limit an argument must not recurse either, since evaluating it at each use would start at another depth. See
+ *  NOTE(recursion limit). */
 function valuesOf(cx: Context, args: readonly Argument[]): readonly Sym[] | null {
   const values: Sym[] = [];
   const unfoldings = cx.machine.limits.unfoldings === Infinity ? cx.unfoldings : 0;
@@ -56,7 +57,7 @@ function isRead(cx: Context, e: Expr): boolean {
   return e.kind === "literal" || (e.kind === "variable" && cx.state !== null);
 }
 
-/** The shared value; null if the operator needs the condition of its use. */
+/** Returns the shared value, or null if the operator must be evaluated under the path condition of its use. */
 function sharedOrNull(cx: Context, definition: Definition, e: Extract<Expr, { kind: "apply" }>): Computed | null {
   try {
     const values = valuesOf(cx, e.arguments);

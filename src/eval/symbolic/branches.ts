@@ -4,7 +4,7 @@ import { type Context, fail } from "./context.ts";
 import { evaluateBool } from "./evaluate.ts";
 import { assume, type Path } from "./path.ts";
 
-/** Told of a branch: where it is taken, and the context inside of it. */
+/** Called for each branch, with the condition under which it is taken and the context inside it. */
 export type VisitBranch = (taken: Term, inside: Context, body: Expr) => void;
 
 /** The one interpretation of IF and CASE. Visits the branches that may be taken in TLC's order: a condition is evaluated

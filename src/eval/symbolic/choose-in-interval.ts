@@ -14,10 +14,10 @@ import type { Sym } from "./sym.ts";
 
 type Choose = Extract<Expr, { kind: "choose" }>;
 
-/** NOTE(Skolem constants): a CHOOSE over a wide interval is a fresh integer that satisfies the predicate, and nothing
- *  below it does. Where that quantifier cannot be eliminated, some of its instances stand for it. The least element
- *  satisfies them all, so "unsat" is right, and a model counts only if it replays.
- *  Precondition: the constant is never eliminated or instantiated as an input; see `hasChosenSince` and `readsSkolem`. */
+/** NOTE(Skolem constants): a CHOOSE over a wide interval is a fresh integer that satisfies the predicate while no
+ *  smaller one does. If that quantifier cannot be eliminated, some of its instances replace it. The least element
+ *  satisfies them all, so "unsat" is sound, and a model counts only if it replays. Precondition: the constant is never
+ *  eliminated or instantiated as an input; see `hasChosenSince` and `readsSkolem`. */
 export interface Skolems {
   /** Asserts a formula that is satisfiable for all values of the older variables. */
   readonly define: (t: Term) => void;
@@ -25,7 +25,7 @@ export interface Skolems {
   latest: Term;
   /** For each constant, the ages between which its variables were made. */
   readonly made: (readonly [Age, Age])[];
-  /** The first CHOOSE that may have other values than its own. */
+  /** The first CHOOSE whose encoding also admits values other than the correct one. */
   approximated: Span | null;
 }
 
@@ -81,7 +81,7 @@ class IntervalSearch {
     this.#bounds = bounds;
   }
 
-  /** An integer that is in the hull of the interval where `side` holds. */
+  /** Returns a fresh integer, and the side condition that keeps it within the hull of the interval. */
   fresh(): { readonly value: Sym; readonly side: Term } {
     const { m } = this.#cx;
     const { value, side } = m.integers.fresh("chosen", hullOf(m, this.#bounds) ?? { low: null, high: null });
@@ -94,7 +94,8 @@ class IntervalSearch {
     return value;
   }
 
-  /** When `x` is in the interval and satisfies the predicate. Throws `Unsupported` if the predicate may fail. */
+  /** Returns the condition that `x` is in the interval and satisfies the predicate. Throws `Unsupported` if the
+   *  predicate may fail. */
   satisfies(x: Sym): Term {
     const truth = this.#truth(this.#e.body, x);
     if (truth !== null) return truth;
@@ -132,7 +133,7 @@ class IntervalSearch {
     return cx.m.terms.and(lessOrEqual(cx, low, x, span), lessOrEqual(cx, x, high, span));
   }
 
-  /** Null if `condition` may fail. */
+  /** Returns the condition that `x` is in the interval and satisfies `condition`; null if that may fail. */
   #truth(condition: Expr, x: Sym): Term | null {
     const [cx, { variable, span }] = [this.#cx, this.#e];
     const failures: Failure[] = [];

@@ -5,11 +5,12 @@ import type { Context } from "./context.ts";
 import { elementsOf } from "./expand.ts";
 import type { Guarded, Sym } from "./sym.ts";
 
-/** How a walk under ENABLED takes the elements of sets. TLC takes them in ascending order, which decides the errors
- *  that it meets. Sorting cells that are not ground is costly, so only a second walk does it, where something may fail. */
+/** The order in which an action under ENABLED visits the elements of sets. TLC uses ascending order, which decides the
+ *  errors that it meets. Sorting symbolic cells is costly, so it is done only in a second pass, if something may
+ *  fail. */
 export interface ElementOrder {
   readonly sorts: boolean;
-  /** Set when cells were taken that may be out of order. */
+  /** Set once cells were visited that may be out of order. */
   isArbitrary: boolean;
 }
 

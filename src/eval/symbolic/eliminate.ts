@@ -6,7 +6,7 @@ import type { Machine } from "./context.ts";
 import type { Inputs } from "./outcome.ts";
 import { hasChosenSince } from "./free-choice.ts";
 
-/** Conditions on a state and on free inputs, all of which are younger than the state. */
+/** Conditions on a state and on free inputs. All inputs were created after the state. */
 export interface Choice {
   readonly conditions: readonly Term[];
   /** Restrictions of the inputs. */
@@ -20,7 +20,8 @@ export interface Choice {
 export const canEliminate = ({ limits }: Machine, { cut, isInfinite }: Inputs): boolean =>
   !cut && (!isInfinite || limits.unwinding > 0);
 
-/** When inputs can make one of the conditions true, as a condition on the state; null where that takes too long. */
+/** Eliminates the inputs: returns the condition on the state under which some inputs make one of the conditions true.
+ *  Returns null if that takes too long. */
 export function eliminate(machine: Machine, choice: Choice): Term | null {
   if (hasChosenSince(machine, choice.age)) return null;
   const { term, isComplete } = inExamples(machine, choice);
@@ -30,12 +31,12 @@ export function eliminate(machine: Machine, choice: Choice): Term | null {
   return project(terms, body, choice.age, machine.limits.unwinding > 0);
 }
 
-/** So many choices are looked for one by one. */
+/** The maximum number of choices that are enumerated one at a time. */
 const mostExamples = 64;
 
-/** The same from the choices that behaviours show, one after the other, each with when it is possible (elimination of
- *  quantifiers guided by models). `sofar` is known to imply it. `isComplete`: where `term` is false, no behaviour has
- *  another choice. */
+/** Model-guided quantifier elimination. Like `eliminate`, but takes one choice at a time from example behaviours and
+ *  adds the condition under which it is possible. `sofar` is known to imply the result. `isComplete` means that no
+ *  behaviour has another choice where `term` is false. */
 export function inExamples(
   { m: { terms }, feasible, example }: Machine,
   { conditions, constraints, inputs, age }: Choice,

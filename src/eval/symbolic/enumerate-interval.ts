@@ -46,7 +46,8 @@ export function isEnumerable(cx: Context, s: Sym, span: Span): boolean {
   });
 }
 
-/** The number of offsets to encode: a small static bound of the length, else the unwinding limit. Null if neither serves. */
+/** Returns the number of offsets to encode: a small static bound on the length, or else the unwinding limit. Returns
+ *  null if neither applies. */
 function offsetCount(cx: Context, { low, high }: Bounds, span: Span): number | null {
   const { expansion } = cx.machine.limits;
   const width = rangeOf(cx.m, arithmetic({ ...cx, failures: [] }, "-", high, low, span)); // `..` has checked the bounds

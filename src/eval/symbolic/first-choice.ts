@@ -6,23 +6,23 @@ import { assume } from "./path.ts";
 import type { Ground, Guarded, Sym } from "./sym.ts";
 import { select } from "./merge.ts";
 
-/** NOTE(precedence): where two values are treated alike by everything that is evaluated, a behaviour stays one when they are
- *  exchanged in all of it. So it is enough to look at the behaviours in which \E of Next chooses the values of a group in the
- *  order of the group: the second one only after the first, and so on (value precedence; Law and Lee, CP 2004). Which choices
- *  count must be the same after an exchange: those in which the bound variable of an \E that branches is such a value, in
- *  the order of the text. Under \A the order is that of its set, and nothing counts. */
+/** NOTE(precedence): if everything that is evaluated treats two values alike, swapping them throughout a behaviour
+ *  gives another behaviour. So it suffices to consider the behaviours in which the \E of Next choose the values of a
+ *  symmetric group in order: the second only after the first, and so on (value precedence; Law and Lee, CP 2004). The
+ *  choices that count must be invariant under permutation. They are those in which the bound variable of a branching \E
+ *  takes such a value, in source order. Under \A the order depends on its set, so no choice counts there. */
 export interface Exchange {
   readonly values: readonly ModelValue[];
-  /** Whether the value has one of them as a part. */
+  /** Whether the value contains one of `values`. */
   readonly moves: (value: Value) => boolean;
-  /** Whether the value as a whole is another one after an exchange. */
+  /** Whether some permutation of `values` changes the value as a whole. */
   readonly changes: (value: Value) => boolean;
 }
 
-/** Where values of groups have been chosen so far. */
+/** For each symmetric value, the condition under which it has been chosen so far. */
 export type Chosen = ReadonlyMap<ModelValue, Term>;
 
-/** The outcome after \E has chosen `value`; null where another value of its group comes first, and was not chosen yet. */
+/** Returns the outcome after \E chooses `value`; null if an earlier value of its group has not been chosen yet. */
 export function afterChoice(cx: Context, o: Outcome, value: Sym): Outcome | null {
   const { exchanges } = cx.machine;
   if (exchanges.length === 0 || o.chosen === undefined) return o;
@@ -40,7 +40,7 @@ export function afterChoice(cx: Context, o: Outcome, value: Sym): Outcome | null
   return path === null ? null : { ...o, path, chosen };
 }
 
-/** When a guarded value is which model value. */
+/** Returns the model values that a symbolic value may be, each with its condition. */
 function modelValuesOf(terms: TermTable, s: Sym): readonly Guarded<ModelValue>[] {
   if (s.kind === "ground")
     return typeof s.value === "object" && s.value.kind === "model" ? [{ guard: TRUE, value: s.value }] : [];
@@ -50,7 +50,7 @@ function modelValuesOf(terms: TermTable, s: Sym): readonly Guarded<ModelValue>[]
   );
 }
 
-/** What was chosen on one of several ways. */
+/** Merges the choices made on several branches. */
 export function joinChosen(
   { m }: Pick<Machine, "m">,
   ways: readonly Guarded<Chosen | undefined>[],
@@ -68,14 +68,14 @@ export function joinChosen(
   );
 }
 
-/** When an exchange would change what an expression means, or whether evaluating it fails: because something goes through
- *  the elements of a set in their order, and what comes first decides. */
+/** A condition under which a permutation would change the value of an expression, or whether it fails. This happens
+ *  when an operator visits the elements of a set in order and the first one decides. */
 export interface Doubt {
   readonly when: Term;
   readonly exchanges: readonly Exchange[];
 }
 
-/** Thrown where values that were taken for exchangeable are told apart by their order. */
+/** Thrown if the spec distinguishes, by their order, values that were assumed to be symmetric. */
 export class OrderMatters extends Error {
   readonly exchanges: readonly Exchange[];
   constructor(exchanges: readonly Exchange[]) {
@@ -84,13 +84,13 @@ export class OrderMatters extends Error {
   }
 }
 
-/** Refuses to go through these elements of a set one after the other if that is another order after some exchange. */
+/** Throws `OrderMatters` if some permutation may change the order in which these elements are visited. */
 export function refuseOrder(cx: Context, elements: readonly Guarded<Sym>[]): void {
   const moving = reorders(cx, elements);
   if (moving.length > 0) throw new OrderMatters(moving);
 }
 
-/** The exchanges after which the elements of a set may come in another order. */
+/** Returns the symmetric groups whose permutations may reorder the elements of a set. */
 export function reorders({ machine }: Context, elements: readonly { readonly value: Sym }[]): readonly Exchange[] {
   if (elements.length < 2) return [];
   return machine.exchanges.filter((exchange) => elements.some(({ value }) => mayMove(exchange, value)));

@@ -7,7 +7,7 @@ import { refuseOrder } from "./first-choice.ts";
 import { merge } from "./merge.ts";
 import type { Sym } from "./sym.ts";
 
-/** The accumulator through the elements in ascending order. */
+/** Folds `step` over the elements of a set in ascending order, starting from `base`. */
 export function foldSet(
   cx: Context,
   base: Sym,

@@ -8,22 +8,23 @@ import { mergeAll } from "./merge.ts";
 import type { Sym } from "./sym.ts";
 import { anyOf, isUndefined } from "./undefined-values.ts";
 
-/** NOTE(free choice): in a typed spec an undefined condition is some Boolean, and an undefined integer some integer. A fresh
- *  variable for each evaluation admits all such behaviours and more, so only "unsat" means something.
- *  Precondition: each evaluation stands for one concrete evaluation of a behaviour, which is not so under a variable that
- *  is eliminated; see `hasChosenSince`. */
+/** NOTE(free choice): in a typed spec an undefined condition is some Boolean, and an undefined integer is some integer.
+ *  A fresh variable for each evaluation over-approximates these behaviours, so only "unsat" is conclusive.
+ *  Precondition: each symbolic evaluation stands for one concrete evaluation in a behaviour. That does not hold under a
+ *  variable that is eliminated; see `hasChosenSince`. */
 export interface FreeChoices {
   /** A variable that was made for the latest choice; FALSE before the first. */
   latest: Term;
 }
 
-/** Returns the condition `t` as a free choice where the failures from `before` on make it undefined, and drops these. */
+/** Returns the condition `t`, replaced by a free choice where the failures from index `before` on make it undefined.
+ *  Removes those failures. */
 export function freeCondition(cx: Context, before: number, t: Term): Term {
   const choice = choose(cx, before);
   return choice === null ? t : cx.m.terms.ite(choice.where, choice.variable, t);
 }
 
-/** The same for the value of `e`, if it is an integer or a predicate. Any other value keeps its failures. */
+/** Like `freeCondition`, for the value of `e` if it is an integer or a predicate. Other values keep their failures. */
 export function freeValue(cx: Context, before: number, e: Expr, value: Sym): Sym {
   const { m } = cx;
   const isCondition = e.kind === "builtin" && isPredicate(e.operator);

@@ -16,7 +16,7 @@ export interface FreshStrings {
   readonly numbered: Map<string, Numbered>;
   /** The first choice from STRING. */
   chosenAt: Span | null;
-  /** An operator has computed a string, looked into one, or ordered fresh ones. */
+  /** Whether an operator has computed or inspected a string, or ordered fresh strings. */
   areInspected: boolean;
 }
 
@@ -46,7 +46,7 @@ export const inspectedNumbered = (span: Span): Unsupported =>
     span,
   );
 
-/** Notes that the cells are sorted, which tells fresh strings apart. */
+/** Records that the cells are being sorted, which distinguishes fresh strings. */
 export function orderStrings(cx: Context, cells: readonly Guarded<Sym>[], span: Span): void {
   const fresh = cx.machine.strings?.fresh;
   if (fresh !== undefined && fresh.size > 0 && cells.some(({ value }) => mayHave(value, fresh)))

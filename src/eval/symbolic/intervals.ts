@@ -70,7 +70,8 @@ export function intersectInterval(cx: Context, a: Bounds, other: Sym, span: Span
   };
 }
 
-/** Returns when a finite set `a` is a subset of `b`, by counting: no element of a huge interval is visited. */
+/** Returns the condition that the finite set `a` is a subset of `b`. It compares cardinalities, so it visits no element
+ *  of a huge interval. */
 export function subsetByCount(cx: Context, a: Sym, b: Sym, span: Span): Term {
   return lessOrEqual(cx, cardinality(cx, a, span), cardinality(cx, intersection(cx, a, b, span), span), span);
 }

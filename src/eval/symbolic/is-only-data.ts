@@ -10,10 +10,10 @@ import type { Sym } from "./sym.ts";
 
 const answers = perProgram(() => new Map<LocalId, boolean>());
 
-/** Are the elements of `set`, which the bound variable `id` stands for in the action `body`, numbers, strings and the
- *  like that are only tested there and passed on? Then `body` is hardly larger for all of them together than for one. It
- *  is much larger where the element decides which part of a function the next state changes. What variables of the state
- *  take over from the element is not followed. */
+/** Whether the elements of `set`, bound to `id` in the action `body`, are scalars that the action only tests and
+ *  copies. If so, encoding `body` for all of them at once is hardly larger than for one. It is much larger if the
+ *  element decides which part of a function changes. The analysis does not follow the element through state
+ *  variables. */
 export function isOnlyData({ machine, m }: Context, set: Sym, id: LocalId, body: Expr): boolean {
   if (set.kind === "union" || set.kind === "lazy" || !isSet(set)) return false;
   const cells = cellsOfSet(m, set);
@@ -28,17 +28,17 @@ type Locals = ReadonlySet<LocalId>;
 
 const mentions = (e: Argument, locals: Locals): boolean => [...freeLocals(e).keys()].some((id) => locals.has(id));
 
-/** Looks for places where the value of some locals decides which part of a function is meant. */
+/** Looks for expressions in which the value of some locals selects a part of a function. */
 class Search {
   readonly #program: Program;
-  /** Definitions with the parameters that depend on the value, to look at each once. */
+  /** The definitions already visited, each with the parameters that depend on the value. */
   readonly #seen = new Set<string>();
 
   constructor(program: Program) {
     this.#program = program;
   }
 
-  /** In what an action does with its values: what it only tests does not count. */
+  /** Searches the parts of an action that compute the next state. Pure tests do not count. */
   inAction(e: Argument, locals: Locals): boolean {
     if (!mentions(e, locals) || !mentionsPrime(this.#program, e)) return false;
     switch (e.kind) {
@@ -96,7 +96,7 @@ class Search {
   }
 }
 
-/** Operators that make places of numbers, or keys. */
+/** Operators that turn their arguments into indices or keys. */
 const placing: ReadonlySet<string> = new Set(["..", "SubSeq", ":>"]);
 
 /** The locals that `e` binds to something that depends on the value. */

@@ -25,7 +25,7 @@ import { mergeAll } from "./merge.ts";
 import type { Ground, Guarded, KnownForm, DeferredFailure, Sym } from "./sym.ts";
 import { isWideDomain } from "./total-functions.ts";
 
-/** The function that `e` constructs, of which only the domain is evaluated. */
+/** Returns the function that `e` constructs, with only its domain evaluated. */
 export function lazyFunction(cx: Context, e: Extract<Expr, { kind: "function" }>): LazyFunction {
   const domains = e.bindings.map((b) => evaluate(cx, b.set));
   const made: LazyFunction = {
@@ -55,7 +55,7 @@ export function applyLazy(cx: Context, f: LazyFunction, x: Sym, span: Span): Sym
     : applyToKeys(cx, f, keys, span, (there, key) => valueAt(there, f, key, span));
 }
 
-/** What `valueOf` says for each key that is in the domain of `f`; others are a failure. */
+/** Merges the results of `valueOf` for the keys in the domain of `f`. Any other key is a failure. */
 export function applyToKeys(
   cx: Context,
   f: LazyFunction,
@@ -75,7 +75,7 @@ export function applyToKeys(
   return parts.length === 0 ? cx.m.ground(false) : mergeAll(cx.m, parts);
 }
 
-/** f[x] for an x that may be too many values to compute them one by one. */
+/** Evaluates f[x] for an x with too many possible values to evaluate them one by one. */
 function applyToAny(cx: Context, f: LazyFunction, x: Sym, span: Span): Sym {
   if (f.expr.self !== null && !f.isTotal)
     return apply(cx, cx.m.pointwise({ kind: "known", ...listFunction(cx, f) }), x, span);
@@ -115,7 +115,7 @@ export function listFunction(cx: Context, f: LazyFunction): KnownForm {
   return { f: functionOf(cx, entries, span), late };
 }
 
-/** Is `key` an argument of `f`? */
+/** Returns the condition that `key` is in the domain of `f`. */
 function inDomain(cx: Context, f: LazyFunction, key: Ground, span: Span): Term {
   if (f.domains.length === 1) return member(cx, key, f.domains[0], span);
   const components = componentsOf(cx, key, f.domains.length);
@@ -155,7 +155,7 @@ function valueAt(cx: Context, f: LazyFunction, key: Ground, span: Span): Sym {
   return used(cx, computed);
 }
 
-/** The value at a key while that very value is computed: if it is a function, it may use its own values. */
+/** Returns the value at a key that is still being computed. It must be a function, which may refer to itself. */
 function activeValue(inside: Context, f: LazyFunction, value: { f: Sym | null }, span: Span): Sym {
   const { body } = f.expr;
   if (body.kind !== "function" || body.self !== null)

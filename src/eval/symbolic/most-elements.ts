@@ -4,8 +4,8 @@ import type { Sym } from "./sym.ts";
 import type { SymTable } from "./sym-table.ts";
 import { intervalSize } from "../../core/value/sizes.ts";
 
-/** About how many elements a set may have, told without listing it; Infinity for an infinite one. An interval whose
- *  bounds are not fixed counts as empty. */
+/** Estimates the maximum size of a set without enumerating it; Infinity for an infinite set. An interval with symbolic
+ *  bounds counts as empty. */
 export function mostElements(m: SymTable, s: Sym): number {
   return Math.max(
     0,

@@ -28,8 +28,8 @@ import { reachesRecursion, unknownPlace } from "./static.ts";
 import type { Sym } from "./sym.ts";
 import { evaluate } from "./evaluate.ts";
 
-/** A variable of an instance: in the state that ENABLED is building a value of its own, elsewhere what was
- *  substituted. */
+/** Reads a variable of an instance. In the state that ENABLED is building it has its own value; elsewhere it is the
+ *  expression substituted for it. */
 export function readReplaced(cx: Context, e: Extract<Expr, { kind: "replaced" }>): Sym {
   const place = unknownPlace(cx.machine.program, e);
   if (cx.state === null || cx.state.length <= place) return evaluate(cx, e.current);
@@ -61,10 +61,10 @@ export function readLocal(cx: Context, e: Extract<Expr, { kind: "local" }>): Sym
   }
 }
 
-/** The value of a thunk in the current state. It is computed under the path where it was made, so that it serves all
- *  its uses; but what reaches a recursive operator is computed under the path of the use, which may be what ends the
- *  recursion. TLC keeps what it has computed when it was first asked, see NOTE(applied): as the function of an
- *  application it stays that. */
+/** Returns the value of a thunk in the current state. It is computed under the path on which it was created, so that
+ *  all uses can share it. An expression that reaches a recursive operator is computed under the path of the use
+ *  instead, because that path may end the recursion. TLC caches the result of the first use, so a thunk first used as
+ *  the function of an application keeps that form; see NOTE(applied). */
 function force(use: Context, thunk: Thunk, span: Span): Sym {
   // Under a limit, recursion counts from where the thunk was made, which no memo can change: NOTE(recursion limit).
   const cx = use.machine.limits.unfoldings === Infinity ? use : { ...use, unfoldings: thunk.unfoldings };
@@ -93,7 +93,7 @@ function force(use: Context, thunk: Thunk, span: Span): Sym {
   return first.computed.value;
 }
 
-/** When `cx` is evaluated at all, with all that it is computed for. */
+/** Returns the condition under which `cx` is evaluated: its own path and those of all its callers. */
 function conditionOf(cx: Context): Term {
   const conditions = [cx.path.term];
   for (let c = cx.caller; c !== null; c = c.caller) conditions.push(c.path.term);
@@ -110,16 +110,16 @@ export function compute(cx: Context, e: Expr, span: Span): Computed {
   return { value, failures: joinFailures(cx.m.terms, failures), anywhere, applied, unfoldings };
 }
 
-/** Takes over what may fail in computing the value, where it is used. */
+/** Returns a computed value, and records its failures at this use. */
 export function used(cx: Context, computed: Computed): Sym {
   if (!computed.anywhere) cx.m.unmade++;
   for (const { guard, kind, span } of computed.failures) fail(cx, guard, kind, span);
   return computed.value;
 }
 
-/** True if evaluation may go one application deeper. False where no behaviour gets there: then any value will do. Asked
- *  in deep recursion only, which may go on forever where no behaviour goes: for a number that is never negative, say,
- *  halved until it is zero. */
+/** Whether evaluation may go one application deeper. It is false if no behaviour gets there, and then any value is
+ *  correct. Feasibility is queried only in deep recursion, which may never end on an infeasible path: for example when
+ *  a number that is never negative is halved until it is zero. */
 function deepens(cx: Context, span: Span): boolean {
   if (cx.depth > cx.machine.limits.recursion) throw tooDeep(cx, span);
   return cx.depth < 32 || cx.depth % 8 !== 0 || possible(cx);

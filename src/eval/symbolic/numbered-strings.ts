@@ -90,7 +90,7 @@ function mayOverlap(a: Numbered, b: Numbered): boolean {
   );
 }
 
-/** Returns a decoded value with the text of each placeholder. */
+/** Returns a decoded value with each placeholder replaced by its text. */
 export function withoutPlaceholders({ m, strings }: Machine, model: Assignment, value: Value): Value {
   if (strings === null || strings.numbered.size === 0) return value;
   const written = (v: Value): Value => {

@@ -7,8 +7,9 @@ import { isHuge } from "./intervals.ts";
 const isSometimesInfinite = ({ m }: Context, s: Sym): boolean =>
   s.kind === "union" && s.alternatives.some((a) => isInfinite(a.value) || isHuge(m, a.value));
 
-/** A set that `make` makes from other sets. Where one of those is infinite in some states only, a set is made for each
- *  of its parts, so that each one is either infinite or not. Huge intervals are split off likewise. */
+/** Builds a set from other sets with `make`. If an operand is infinite in some states only, `make` is called for each
+ *  of its alternatives, so that each call sees a set that is either always infinite or always finite. Huge intervals
+ *  are split off in the same way. */
 export function onParts(cx: Context, sets: readonly Sym[], make: (inside: Context, sets: readonly Sym[]) => Sym): Sym {
   const place = sets.findIndex((s) => isSometimesInfinite(cx, s));
   const split = sets[place];

@@ -8,7 +8,7 @@ import type { Sym } from "./sym.ts";
 
 export type BuiltinExpr = Extract<Expr, { kind: "builtin" }>;
 
-/** How a built-in operator is evaluated where it stands. */
+/** Evaluates an application of a built-in operator in a context. */
 export type Rule<R> = (cx: Context, e: BuiltinExpr) => R;
 
 export function operand(e: BuiltinExpr, i: number): Expr {
@@ -20,7 +20,7 @@ export function operand(e: BuiltinExpr, i: number): Expr {
 
 export const valueOf = (cx: Context, e: BuiltinExpr, i: number): Sym => evaluate(cx, operand(e, i));
 
-/** An argument that is an operator, as a function. */
+/** Returns a function that calls the operator passed as argument `i`. */
 export const called =
   (cx: Context, e: BuiltinExpr, i: number) =>
   (inside: Context, ...values: Sym[]): Sym =>

@@ -5,13 +5,13 @@ import type { Guarded, Sym } from "./sym.ts";
 /** Smaller sets are not filtered. */
 const few = 8;
 
-/** Elements that none of so many known behaviours has count as possible. */
+/** The maximum number of example behaviours to query. Elements that are still undecided then count as possible. */
 const mostExamples = 3;
 
-/** The elements that may exist where `cx` is evaluated: those of an inner quantifier often exclude the element of the outer
- *  one. Each question but the first covers all elements that no known behaviour has.
- *  Precondition: the result is used only under `cx.path`. A cache must evaluate under a path that all its uses
- *  imply. */
+/** Returns the cells that may be present on the path of `cx`. For example, the set of an inner quantifier often
+ *  excludes the element of the outer one. Each query after the first asks at once for all cells that no example
+ *  behaviour has shown. Precondition: the result is used only under `cx.path`. A cache must evaluate under a path that
+ *  all its uses imply. */
 export function possibleCells(cx: Context, cells: readonly Guarded<Sym>[]): readonly Guarded<Sym>[] {
   if (cx.path.parent === null) return cells;
   let unseen = cells.filter((c) => c.guard !== TRUE);

@@ -14,8 +14,8 @@ import { isFunction, isScalar, partsOf, sortOfPart } from "./parts.ts";
 import type { FunctionCell, Ground, Guarded, PlainSym, Sym } from "./sym.ts";
 import { isLimit } from "./unwinding.ts";
 
-/** Returns when `a` comes before `b` in the order of `compareValues`. Throws `Unsupported` if that takes a comparison of
- *  lazy sets or functions. Incomparable values are for the caller to report. */
+/** Returns the condition that `a` comes before `b` in the order of `compareValues`. Throws `Unsupported` if that takes
+ *  a comparison of lazy sets or functions. The caller must report incomparable values. */
 export function precedes(cx: Context, a: Sym, b: Sym, span: Span): Term {
   if (a === b) return FALSE;
   const { terms } = cx.m;
@@ -63,8 +63,8 @@ function precedesCase(cx: Context, a: PlainSym, b: PlainSym, span: Span): Term {
   return terms.ite(equal(cx, m, n, span), result, less(cx, m, n, span));
 }
 
-/** The same order for symbolic keys, which may be equal: the smaller size wins, then the least key that only one side
- *  has, then the value at the least key where the sides differ. Size: quadratic in the cells. */
+/** Compares two sets or functions whose keys are symbolic and may be equal. The smaller size wins, then the least key
+ *  that only one side has, then the value at the least key where the sides differ. Size: quadratic in the cells. */
 function precedesByEntries(
   cx: Context,
   a: PlainSym,
@@ -79,7 +79,7 @@ function precedesByEntries(
     cells.map((x) => ({ ...x, guard: terms.and(x.guard, test(x)) }));
   const missing = (cells: readonly FunctionCell[], others: readonly FunctionCell[]): readonly FunctionCell[] =>
     where(cells, (x) => not(terms.any(others.map((y) => matches(x, y)))));
-  /** When some cell of `xs` has a key below those of all `ys`. */
+  /** Returns the condition that some cell of `xs` has a smaller key than all cells of `ys`. */
   const hasLeast = (xs: readonly FunctionCell[], ys: readonly FunctionCell[]): Term =>
     terms.any(
       xs.map((x) => terms.all([x.guard, ...ys.map((y) => terms.implies(y.guard, precedes(cx, x.key, y.key, span)))])),
@@ -93,7 +93,7 @@ function precedesByEntries(
   return terms.ite(equal(cx, m, n, span), byKeys, less(cx, m, n, span));
 }
 
-/** A value of the same kind. */
+/** Returns a concrete value of the same kind as `p`. */
 function sampleOf(p: PlainSym): Value {
   if (p.kind === "ground") return p.value;
   return p.kind === "integer" ? 0 : sortOfPart(p) === "set" ? emptySet : emptyTuple;

@@ -73,8 +73,8 @@ function negated(rule: Rule<Term>): Rule<Term> {
   return (cx, e) => not(rule(cx, e));
 }
 
-/** Membership in a set that is written out is a disjunction of equalities from left to right, as in TLC: all elements
- *  have to have a value, and need not be comparable with each other. */
+/** Membership in a set literal is a disjunction of equalities from left to right, as in TLC. All elements must be
+ *  defined, but they need not be comparable with each other. */
 function isMember(cx: Context, e: BuiltinExpr): Term {
   const x = valueOf(cx, e, 0);
   const set = operand(e, 1);
@@ -90,15 +90,15 @@ function isMember(cx: Context, e: BuiltinExpr): Term {
   return found;
 }
 
-/** x \in {y \in S : P(y)} asks only whether x is in S and P(x), as in TLC, where S is a set like SUBSET T; P is asked
- *  of all elements of a set that is listed. */
+/** As in TLC, x \in {y \in S : P(y)} tests only x \in S and P(x) if S is a lazy set such as SUBSET T. If S is
+ *  enumerated, P is evaluated for all its elements. */
 function memberOfExpression(cx: Context, x: Sym, set: Expr, span: Span): Term {
   const written = comprehensionOf(cx, set);
   if (written === null || written.kind !== "filter") return member(cx, x, evaluate(cx, set), span);
   const [{ variable, set: base }] = written.bindings;
   const elements = evaluate(written.cx, base);
   if (isListed(cx, elements)) return member(cx, x, evaluate(cx, set), span);
-  if (isHuge(cx.m, elements)) cx.machine.omitsErrors = true; // TLC lists an interval, and tests every element
+  if (isHuge(cx.m, elements)) cx.machine.omitsErrors = true; // TLC would enumerate it and test every element
   const inBase = memberOfExpression(written.cx, x, base, span);
   const inside = under(written.cx, inBase);
   return inside === null
@@ -121,7 +121,7 @@ function isFiniteSet(cx: Context, s: Sym, span: Span): Term {
   return not(cx.m.terms.any(infinite));
 }
 
-/** A filter, intersection or difference of infinite sets; TLC does not say whether it is finite. */
+/** Whether `s` is a filter, intersection or difference of infinite sets, whose finiteness TLC does not decide. */
 const mayBeFinite = (s: Sym): boolean =>
   s.kind === "lazy" &&
   (s.set.kind === "filter" ||

@@ -10,9 +10,9 @@ import { Inputs } from "./outcome.ts";
 
 type Quantifier = Extract<Expr, { kind: "forall" | "exists" }>;
 
-/** When some choice of elements decides a quantifier: makes the body of \E true, or that of \A false. Free inputs choose,
- *  and are eliminated. For sets that are too large to be gone through. Null where that takes too long, and where
- *  something may fail: then it matters which element comes first. */
+/** Returns the condition that some choice of elements decides a quantifier, by making the body of \E true or that of \A
+ *  false. It is meant for sets too large to enumerate: free inputs choose the elements and are then eliminated. Returns
+ *  null if that takes too long, or if something may fail, because the order of the elements matters then. */
 export function someChoice(
   cx: Context,
   e: Quantifier,

@@ -17,7 +17,8 @@ import { historyOf, isTotal, sharedLength, updatesIn } from "./updates.ts";
 
 type Test = (inside: Context, key: Sym) => Term;
 
-/** Whether a function over this wide interval stays a constructor. Notes if only `Limits.totals` prevents that. */
+/** Whether a function over this wide interval is kept as a constructor. If only `Limits.totals` prevents that, it
+ *  records the limit as exceeded. */
 export function isWideDomain({ m, machine }: Context, domain: Sym): boolean {
   const bounds = boundsOf(domain);
   if (bounds?.low.kind !== "ground" || bounds.high.kind !== "ground" || !isHuge(m, domain)) return false;
@@ -25,7 +26,8 @@ export function isWideDomain({ m, machine }: Context, domain: Sym): boolean {
   return machine.limits.totals;
 }
 
-/** When `s` has a part that no state can hold. A total function may be a value of a function, but not in a set or a key. */
+/** Returns the condition that `s` has a part that no state can hold. A total function may be a value of a function, but
+ *  must not occur in a set or a key. */
 export function unstorableIn(m: SymTable, s: Sym): Term {
   const { terms } = m;
   if (!m.hasTotals || unlistedIn(m, s) === FALSE) return unlistedIn(m, s);
@@ -35,7 +37,7 @@ export function unstorableIn(m: SymTable, s: Sym): Term {
   return terms.any(s.cells.map((c) => terms.and(c.guard, terms.or(unlistedIn(m, c.key), unstorableIn(m, c.value)))));
 }
 
-/** f = g. With one constructor, they can differ only at the keys of their updates. */
+/** Encodes f = g. If both have the same constructor, they can differ only at the keys of their updates. */
 export function equalTotals(cx: Context, f: Pointwise, g: Pointwise, span: Span): Term {
   const histories = [historyOf(f), historyOf(g)];
   const shared = sharedLength(histories);
@@ -79,7 +81,7 @@ function atUpdates(cx: Context, history: readonly Pointwise[], test: Test): Term
   );
 }
 
-/** By quantifier elimination. Throws `Unsupported` if that fails. */
+/** Encodes that `test` holds on all of `domain`, by quantifier elimination. Throws `Unsupported` if that fails. */
 function atAll(cx: Context, domain: Sym, test: Test, span: Span): Term {
   const { terms } = cx.m;
   const [age, inputs] = [ageOf(terms), new Inputs(cx.m)];

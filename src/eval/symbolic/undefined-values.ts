@@ -3,10 +3,10 @@ import { type Context, type Failure, type FailureKind, under } from "./context.t
 import type { Outcome } from "./outcome.ts";
 import { assume } from "./path.ts";
 
-/** NOTE(undefined values): with `Program.skipsUndefined`, connectives and quantifiers are those of Kleene's three-valued
- *  logic, and a branch of an action that fails yields no state while the other branches go on. The failure is still
- *  noted, so a caller that does not know this reading reports TLC's error. Values stay two-valued: a value is undefined
- *  where one of its failures is met, and what is computed from it there means nothing. */
+/** NOTE(undefined values): with `Program.skipsUndefined`, connectives and quantifiers are those of Kleene's
+ *  three-valued logic, and a branch of an action that fails yields no state while the other branches go on. The failure
+ *  is still recorded, so a caller that is unaware of this semantics reports TLC's error. The encoding stays two-valued:
+ *  a value is undefined where one of its failures occurs, and anything computed from it there is meaningless. */
 const undefinedKinds: ReadonlySet<FailureKind> = new Set<FailureKind>([
   "apply",
   "field",
@@ -26,13 +26,13 @@ export const isUndefined = ({ kind }: Failure): boolean => undefinedKinds.has(ki
 
 export const anyOf = (terms: TermTable, failures: readonly Failure[]): Term => terms.any(failures.map((f) => f.guard));
 
-/** The failures that may be met where `t` holds, restricted to there. */
+/** Restricts the failures to the condition `t`, and drops those that become impossible. */
 export function onlyIf(terms: TermTable, failures: readonly Failure[], t: Term): readonly Failure[] {
   return failures.map((f) => ({ ...f, guard: terms.and(f.guard, t) })).filter((f) => f.guard !== FALSE);
 }
 
-/** Returns when the evaluation that has noted the failures from `before` on is undefined. Restricts the fatal ones among
- *  them to where no undefined value comes first, since they may be computed from it. */
+/** Returns the condition that the evaluation which recorded the failures from index `before` on is undefined. Restricts
+ *  the fatal ones among them to where no undefined value comes first, since they may be computed from it. */
 export function undefinedSince({ m: { terms }, failures }: Context, before: number): Term {
   let found: Term = FALSE;
   for (const f of failures.splice(before)) {
@@ -42,8 +42,8 @@ export function undefinedSince({ m: { terms }, failures }: Context, before: numb
   return found;
 }
 
-/** Notes the failures of the operands of a connective or quantifier: the fatal ones, and the others where no operand has
- *  `decided` the result. */
+/** Records the failures of the operands of a connective or quantifier. Fatal ones always count, and the others only
+ *  where no operand has `decided` the result. */
 export function excuse(cx: Context, failures: readonly Failure[], decided: Term): void {
   const { terms } = cx.m;
   const fatal = failures.filter((f) => !isUndefined(f));
@@ -51,7 +51,7 @@ export function excuse(cx: Context, failures: readonly Failure[], decided: Term)
   for (const f of [...fatal, ...onlyIf(terms, failures.filter(isUndefined), isOpen)]) cx.failures.push(f);
 }
 
-/** Kleene's disjunction: when one of the operands is defined and true. */
+/** Kleene's disjunction: returns the condition that one of the operands is defined and true. */
 export function anyDefined(cx: Context, operands: readonly ((inside: Context) => Term)[]): Term {
   const { terms } = cx.m;
   const parts: Term[] = [];
@@ -69,8 +69,8 @@ export function anyDefined(cx: Context, operands: readonly ((inside: Context) =>
   return decided;
 }
 
-/** Returns the outcomes of `walk`, except where it fails itself: a failure in one of its sub-actions has ended that
- *  branch already. */
+/** Returns the outcomes of `walk`, restricted to where it does not fail itself. A failure in one of its sub-actions has
+ *  already ended that branch. */
 export function withoutFailing(cx: Context, walk: () => readonly Outcome[]): readonly Outcome[] {
   const { failures } = cx;
   const before = failures.length;
@@ -89,7 +89,8 @@ export function withoutFailing(cx: Context, walk: () => readonly Outcome[]): rea
   });
 }
 
-/** The failures of the branches of an action, as those of a value that depends on all branches; fatal ones first. */
+/** Converts the failures of an action's branches into those of a value that depends on all of them, fatal ones
+ *  first. */
 export function ofAllBranches(failures: readonly Failure[]): readonly Failure[] {
   const plain = failures.map(({ guard, kind, span }) => ({ guard, kind, span }));
   return [...plain.filter((f) => !isUndefined(f)), ...plain.filter(isUndefined)];

@@ -96,9 +96,9 @@ function proveMonitor(monitor: Monitor, property: NamedExpr, task: LivenessTask)
   return runProofPortfolio({ model: task.model, problem, run: { ...task.run, budget, reporter } }, { requests });
 }
 
-/** Proves the monitor's invariant with Houdini, from the progress that the spec's action properties state. Returns null
- *  if no action property helps, or if the spec gives no finite types for its variables: without them, a behaviour need
- *  not revisit any state. */
+/** Proves the monitor's invariant with Houdini, adding candidates from the spec's action properties. Returns null if
+ *  no action property helps, or if the spec gives no finite types for its variables: without them, a behaviour need not
+ *  revisit any state. */
 export async function proveByProgress(
   monitor: Monitor,
   property: NamedExpr,

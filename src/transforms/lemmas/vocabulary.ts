@@ -12,11 +12,11 @@ import type { Quorums, SpecLanguage } from "./spec-language.ts";
 export interface Vocabulary {
   readonly binders: readonly Binder[];
   readonly atoms: readonly Formula[];
-  /** The binders that amount to a literal, as `\A m \in votes[n]` does to `m \in votes[n]`. */
+  /** The number of binders that act as a literal, as `\A m \in votes[n]` acts as `m \in votes[n]`. */
   readonly memberships: number;
-  /** A lemma has at most one of the atoms from this one on. */
+  /** A lemma uses at most one of the atoms at or after this index. */
   readonly exclusiveFrom: number;
-  /** The atom `n = p` of two binders over the same constant set; -1 if there is none. */
+  /** The index of the atom `n = p` for two binders over the same constant set; -1 if there is none. */
   readonly identity: number;
   /** Returns a bit vector over the atoms for each instance of the binders in a state. */
   readonly valuations: (state: Row) => readonly Int32Array[];
@@ -30,10 +30,11 @@ interface Group {
   readonly truths: (row: Row) => readonly boolean[];
 }
 
-/** Instances of a scope in one state. A lemma is also tested on the whole state, so the others are not lost. */
+/** The maximum number of instances of a scope in one state. A lemma is also tested on the whole state, which covers the
+ *  others. */
 const maxRows = 400;
 const maxAtoms = 400;
-/** Rows in which the result of an operator is inspected. */
+/** The number of rows on which an operator is evaluated to infer its result type. */
 const trialRows = 24;
 const quorumCost = 0.6;
 
@@ -101,8 +102,9 @@ export const spread = <T>(items: readonly T[], count: number): readonly T[] =>
     ? items
     : Array.from({ length: count }, (_, i) => items[Math.floor((i * items.length) / count)]);
 
-/** A third or fourth binder may range over a part of an earlier one, as an index does over the log of one of two nodes.
- *  Of two binders over the same set, the first gets one first. */
+/** Whether a third or fourth binder is allowed: it must range over a part of an earlier one, as an index ranges over
+ *  the log of one of two nodes. If the first two binders range over the same set, the third depends on the first of
+ *  them, and the fourth on the second. */
 function isOverParts({ uses, bound }: Binder, outer: readonly Binder[]): boolean {
   const [first, second] = outer;
   const before = outer.reduce((all, binder) => all | binder.uses, 0);
@@ -179,8 +181,8 @@ function quorumAtoms(scope: Scope, rows: readonly Row[], quorums: Quorums, langu
   return { atoms, truths };
 }
 
-/** Whether a quorum is commonly said to satisfy the atom: it has reached a number, has an entry, or has sent a message.
- *  `isRelative`: the atom also mentions another binder. */
+/** Whether specs commonly require this atom of a quorum's members: that they have reached a number, have an entry, or
+ *  have sent a message. `isRelative` is true if the atom also mentions another binder. */
 function isBasic(e: Expr, isRelative: boolean): boolean {
   if (e.kind === "builtin") return e.operator === "<" && isRelative;
   return (

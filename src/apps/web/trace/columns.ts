@@ -41,7 +41,7 @@ export const isPerProcess = ({ keys }: Columns, processes: readonly string[]): b
 
 /** Decides which variables are shown in tables. Each kind of PlusCal process gets a table, with `pc` above its
  *  `locals`. Any other group becomes a table if it is indexed by processes, or if it has several columns and either
- *  several rows or record values under non-scalar keys such as model values. */
+ *  several rows or records under keys such as model values. */
 export function layoutVariables(trace: Trace, processes: readonly string[], locals: Locals = []): VariableLayout {
   const groups = columnsOf(trace);
   const own = processTables(trace, groups, locals);
