@@ -1,9 +1,8 @@
 import { type Part, unfold } from "../../frontend/config/part.ts";
 import type { Sources } from "../../core/diagnostic/index.ts";
-import { EvaluationError } from "../../eval/explicit/index.ts";
 import type { Expr, Problem, Program } from "../../core/ir/ir.ts";
 import type { Trace } from "../../core/trace/index.ts";
-import { equalValues, printValue } from "../../core/value/index.ts";
+import { printValue } from "../../core/value/index.ts";
 import { metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
 import { applied, type DisabledAction, disabledActions } from "./disabled.ts";
 import { readsOf } from "./reads.ts";
@@ -36,7 +35,7 @@ export type WhyFair =
   | { readonly kind: "no fairness"; readonly stops: boolean; readonly remedy: string }
   /** The behaviour ends in a state with only stuttering steps, so no fairness condition could exclude it. */
   | { readonly kind: "no step"; readonly state: number }
-  /** The fairness formula is not a conjunction of WF and SF, or cannot be evaluated. */
+  /** The fairness formula is not a conjunction of WF and SF, or it or Next cannot be evaluated. */
   | { readonly kind: "unknown" };
 
 /**
@@ -89,23 +88,21 @@ function isOfProcess(scene: Scene, action: Part, process: string): boolean {
 function withoutFairness({ program, next }: Problem, scenes: readonly Scene[], last: number): WhyFair {
   const stops = scenes.length === 1;
   if (next === null) return { kind: "unknown" };
-  if (stops && !canChange(scenes[0], next)) return { kind: "no step", state: last };
+  const moves = !stops || canChange(scenes[0], next);
+  if (moves === null) return { kind: "unknown" };
+  if (!moves) return { kind: "no step", state: last };
   const name = sourceText({ expr: next, frames: [] }, scenes[0].sources);
   const action = stops ? (/^[\w!]+$/.test(name) ? name : "Next") : "A";
   return { kind: "no fairness", stops, remedy: `WF_${allVariables(program)}(${action})` };
 }
 
-/** Whether some step leads to a different state; true if that cannot be evaluated within its budget. */
-function canChange({ evaluator, values, enter }: Scene, next: Expr): boolean {
-  enter();
-  const search = (): boolean =>
-    evaluator.successors(next, values).some((s) => s.values.some((value, v) => !equalValues(value, values[v])));
-  try {
-    return metered(tuning.budgets.lastSuccessors * ticksPerSecond, search).result ?? true;
-  } catch (error) {
-    if (error instanceof EvaluationError) return true;
-    throw error;
-  }
+/** Whether some step leads to a different state; true if Next cannot be evaluated, and null if the budget ends first. */
+function canChange(scene: Scene, next: Expr): boolean | null {
+  const { span } = next;
+  const elements = scene.program.variables.map(({ id }): Expr => ({ kind: "variable", variable: id, span }));
+  const body: Expr = { kind: "angle-action", action: next, subscript: { kind: "tuple", elements, span }, span };
+  const search = (): boolean => evaluate(scene, { expr: { kind: "enabled", body, span }, frames: [] }) !== false;
+  return metered(tuning.budgets.lastSuccessors * ticksPerSecond, search).result ?? null;
 }
 
 /** Returns the spec's name for the tuple of all variables, such as `vars`, or else the tuple itself. */

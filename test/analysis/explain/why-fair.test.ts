@@ -15,6 +15,9 @@ Look == UNCHANGED vars
 Next == (\\E d \\in 1..2 : Open(d)) \\/ Close \\/ Pass
 None == Init /\\ [][Next]_vars
 Stuck == Init /\\ [][FALSE]_vars
+Vast(k) == Init /\\ [][\\E d \\in [1..9 -> 0..20] : open' = k * d[9] /\\ UNCHANGED count]_vars
+VastStuck == Vast(0)
+VastMoving == Vast(1)
 Idle == None /\\ WF_vars(Look)
 Weak == None /\\ \\A d \\in 1..2 : WF_vars(Open(d))
 Strong == None /\\ SF_vars(Close) /\\ SF_vars(Pass)
@@ -40,6 +43,13 @@ test.each<readonly [specification: string, open: readonly number[], loop: number
     ],
   ],
   ["Stuck", [0], 0, ["No step changes state 1, so fairness conditions cannot exclude this behaviour."]],
+  ["VastStuck", [0], 0, []],
+  [
+    "VastMoving",
+    [0],
+    0,
+    ["The model has no fairness condition, so it may stutter forever: add WF_vars(Next) to its SPECIFICATION."],
+  ],
   ["Idle", [0, 1], 1, ["WF_vars(Look) allows this behaviour: Look only stutters in state 2."]],
   [
     "Weak",
