@@ -4,6 +4,7 @@ import { localLimit } from "../../core/ir/shift-locals.ts";
 import type { Argument, Check, Expr, LocalId, Problem, Program } from "../../core/ir/ir.ts";
 import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
 import { generateDiagnostic } from "./catalogue.ts";
+import { coversShape } from "./covers-shape.ts";
 import { type Generator, type Hoist, type Replace, isGenerator, replaceGenerators } from "./generators.ts";
 import { hoistGenerators } from "./hoist-generators.ts";
 import { Inference } from "./infer.ts";
@@ -24,7 +25,7 @@ export interface Generated {
 
 /** The problem in which every `Gen(n)` that is chosen from a known shape is a choice from the set of its values of up
  *  to n elements, with a note for each that says so. Where no shape is found, evaluating `Gen` says why. `types`:
- *  returns the annotations of variables, which count only where the uses alone give no shape. */
+ *  returns the annotations of variables, which count only where the uses alone give no shape, or less structure. */
 export function withGenerators(problem: Problem, types?: () => Types): Generated {
   const { program } = problem;
   if (!program.definitions.some((d) => isGenerator(program, d.id))) return { problem, near: null, diagnostics: [] };
@@ -36,8 +37,13 @@ export function withGenerators(problem: Problem, types?: () => Types): Generated
   const fresh = freshLocals(program, checked);
   const describe = (generator: Generator, how: { readonly near: boolean; readonly any?: true }): Described | string => {
     const [size] = generator.arguments;
-    const found = inferences.map((inference) => resolveType(inference.generated(generator), how.near));
-    const type = found.find((one) => typeof one !== "string") ?? found[0];
+    const shapes = inferences.map((inference) => inference.generated(generator));
+    const found = shapes.map((shape) => resolveType(shape, how.near));
+    const annotated = shapes.at(2);
+    const type =
+      found.find((one, i) => typeof one !== "string" && annotated !== undefined && coversShape(shapes[i], annotated)) ??
+      found.find((one) => typeof one !== "string") ??
+      found[0];
     const maxSize = size.kind === "lambda" || how.any === true ? undefined : size;
     return typeof type === "string" ? type : describeType(program, type, { maxSize, span: generator.span }, fresh);
   };

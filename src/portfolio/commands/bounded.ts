@@ -144,9 +144,8 @@ function lemmaTask(model: Model, problem: Problem, options: Options, run: Run): 
 
 /** Qualifies a success: it covers only the values of Gen that were encoded. */
 function withException(report: Result, hasAllIntegers: boolean): Result {
-  const except = hasAllIntegers
-    ? "values of Gen that are larger or have a different structure"
-    : "values of Gen that are larger, have a different structure, or contain integers that the spec does not use there";
+  const literals = hasAllIntegers ? "strings or keys" : "strings, keys or integers";
+  const except = `values of Gen that are larger, have a different structure, or contain ${literals} that the spec does not use there`;
   return mapVerdicts(report, (v) => (v.kind === "holds" ? { ...v, except } : v));
 }
 

@@ -21,6 +21,9 @@ const files = {
     "Put(v, k) == v' = k",
     "Primed == \\E k \\in {0, 1} : Put(n, k) /\\ n' > 0 /\\ ENABLED (n' = 5)",
     "Again == Put(n, n + 1)",
+    "Can(A) == ENABLED A",
+    "Passed == n' \\in {0, 5} /\\ Can(n' = 5)",
+    "Named == LET A == n' = 5 IN n' \\in {0, 5} /\\ ENABLED A",
     "Kept == UNCHANGED n",
     "Never == n \\in {}",
     "Next == n < 3 /\\ n' = n + 1",
@@ -60,6 +63,8 @@ test.each<[string, number, string]>([
   ["check --next=Narrow --length=50", 12, "Deadlock"],
   ["check --init=Never", 12, "No state satisfies the initial predicate"],
   ["check --init=Primed --next=Again --inv=Tiny", 12, "State 1: state invariant 2 violated."],
+  ["check --init=Passed", 255, "E323"],
+  ["check --init=Named", 255, "E323"],
   ["check --init=Kept", 255, "E323"],
   ["check --no-deadlock", 0, "The outcome is: ExecutionsTooShort"],
   ["check --config=Ends.cfg", 0, "ExecutionsTooShort"],
@@ -128,6 +133,14 @@ test("Gen takes its shape from the annotation, and a success names its limits", 
   enterFolder({ "G.tla": module("G", ...lines, "Next == x' = x", "Short == Len(x) # 2") });
   expect((await apalache("check --inv=Short G.tla")).code).toBe(12);
   expect((await apalache("check --length=1 G.tla")).output).toContain("length 1 (not checked: values of Gen");
+});
+
+test.each(["check", "simulate"])("%s says that Gen has only the strings of the spec", async (command) => {
+  const lines = ["EXTENDS Apalache", "VARIABLE x", "Init == x = Gen(1)", "Next == x' = x", 'I == x \\in {"a", "b"}'];
+  enterFolder({ "G.tla": module("G", ...lines) });
+  const { output } = await apalache(`${command} --inv=I --length=1 G.tla`);
+  expect(output).toContain("hint: other strings");
+  if (command === "check") expect(output).toMatch(/length 1 \(not checked: values of Gen .* contain strings/);
 });
 
 test("--cinit chooses constants from and inside values of Gen", async () => {

@@ -186,6 +186,16 @@ test.each([
   expect(await annotated(comment, "x = Gen(2)", "Cardinality(x) < 2")).toBe("violated");
 });
 
+test.each([
+  ["Seq(Int)", "x = <<>>"],
+  ["Seq(Int)", "x = <<>> \\/ DOMAIN x = {1}"],
+  ["{ a: Int, b: Bool }", 'x.a > 0 => DOMAIN x = {"a"}'],
+  ["Set({ a: Int, b: Bool })", "\\A m, n \\in x : m.a + 0 = n.a => m = n"],
+  ["Set(<<Int, Str>>)", "\\A m, n \\in x : m[1] + 0 = n[1] => m = n"],
+])("Gen has the whole structure of the annotation %s, although its uses show less: %s", async (type, inv) => {
+  expect(await annotated(`\\* @type: ${type};`, "x = Gen(2)", inv)).toBe("violated");
+});
+
 const oldRecords = "\\* @type: Set([kind: Str, n: Int, ok: Bool]);";
 const messages = '[kind : {"ask"}, n : Int] \\cup [kind : {"answer"}, ok : BOOLEAN]';
 

@@ -1,0 +1,23 @@
+import type { Unknown } from "./shape.ts";
+
+/** Whether `shape` has the structure of `other`, with all its fields, wherever that is known. The literals in them are
+ *  not compared. Precondition: `shape` resolves to a type, so it is not recursive. */
+export function coversShape({ shape }: Unknown, { shape: other }: Unknown): boolean {
+  if (other === null || other.kind === "several") return true;
+  switch (other.kind) {
+    case "set":
+    case "sequence":
+      return shape?.kind === other.kind && coversShape(shape.element, other.element);
+    case "function":
+      return shape?.kind === "function" && coversShape(shape.keys, other.keys) && coversShape(shape.range, other.range);
+    case "record":
+      return (
+        shape?.kind === "record" &&
+        other.keys.every(
+          (key, i) => shape.keys.includes(key) && coversShape(shape.fields[shape.keys.indexOf(key)], other.fields[i]),
+        )
+      );
+    default:
+      return shape?.kind === other.kind;
+  }
+}
