@@ -1,11 +1,12 @@
 import type { Formula } from "./formula.ts";
 
-/** Returns the names `x1`, `x2`, ... that occur in the formula outside a quantifier that binds them, in the order of their
- *  first such occurrence. */
+/** Returns the names `x1`, `x2`, ... that occur in the formula outside a quantifier or `let` that binds them, in the
+ *  order of their first such occurrence. */
 export function freeVariables(formula: Formula): readonly string[] {
   const free = new Set<string>();
   const open: (string | undefined)[] = []; // for each open parenthesis, the name that it binds
-  for (const [token, bound] of formula.matchAll(/\(exists (?=\(\((x\d+) )|[()]|\bx\d+\b/g)) {
+  for (const [token, bound] of formula.matchAll(/\((?:exists|let) (?=\(\((x\d+) )|[()]|\|[^|]*\||\bx\d+\b/g)) {
+    if (token.startsWith("|")) continue; // the name of an element
     if (token.startsWith("(")) open.push(bound);
     else if (token === ")") open.pop();
     else if (!open.includes(token)) free.add(token);

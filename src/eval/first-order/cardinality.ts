@@ -28,7 +28,7 @@ export function countInInterval(
   const [upTo] = vocabulary.auxiliary("count", holds, [["Int"]], () => yes);
   const [count, before] = [upTo([high]), upTo([`(- ${high} 1)`])];
   const step = all([
-    `(= ${count} (+ ${before} ${choose(holds(high), "1", "0")}))`,
+    `(= ${count} (+ ${before} ${choose(vocabulary.instance(high, holds), "1", "0")}))`,
     `(<= 0 ${before} (- ${high} ${low}))`,
   ]);
   vocabulary.assume(choose(atMost(low, high), step, `(= ${count} 0)`));

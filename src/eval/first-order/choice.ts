@@ -1,6 +1,7 @@
 import type { Expr } from "../../core/ir/ir.ts";
 import { reaches } from "../../core/ir/reaches.ts";
 import { ascending, least } from "./ascending.ts";
+import { freeVariables } from "./bound-variables.ts";
 import { failures } from "./failures.ts";
 import { all, any, type Formula, no, not, yes } from "./formula.ts";
 import { atMost, integer, integerOf, isInteger } from "./integers.ts";
@@ -47,9 +48,16 @@ export function choice(lifter: Lifter, e: Extract<Expr, { kind: "choose" }>, sco
     for (const which of ["greatest", "least"] as const) extremum(set, which, vocabulary);
   const holds = (x: Formula): Formula => isMatch({ kind: "integer", term: x });
   const [chosen] = vocabulary.auxiliary("CHOOSE", holds, [[]], ([x]) =>
-    any([not(set.some((v) => holds(integerOf(v)))), holds(x([]))]),
+    any([not(someInteger(set, holds, vocabulary)), holds(x([]))]),
   );
   return integer(chosen([]));
+}
+
+/** Whether an element passes the test as an unknown would; see NOTE(axioms). */
+function someInteger(set: LiftedSet, holds: (term: Formula) => Formula, vocabulary: Vocabulary): Formula {
+  const outer = vocabulary.depth;
+  const isUnknown = (term: Formula): boolean => freeVariables(term).some((name) => Number(name.slice(1)) > outer);
+  return set.some((v) => (isUnknown(integerOf(v)) ? holds(integerOf(v)) : vocabulary.instance(integerOf(v), holds)));
 }
 
 function firstMatch(set: LiftedSet, matches: Check, vocabulary: Vocabulary): Lifted {
@@ -70,7 +78,7 @@ function firstMatch(set: LiftedSet, matches: Check, vocabulary: Vocabulary): Lif
 export function extremum(set: LiftedSet, which: "greatest" | "least", vocabulary: Vocabulary): Formula {
   const has = (term: Formula): Formula => set.has({ kind: "integer", term });
   const some = (check: (x: Formula) => Formula): Formula =>
-    set.some((v) => all([has(integerOf(v)), check(integerOf(v))]));
+    someInteger(set, (x) => all([has(x), check(x)]), vocabulary);
   const isBound = (bound: Formula): Formula =>
     not(some((x) => not(which === "least" ? atMost(bound, x) : atMost(x, bound))));
   const [bound] = vocabulary.auxiliary(which, has, [[]], ([x]) =>

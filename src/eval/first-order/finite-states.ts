@@ -1,5 +1,6 @@
 import type { BuiltinName } from "../../core/ir/builtins.ts";
-import type { Argument, DefId, Problem } from "../../core/ir/ir.ts";
+import { freeLocals } from "../../core/ir/free-locals.ts";
+import type { Argument, DefId, Problem, Program } from "../../core/ir/ir.ts";
 import { evaluatedParts } from "../../core/ir/reachable.ts";
 import { reaches } from "../../core/ir/reaches.ts";
 
@@ -40,8 +41,30 @@ export function hasFiniteStates({ program, init, next }: Problem): boolean {
 
 const hasPowerset = reaches((e) => e.kind === "builtin" && e.operator === "SUBSET");
 
+const filtersSubsets = reaches((e, program) => e.kind === "filter" && hasPowerset(program, e.binding.set));
+
+const mapsPowerset = reaches(
+  (e, program) =>
+    (e.kind === "map" && e.bindings.some(({ set }) => hasPowerset(program, set))) ||
+    (e.kind === "builtin" && e.operator === "UNION" && filtersSubsets(program, e)),
+);
+
+const rangesOverLocal = reaches(
+  (e) =>
+    (e.kind === "map" && e.bindings.some(({ set }) => freeLocals(set).size > 0)) ||
+    (e.kind === "builtin" && e.operator === "UNION" && freeLocals(e).size > 0),
+);
+
+/** Whether a parameter or another local may stand for an expression with SUBSET. */
+const namesPowerset = reaches((e, program) => {
+  const has = (part: Argument): boolean => hasPowerset(program, part);
+  if (e.kind === "apply" || e.kind === "apply-local") return e.arguments.some(has);
+  if (e.kind === "let") return e.definitions.some(({ body }) => has(body));
+  if (e.kind === "builtin") return e.arguments.some(({ kind }) => kind === "lambda") && has(e);
+  return (e.kind === "select" || e.kind === "except") && has(e);
+});
+
 /** Whether a type may compute its elements from subsets, as `{Nat \ A : A \in SUBSET Nat}` does. A finite element may then
  *  come from an infinite subset. */
-export const mapsSubsets = reaches(
-  (e, program) => e.kind === "map" && e.bindings.some(({ set }) => hasPowerset(program, set)),
-);
+export const mapsSubsets = (program: Program, type: Argument): boolean =>
+  mapsPowerset(program, type) || (rangesOverLocal(program, type) && namesPowerset(program, type));

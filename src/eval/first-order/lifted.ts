@@ -135,6 +135,15 @@ export function cases(ways: readonly Way[]): Lifted {
   return merged;
 }
 
+/** Like `cases` for disjoint conditions of which none may hold. The last case also stands for that, so that a
+ *  meaningless value is still a value: it may be in a cover or an axiom, and `test` relies on one case holding. */
+export function partialCases(ways: readonly Way[]): Lifted {
+  const possible = ways.filter(({ when }) => when !== no);
+  const rest = not(any(possible.slice(0, -1).map(({ when }) => when)));
+  if (possible.some(({ when }) => when === yes)) return cases(possible);
+  return cases(possible.map((way, i) => (i === possible.length - 1 ? { ...way, when: rest } : way)));
+}
+
 /** The function applied to the value, case by case. */
 export const each = (value: Lifted, f: (value: Single) => Lifted): Lifted =>
   value.kind === "cases" ? cases(value.ways.map(({ when, value: v }) => ({ when, value: f(v) }))) : f(value);
@@ -211,7 +220,11 @@ export function withKeys(given: readonly Value[], values: readonly Lifted[]): Li
     kind: "function",
     keys,
     domain: listed(keys.map(ground), null),
-    at: (key) => cases(sorted.map((one) => ({ when: same(key, ground(one.key)), value: one.value }))),
+    at(key) {
+      const ways = sorted.map((one) => ({ when: same(key, ground(one.key)), value: one.value }));
+      const isKey = groundWays(key)?.every(({ value }) => keys.some((k) => equalValues(k, value)));
+      return isKey === true ? cases(ways) : partialCases(ways);
+    },
   };
 }
 

@@ -27,6 +27,7 @@ import {
   listed,
   nothing,
   NotLifted,
+  partialCases,
   same,
   type Single,
   truth,
@@ -133,8 +134,11 @@ export class Lifter {
   value(e: Expr, scope: Scope): Lifted {
     return this.#values.get(e, scope, this.vocabulary, () => {
       const value = this.#encode(e, scope);
-      if (value.kind === "integer") return { ...value, term: this.bounded(value.term, "Int") };
-      return value.kind === "truth" ? truth(this.bounded(value.holds, "Bool")) : value;
+      // any other value keeps its identity, by which the frame rule and `fieldOfArgument` recognize it
+      if (value.kind === "integer" && value.term.length > maxRepeated)
+        return { ...value, term: this.bounded(value.term, "Int") };
+      const isLong = value.kind === "truth" && value.holds.length > maxRepeated;
+      return isLong ? truth(this.bounded(value.holds, "Bool")) : value;
     });
   }
 
@@ -452,7 +456,8 @@ export class Lifter {
     const ways = arms.map((arm, i) => ({ when: all([...before(i), guards[i]]), value: arm.value }));
     const rest = other === null ? [] : [{ when: all(before(arms.length)), value: other }];
     const possible = [...ways, ...rest].filter(({ when }) => when !== no);
-    return cases(possible.map(({ when, value }) => ({ when, value: this.value(value, scope) })));
+    const merge = other === null ? partialCases : cases;
+    return merge(possible.map(({ when, value }) => ({ when, value: this.value(value, scope) })));
   }
 
   #updated(base: Lifted, path: readonly Expr[], put: (old: Lifted) => Lifted, scope: Scope): Lifted {

@@ -1,3 +1,4 @@
+import { freeVariables } from "./bound-variables.ts";
 import { all, any, type Formula, iff, not, yes } from "./formula.ts";
 import { atMost, integer, integerOf, interval } from "./integers.ts";
 import {
@@ -69,7 +70,7 @@ export function sequences(vocabulary: Vocabulary, set: LiftedSet): LiftedSet {
     const [length, item] = [vocabulary.declare(parameters, "Int"), set.arbitrary([...parameters, "Int"])];
     let isAssumed = false;
     const assumeFirstOccurrences = (): void => {
-      if (!isAssumed) vocabulary.assume(firstOccurrences(vocabulary, parameters, item));
+      if (!isAssumed) vocabulary.assume(firstOccurrences(vocabulary, parameters, item), []);
       isAssumed = true;
     };
     return (args) => ({
@@ -87,8 +88,10 @@ function firstOccurrences(
   parameters: readonly string[],
   item: (args: readonly Formula[]) => Lifted,
 ): Formula {
-  const sort = scalarTerm(item([...parameters.map((sort) => vocabulary.declare([], sort)([])), "0"]))?.sort;
-  if (sort === undefined) return yes;
+  const sample = scalarTerm(item([...parameters.map((sort) => vocabulary.declare([], sort)([])), "0"]));
+  // the new symbols cannot describe a different sequence for each value of a bound variable
+  if (sample === undefined || freeVariables(sample.term).length > 0) return yes;
+  const { sort } = sample;
   const termAt = (args: readonly Formula[]): Formula => scalarTerm(item(args))?.term ?? noCode("an item is no scalar");
   const [occurs, first] = ["Bool", "Int"].map((result) => vocabulary.declare([...parameters, sort], result));
   const forAll = (last: string, holds: (outer: readonly Formula[], x: Formula) => Formula): Formula => {

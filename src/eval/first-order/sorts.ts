@@ -91,6 +91,18 @@ export class Vocabulary {
     }
   }
 
+  /** Returns `holds` of an integer term, encoded as for an unknown. The encoding for a numeral is simplified, and may
+   *  then disagree with that for an equal unknown where the expression has no value, which would make an axiom false. */
+  instance(term: Formula, holds: (term: Formula) => Formula): Formula {
+    const name = `x${this.#bound.push({ sort: "Int" })}`;
+    try {
+      const body = holds(name);
+      return body === yes || body === no ? body : `(let ((${name} ${term})) ${body})`;
+    } finally {
+      this.#bound.pop();
+    }
+  }
+
   /** Sorts are numbered: Z3's search depends on its symbols, and must not depend on what the spec calls a set. */
   #sortOf(name: string): string {
     if (!this.#setNames.includes(name)) this.#setNames.push(name);
@@ -108,6 +120,11 @@ export class Vocabulary {
   #parametersOf(formula: Formula): { readonly args: readonly Formula[]; readonly sorts: readonly string[] } {
     const args = freeVariables(formula);
     return { args, sorts: args.map((name) => this.#bound[Number(name.slice(1)) - 1].sort) };
+  }
+
+  /** The number of enclosing bound variables. */
+  get depth(): number {
+    return this.#bound.length;
   }
 
   /** Returns all enclosing bound variables, and their sorts. */

@@ -1,0 +1,82 @@
+import { afterAll, expect, test } from "vitest";
+import { checksOf } from "../../src/core/ir/checks-of.ts";
+import { createEvaluator } from "../../src/eval/explicit/index.ts";
+import { freeVariables } from "../../src/eval/first-order/bound-variables.ts";
+import { NotLifted } from "../../src/eval/first-order/lifted.ts";
+import { SizeQuestions } from "../../src/eval/first-order/size-questions.ts";
+import { pose } from "../../src/frontend/model/index.ts";
+import { quantifiedSolver } from "../../src/solver/index.ts";
+import { modelOfLines } from "./model-of-lines.ts";
+
+const solver = await quantifiedSolver(new AbortController().signal);
+afterAll(() => solver.dispose());
+
+/** Whether the encoding proves the claim in all states that satisfy `known`. */
+async function follows(claim: string, known = "k \\in Nat /\\ k = 3"): Promise<boolean> {
+  const model = modelOfLines(
+    [
+      "VARIABLE k",
+      "Items == {<<5, 7>>[i] : i \\in {j \\in {1, 2, k} : j <= 2}}",
+      "Flags(S) == {IsFiniteSet(A) : A \\in S}",
+      "Init == k = 0",
+      "Next == k' = k + 1",
+      `Known == ${known}`,
+      `Claim == ${claim}`,
+    ],
+    "INIT Init NEXT Next INVARIANTS Known Claim",
+  );
+  const problem = pose(model).problem ?? expect.unreachable("the model is valid");
+  const [hypothesis, goal] = checksOf(problem, "required", "state");
+  const questions = new SizeQuestions(problem, "arithmetic", createEvaluator(problem.program), solver.refutes);
+  return questions.follows(hypothesis.expr, goal);
+}
+
+// <<5, 7>>[k] is a possible element of Items, but has no value for k = 3
+test.each([
+  "Cardinality(Items) = 2",
+  "(CHOOSE x \\in Items \\union {k + 9} : x # 5 /\\ x # 7) = 12",
+  "\\A A \\in SUBSET Items : \\A x \\in A : x = 5 \\/ x = 7",
+])("an undefined value is no element: %s", async (claim) => {
+  expect(await follows(`~(${claim})`)).toBe(false);
+  expect(await follows(claim)).toBe(true);
+});
+
+const undefinedAt3 = "SubSeq(<<k, k>>, 1, 2)[i] # k";
+
+test.each([
+  "\\A d \\in 1..k : <<>> \\in {s \\in Seq({d}) : \\A i, j \\in DOMAIN s : s[i] = s[j] => s[i] > 0}",
+  `k > 3 => (CHOOSE i \\in {3} \\union 4..k : ${undefinedAt3}) > 0`,
+  `k > 3 => (CHOOSE x \\in {i \\in {3} \\union 4..k : ${undefinedAt3}} : \\A y \\in {1} : x > y) > 0`,
+  `k > 3 => Cardinality({i \\in (k - 1)..3 : ${undefinedAt3}}) = Cardinality({i \\in (k - 1)..k : ${undefinedAt3}})`,
+  "k > 3 => (CHOOSE i \\in {k} \\union 4..k : (CASE i # k -> 1 [] k > 3 -> 2) = 2) > 0",
+  "k < 3 => \\A y \\in {<<5, 7>>[k]} : (CHOOSE v \\in {<<1, 9>>, <<2, k>>} : y \\in v[1]..v[2])[1] > 0",
+  "k < 3 => \\A y \\in {CASE k = 1 -> 5 [] k = 2 -> 7} : (CHOOSE v \\in {<<1, 9>>, <<2, k>>} : y \\in v[1]..v[2])[1] > 0",
+])("the axioms of %s exclude no state", async (formula) => {
+  expect(await follows(`(${formula}) /\\ k # 3`)).toBe(false);
+});
+
+test.each([
+  "Flags(SUBSET Nat)",
+  "LET S == SUBSET Nat IN {IsFiniteSet(A) : A \\in S}",
+  "UNION {A \\in SUBSET Nat : ~IsFiniteSet(A)}",
+])("a subset from which the type %s computes a value may be infinite", async (type) => {
+  await expect(follows("k", `k \\in ${type}`)).rejects.toThrow(NotLifted);
+});
+
+test("an unchanged integer needs no solver", async () => {
+  const model = modelOfLines(
+    ["VARIABLE k", "Init == k = 0", "Next == UNCHANGED k", "Type == k \\in Nat", "Claim == k < 9"],
+    "INIT Init NEXT Next INVARIANTS Type Claim",
+  );
+  const problem = pose(model).problem ?? expect.unreachable("the model is valid");
+  const [type, claim] = checksOf(problem, "required", "state");
+  const questions = new SizeQuestions(problem, "arithmetic", createEvaluator(problem.program), () =>
+    Promise.resolve(false),
+  );
+  const framed = { ...claim, primed: true, frame: problem.program.variables.map(({ id }) => id) };
+  expect(await questions.holdsAfter(type.expr, problem.next ?? expect.unreachable(), [framed])).toBe(true);
+});
+
+test("the name of an element holds no variable and no parenthesis", () => {
+  expect(freeVariables('(and (exists ((x2 S)) (= x2 |element "("|)) (= x2 |element x1|))')).toEqual(["x2"]);
+});
