@@ -1,5 +1,6 @@
 import { environmentValue } from "../outside/index.ts";
 import { makeFunction, makeInteger, makeRecord, makeSet, makeTuple, modelValue } from "../value/index.ts";
+import { isSummaryName } from "../value/summary.ts";
 import type { Value } from "../value/value.ts";
 import type { Hypothesis, Trace } from "./trace.ts";
 
@@ -114,6 +115,8 @@ function readSpecial(key: string, content: unknown, reader: Reader): Value {
     case "#unserializable": {
       const name = text(content, "has an '#unserializable' that is not a string");
       if (reader.models.has(name)) return modelValue(name);
+      if (isSummaryName(name))
+        throw new Malformed(`only summarizes a function with an infinite or very large domain, as ${name}`);
       const outside = environmentValue(name, reader.environment);
       if (outside === null) throw new Malformed(`has a value that could not be written: ${name}`);
       return outside;

@@ -1,7 +1,7 @@
 import type { Span } from "../../base/span.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import type { Argument, Program } from "../../core/ir/ir.ts";
-import { modelValueEntry } from "../../core/ir/model-value-entry.ts";
+import { modelValueHint } from "../../core/ir/model-value-entry.ts";
 import { reachable } from "../../core/ir/reachable.ts";
 import type { OperatorCall } from "./evaluation-error.ts";
 
@@ -16,14 +16,6 @@ export function withSpecificHint(diagnostic: Diagnostic, calls: readonly Operato
 
 const contains = (outer: Span, inner: Span): boolean =>
   outer.file === inner.file && outer.start <= inner.start && inner.end <= outer.end;
-
-function modelValueHint(span: Span, { definitions }: Program): string | null {
-  const entries = definitions.flatMap((one) => (contains(one.body.span, span) ? (modelValueEntry(one) ?? []) : []));
-  const entry = entries.at(-1);
-  return entry === undefined
-    ? null
-    : `make it a model value in the configuration: CONSTANT ${entry.name} = ${entry.value}`;
-}
 
 function unassignedHint(stack: readonly Span[], { definitions }: Program): string | null {
   const isOnStack = (e: Argument): boolean => stack.some((span) => contains(e.span, span));

@@ -10,7 +10,7 @@ import { partsOf } from "./parts.ts";
 import { meet, pointwise } from "./pointwise.ts";
 import { applyToKeys, insideOf, lazyFunction } from "./lazy-function.ts";
 import type { DeferredFailure, Sym } from "./sym.ts";
-import { isWideDomain } from "./total-functions.ts";
+import { isWideDomain, requireDefined } from "./total-functions.ts";
 
 /** f[x], see NOTE(applied). */
 export function evaluateSelect(cx: Context, e: Extract<Expr, { kind: "select" }>): Sym {
@@ -31,8 +31,9 @@ export function evaluateSelect(cx: Context, e: Extract<Expr, { kind: "select" }>
 export function evaluateFunction(cx: Context, e: Extract<Expr, { kind: "function" }>): Sym {
   if (e.self !== null) return pointwise(cx, lazyFunction(cx, e));
   const domains = e.bindings.map((b) => (isListed(b.set) ? null : evaluate({ ...cx, failures: [] }, b.set)));
-  if (domains.some((s) => s !== null && (isInfinite(s) || isWideDomain(cx, s))))
-    return pointwise(cx, lazyFunction(cx, e));
+  if (domains.some((s) => s !== null && isInfinite(s))) return pointwise(cx, lazyFunction(cx, e));
+  if (domains.some((s) => s !== null && isWideDomain(cx, s)))
+    return requireDefined(cx, pointwise(cx, lazyFunction(cx, e)), e.span);
   const { unmade } = cx.m;
   const entries: { key: Sym; guard: Term; value: Sym }[] = [];
   const late: DeferredFailure[] = [];

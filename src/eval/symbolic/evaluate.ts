@@ -5,6 +5,7 @@ import { isPredicate } from "../../core/ir/builtins.ts";
 import { doubt } from "./first-choice.ts";
 import { freeLocals } from "../../core/ir/free-locals.ts";
 import type { Expr } from "../../core/ir/ir.ts";
+import { modelValueHint } from "../../core/ir/model-value-entry.ts";
 import { FALSE, TRUE, type Term, not } from "../../solver/term/term-table.ts";
 import { evaluateFunction, evaluateSelect } from "./application.ts";
 import { operators } from "./builtins.ts";
@@ -266,7 +267,10 @@ export function unchanged(cx: Context, e: Expr, span: Span): Term {
 }
 
 function evaluateChoose(cx: Context, e: Extract<Expr, { kind: "choose" }>): Sym {
-  if (e.set === null) throw new Unsupported("an unbounded CHOOSE cannot be evaluated", e.span);
+  if (e.set === null) {
+    const hint = modelValueHint(e.span, cx.machine.program) ?? "bound the variable with a set";
+    throw new Unsupported(`an unbounded CHOOSE cannot be evaluated; ${hint}`, e.span);
+  }
   const { variable, set, body } = e;
   const from = evaluate(cx, set);
   const holds = (inside: Context, x: Sym): Term => evaluateBool(bindVariable(inside, variable, x, set.span), body);

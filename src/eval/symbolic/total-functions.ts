@@ -10,7 +10,7 @@ import { boundsOf, isHuge } from "./intervals.ts";
 import { member } from "./member.ts";
 import { Inputs } from "./outcome.ts";
 import { pick } from "./pick.ts";
-import { applyPointwise, domainOfPointwise } from "./pointwise.ts";
+import { applyPointwise, domainOfPointwise, listedInside } from "./pointwise.ts";
 import type { Pointwise, Sym } from "./sym.ts";
 import type { SymTable } from "./sym-table.ts";
 import { historyOf, isTotal, sharedLength, updatesIn } from "./updates.ts";
@@ -24,6 +24,18 @@ export function isWideDomain({ m, machine }: Context, domain: Sym): boolean {
   if (bounds?.low.kind !== "ground" || bounds.high.kind !== "ground" || !isHuge(m, domain)) return false;
   if (!machine.limits.totals) machine.exceeded.add("totals");
   return machine.limits.totals;
+}
+
+/** Returns `f`, whose domain is finite. Throws `Unsupported` if some value may fail: TLC computes them all, whereas the
+ *  encoding would notice only those that are read. */
+export function requireDefined(cx: Context, f: Pointwise, span: Span): Pointwise {
+  const outside: Context = { ...cx, failures: [] };
+  const key = pick(outside, new Inputs(cx.m), domainOfPointwise(cx, f, span), span);
+  const inside = under(outside, key.guard);
+  if (inside !== null) listedInside(inside, applyPointwise(inside, f, key.value, span), span);
+  if (mayFail(cx, outside.failures))
+    throw new Unsupported("a function over a wide interval may have an undefined value", span);
+  return f;
 }
 
 /** Returns the condition that `s` has a part that no state can hold. A total function may be a value of a function, but

@@ -3,8 +3,8 @@ import { allUnchecked } from "./obligation.ts";
 import { allVerdicts, mapVerdicts, type Result } from "./result.ts";
 import type { Verdict } from "./verdict.ts";
 
-/** Turns the error of enumerating an infinite set or function into `unknown`. TLC stops there, but the spec is not wrong.
- *  `depth`: the steps that were searched completely. */
+/** Turns the error of enumerating an infinite set or function, or a variable without a set, into `unknown`. TLC stops
+ *  there, but the spec is not wrong. `depth`: the steps that were searched completely. */
 export function infinityAsLimit<R extends Result<unknown>>(result: R, depth = -1): R {
   const changed = mapVerdicts(result, (verdict) => asLimit(verdict, depth) ?? verdict);
   if (allVerdicts(changed).every((verdict, i) => verdict === allVerdicts(result)[i])) return result;
@@ -22,7 +22,9 @@ export function infinityAsLimit<R extends Result<unknown>>(result: R, depth = -1
 
 function asLimit(verdict: Verdict, depth: number): Verdict | null {
   if (verdict.kind !== "evaluation-error" && verdict.kind !== "assumption") return null;
-  const { message, span } = verdict.diagnostic;
-  if (!isInfiniteValue(verdict.diagnostic)) return null;
-  return { kind: "unknown", depth, reason: "incomplete", detail: message, span };
+  const { code, message, hint, span } = verdict.diagnostic;
+  const isUnbounded = code === "E522";
+  if (!isUnbounded && !isInfiniteValue(verdict.diagnostic)) return null;
+  const detail = isUnbounded && hint !== undefined ? `${message}; ${hint}` : message;
+  return { kind: "unknown", depth, reason: "incomplete", detail, span };
 }

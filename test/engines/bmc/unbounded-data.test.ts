@@ -1,12 +1,12 @@
 // Everyday idioms over unbounded data in the bounded search; see NOTE(unwinding).
 import { expect, test } from "vitest";
-import { check as checkModel, prove } from "../../../src/api/index.ts";
+import { check as checkModel, explain, explore, prove, replay } from "../../../src/api/index.ts";
 import { checkBounded } from "../../../src/engines/bmc/index.ts";
 import { silentReporter } from "../../../src/eval/verdict/report.ts";
 import { Budget } from "../../../src/runtime/index.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";
-import { valueToItf } from "../../../src/core/trace/to-itf.ts";
+import { toItf, valueToItf } from "../../../src/core/trace/to-itf.ts";
 
 /** The verdict within three steps, with the length of its trace, or its reason and the text that it points at. */
 async function check(init: string, next: string, invariant: string, skips = false): Promise<string> {
@@ -100,6 +100,14 @@ x = [a |-> [k \in Int |-> k]] /\ y = x | (x' = [x EXCEPT !.a[y.a[2]] = 0] /\ y' 
 x = [k \in 0..2^32 |-> k] /\ y \in Nat | x' = [k \in 0..2^32 |-> x[k] + y] /\ y' = y + 1
   x[9] >= 9 | holds
   y < 4 => x[9] # 12 | violated 2
+x = [k \in 0..20000 |-> 10 \div k] /\ y = 0 | UNCHANGED <<x, y>>
+  x[1] = 10 | a function over a wide interval may have an undefined value at [k
+x = 0 /\ y = 0 | y' = y + 1 /\ x' = [j \in {1, 2}, k \in 0..2^32 |-> Assert(y = 0 \/ k # 77, "no")]
+  TRUE | a function over a wide interval may have an undefined value
+x = [j \in 0..2^32 |-> [k \in SUBSET {1} |-> 10 \div (j - 77)]] /\ y = 0 | UNCHANGED <<x, y>>
+  TRUE | a function over a wide interval may have an undefined value
+x = [k \in 1..2^32 |-> 10 \div k] /\ y = 0 | UNCHANGED <<x, y>>
+  x[1] = 10 | holds
 x = {[k \in Nat |-> 0]} /\ y = 0 | UNCHANGED <<x, y>>
   TRUE | E528 -1
 x = {} /\ y = "none" | \E s \in STRING : s \notin x /\ x' = x \cup {s} /\ y' = s
@@ -196,6 +204,39 @@ test.each([
     : checkModel(model, { engines: [command], workers: 1 }));
   expect(verdict).toMatchObject({ kind: "unknown", detail: expect.stringContaining("infinite") });
   expect(verdict).toHaveProperty("span.file", "Spec.tla");
+});
+
+test.each([
+  { line: "Next == x' = CHOOSE v : v > x", detail: "CHOOSE without a set" },
+  { line: "Next == x' = x /\\ \\A v : v = v", detail: "\\A without a set" },
+  { line: "Next == x' = x ASSUME \\E v : v = 1", detail: "\\E without a set" },
+])("a variable without a set is a limit of check, and an error in explore: $line", async ({ line, detail }) => {
+  const model = modelOfLines(["VARIABLE x", "Init == x = 0", line], "INIT Init NEXT Next");
+  const { verdict } = await checkModel(model, { engines: ["explore"], workers: 1 });
+  expect(verdict).toMatchObject({ kind: "unknown", detail: expect.stringContaining(detail) });
+  expect(verdict).toHaveProperty("span.file", "Spec.tla");
+  expect((await explore(model, { workers: 1 })).verdict).toHaveProperty("diagnostic.code", "E522");
+});
+
+test("a success on random values that the bounded search cannot confirm is only a sample", async () => {
+  const next = "Next == LET r == RandomElement(1..9) IN x' = r /\\ y' = r";
+  const lines = ["VARIABLES x, y", "Init == x = 0 /\\ y = 0", next, "Inv == x = y"];
+  const model = modelOfLines(lines, "INIT Init NEXT Next INVARIANT Inv");
+  const { verdict } = await checkModel(model, { engines: ["bounded", "explore"], workers: 1 });
+  expect(verdict).toMatchObject({ kind: "holds", complete: false, sampled: "random values" });
+});
+
+test("replay and explain say why they cannot read a trace with a total function", async () => {
+  const lines = ["VARIABLE x", "Init == x = [k \\in Nat |-> 0]", "Next == x' = x", "Inv == x[1] = 1"];
+  const config = "INIT Init NEXT Next INVARIANT Inv";
+  const { verdict } = await checkModel(modelOfLines(lines, config), { engines: ["bounded"], length: 0 });
+  if (verdict.kind !== "violated") throw new Error(verdict.kind);
+  const model = modelOfLines(lines, config, { "t.json": JSON.stringify(toItf(verdict.trace, { source: "Spec.tla" })) });
+  for (const command of [replay, explain])
+    expect(await command(model, { trace: "t.json" })).toHaveProperty(
+      "verdict.diagnostics.0.message",
+      expect.stringContaining("only summarizes a function with an infinite or very large domain"),
+    );
 });
 
 test("a CHOOSE with a nonlinear condition is decided where the condition has one witness", async () => {

@@ -29,7 +29,8 @@ test.each<[readonly string[], string]>([
   const project = { "M.tla": lines, "Inner.tla": inner };
   expect((await run(project)).diagnostics[0].hint).toContain(hint);
   const { verdict } = await check(await modelOf(project), { workers: 1 });
-  expect(verdict).toMatchObject({ diagnostic: { hint: expect.stringContaining(hint) } });
+  const isLimit = /^(CONSTANT|bound)/.test(hint);
+  expect(verdict).toHaveProperty(isLimit ? "detail" : "diagnostic.hint", expect.stringContaining(hint));
   if (hint.startsWith("CONSTANT"))
     expect((await run({ ...project, "M.cfg": `${behaviour} ${hint}` })).summary).toBe("0");
 });
