@@ -292,7 +292,8 @@ function taskOf(
   model: Model,
   options: InductOptions,
 ): { readonly task: Task | null; readonly diagnostics: readonly Diagnostic[] } {
-  const { problem, constantInit, diagnostics: found } = pose(model);
+  const more = [options.candidate, options.safety ?? [], options.view ?? []].flat();
+  const { problem, constantInit, diagnostics: found } = pose(model, {}, more);
   const { lowered } = model;
   if (lowered === null || problem === null) return { task: null, diagnostics: found };
   if (problem.init === null || problem.next === null)

@@ -41,8 +41,9 @@ export interface Posed {
   readonly diagnostics: readonly Diagnostic[];
 }
 
-/** Builds the problem that the configuration and the request describe, as far as the command `can` check it. */
-export function pose(model: Model, can: Abilities = {}): Posed {
+/** Builds the problem that the configuration and the request describe, as far as the command `can` check it. `more` has
+ *  the names and expressions that the command evaluates in addition. */
+export function pose(model: Model, can: Abilities = {}, more: readonly string[] = []): Posed {
   const { lowered, config, request, host, files } = model;
   const nothing = { problem: null, constantInit: null, generated: false, near: null, diagnostics: model.diagnostics };
   if (lowered === null || hasErrors(model.diagnostics)) return nothing;
@@ -53,7 +54,7 @@ export function pose(model: Model, can: Abilities = {}): Posed {
   if (files.config === null && diagnostics.some((d) => missingConfigCodes.has(d.code)))
     diagnostics.push(missingConfig(files.spec, host));
   if (assembled.problem === null || hasErrors(diagnostics)) return { ...nothing, diagnostics };
-  diagnostics.push(...overrideWarnings(model, lowered, assembled.problem));
+  diagnostics.push(...overrideWarnings(model, lowered, assembled.problem, more));
   const { mutation, comparesSteps } = request;
   const written = assembled.problem;
   const { problem: original, diagnostics: chosen = [] } =
@@ -84,14 +85,20 @@ export function pose(model: Model, can: Abilities = {}): Posed {
   };
 }
 
-function overrideWarnings({ config, request }: Model, lowered: Lowered, problem: Problem): readonly Diagnostic[] {
+function overrideWarnings(
+  { config, request }: Model,
+  lowered: Lowered,
+  problem: Problem,
+  more: readonly string[],
+): readonly Diagnostic[] {
   // the problem has temporal formulas in parts, without the definitions that were unfolded to split them
-  const temporal = [config?.specification, ...(config?.properties ?? [])].flatMap((name): Expr[] => {
-    const found = name == null ? null : lowered.find(name.text);
+  const temporal = [config?.specification, ...(config?.properties ?? [])].flatMap((name) => name?.text ?? []);
+  const named = [...temporal, ...more].flatMap((name): Expr[] => {
+    const found = lowered.find(name);
     return found === null ? [] : [{ kind: "apply", definition: found.id, arguments: [], span: found.span }];
   });
   const isWholeModel = Object.keys(overridesOf(request)).every((key) => key === "checkDeadlock");
-  return ineffectiveOverrides(lowered, [...formulasOf(problem), ...temporal], isWholeModel);
+  return ineffectiveOverrides(lowered, [...formulasOf(problem), ...named], isWholeModel);
 }
 
 /** Looks up the variable or parameterless definition that an option names. Raises E702 and E703. */

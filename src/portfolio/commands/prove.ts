@@ -103,7 +103,7 @@ async function withLemmas(model: Model, lemmas: readonly string[] = []): Promise
 
 /** Returns the problem to prove, or null after an error in the model or in a lemma. */
 function posedFor(model: Model, options: Options): Pick<ReturnType<typeof pose>, "problem" | "diagnostics"> {
-  const { problem: posed, diagnostics } = pose(model);
+  const { problem: posed, diagnostics } = pose(model, {}, options.lemmas);
   if (posed === null || model.lowered === null) return { problem: null, diagnostics };
   const errors = lemmaErrors(model, options.lemmas);
   if (errors.length > 0) return { problem: null, diagnostics: [...diagnostics, ...errors] };

@@ -1,0 +1,28 @@
+import { expect, test } from "vitest";
+import type { Checked } from "../../src/answer/index.ts";
+import { induct, prove } from "../../src/api/index.ts";
+import type { Model } from "../../src/frontend/model/index.ts";
+import { modelOfLines } from "../soundness/model-of-lines.ts";
+
+const spec = [
+  "VARIABLE x",
+  "Init == x = 0",
+  "Next == x' = 1 - x",
+  "Limit == 1",
+  "Two == 2",
+  "TypeOK == x \\in 0..1",
+  "Low == x < Limit",
+];
+const config = "INIT Init NEXT Next CONSTANT Limit <- Two INVARIANT TypeOK";
+const workers = 1;
+
+test.each<[string, (model: Model, used: string) => Promise<Checked>]>([
+  ["induct --inv", (model, used) => induct(model, { candidate: ["TypeOK", used], workers })],
+  ["induct --safety", (model, used) => induct(model, { candidate: ["TypeOK"], safety: [used], workers })],
+  ["induct --view", (model, used) => induct(model, { candidate: ["TypeOK"], view: used, workers })],
+  ["prove --lemma", (model, used) => prove(model, { lemmas: [used], workers })],
+])("a replacement that only %s uses has an effect", async (_, run) => {
+  const warns = async (used: string): Promise<boolean> =>
+    (await run(modelOfLines(spec, config), used)).warnings.some(({ code }) => code === "W340");
+  expect([await warns("Low"), await warns("x <= Limit"), await warns("x < 2")]).toEqual([false, false, true]);
+});
