@@ -9,6 +9,8 @@ interface FalseLemma {
   readonly status: "false";
   readonly lemma: NamedExpr;
   readonly counterexample: Counterexample;
+  /** The invariants of the model that consist of this lemma. An override can give its name to another formula. */
+  readonly invariants?: readonly string[];
 }
 
 /** "true": a complete search found no violation. Otherwise there is none within `depth` steps (-1: not even the initial

@@ -111,7 +111,7 @@ export async function induct(given: Model, options: InductOptions): Promise<Chec
   const isOpen = isWhole && obligations.some((o) => o.answer === "unknown");
   const missing = isOpen ? await missingTypes(model, task, run) : [];
   const isFailed = isWhole && obligations.some((o) => o.answer === "fails");
-  const lemmaTests = isFailed ? await testFailingLemmas(model, problem, obligations, run) : undefined;
+  const lemmaTests = isFailed ? await testFailingLemmas(model, problem, safety, obligations, run) : undefined;
   const weak = obligations.filter((o) => !falseLemmas(lemmaTests).some(({ lemma }) => lemma.name === o.conjunct.name));
   const suggestions = isWhole ? await suggestLemmas(model, problem, candidate, weak, run.budget) : undefined;
   const unneeded = unneededIn(task, length, obligations);

@@ -1,6 +1,10 @@
 import type { LemmaTest } from "../answer/index.ts";
+import { withGreatestWitness } from "../certificate/induction/greatest-witness.ts";
 import type { Obligation } from "../certificate/induction/obligation.ts";
-import type { NamedExpr, Problem } from "../core/ir/ir.ts";
+import { checksOf } from "../core/ir/checks-of.ts";
+import { expressionKey } from "../core/ir/expression-key.ts";
+import type { NamedExpr, Problem, Program } from "../core/ir/ir.ts";
+import { splitConjuncts } from "../eval/problem/split-conjuncts.ts";
 import { isCounterexample } from "../eval/verdict/verdict.ts";
 import type { Model } from "../frontend/model/index.ts";
 import type { Run } from "../portfolio/run/options.ts";
@@ -11,6 +15,7 @@ import { tuning } from "../runtime/index.ts";
 export async function testFailingLemmas(
   model: Model,
   problem: Problem,
+  safety: readonly NamedExpr[],
   obligations: readonly Obligation[],
   run: Run,
 ): Promise<readonly LemmaTest[]> {
@@ -32,5 +37,17 @@ export async function testFailingLemmas(
     const { testLemmas } = await import("../portfolio/test-lemmas.ts");
     for (const test of await testLemmas(model, problem, open, run, workSeconds)) tests.set(test.lemma.name, test);
   }
-  return [...lemmas.keys()].flatMap((name) => tests.get(name) ?? []);
+  const invariants = [...safety, ...checksOf(problem, "required", "state")];
+  return [...lemmas.keys()]
+    .flatMap((name) => tests.get(name) ?? [])
+    .map((test) =>
+      test.status === "false" ? { ...test, invariants: consistingOf(problem.program, test.lemma, invariants) } : test,
+    );
+}
+
+/** Returns the names of the predicates whose only conjunct is the lemma. */
+function consistingOf(program: Program, lemma: NamedExpr, predicates: readonly NamedExpr[]): readonly string[] {
+  const key = expressionKey(lemma.expr);
+  const isLemma = ({ expr }: NamedExpr): boolean => expressionKey(withGreatestWitness(program, expr)) === key;
+  return predicates.filter((one) => splitConjuncts(program, one).every(isLemma)).map(({ name }) => name);
 }

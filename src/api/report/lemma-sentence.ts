@@ -20,7 +20,7 @@ export function lemmaSentence(test: LemmaTest): string {
       const { depth, states, walks } = test;
       const count = (n: number, noun: string): string => `${n.toLocaleString("en-US")} ${noun}${n === 1 ? "" : "s"}`;
       const covered = [
-        ...(depth < 0 ? [] : [`up to ${steps(depth)}`]),
+        ...(depth < 0 ? [] : [depth === 0 ? "in the initial states" : `up to ${steps(depth)}`]),
         ...(states <= 1 ? [] : [`in ${count(states, "reachable state")}`]),
         ...(walks === 0 ? [] : [`on ${count(walks, "random walk")}`]),
       ];

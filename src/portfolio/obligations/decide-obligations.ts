@@ -71,7 +71,7 @@ function ofInduction(
   const steps = obligations.filter((one) => one.kind !== "safety");
   if (kind === "inductive" && steps.some((one) => one.answer === "fails")) return { status: "violated" };
   const isFalse = falseLemmas(induction.lemmaTests).some(
-    ({ lemma, counterexample }) => lemma.name === name && counterexample.kind === "violated",
+    ({ invariants = [], counterexample }) => invariants.includes(name) && counterexample.kind === "violated",
   );
   if (kind === "invariant" && isFalse) return { status: "violated" };
   const isCovered = required || (kind === "invariant" && parts.includes(name));

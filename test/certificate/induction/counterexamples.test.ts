@@ -4,8 +4,11 @@ import { explain } from "../../../src/api/explain.ts";
 import { induct, type InductOptions } from "../../../src/api/induct.ts";
 import { replay } from "../../../src/api/replay.ts";
 import { filesOf, pageOfCounterexample, toJson, toText } from "../../../src/api/report/index.ts";
+import { lemmaSentence } from "../../../src/api/report/lemma-sentence.ts";
 import { problemOfObligation } from "../../../src/api/report/problem-of-obligation.ts";
+import { noSpan } from "../../../src/base/span.ts";
 import { statusOf } from "../../../src/certificate/induction/obligation.ts";
+import { literal } from "../../../src/core/ir/build.ts";
 import { unpackTrace } from "../../../src/core/trace/index.ts";
 import { printValue } from "../../../src/core/value/index.ts";
 import { replayTrace } from "../../../src/eval/replay/index.ts";
@@ -181,6 +184,41 @@ describe("false or weak", () => {
       "Low violated",
       "Even unchecked",
     ]);
+  });
+
+  describe("two lemmas with one name", () => {
+    const library = (low: string): Record<string, string> => ({
+      "Lib.tla": ["---- MODULE Lib ----", "VARIABLE x", low, "Lemmas == Low", "===="].join("\n"),
+    });
+    const spec = [...counter, "INSTANCE Lib"];
+    const statusOfLow = ({ obligations }: Checked) => obligations?.find(({ name }) => name === "Low")?.result.status;
+
+    test.each(["Low /\\ Lemmas", "Lemmas /\\ Low"])("a LOCAL one is tested apart in %s", async (lemmas) => {
+      const lines = [...spec, "Low == x # 5", `All == Inv /\\ ${lemmas}`];
+      const answer = await run(lines, `${plain} INVARIANT Low`, { candidate: ["All"] }, library("LOCAL Low == x # 4"));
+      expect(Object.values(statuses(answer)).toSorted()).toEqual(["false", "true"]);
+      expect(statuses(answer).Lemmas).toBe("false");
+      expect(statusOfLow(answer)).toBe("unchecked");
+    });
+
+    test("an overridden one does not refute its replacement", async () => {
+      const config = `${plain} CONSTANT Low <- Odd INVARIANT Low`;
+      const answer = await run(
+        [...spec, "Odd == x # 5"],
+        config,
+        { candidate: ["Inv", "Lemmas"] },
+        library("Low == x # 4"),
+      );
+      expect(statuses(answer)).toEqual({ Low: "false", Odd: "true" });
+      expect(statusOfLow(answer)).toBe("unchecked");
+    });
+  });
+
+  test("a test that has covered only the initial states says so", () => {
+    const lemma = { name: "Low", expr: literal(true), span: noSpan };
+    expect(lemmaSentence({ lemma, status: "unrefuted", depth: 0, states: 1, walks: 0, within: [] })).toBe(
+      "Low may only be weak: it holds in the initial states.",
+    );
   });
 
   test("an error of the spec leaves the lemma untested", async () => {
