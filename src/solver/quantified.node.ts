@@ -1,3 +1,4 @@
+import { setMaxListeners } from "node:events";
 import { checkpoint, spend, ticks, ticksPerSecond, tuning } from "../runtime/index.ts";
 import { InternalError } from "../base/invariant.ts";
 import { type Z3Options, z3Thread } from "./node-threads.ts";
@@ -19,6 +20,7 @@ export async function quantifiedSolver(signal: AbortSignal, options: Z3Options =
     signal.removeEventListener("abort", dispose);
     thread.stop();
   };
+  setMaxListeners(0, signal); // each solver of a pool listens
   signal.addEventListener("abort", dispose);
   /** Returns Z3's output for a script; empty once the thread is stopped, or if the script exceeds its memory. */
   const run = async (lines: readonly string[]): Promise<string> => {
