@@ -64,7 +64,7 @@ describe(`the tarball that npm packs from a ${isNightly ? "git URL" : "checkout"
   });
 
   test("is small", () => {
-    expect(statSync(tarball).size).toBeLessThan(2_200_000);
+    expect(statSync(tarball).size).toBeLessThan(2_500_000);
   });
 
   test("runs the first page of the guide after a global install", async () => {

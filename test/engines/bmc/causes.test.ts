@@ -133,12 +133,12 @@ const rows: readonly Row[] = [
   },
   {
     cause: "a function over an infinite set as the value of a variable",
-    verdict: "evaluation-error -1",
+    verdict: "holds 5",
     module: "VARIABLE x\nInit == x = [i \\in Int |-> i]\nNext == UNCHANGED x\nInv == x[1] = 1",
   },
   {
     cause: "a function over an infinite set as the next value of a variable",
-    verdict: "evaluation-error 0",
+    verdict: "holds 5",
     module: "VARIABLE x\nInit == x = 0\nNext == x' = <<[i \\in Int |-> i]>>\nInv == TRUE",
   },
   {
@@ -148,8 +148,8 @@ const rows: readonly Row[] = [
       "VARIABLE x\nInit == x = 0\nNext == \\/ x' = [i \\in Int |-> i] /\\ x > 0\n        \\/ x' = 0 - 1\nInv == x = 0",
   },
   {
-    cause: "functions that cannot be enumerated are not compared",
-    verdict: "evaluation-error 1",
+    cause: "a function that cannot be enumerated is equal to itself",
+    verdict: "holds 5",
     module: "VARIABLE x\nf == [i \\in Int |-> i]\nInit == x = 0\nNext == x' = 1\nInv == x = 0 \\/ <<f>> = <<f>>",
   },
   {
