@@ -10,8 +10,20 @@ const integration = [
   "test/api/{browser,documented-examples,licenses}.test.ts",
   "test/frontend/quint/*.test.ts",
   "test/{analysis,certificate,engines,eval/replay,portfolio,transforms}/**/{command,random,random-liveness,growing-graph,our-specs,claims,mutated-traces}.test.ts",
-  "test/portfolio/proof/prove-{sizes,by-progress}.test.ts",
   "test/released/formats.test.ts",
+];
+
+/** Slow tests that only the nightly run has time for. */
+const slow = [
+  "test/analysis/compare/command.test.ts",
+  "test/apps/cli/{next-command,profile-cut-short,supervision}.test.ts",
+  "test/apps/web/layout.test.ts",
+  "test/core/trace/pack-trace.test.ts",
+  "test/engines/simulation/several-errors.test.ts",
+  "test/fuzz/larger-sizes.test.ts",
+  "test/portfolio/proof/prove-{sizes,by-progress}.test.ts",
+  "test/solver/{lanes,sat/families,term/project}.test.ts",
+  "test/soundness/overlooked-models.test.ts",
 ];
 
 const root = fileURLToPath(new URL(".", import.meta.url)).replaceAll("\\", "/");
@@ -19,8 +31,8 @@ const all = ["test/**/*.test.ts"];
 
 /** The files of each `--mode`; without one, and in `nightly`, all tests run. */
 const modes: Readonly<Record<string, { include: string[]; exclude?: string[] }>> = {
-  quick: { include: all, exclude: integration },
-  integration: { include: integration },
+  quick: { include: all, exclude: [...integration, ...slow] },
+  integration: { include: integration, exclude: slow },
   growth: { include: ["bench/growth/*.test.ts"] },
 };
 

@@ -4,6 +4,7 @@ import { readModel } from "../../../src/frontend/model/read-model.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { explore } from "../../../src/portfolio/commands/explore.ts";
 import { check, module, type Run, type Settings, talus } from "./talus.ts";
+import { nightlyTest } from "../../nightly.ts";
 
 const counter = [
   "EXTENDS Naturals, TLC",
@@ -236,10 +237,10 @@ test("a search that had no time to begin is not complete", async () => {
   expect(text).toMatch(/^Unknown: the time limit was reached\.[^]*^The depth of the search so far is \d+\.$/m);
 });
 
-test("memory that runs out is unknown, with what was counted", async () => {
+nightlyTest("memory that runs out is unknown, with what was counted", async () => {
   const run = await unknown(["--memory", "64", "--disk", "0"]);
   expect(run.stdout).toMatch(/^Unknown: memory ran out\. There is no error up to \d+ steps/m);
-}, 60_000);
+});
 
 test("Ctrl-C is unknown, and a long search tells how it goes", async () => {
   const run = await unknown([], { interruptAt: "step 20" });
