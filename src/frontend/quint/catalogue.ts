@@ -9,6 +9,7 @@ export const quintCatalogue = {
     hint: "rename one of them, or import the modules with `as`",
   },
   W290: {
+    severity: "warning",
     text: (p: { name: string }) => `the assumption '${p.name}' is not checked: Quint's compiler drops it`,
     hint: "state it in the main module, with a name of its own",
   },

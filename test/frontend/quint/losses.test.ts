@@ -7,12 +7,12 @@ import { hasQuint } from "./quint.ts";
 const spec = fileURLToPath(new URL("losses.qnt", import.meta.url));
 
 test.runIf(hasQuint).each([
-  ["merged", ["E291 Quint's compiler replaces 'h'"]],
+  ["merged", ["error E291 Quint's compiler replaces 'h'"]],
   // both modules define `twice` alike, so merging it is harmless
-  ["dropped", ["W290 the assumption '_'", "W290 the assumption 'isPositive'"]],
+  ["dropped", ["warning W290 the assumption '_'", "warning W290 the assumption 'isPositive'"]],
 ])("what flattening loses of the module %s is reported", async (main, messages) => {
   const { diagnostics } = await readModel({ spec, main }, diskHost());
-  expect(diagnostics.map((one) => `${one.code} ${one.message}`)).toEqual(
+  expect(diagnostics.map((one) => `${one.severity} ${one.code} ${one.message}`)).toEqual(
     messages.map((one) => expect.stringContaining(one)),
   );
 });
