@@ -15,7 +15,7 @@ export function headline(
   return `Counterexample to induction: ${finding(verdict, brief).replace(/\.?$/, ".")} ${assumedSentence(hypothesis)}`;
 }
 
-/** What is known of the first state of a counterexample to induction. */
+/** Returns the sentence that states the induction hypothesis of a counterexample to induction. */
 export function assumedSentence({ candidate }: Hypothesis): string {
   return `The first state satisfies ${candidate.map(asOperand).join(" /\\ ")}; it need not be reachable.`;
 }

@@ -43,7 +43,7 @@ export async function runCommand(
   return watchFiles(paths, terminal, signals.soon, run, watch.written);
 }
 
-/** What `--watch` keeps between runs. */
+/** The state that persists between the runs of `--watch`. */
 interface Watch {
   readonly store: ProofStore;
   /** The absolute paths of the output files. */

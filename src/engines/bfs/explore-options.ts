@@ -66,7 +66,7 @@ interface ExploreDetails extends EngineDetails {
 }
 
 export interface BreadthFirstSettings extends ExploreOptions {
-  /** What the problem of the tools is of the one that helper threads read. */
+  /** The aspect by which helper threads derive this search's problem from the one that they read. */
   readonly aspect: Aspect;
   /** Whether all states and steps are to be kept. */
   readonly wantsGraph: boolean;
