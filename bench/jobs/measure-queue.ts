@@ -21,7 +21,7 @@ export async function measureQueue(): Promise<number> {
   };
   let working: Promise<void> | undefined;
   await new Promise<void>((resolve, reject) => {
-    working = work(server.url, { places: 1, answer, signal: end.signal, onReady: resolve });
+    working = work(server.url, { slots: 1, answer, signal: end.signal, onReady: resolve });
     working.catch(reject);
   });
   const queue = await joinQueue(server.url, bundle, () => {});

@@ -1,8 +1,7 @@
-// Solves one DIMACS file: `node bench/run.js sat-solve FILE [--proof FILE | --times N]`; N times over in one process,
-// with the report of the last, shows what is left when the compiler is warm. Exit code 10 sat, 20 unsat, as solvers
-// have it.
-import { readFileSync, writeFileSync } from "node:fs";
-import { readDimacs, Sat, textProof, type Cnf, type Options, type SatAnswer } from "../../src/solver/sat/index.ts";
+// The process that `compare.ts` measures: `solve.js FILE [--times N]` solves one DIMACS file. With `--times` it solves
+// it N times and reports the last run, in which the JIT is warm. Exit code: 10 for sat, 20 for unsat.
+import { readFileSync } from "node:fs";
+import { readDimacs, Sat, type Cnf, type Options, type SatAnswer } from "../../src/solver/sat/index.ts";
 
 /** Adds the formula to a new solver. */
 function load(cnf: Cnf, options: Options): Sat {
@@ -55,14 +54,8 @@ function total(usage: NodeJS.CpuUsage): number {
 const [file = "", flag, value = ""] = process.argv.slice(2);
 const options: Record<string, unknown> = JSON.parse(process.env["SAT_OPTIONS"] ?? "{}");
 const cnf = readDimacs(readFileSync(file, "utf8"));
-const proof: string[] = [];
-let report = solve(
-  cnf,
-  { ...options, ...(flag === "--proof" ? { proof: textProof(proof) } : {}) },
-  options["simplify"] !== false,
-);
+let report = solve(cnf, options, options["simplify"] !== false);
 for (let time = 1; flag === "--times" && time < Number(value); time++)
   report = solve(cnf, options, options["simplify"] !== false);
-if (flag === "--proof") writeFileSync(value, `${proof.join("\n")}\n`);
 console.log(JSON.stringify(report));
 process.exitCode = report.answer === "sat" ? 10 : report.answer === "unsat" ? 20 : 0;
