@@ -6,6 +6,7 @@ import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import { check } from "../../src/api/check.ts";
 import { explore } from "../../src/portfolio/commands/explore.ts";
 import { specArbitrary } from "./spec-arbitrary.ts";
+import { isNightly } from "../nightly.ts";
 
 const config = "INIT Init\nNEXT Next\nCONSTRAINT Bound\nINVARIANT Inv\nCONSTANTS P = {p1, p2}\n N = N\n";
 
@@ -30,6 +31,6 @@ test("all engines together say of random specs what the search through all state
       const steps = stepsToError(together);
       expect(isFoundLater && steps !== null ? [steps, steps + 1] : [steps], spec).toContain(stepsToError(alone));
     }),
-    { numRuns: process.env.TALUS_NIGHTLY === undefined ? 8 : 300 },
+    { numRuns: isNightly ? 300 : 8 },
   );
 }, 3_600_000);

@@ -8,6 +8,7 @@ import { allVerdicts } from "../../src/eval/verdict/result.ts";
 import { plainOptions } from "../engines/bfs/plain-options.ts";
 import { specOf } from "../eval/explicit/spec.ts";
 import { mostlyDecided } from "./mostly-decided.ts";
+import { isNightly } from "../nightly.ts";
 
 // The step window relaxes nothing before the third step, and a random walk rarely meets one given state. So these specs
 // have an error in exactly one deep state, which the bounded search must find without the cross-check.
@@ -43,7 +44,7 @@ const specs = fc.record({
 });
 
 test("the bounded search finds an error in a single deep state at its depth", async () => {
-  const runs = process.env.TALUS_NIGHTLY === undefined ? 40 : 1500;
+  const runs = isNightly ? 1500 : 40;
   await mostlyDecided(specs, runs, async ({ steps, init, restriction, error, index }) => {
     const problemWith = (isBad: string) =>
       specOf(

@@ -7,8 +7,9 @@ import { explore } from "../../src/engines/bfs/explore.ts";
 import { silentReporter } from "../../src/eval/verdict/report.ts";
 import type { Verdict } from "../../src/eval/verdict/verdict.ts";
 import { problemOf } from "./problem-of.ts";
+import { isNightly } from "../nightly.ts";
 
-const runs = process.env.TALUS_NIGHTLY === undefined ? 20 : 2000;
+const runs = isNightly ? 2000 : 20;
 const length = 4;
 const config = "INIT Init\nNEXT Next\nINVARIANT Inv\nCONSTANTS N = {a, b, c}\n None = None\n Named = b\n";
 

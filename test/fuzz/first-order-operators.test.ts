@@ -11,6 +11,7 @@ import { SizeQuestions } from "../../src/eval/first-order/size-questions.ts";
 import { pose } from "../../src/frontend/model/index.ts";
 import { quantifiedSolver } from "../../src/solver/index.ts";
 import { modelOfLines } from "../soundness/model-of-lines.ts";
+import { isNightly } from "../nightly.ts";
 
 const solver = await quantifiedSolver(new AbortController().signal);
 afterAll(solver.dispose);
@@ -149,6 +150,6 @@ test("the encoding admits the evaluator's value, and its errors", async () => {
     expect(await proves((e) => call("#", e, literal(value)))).toBe(false);
     if (await proves((e) => call("=", e, literal(value)))) outcomes.add("exact");
   });
-  await fc.assert(property, { numRuns: process.env.TALUS_NIGHTLY === undefined ? 30 : 600 });
+  await fc.assert(property, { numRuns: isNightly ? 600 : 30 });
   expect(outcomes).toEqual(new Set(["error", "exact"]));
 });

@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { explore, prove, readModel } from "../../src/index.ts";
+import { isNightly } from "../nightly.ts";
 
-const isNightly = process.env.TALUS_NIGHTLY !== undefined;
 const runs = isNightly ? 300 : 4;
 
 /** Favours the first text, which is the correct one: a protocol with several random parts is rarely provable. */

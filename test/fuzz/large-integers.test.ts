@@ -12,8 +12,9 @@ import { blastingSolver } from "../../src/solver/blasting-solver.ts";
 import { createSolver } from "../../src/solver/index.ts";
 import { not } from "../../src/solver/term/term-table.ts";
 import { problemOf } from "./problem-of.ts";
+import { isNightly } from "../nightly.ts";
 
-const scale = process.env.TALUS_NIGHTLY === undefined ? 1 : 10;
+const scale = isNightly ? 10 : 1;
 
 function near(exponents: readonly number[]): fc.Arbitrary<bigint> {
   const centres = [0n, ...exponents.flatMap((e) => [2n ** BigInt(e), -(2n ** BigInt(e))])];

@@ -10,8 +10,9 @@ import { createEvaluator } from "../../src/eval/explicit/index.ts";
 import { quantifiedSolver } from "../../src/solver/index.ts";
 import { freeSets } from "../../src/eval/first-order/free-sets.ts";
 import { problemOf } from "./problem-of.ts";
+import { isNightly } from "../nightly.ts";
 
-const runs = process.env.TALUS_NIGHTLY === undefined ? 24 : 2000;
+const runs = isNightly ? 2000 : 24;
 /** Sizes that are compared. */
 const largest = 4;
 

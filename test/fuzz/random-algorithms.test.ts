@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { findAlgorithm, linesOf, translate } from "../../src/frontend/pluscal/index.ts";
 import { randomAlgorithm } from "./random-algorithm.ts";
 import { translationSum } from "./translation-sum.ts";
+import { isNightly } from "../nightly.ts";
 
 // What the translator of TLA+ (pcal.trans 1.12) makes of the algorithms that `randomAlgorithm` draws: a seed and the
 // `translationSum` of its translation, or "refused". Left out are those where it forgets that the label in
@@ -11,7 +12,7 @@ const answers = readFileSync(new URL("random-algorithms.txt", import.meta.url), 
   .trim()
   .split("\n")
   .map((line) => line.split(" "));
-const drawn = process.env.TALUS_NIGHTLY === undefined ? answers.slice(0, 100) : answers;
+const drawn = isNightly ? answers : answers.slice(0, 100);
 
 function answerFor(seed: number): string {
   const text = randomAlgorithm(seed);

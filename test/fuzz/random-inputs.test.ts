@@ -10,8 +10,9 @@ import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
 import { mostlyDecided } from "./mostly-decided.ts";
 import { expressionModels, models, type RandomModel } from "./wide/spec.ts";
+import { isNightly } from "../nightly.ts";
 
-const runs = process.env.TALUS_NIGHTLY === undefined ? 25 : 1500;
+const runs = isNightly ? 1500 : 25;
 
 /** Returns whether any state was compared. */
 async function compare({ spec, config }: RandomModel): Promise<boolean> {

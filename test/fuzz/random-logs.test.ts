@@ -1,14 +1,15 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { Follower, followTogether } from "../../src/analysis/trace-validation/index.ts";
+import { Follower, followInterleaved } from "../../src/analysis/trace-validation/index.ts";
 import { createEvaluator } from "../../src/eval/explicit/index.ts";
 import type { Problem } from "../../src/core/ir/ir.ts";
 import { jsonOf, LineReader, type LogLine } from "../../src/core/log/index.ts";
 import { printValue, type Value } from "../../src/core/value/index.ts";
 import { problemOf } from "./problem-of.ts";
 import { specArbitrary } from "./spec-arbitrary.ts";
+import { isNightly } from "../nightly.ts";
 
-const runs = process.env.TALUS_NIGHTLY === undefined ? 40 : 1000;
+const runs = isNightly ? 1000 : 40;
 const config = "INIT Init\nNEXT Next\nCONSTANTS P = {p1, p2}\n N = N\n";
 
 interface Logged {
@@ -116,7 +117,7 @@ test("the first line of a random log that cannot happen is found", async () => {
         if (firstRefused(new Follower(problem, { unlogged: missing, width: 2 })) < 0) expect(found, text).toBe(-1);
         const together = new Follower(problem, { unlogged: missing, kept: Infinity });
         const halves = halvesOf(log).map((half) => half.map((line) => ({ line, clock: null })).values());
-        const { answer } = await followTogether(together, halves, async () => false, {
+        const { answer } = await followInterleaved(together, halves, async () => false, {
           breadthFirst: choices[1] % 2 === 0,
         });
         expect(answer?.kind, text).toBe(isPossible ? "accepted" : "refused");

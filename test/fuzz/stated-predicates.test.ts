@@ -7,8 +7,9 @@ import { pose } from "../../src/frontend/model/index.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
 import { proveByStated } from "../../src/portfolio/proof/prove-by-stated.ts";
 import { proveWithGuards } from "../../src/portfolio/proof/prove-one-way.ts";
+import { isNightly } from "../nightly.ts";
 
-const runs = process.env.TALUS_NIGHTLY === undefined ? 40 : 1000;
+const runs = isNightly ? 1000 : 40;
 
 const pick = (...texts: readonly string[]): fc.Arbitrary<string> => fc.constantFrom(...texts);
 

@@ -8,6 +8,7 @@ import { createEvaluator } from "../../src/eval/explicit/index.ts";
 import { silentReporter } from "../../src/eval/verdict/report.ts";
 import { Budget } from "../../src/runtime/index.ts";
 import { problemOf } from "./problem-of.ts";
+import { isNightly } from "../nightly.ts";
 
 const lines = (text: string): string[] => text.trim().split("\n");
 
@@ -127,7 +128,7 @@ function explicitly({ program, init, next, checks }: ReturnType<typeof problemFo
   return "holds";
 }
 
-const numRuns = process.env.TALUS_NIGHTLY === undefined ? 4 : 40;
+const numRuns = isNightly ? 40 : 4;
 
 test.each(families)("$name", async ({ sets, twin, init, actions, invariants }) => {
   const specs = fc.tuple(

@@ -12,8 +12,9 @@ import { disagreementIn } from "./agreement.ts";
 import { mostlyDecided } from "./mostly-decided.ts";
 import { problemOf } from "./problem-of.ts";
 import { expressionModels, models } from "./wide/spec.ts";
+import { isNightly } from "../nightly.ts";
 
-const scale = process.env.TALUS_NIGHTLY === undefined ? 1 : 100;
+const scale = isNightly ? 100 : 1;
 const length = 3;
 
 const skipping = (problem: Problem): Problem => ({ ...problem, program: { ...problem.program, skipsUndefined: true } });

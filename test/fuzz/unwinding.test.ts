@@ -4,6 +4,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { disagreementIn } from "./agreement.ts";
 import { problemOf } from "./problem-of.ts";
+import { isNightly } from "../nightly.ts";
 
 const lines = (text: string): string[] => text.trim().split("\n");
 
@@ -49,7 +50,7 @@ Out == ${out}
 Shown == Out = Out
 ====`;
 
-const numRuns = process.env.TALUS_NIGHTLY === undefined ? 1 : 12;
+const numRuns = isNightly ? 12 : 1;
 
 test.each(forms)("%s", { timeout: numRuns * 60_000 }, async (form) => {
   const set = fc.constantFrom(...sets);

@@ -8,6 +8,7 @@ import { predicates } from "../../src/eval/symbolic/predicates.ts";
 import { induct, prove } from "../../src/index.ts";
 import { not, type Term } from "../../src/solver/term/term-table.ts";
 import { modelOfLines } from "./model-of-lines.ts";
+import { isNightly } from "../nightly.ts";
 
 const r = String.raw;
 
@@ -60,7 +61,7 @@ const rows: readonly (readonly [keyof typeof faults, large: string, claim: strin
 ];
 
 // unbounded integers need Z3, which is slow to start
-const unbounded = process.env.TALUS_NIGHTLY === undefined ? rows.slice(2, 3) : rows;
+const unbounded = isNightly ? rows : rows.slice(2, 3);
 
 test.each([...rows.map((row) => [...row, "0..5"] as const), ...unbounded.map((row) => [...row, "Nat"] as const)])(
   "random states refute a false induction where %s beyond 1: %s, %s (%s, in %s)",

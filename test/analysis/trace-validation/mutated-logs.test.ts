@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { validate } from "./validate.ts";
+import { isNightly } from "../../nightly.ts";
 
 const spec = `VARIABLES holder, count
 Node == {"a", "b", "c"}
@@ -130,6 +131,6 @@ test("a log with one changed field has the verdict of a brute-force search", asy
     expect(Number.parseInt(outcome, 10), texts.join("\n\n")).toBe(expected);
     verdicts.add(expected);
   });
-  await fc.assert(property, { numRuns: process.env.TALUS_NIGHTLY === undefined ? 250 : 3000 });
+  await fc.assert(property, { numRuns: isNightly ? 3000 : 250 });
   expect(verdicts).toEqual(new Set([0, 21, 64]));
 });

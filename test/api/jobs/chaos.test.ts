@@ -9,8 +9,8 @@ import { diskHost } from "../../../src/frontend/model/disk-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
 import { lightAnswer } from "./light-answer.ts";
 import { hasRedis, startRedis } from "./redis.ts";
+import { isNightly } from "../../nightly.ts";
 
-const isNightly = process.env["TALUS_NIGHTLY"] !== undefined;
 const seeds = Array.from({ length: isNightly ? 20 : 1 }, (_, i) => i + 1);
 const jobCount = isNightly ? 1_000 : 300;
 const workerCount = 6;

@@ -9,8 +9,9 @@ import { printValue } from "../../../src/core/value/print.ts";
 import { messageSpecArbitrary } from "../../fuzz/message-spec-arbitrary.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 import { specArbitrary } from "../../fuzz/spec-arbitrary.ts";
+import { isNightly } from "../../nightly.ts";
 
-const runs = process.env.TALUS_NIGHTLY === undefined ? 30 : 500;
+const runs = isNightly ? 500 : 30;
 const config = "INIT Init\nNEXT Next\nCONSTRAINT Bound\nCONSTANTS P = {p1, p2}\n N = N\n";
 const depth = 3;
 

@@ -17,6 +17,7 @@ import { baseLines, examples, files, testedElsewhere } from "./option-examples.t
 import { talus } from "./talus.ts";
 import { callTool } from "../../../src/apps/mcp/call-tool.ts";
 import { runClaim } from "../../../src/apps/lsp/run-claim.ts";
+import { isNightly } from "../../nightly.ts";
 
 const names = Object.keys(commands) as CommandName[];
 const folder = mkdtempSync(join(tmpdir(), "talus-options-"));
@@ -94,8 +95,7 @@ const lookUp = (table: Readonly<Record<string, string>>, command: string, option
   table[`${command} --${option}`] ?? table[`--${option}`];
 
 /** Left to the nightly run: they start processes, workers or the prover for every option. */
-const slow: readonly CommandName[] =
-  process.env.TALUS_NIGHTLY === undefined ? ["mutate", "prove", "compare", "test"] : [];
+const slow: readonly CommandName[] = isNightly ? [] : ["mutate", "prove", "compare", "test"];
 
 beforeAll(async () => {
   await effectOf("split", settingsOf("split", "@/M.tla @/jobs --engine explore"));

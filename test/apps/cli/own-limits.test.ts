@@ -6,6 +6,7 @@ import { readOptions } from "../../../src/apps/cli/read-options.ts";
 import { evaluationCatalogue } from "../../../src/eval/explicit/index.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
+import { isNightly } from "../../nightly.ts";
 
 /** True conditions in which the explicit evaluator meets a limit of its own, by the code of the finding. */
 const limits: Readonly<Record<string, string>> = {
@@ -87,7 +88,7 @@ test.each(asked.flatMap((command) => Object.keys(limits).map((code) => [command,
   async (command, code) => {
     const wrong: string[] = [];
     // `check` starts a thread for each engine: in the short form, each place meets one of the limits
-    const step = command === "check" && process.env.TALUS_NIGHTLY === undefined ? 5 : 1;
+    const step = command === "check" && !isNightly ? 5 : 1;
     const first = Object.keys(limits).indexOf(code) % step;
     for (const [place, lines] of Object.entries(places).filter((_, i) => i % step === first)) {
       const answer = await run(command, ...lines(limits[code]));

@@ -13,15 +13,15 @@ import { TextDocument } from "vscode-languageserver-textdocument";
 import { sourceFiles } from "../../tidy/sources.ts";
 import "../../random-seed.ts";
 import { Editor } from "./editor.ts";
+import { isNightly } from "../../nightly.ts";
 
-const nightly = process.env.TALUS_NIGHTLY !== undefined;
-const edits = nightly ? 10_000 : 150;
+const edits = isNightly ? 10_000 : 150;
 /** Megabytes that the server may grow by after the first fifth of the edits. */
 const mayGrow = 200;
 
 const configurations = sourceFiles(["specs"], [".cfg"]).slice(0, 5);
 const specs = [...sourceFiles(["specs"], [".tla"]), ...configurations]
-  .filter(({ text }) => text.length < (nightly ? 50_000 : 6_000))
+  .filter(({ text }) => text.length < (isNightly ? 50_000 : 6_000))
   .map(({ path, text }) => ({ name: path.replaceAll("/", "_"), text }));
 
 const pieces = [
@@ -122,12 +122,12 @@ test(`the server survives ${edits} random edits, with questions in any order`, {
       await Promise.all(pending);
       pending = [];
     }
-    if (nightly && i === Math.floor(edits / 5)) before = megabytesOf(editor.child.pid);
+    if (isNightly && i === Math.floor(edits / 5)) before = megabytesOf(editor.child.pid);
   }
   await Promise.all(pending);
   expect(errors).toEqual([]);
   expect(answers).toBeGreaterThan(edits / 5); // a text that is broken for good would test little
   expect(editor.child.exitCode).toBe(null);
-  if (nightly) expect(megabytesOf(editor.child.pid) - before).toBeLessThan(mayGrow);
+  if (isNightly) expect(megabytesOf(editor.child.pid) - before).toBeLessThan(mayGrow);
   expect(await editor.end()).toBe(0);
 });

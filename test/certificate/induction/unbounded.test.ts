@@ -3,6 +3,7 @@ import type { Checked } from "../../../src/answer/index.ts";
 import { induct, type InductOptions } from "../../../src/api/induct.ts";
 import { describe, statusOf } from "../../../src/certificate/induction/obligation.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";
+import { isNightly } from "../../nightly.ts";
 
 function check(lines: readonly string[], options: Partial<InductOptions> = {}): Promise<Checked> {
   const model = modelOfLines(["VARIABLES x, y", ...lines], "INIT Init NEXT Next");
@@ -11,8 +12,6 @@ function check(lines: readonly string[], options: Partial<InductOptions> = {}): 
 
 const statuses = ({ details }: Checked): Record<string, string> =>
   Object.fromEntries((details.induction?.obligations ?? []).map((o) => [describe(o, "Inv"), statusOf(o)]));
-
-const nightly = process.env.TALUS_NIGHTLY !== undefined;
 
 // in each spec, "guard" is needed for the invariant
 const specs = [
@@ -142,7 +141,7 @@ const specs = [
   },
 ];
 
-test.each(nightly ? specs : specs.slice(0, 2))("$name is proved, and its mutant is not", async (spec) => {
+test.each(isNightly ? specs : specs.slice(0, 2))("$name is proved, and its mutant is not", async (spec) => {
   const mutant = spec.lines.map((line) => line.replace(spec.guard, spec.mutant ?? "TRUE"));
   expect((await check(spec.lines)).verdict.kind).toBe("proved");
   expect(["unknown", "violated"]).toContain((await check(mutant)).verdict.kind);

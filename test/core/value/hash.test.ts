@@ -13,8 +13,8 @@ import {
 import { legacyHash, legacySecondLane } from "../../../src/core/value/legacy-hash.ts";
 import { generateGroup } from "../../../src/transforms/symmetry/generate-group.ts";
 import { SymmetricHash } from "../../../src/transforms/symmetry/symmetric-hash.ts";
+import { isNightly } from "../../nightly.ts";
 
-const isNightly = process.env.TALUS_NIGHTLY !== undefined;
 const bits = isNightly ? 22 : 14;
 const count = 2 ** bits;
 

@@ -10,6 +10,7 @@ import { problemOf } from "../../fuzz/problem-of.ts";
 import "../../random-seed.ts";
 import { told } from "./told.ts";
 import { plainOptions } from "./plain-options.ts";
+import { isNightly } from "../../nightly.ts";
 
 const options: ExploreOptions = plainOptions;
 
@@ -221,7 +222,7 @@ test("a search with symmetry finds an error where one without it does, after as 
       expect(symmetric.outcome).toBe(plain.outcome);
       if (symmetric.apart === null && symmetric.distinct < plain.distinct) reduced++;
     }),
-    { numRuns: process.env.TALUS_NIGHTLY === undefined ? 100 : 3000 },
+    { numRuns: isNightly ? 3000 : 100 },
   );
   expect(reduced).toBeGreaterThan(10);
 }, 3_600_000);

@@ -14,6 +14,7 @@ import { buildSystem } from "../../../src/transforms/finite-domains/build-system
 import type { TransitionSystem } from "../../../src/transforms/finite-domains/transition-system.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 import { specArbitrary } from "../../fuzz/spec-arbitrary.ts";
+import { isNightly } from "../../nightly.ts";
 
 async function systemOf(problem: Problem): Promise<TransitionSystem | null> {
   const machine = createMachine(problem.program, "bits", {}, null);
@@ -41,7 +42,7 @@ async function takeTurns(system: Circuit, { images }: Symmetry, searches: number
   );
 }
 
-const runs = process.env.TALUS_NIGHTLY === undefined ? 60 : 2000;
+const runs = isNightly ? 2000 : 60;
 
 test("searches that share their clauses come to the same end on random specs", async () => {
   const ends: Record<string, number> = {};

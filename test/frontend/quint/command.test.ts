@@ -4,10 +4,10 @@ import { expect, test } from "vitest";
 import { talus } from "../../apps/cli/talus.ts";
 import { temporaryFolder } from "../../temporary-folder.ts";
 import { hasQuint } from "./quint.ts";
+import { isNightly } from "../../nightly.ts";
 
 const read = (path: string): string => readFileSync(new URL(`../../../${path}`, import.meta.url), "utf8");
 const lease = { "lease.qnt": read("specs/quint/lease.qnt") };
-const isNightly = process.env.TALUS_NIGHTLY !== undefined;
 const unfenced = ["lease.qnt", "--main", "unfenced", "--inv", "ordered"];
 const fenced = ["lease.qnt", "--main", "fenced", "--inv", "ordered"];
 

@@ -8,9 +8,10 @@ import { exitCodeOf, readModel, replay, toText } from "../../../src/index.ts";
 import { temporaryFolder } from "../../temporary-folder.ts";
 import { hasQuint, quint } from "./quint.ts";
 import { prelude, randomExpressions } from "./random-expressions.ts";
+import { isNightly } from "../../nightly.ts";
 
 const seed = Number(process.env.TALUS_SEED ?? 1);
-const seeds = Array.from({ length: process.env.TALUS_NIGHTLY === undefined ? 1 : 5 }, (_, i) => seed + i);
+const seeds = Array.from({ length: isNightly ? 5 : 1 }, (_, i) => seed + i);
 
 function specOf(start: number): string {
   let state = start;
@@ -18,7 +19,7 @@ function specOf(start: number): string {
     state = (Math.imul(state, 1664525) + 1013904223) >>> 0;
     return state / 2 ** 32;
   };
-  const expressions = randomExpressions(random, process.env.TALUS_NIGHTLY === undefined ? 1 : 2);
+  const expressions = randomExpressions(random, isNightly ? 2 : 1);
   const all = [...new Set(expressions.map(({ type }) => type))];
   // a list for each type: the compiler's time grows with the square of the number of variables
   const lists = all.map((type) => expressions.flatMap((one, n) => (one.type === type ? [`e${n}(i, j, s)`] : [])));

@@ -16,8 +16,9 @@ import type { Model } from "../../../src/frontend/model/index.ts";
 import { type LaidOut, layOut } from "./lay-out.ts";
 import { layouts, plainLayout } from "./layout.ts";
 import { tinyModel } from "./tiny-model.ts";
+import { isNightly } from "../../nightly.ts";
 
-const { TALUS_NIGHTLY, TALUS_LAYOUTS, TALUS_TLC } = process.env;
+const { TALUS_LAYOUTS, TALUS_TLC } = process.env;
 const quickRuns = 25;
 
 /** The kind of error that an answer reports, as `TinyModel` names it; "unknown" contradicts nothing. */
@@ -55,7 +56,7 @@ const strategies = fc.oneof(
 );
 
 test("no layout of a model changes or weakens its verdict", async () => {
-  const numRuns = Number(TALUS_LAYOUTS ?? (TALUS_NIGHTLY === undefined ? quickRuns : 10_000));
+  const numRuns = Number(TALUS_LAYOUTS ?? (isNightly ? 10_000 : quickRuns));
   let unknowns = 0;
   const inputs = fc.record({
     model: tinyModel,

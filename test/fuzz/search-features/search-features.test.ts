@@ -16,8 +16,8 @@ import { plainOptions } from "../../engines/bfs/plain-options.ts";
 import { installed } from "../../installed.ts";
 import { type Combination, combinations, filesOf, type State } from "./combination.ts";
 import { type Expected, referenceSearch, traceFault } from "./reference-search.ts";
+import { isNightly } from "../../nightly.ts";
 
-const isNightly = process.env.TALUS_NIGHTLY !== undefined;
 const jar = process.env.TLA2TOOLS_JAR;
 
 /** Returns the files of a combination, the result of the reference search, and the verdict after the POSTCONDITION. */

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { type Checked, induct, type ProveOptions, prove, toJson, toText } from "../../../src/index.ts";
 import { modelOfLines, nodes } from "../../soundness/model-of-lines.ts";
+import { nightlyTest } from "../../nightly.ts";
 
 const config = (more = ""): string =>
   `INIT Init NEXT Next INVARIANT Safe CHECK_DEADLOCK FALSE CONSTANT ${nodes(3)} ${more}`;
@@ -32,7 +33,6 @@ const owner = (quorum: string): readonly string[] => [
   "Small == \\A n \\in Node : term[n] <= 2",
 ];
 const majority = "2 * Cardinality(Q) > Cardinality(Node)";
-const nightly = test.runIf(process.env.TALUS_NIGHTLY === "1");
 
 test("the search for lemmas proves a quorum protocol within a constraint", async () => {
   const { verdict, engine, details } = await proofOf(owner(majority), { strategies: ["lemmas"] }, "CONSTRAINT Small");
@@ -40,12 +40,12 @@ test("the search for lemmas proves a quorum protocol within a constraint", async
   expect(details.certificate?.text).toMatch(/\\E \w \\in Majority/);
 });
 
-nightly("a quorum protocol with unbounded terms is proved without hints", async () => {
+nightlyTest("a quorum protocol with unbounded terms is proved without hints", async () => {
   const { verdict, engine } = await proofOf(owner(majority), {});
   expect([verdict.kind, engine]).toEqual(["proved", "lemmas"]);
 });
 
-nightly("and behind an INSTANCE", async () => {
+nightlyTest("and behind an INSTANCE", async () => {
   const files = {
     "Owner.tla": [
       "---- MODULE Owner ----",

@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
 import { prove } from "../../../src/portfolio/commands/prove.ts";
+import { isNightly } from "../../nightly.ts";
 
 const ballot = String.raw`EXTENDS FiniteSets, Naturals
 CONSTANT S
@@ -54,19 +55,16 @@ const rows = [
   ["mining", "parameterized"],
 ] as const;
 
-test.each(process.env.TALUS_NIGHTLY === undefined ? rows.slice(0, 4) : rows)(
-  "%s proves a spec behind a %s instance",
-  async (strategy, kind) => {
-    const files = {
-      "Root.tla": `---- MODULE Root ----\nCONSTANT S\n${roots[kind]}\n====`,
-      "Root.cfg": "INIT First NEXT Step INVARIANT Safe CONSTANT S = {a, b, c} CHECK_DEADLOCK FALSE",
-      "Inner.tla": `---- MODULE Inner ----\n${inners[strategy]}\n====`,
-    };
-    const model = readModel({ spec: "Root.tla" }, memoryHost(files));
-    const { verdict } = await prove(model, { strategies: [strategy], workers: 1 });
-    expect(verdict).toMatchObject({ kind: "proved", ...(strategy === "guards" && { anySize: { sets: ["S"] } }) });
-  },
-);
+test.each(isNightly ? rows : rows.slice(0, 4))("%s proves a spec behind a %s instance", async (strategy, kind) => {
+  const files = {
+    "Root.tla": `---- MODULE Root ----\nCONSTANT S\n${roots[kind]}\n====`,
+    "Root.cfg": "INIT First NEXT Step INVARIANT Safe CONSTANT S = {a, b, c} CHECK_DEADLOCK FALSE",
+    "Inner.tla": `---- MODULE Inner ----\n${inners[strategy]}\n====`,
+  };
+  const model = readModel({ spec: "Root.tla" }, memoryHost(files));
+  const { verdict } = await prove(model, { strategies: [strategy], workers: 1 });
+  expect(verdict).toMatchObject({ kind: "proved", ...(strategy === "guards" && { anySize: { sets: ["S"] } }) });
+});
 
 test("a set of strings in a named instance may have any size", async () => {
   const files = {

@@ -15,6 +15,7 @@ import {
 import { tuning } from "../../../../src/runtime/index.ts";
 import { quantifiedSolver } from "../../../../src/solver/index.ts";
 import { modelOfLines } from "../../../soundness/model-of-lines.ts";
+import { isNightly } from "../../../nightly.ts";
 
 const root = join(import.meta.dirname, "../../../..");
 const alone = { workers: 1 };
@@ -144,7 +145,7 @@ test("an unbounded set is not exported", async () => {
   expect(verdict).toMatchObject({ kind: "unknown", detail: expect.stringContaining("x may have too many elements") });
 });
 
-describe.runIf(process.env.TALUS_NIGHTLY !== undefined)("whole specs", () => {
+describe.runIf(isNightly)("whole specs", () => {
   test("the lease is proved, and refuted with a grace period", async () => {
     expect((await prove(await shipped("Lease"), alone)).verdict.kind).toBe("proved");
     expect((await prove(await shipped("Lease_Buggy"), alone)).verdict).toMatchObject({
